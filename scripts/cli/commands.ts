@@ -34,6 +34,7 @@ export const subcommands: Readonly<Record<string, Subcommand>> = {
   send: onDevice("send", "send a chat message"),
   tail: onDevice("tail", "print chat messages as they arrive"),
   note: onDevice("note", "read or update a note as Markdown"),
+  sync: onDevice("sync", "keep notes and a folder of Markdown files in step"),
   credential: onDevice("credential", "print a secret that lets CI jobs act as one member"),
 };
 
@@ -41,8 +42,11 @@ function onDevice(name: string, summary: string): Subcommand {
   return {
     summary,
     run: async (args) => {
-      const { deviceCommand } = await import("../../client/src/headless/commands.ts");
-      await deviceCommand([name, ...args]);
+      const run =
+        name === "sync"
+          ? (await import("../../client/src/headless/sync/command.ts")).syncCommand
+          : (await import("../../client/src/headless/commands.ts")).deviceCommand;
+      await run([name, ...args]);
       for (const stream of [process.stdout, process.stderr]) {
         await new Promise((flushed) => stream.write("", flushed));
       }

@@ -11,6 +11,7 @@ import { conversationsBench, membersBench } from "./company.ts";
 import { crdtBench } from "./crdt.ts";
 import { type Bench, lineOf, tableOf } from "./figure.ts";
 import { filesBench } from "./files.ts";
+import { folderBench } from "./folder.ts";
 import { gossipBench } from "./gossip.ts";
 import { chatImportBench, importBench } from "./import.ts";
 import { keysBench } from "./keys.ts";
@@ -36,6 +37,7 @@ const benches: readonly Bench[] = [
     snapshotBench,
     notesBench,
     importBench,
+    folderBench,
     chatImportBench,
     tasksBench,
     typingBench,

@@ -25,6 +25,7 @@ import {
 import { YjsEditor } from "../support/yjs-editor.ts";
 import { shareChatAndNote } from "./harness/journey.ts";
 import { test } from "./harness/test.ts";
+import { noteCases } from "./package/note-cases.ts";
 import type { Installed } from "./package/installed.ts";
 import { scriptCases } from "./package/script-cases.ts";
 
@@ -302,3 +303,4 @@ const installed: Installed = {
   skein,
 };
 scriptCases(installed);
+noteCases(installed);

@@ -78,8 +78,8 @@ export const mapElements = (
       : piece,
   );
 
-export const filesIn = (content: Content): Element[] =>
+export const elementsIn = (content: Content, name: string): Element[] =>
   content.flatMap((piece) => {
     if (!(piece instanceof Element)) return [];
-    return piece.name === "file" ? [piece] : filesIn(piece.children);
+    return piece.name === name ? [piece] : elementsIn(piece.children, name);
   });

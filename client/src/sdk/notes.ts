@@ -1,7 +1,9 @@
 /** Notes as Markdown. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import { markInitialText } from "@skein/shared/note/initial-text.ts";
+import type { Doc } from "yjs";
 import { tagsMax } from "@skein/shared/space/catalog-view.ts";
-import type { Content } from "../model/content/content.ts";
+import type { Attributes, Content } from "../model/content/content.ts";
 import { LiveContent } from "../model/content/live-content.ts";
 import type { Found } from "../model/export/surroundings.ts";
 import { parseFrontMatter } from "../model/import/front-matter.ts";
@@ -11,7 +13,15 @@ import { SkeinError } from "./errors.ts";
 import type { Lifetime } from "./lifetime.ts";
 import { checkName, pick } from "./names.ts";
 import type { SkeinSpace } from "./types.ts";
-import { editedNote, filesIn, normalizeText, parseNote, printNote, textEdit } from "./note-text.ts";
+import {
+  editedNote,
+  elementsIn,
+  mapElements,
+  normalizeText,
+  parseNote,
+  printNote,
+  textEdit,
+} from "./note-text.ts";
 import { inTurn } from "./turns.ts";
 import { noteOf, noteRows } from "./note-tree.ts";
 
@@ -23,12 +33,12 @@ export function notesFacade(space: LiveSpace, life: Lifetime): Notes {
   const rows = (): ReturnType<typeof noteRows> => noteRows(space, false);
   const withNote = async <Result>(
     id: DocumentId,
-    task: (live: LiveContent, isReadOnly: boolean) => Result,
+    task: (live: LiveContent, isReadOnly: boolean, doc: Doc) => Result,
   ): Promise<Result> => {
     const open = await space.openNote(id);
     const live = new LiveContent(open.doc.getXmlFragment(open.fragment));
     try {
-      return task(live, open.readOnly.get());
+      return task(live, open.readOnly.get(), open.doc);
     } finally {
       live.close();
       await open.close();
@@ -57,7 +67,10 @@ export function notesFacade(space: LiveSpace, life: Lifetime): Notes {
           archived,
           createdMs,
         });
-        await withNote(id, (live) => live.put(content, undefined));
+        await withNote(id, (live, _, doc) => {
+          live.put(content, undefined);
+          if (markdown !== "") markInitialText(doc);
+        });
         return { id, title };
       }),
     updateNote: (note, markdown, { base } = {}) =>
@@ -84,7 +97,7 @@ const markdownOf = (content: Content): string =>
 
 const fileAddress = (id: unknown): string => `files/${String(id)}`;
 
-/** @param note supplies the attachments that the Markdown refers to. */
+/** @param note supplies the attachments and links that the Markdown refers to. */
 function parse(markdown: string, note: Content): Content {
   if (typeof markdown !== "string" || Buffer.byteLength(markdown) > markdownBytesMax) {
     throw new SkeinError(
@@ -93,10 +106,19 @@ function parse(markdown: string, note: Content): Content {
     );
   }
   const files = new Map(
-    filesIn(note).map(({ attributes: file }) => [
+    elementsIn(note, "file").map(({ attributes: file }) => [
       fileAddress(file["file"]),
       { kind: "file", file } as Found,
     ]),
   );
-  return parseNote(markdown, { find: (address) => files.get(address) });
+  // A link's text does not say whether it is the title or a label.
+  const shown = ({ note: id, anchor, label, title }: Attributes): string =>
+    JSON.stringify([id, anchor, label || title]);
+  const links = new Map(
+    elementsIn(note, "noteLink").map(({ attributes }) => [shown(attributes), attributes]),
+  );
+  return mapElements(
+    parseNote(markdown, { find: (address) => files.get(address) }),
+    ({ name, attributes }) => (name === "noteLink" && links.get(shown(attributes))) || attributes,
+  );
 }

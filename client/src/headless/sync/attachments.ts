@@ -1,0 +1,161 @@
+/** Uploads the files that notes link to, and downloads those attached in the space. */
+import { openAsBlob } from "node:fs";
+import {
+  type AttachedFile,
+  fileBytesMax,
+  fileNameOf,
+  nameOfObject,
+} from "@skein/shared/chat/file.ts";
+import { pieceBytes } from "@skein/shared/crypto/sealed-object.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { Content } from "../../model/content/content.ts";
+import { splitName } from "../../model/export/file-names.ts";
+import type { Found } from "../../model/export/surroundings.ts";
+import { pictureKind, previewPixelsMax } from "../../model/files/picture-kind.ts";
+import { nameOf } from "../../model/import/vault-map.ts";
+import type { bringer } from "../../runtime/api/bring-file.ts";
+import { NoteFiles } from "../../runtime/files/note-files.ts";
+import { SkeinError } from "../../sdk/errors.ts";
+import { elementsIn } from "../../sdk/note-text.ts";
+import { attempt, commit, type Context } from "./context.ts";
+import { foundFile } from "./links.ts";
+import { fold, freePath, isNotePath } from "./paths.ts";
+import type { AttachmentRecord } from "./records.ts";
+
+/** @param before what the note's link to this file led to so far. */
+export async function upload(
+  context: Context,
+  note: DocumentId,
+  path: string,
+  before: Found | undefined,
+): Promise<Found | undefined> {
+  const {
+    disk,
+    attachments,
+    space: { core },
+  } = context;
+  const info = disk.info(path);
+  if (!info?.size) return before;
+  if (info.size > fileBytesMax)
+    throw new SkeinError("invalid-input", `It is larger than ${fileBytesMax / 1e6} MB.`);
+  const old = attachments.at(path);
+  const hash = old?.stamp === info.stamp ? old.hash : await disk.hash(path);
+  const known =
+    old?.hash === hash
+      ? old
+      : attachments.all().find((each) => each.hash === hash && !disk.info(each.path));
+  let found: AttachmentRecord["found"];
+  if (known && before?.kind === "file" && before.file.file === known.id) found = known.found;
+  else {
+    const files = new NoteFiles(core, note);
+    const stored = known && (await files.find(known.id));
+    if (stored === undefined) context.onChange("upload", path);
+    if (context.isDryRun) return known?.found ?? foundFile({ file: hash, name: nameOf(path) });
+    const file = stored ?? (await store(context, path));
+    await context.write(() => files.attach([file]));
+    await core.untilApplied(core.head.get());
+    const { name, object, preview } = file;
+    found = foundFile({
+      file: nameOfObject(object),
+      name,
+      pictureWidth: preview?.width,
+      pictureHeight: preview?.height,
+    });
+  }
+  if (old) attachments.delete(old.id);
+  attachments.put({ id: found.file.file, path, found, hash, stamp: info.stamp });
+  return found;
+}
+
+async function store({ space, disk, signal }: Context, path: string): Promise<AttachedFile> {
+  const [files, blob] = [await space.files(), await openAsBlob(disk.resolve(path))];
+  // Node cannot scale a picture, but a small one can be its own preview.
+  const picture =
+    blob.size <= pieceBytes
+      ? pictureKind(new Uint8Array(await blob.arrayBuffer()), previewPixelsMax)
+      : undefined;
+  const file = {
+    name: fileNameOf(nameOf(path)),
+    object: await files.keep(blob, () => {}, signal),
+    preview: picture && {
+      width: picture.width,
+      height: picture.height,
+      object: await files.keep(blob, () => {}, signal),
+    },
+  };
+  if ((await files.say([file])).length > 0)
+    throw new SkeinError("storage", "It could not be stored.");
+  return file;
+}
+
+/**
+ * Gives each of a note's attachments a file. False if one is not available yet.
+ * @param linked files that may already be copies of them.
+ */
+export async function download(
+  context: Context,
+  note: DocumentId,
+  content: Content,
+  bring: ReturnType<typeof bringer>,
+  linked: readonly string[] = [],
+): Promise<boolean> {
+  const { disk, attachments, listing, space } = context;
+  let isComplete = true;
+  for (const found of elementsIn(content, "file").map(({ attributes }) => foundFile(attributes))) {
+    const { file: id, name } = found.file;
+    const known = attachments.get(id);
+    if (known?.hash && disk.info(known.path)) continue;
+    const path = known?.path ?? newPath(context, name);
+    attachments.put({ id, path, found });
+    if (context.isDryRun) {
+      context.onChange("download", path);
+      continue;
+    }
+    const isDone = await attempt(context, path, async () => {
+      const [files, file] = [await space.files(), await new NoteFiles(space.core, note).find(id)];
+      const unavailable = new SkeinError("unreachable", "The attachment is not available yet.");
+      if (file === undefined || !(await bring(files, file.object))) throw unavailable;
+      const { object } = file;
+      async function* bytes(): AsyncGenerator<Uint8Array> {
+        if ((yield* files.read(object)) !== "whole") throw unavailable;
+      }
+      const staged = await disk.stage(bytes(), path);
+      const hash = await disk.hash(staged);
+      for (const copy of linked) {
+        if (
+          attachments.at(copy) ||
+          disk.info(copy)?.size !== object.size ||
+          (await disk.hash(copy)) !== hash
+        )
+          continue;
+        attachments.update(id, { path: copy, hash });
+        return true;
+      }
+      const free = disk.info(path) ? newPath(context, name) : path;
+      attachments.update(id, { path: free, hash });
+      await commit(context);
+      if (!disk.replace(staged, free, undefined)) return false;
+      context.onChange("download", free);
+      const info = disk.info(free);
+      if (info) listing.files.set(free, info);
+      return true;
+    });
+    isComplete &&= isDone === true;
+  }
+  return isComplete;
+}
+
+function newPath({ attachments, listing, disk }: Context, name: string): string {
+  const paths = [
+    ...attachments.all().map(({ path }) => path),
+    ...listing.files.keys(),
+    ...listing.blocked,
+  ];
+  const taken = new Set(paths.filter((path) => /^attachments/iu.test(path)).map(fold));
+  const directory = freePath("", "attachments", "", (path) => taken.has(path));
+  const isTaken = (path: string): boolean =>
+    taken.has(fold(path)) || disk.info(path) !== undefined || listing.directories.has(path);
+  const path = freePath(directory, ...splitName(name), isTaken);
+  // A Markdown attachment must not become a note.
+  return isNotePath(path) ? freePath(directory, name, ".txt", isTaken) : path;
+}

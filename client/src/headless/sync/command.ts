@@ -1,0 +1,162 @@
+/** `skein sync FOLDER` (docs/folder-sync.md). */
+import { existsSync, mkdirSync, realpathSync, statSync } from "node:fs";
+import { basename, dirname, isAbsolute, join, relative, resolve, sep } from "node:path";
+import { Command } from "commander";
+import { noteAudiences } from "../../runtime/api/audiences.ts";
+import type { LiveSpace } from "../../runtime/compose/space.ts";
+import { SkeinError } from "../../sdk/errors.ts";
+import { when } from "../../sdk/lifetime.ts";
+import { runtimeOf, spaceFacade } from "../../sdk/space.ts";
+import { inTurn } from "../../sdk/turns.ts";
+import type { SkeinSpace } from "../../sdk/types.ts";
+import {
+  command,
+  confirm,
+  deadline,
+  type Flags,
+  inSpace,
+  printable,
+  refresh,
+  runProgram,
+  warn,
+} from "../session.ts";
+import type { SyncOptions } from "./context.ts";
+import { Disk, privateDirectory } from "./disk.ts";
+import { FolderSync } from "./folder-sync.ts";
+import { fold, freePath, within } from "./paths.ts";
+import { openState } from "./state.ts";
+import { watchFolder } from "./watch.ts";
+
+type SyncFlags = Flags & { once?: true; dryRun?: true; private?: true; restore?: true };
+
+const watchingPatienceMs = 3_000;
+
+/** @param args begin with `sync`. */
+export function syncCommand(args: readonly string[]): Promise<void> {
+  const program = new Command("skein").exitOverride();
+  command(
+    program,
+    "sync <folder>",
+    "Keep notes and a folder of Markdown files in step until stopped.",
+  )
+    .option("--once", "sync and exit")
+    .option("--dry-run", "list what would change and exit")
+    .option("--private", `include private notes, in "${privateDirectory}"`)
+    .option("--restore", "write missing files again instead of trashing their notes")
+    .action(async (folder: string, flags: SyncFlags) => {
+      const root = checkedRoot(folder, flags.data);
+      const listens = !flags.once && !flags.dryRun;
+      await inSpace(flags, (space) => syncSpaces(space, root, flags, listens), { listens });
+    });
+  return runProgram(program, args);
+}
+
+const realPath = (path: string): string =>
+  existsSync(path) || dirname(path) === path
+    ? realpathSync.native(path)
+    : join(realPath(dirname(path)), basename(path));
+
+function checkedRoot(folder: string, data: string): string {
+  const root = realPath(resolve(folder));
+  const toData = relative(root, realPath(resolve(data)));
+  if (folder === "" || statSync(root, { throwIfNoEntry: false })?.isDirectory() === false)
+    throw new SkeinError("invalid-input", `"${folder}" is not a folder.`);
+  if (!existsSync(dirname(root)))
+    throw new SkeinError("not-found", `${dirname(root)} is missing. Nothing was deleted.`);
+  if (toData.split(sep)[0] !== ".." && !isAbsolute(toData))
+    throw new SkeinError(
+      "invalid-input",
+      `The device folder ${data} holds keys. Choose one outside ${root} with --data.`,
+    );
+  return root;
+}
+
+async function syncSpaces(
+  facade: SkeinSpace,
+  root: string,
+  flags: SyncFlags,
+  watches: boolean,
+): Promise<void> {
+  const { app, space: main, life } = runtimeOf(facade);
+  const state = openState(flags.data);
+  const stop = new AbortController();
+  if (watches) for (const name of ["SIGINT", "SIGTERM"]) process.once(name, () => stop.abort());
+  const print = (line: string): void => void process.stdout.write(`${printable(line)}\n`);
+  const problems = new Map<string, string>();
+  const failures: unknown[] = [];
+  const fail = (error: unknown): void => {
+    failures.push(error);
+    stop.abort();
+  };
+  const running = new Map<string, Promise<void>>();
+
+  const start = async (space: LiveSpace, directory: string): Promise<void> => {
+    const remote = spaceFacade(app, space, life);
+    await refresh(remote, flags);
+    if (space.waitingForFirst.get())
+      throw new SkeinError("unreachable", "The space has not arrived yet. Connect and try again.");
+    const options: SyncOptions = {
+      space,
+      disk: new Disk(new Disk(root).resolve(directory)),
+      isDryRun: flags.dryRun === true,
+      patienceMs: watches ? watchingPatienceMs : flags.timeout * 1_000,
+      signal: stop.signal,
+      write: (task) => life.write(() => inTurn(space, life, task)),
+      onChange(action, path) {
+        problems.delete(within(directory, path));
+        print(`${action}: ${within(directory, path)}`);
+      },
+      onProblem(path, message) {
+        const whole = within(directory, path);
+        if (problems.get(whole) !== message)
+          warn(`Skipped ${whole}: ${message}`, watches ? undefined : 1);
+        problems.set(whole, message);
+      },
+    };
+    const sync = new FolderSync(state.open(), options);
+    await sync.open(flags.restore === true);
+    await sync.syncAll(flags.restore);
+    const untilSent = async (): Promise<void> => {
+      await remote.sync(deadline(flags));
+      await when(space.core.outgoing, ({ size }) => size === 0, deadline(flags).signal);
+      await sync.syncSome([], []);
+    };
+    const finish = async (): Promise<void> => {
+      if (watches) await watchFolder(sync, options, () => print(`Watching ${options.disk.root}`));
+      const isOnline = space.sync.get().network.kind === "connected";
+      if (!flags.dryRun && (!watches || isOnline)) await confirm(untilSent(), "sent");
+    };
+    running.set(space.tag, finish().catch(fail));
+  };
+
+  try {
+    await start(main, "");
+    const audiences = noteAudiences(main);
+    if (flags.private) await when(app.isWhole, Boolean, stop.signal);
+    while (flags.private && !stop.signal.aborted) {
+      const all = audiences.get();
+      const next = all.find(({ space }) => !running.has(space.tag));
+      const space = next && app.space(next.space.tag);
+      if (next && space) await start(space, directoryFor(root, space.tag, next.name, flags));
+      else if (watches) await when(audiences, (now) => now !== all, stop.signal);
+      else break;
+    }
+  } catch (error) {
+    if (error !== stop.signal.reason) fail(error);
+  }
+  await Promise.all(running.values());
+  await state.close();
+  if (failures.length > 0) throw failures[0];
+}
+
+/** An audience keeps its directory when it is renamed. */
+function directoryFor(root: string, tag: string, name: string, { dryRun }: SyncFlags): string {
+  const parent = new Disk(new Disk(root).resolve(privateDirectory));
+  if (!parent.exists && !dryRun) mkdirSync(parent.root);
+  const synced = [...parent.list().blocked];
+  const own = synced.find((each) => new Disk(join(parent.root, each)).owner?.startsWith(`${tag} `));
+  return within(
+    privateDirectory,
+    own ?? freePath("", name, "", (each) => synced.map(fold).includes(fold(each))),
+  );
+}

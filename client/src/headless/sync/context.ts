@@ -1,0 +1,58 @@
+/** What the parts of one folder's sync share. */
+import { KvFailure } from "@skein/shared/device/kv.ts";
+import type { LiveSpace } from "../../runtime/compose/space.ts";
+import type { Disk } from "./disk.ts";
+import type { AttachmentRecord, Listing, NoteRecord } from "./records.ts";
+import type { Table } from "./state.ts";
+
+export interface SyncOptions {
+  readonly space: LiveSpace;
+  readonly disk: Disk;
+  readonly isDryRun: boolean;
+  /** How long a pass waits for attachments that nobody is sending. */
+  readonly patienceMs: number;
+  /** Ends a pass after its current batch. */
+  readonly signal: AbortSignal;
+  /** Runs a task that appends to the log. */
+  readonly write: (task: () => Promise<unknown>) => Promise<unknown>;
+  readonly onChange: (action: string, path: string) => void;
+  readonly onProblem: (path: string, message: string) => void;
+}
+
+export interface Context extends SyncOptions {
+  readonly records: Table<NoteRecord>;
+  readonly attachments: Table<AttachmentRecord>;
+  listing: Listing;
+}
+
+/** Records must never be more durable than the files that they describe. */
+export async function commit({ isDryRun, disk, records, attachments }: Context): Promise<void> {
+  if (isDryRun) return;
+  disk.flush();
+  await attachments.commit();
+  await records.commit();
+}
+
+/** A problem with one file does not stop the others. */
+export async function attempt<Result>(
+  { onProblem }: Context,
+  path: string,
+  task: () => Result | Promise<Result>,
+): Promise<Result | undefined> {
+  try {
+    return await task();
+  } catch (error) {
+    if (error instanceof KvFailure || !(error instanceof Error)) throw error;
+    onProblem(path, error.message);
+    return undefined;
+  }
+}
+
+export function* batchesOf<Item>(
+  items: readonly Item[],
+  size: number,
+  { signal }: Context,
+): Generator<Item[]> {
+  for (let at = 0; at < items.length && !signal.aborted; at += size)
+    yield items.slice(at, at + size);
+}

@@ -1,0 +1,230 @@
+/** All access to the synced folder. Paths are relative, and none may pass through a symbolic link. */
+import { createHash, randomUUID } from "node:crypto";
+import * as fs from "node:fs";
+import { open, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { setTimeout as pause } from "node:timers/promises";
+import { splitName } from "../../model/export/file-names.ts";
+import { folderOf, nameOf } from "../../model/import/vault-map.ts";
+import { SkeinError } from "../../sdk/errors.ts";
+import { markdownBytesMax } from "../../sdk/notes.ts";
+import { decodeFile } from "./encoding.ts";
+import { fold, freePath, stepsTo, within } from "./paths.ts";
+import type { FileInfo, Listing } from "./records.ts";
+
+export interface TextFile extends FileInfo {
+  readonly bytes: Uint8Array;
+  readonly text: string;
+}
+
+/** How long a file must rest before it is read. */
+export const settleMs = 100;
+/** How long an editor may leave a file missing or cut short while it saves. */
+export const savingMs = 1_500;
+const readAttemptsMax = 30;
+/** Never part of the space, even in a copy that has lost its hidden files. */
+export const privateDirectory = "Skein private";
+const ownerPath = ".skein/owner";
+
+export const isHidden = (path: string): boolean => /(?:^|\/)\./u.test(path);
+
+export class Disk {
+  readonly root: string;
+  readonly #touched = new Set<string>();
+
+  /** @param root without symbolic links. */
+  constructor(root: string) {
+    this.root = root;
+  }
+
+  get exists(): boolean {
+    return statOf(this.root)?.isDirectory() === true;
+  }
+
+  /** Names the space and device that sync this folder. */
+  get owner(): string | undefined {
+    return this.info(ownerPath) && fs.readFileSync(this.resolve(ownerPath), "utf8");
+  }
+
+  async claim(owner: string): Promise<void> {
+    for (const [path, text] of [
+      [".skein/.gitignore", "*\n"],
+      [ownerPath, owner],
+    ] as const)
+      this.replace(await this.stage(Buffer.from(text), path), path, this.info(path));
+    this.flush();
+  }
+
+  resolve(path: string): string {
+    for (const step of ["", ...stepsTo(path)]) {
+      if (nameOf(step) === ".." || statOf(join(this.root, step))?.isSymbolicLink())
+        throw new SkeinError(
+          "storage",
+          `${step || this.root} is a symbolic link, which is not followed.`,
+        );
+    }
+    return join(this.root, path);
+  }
+
+  /** Undefined unless it is a regular file. */
+  info(path: string): FileInfo | undefined {
+    const stats = statOf(join(this.root, path));
+    return stats?.isFile() ? infoOf(stats) : undefined;
+  }
+
+  list(): Listing {
+    const listing: Listing = {
+      files: new Map(),
+      directories: new Set(),
+      blocked: new Set([privateDirectory]),
+    };
+    const queue = this.exists ? [""] : [];
+    for (const directory of queue) {
+      try {
+        const names = fs.readdirSync(join(this.root, directory));
+        if (directory !== "" && (names.includes(".skein") || names.includes("peer.db"))) {
+          listing.blocked.add(directory);
+          continue;
+        }
+        for (const name of names.filter((each) => !isHidden(each))) {
+          const path = within(directory, name);
+          if (fold(path) === fold(privateDirectory)) continue;
+          const stats = statOf(join(this.root, path));
+          if (stats?.isFile()) listing.files.set(path, infoOf(stats));
+          else if (stats?.isDirectory()) queue.push(path);
+          else if (stats) listing.blocked.add(path);
+        }
+        if (directory !== "") listing.directories.add(directory);
+      } catch (error) {
+        if (directory === "") throw error;
+        listing.blocked.add(directory);
+      }
+    }
+    return listing;
+  }
+
+  /** Waits until a save in progress has ended. @param before its last synced text. */
+  async read(path: string, before = ""): Promise<TextFile | undefined> {
+    for (let attempt = 0; attempt < readAttemptsMax; attempt++) {
+      const info = this.info(path);
+      if (info === undefined) return undefined;
+      if (info.size > markdownBytesMax)
+        throw new SkeinError("invalid-input", `It is larger than ${markdownBytesMax / 1e6} MB.`);
+      const bytes = fs.readFileSync(this.resolve(path));
+      const text = decodeFile(bytes);
+      const restMs = text === before ? 0 : before.startsWith(text) ? savingMs : settleMs;
+      const leftMs = restMs - Math.abs(Date.now() - info.modifiedMs);
+      if (leftMs <= 0 && this.info(path)?.stamp === info.stamp) return { ...info, bytes, text };
+      await pause(Math.max(0, Math.min(leftMs, settleMs)) + 1);
+    }
+    throw new SkeinError("storage", "It is still being written.");
+  }
+
+  async hash(path: string): Promise<string> {
+    const hash = createHash("sha256");
+    for await (const chunk of fs.createReadStream(this.resolve(path))) hash.update(chunk as Buffer);
+    return hash.digest("hex");
+  }
+
+  /** Writes the next content of `path` to a hidden file, and returns that file's path. */
+  async stage(bytes: Uint8Array | AsyncIterable<Uint8Array>, path: string): Promise<string> {
+    const staged = `.skein/${randomUUID()}.tmp`;
+    const mode = statOf(this.resolve(path))?.mode;
+    const handle = await open(this.#prepare(staged), "wx");
+    try {
+      if (mode !== undefined) await handle.chmod(Number(mode) & 0o777);
+      await writeFile(handle, bytes);
+      await handle.sync();
+    } finally {
+      await handle.close();
+    }
+    return staged;
+  }
+
+  /** False if `path` is no longer as expected. Synchronous, to leave an editor the least time in between. */
+  replace(source: string, path: string, expected: FileInfo | undefined): boolean {
+    const [from, to] = [this.#prepare(source), this.#prepare(path)];
+    const stats = statOf(to);
+    if ((stats && infoOf(stats).stamp) !== expected?.stamp) return false;
+    fs.renameSync(from, to);
+    return true;
+  }
+
+  /** Never overwrites. Removes the directories that it leaves empty. */
+  move(from: string, to: string): boolean {
+    // Where case is ignored, the new name already shows the same file.
+    const itself = fold(from) === fold(to) && this.info(to) ? this.info(from) : undefined;
+    if (!this.info(from) || !this.replace(from, to, itself)) return false;
+    for (const directory of stepsTo(folderOf(from)).reverse())
+      if (fs.readdirSync(this.resolve(directory)).length === 0)
+        fs.rmdirSync(this.resolve(directory));
+    return true;
+  }
+
+  trash(path: string): boolean {
+    const isTaken = (each: string): boolean => statOf(this.resolve(each)) !== undefined;
+    return this.move(
+      path,
+      freePath(folderOf(`.trash/${path}`), ...splitName(nameOf(path)), isTaken),
+    );
+  }
+
+  /** No committed record may name a staged file any more. */
+  clearStaged(): void {
+    for (const name of fs.readdirSync(this.resolve(".skein")))
+      if (name.endsWith(".tmp")) fs.rmSync(join(this.root, ".skein", name));
+  }
+
+  /** Makes new and changed names durable. Windows cannot flush a directory. */
+  flush(): void {
+    for (const directory of process.platform === "win32" ? [] : this.#touched) {
+      if (statOf(directory) === undefined) continue;
+      const descriptor = fs.openSync(directory, "r");
+      try {
+        fs.fsyncSync(descriptor);
+      } catch (error) {
+        // Nor can some network drives.
+        if ((error as NodeJS.ErrnoException).code !== "EINVAL") throw error;
+      } finally {
+        fs.closeSync(descriptor);
+      }
+    }
+    this.#touched.clear();
+  }
+
+  /** Creates the directories above it, but never the root. */
+  #prepare(path: string): string {
+    const resolved = this.resolve(path);
+    this.#touched.add(this.root);
+    for (const step of stepsTo(folderOf(path))) {
+      const directory = join(this.root, step);
+      if (statOf(directory) === undefined) fs.mkdirSync(directory);
+      this.#touched.add(directory);
+    }
+    return resolved;
+  }
+}
+
+function statOf(path: string): fs.BigIntStats | undefined {
+  try {
+    return fs.lstatSync(path, { bigint: true, throwIfNoEntry: false });
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === "ENOTDIR") return undefined;
+    throw error;
+  }
+}
+
+const infoOf = ({
+  ino,
+  size,
+  birthtimeNs,
+  mtimeNs,
+  ctimeNs,
+  mtimeMs,
+}: fs.BigIntStats): FileInfo => ({
+  // Inode numbers are reused at once.
+  identity: `${ino} ${birthtimeNs || mtimeNs}`,
+  stamp: `${ino} ${size} ${mtimeNs} ${ctimeNs}`,
+  size: Number(size),
+  modifiedMs: Number(mtimeMs),
+});

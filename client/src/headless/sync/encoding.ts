@@ -1,0 +1,32 @@
+/** Reads a note's file, and writes it again with the same encoding and line endings. */
+import { textOfBytes } from "../../model/import/text-of-file.ts";
+import { SkeinError } from "../../sdk/errors.ts";
+import { alignLines } from "./align.ts";
+
+/** With LF line endings and no byte order mark. A guess could corrupt the file when it is written. */
+export function decodeFile(bytes: Uint8Array): string {
+  const read = textOfBytes(bytes);
+  if (read !== undefined && read.guessed === undefined) return read.text;
+  throw new SkeinError("invalid-input", "It is not UTF-8 or UTF-16 text. Save it as UTF-8.");
+}
+
+export function encodeLike(original: Uint8Array, text: string): Uint8Array {
+  const old = decodeFile(original);
+  const decode = (name: string): string =>
+    new TextDecoder(name, { ignoreBOM: true }).decode(original);
+  const isUsed = (name: string): boolean =>
+    decode(name)
+      .replace(/^\uFEFF+/u, "")
+      .replaceAll(/\r\n?/gu, "\n") === old;
+  const encoding = ["utf-8", "utf-16le", "utf-16be"].find(isUsed) ?? "utf-8";
+  const raw = decode(encoding);
+  const endings = raw.match(/\r\n?|\n/gu) ?? [];
+  const lines = text.split("\n");
+  const origins = new Set(endings).size > 1 ? alignLines(lines, old.split("\n")) : [];
+  const ended = lines.map((line, at) =>
+    at === lines.length - 1 ? line : line + (endings[origins[at] ?? 0] ?? endings[0] ?? "\n"),
+  );
+  const mark = /^\uFEFF*/u.exec(raw)?.[0] ?? "";
+  const bytes = Buffer.from(mark + ended.join(""), encoding === "utf-8" ? "utf8" : "utf16le");
+  return encoding === "utf-16be" ? bytes.swap16() : bytes;
+}

@@ -1,0 +1,181 @@
+/** Syncs one space with one folder, a pass at a time (docs/design/folder-sync.md). */
+import { mkdirSync } from "node:fs";
+import type { Kv } from "@skein/shared/device/kv.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import { SkeinError } from "../../sdk/errors.ts";
+import { commit, type Context, type SyncOptions } from "./context.ts";
+import { versionOf } from "./note-store.ts";
+import { observe, vanished } from "./observe.ts";
+import { plan, type Step } from "./plan.ts";
+import { Table } from "./state.ts";
+import { labelOf, StepRunner } from "./steps.ts";
+import { TextSync } from "./text-sync.ts";
+
+/** Restoring, moving and renaming one note takes three. */
+const roundsMax = 6;
+
+export class FolderSync {
+  readonly #context: Context;
+  readonly #text: TextSync;
+  readonly #owner: string;
+  readonly #unsent = new Set<DocumentId>();
+  #isClaimed = false;
+
+  constructor(kv: Kv, options: SyncOptions) {
+    const { space, disk } = options;
+    const scope = `${space.tag} ${disk.root}`;
+    this.#context = {
+      ...options,
+      records: new Table(kv, "notes", scope),
+      attachments: new Table(kv, "attachments", scope),
+      listing: disk.list(),
+    };
+    this.#text = new TextSync(this.#context);
+    this.#owner = `${space.tag} ${space.core.replica}\n`;
+  }
+
+  /** Loads the records, and finds out what became of the steps that the last run had begun. */
+  async open(restores: boolean): Promise<void> {
+    const { records, attachments, disk, space, listing, isDryRun } = this.#context;
+    await Promise.all([records.load(), attachments.load()]);
+    if (!disk.exists && !restores && records.all().length > 0)
+      throw vanished(disk.root, "is missing");
+    if (!disk.exists && !isDryRun) mkdirSync(disk.root);
+    const { owner } = disk;
+    if (owner?.startsWith(`${space.tag} `) === false) {
+      throw new SkeinError(
+        "invalid-input",
+        `${disk.root} is synced with another space. To share its files with this one, delete its .skein folder.`,
+      );
+    }
+    await space.core.untilApplied(space.core.head.get());
+    await space.catalog.untilCurrent();
+    for (const { id, incoming, moving, gone, identity, path } of records.all()) {
+      // Another device has synced the folder since, so these records are out of date.
+      if (owner !== undefined && owner !== this.#owner) records.delete(id);
+      if (incoming) {
+        const isWritten =
+          owner === undefined
+            ? disk.info(path)?.identity === incoming.identity
+            : !disk.info(incoming.staged);
+        records.update(id, {
+          incoming: undefined,
+          ...(isWritten && { base: incoming.base, identity: incoming.identity }),
+        });
+      }
+      if (moving) {
+        const [from, to] = [listing.files.get(path), listing.files.get(moving.path)];
+        const isMoved = to !== undefined && (from === undefined || to.identity === identity);
+        records.update(id, { moving: undefined, ...(isMoved && moving) });
+      }
+      if (gone === "deleting")
+        records.update(id, { gone: space.tree.get().is("trashed", id) ? "deleted" : undefined });
+    }
+    await commit(this.#context);
+    this.#text.relink(new Map());
+  }
+
+  /** Compares everything. @param changed notes to read even if they look unchanged. */
+  async syncAll(restores = false, changed: ReadonlySet<DocumentId> = new Set()): Promise<void> {
+    const context = this.#context;
+    const { records, space, disk } = context;
+    await space.catalog.catchUp();
+    await this.#text.recover();
+    let texts: ReadonlyMap<string, string> | undefined;
+    for (let round = 0; round < roundsMax; round++) {
+      const observed = await observe(context, restores);
+      texts ??= observed.texts;
+      const steps = plan(observed);
+      if (context.isDryRun) {
+        this.#preview(steps);
+        break;
+      }
+      await this.#claim();
+      if (steps.length === 0 || !(await new StepRunner(context, observed, this.#text).run(steps)))
+        break;
+    }
+    this.#text.relink(texts ?? new Map());
+    const tree = space.tree.get();
+    const due: DocumentId[] = [];
+    for (const record of records.all()) {
+      const { id, path, gone, stamp, version } = record;
+      if (gone || !tree.get(id) || tree.is("trashed", id)) continue;
+      if (record.unsent) this.#unsent.add(id);
+      const isSame =
+        stamp !== undefined &&
+        stamp === context.listing.files.get(path)?.stamp &&
+        version === (await versionOf(space, id));
+      if (!isSame || changed.has(id) || this.#text.hasStaleLinks(record)) due.push(id);
+    }
+    await this.#syncTexts(due);
+    if (!context.isDryRun) disk.clearStaged();
+  }
+
+  /** Costs the same in a folder of any size, unless files have appeared, moved or gone. */
+  async syncSome(paths: Iterable<string>, notes: Iterable<DocumentId>): Promise<void> {
+    const { records, disk, listing } = this.#context;
+    const due = new Set([...notes].filter((id) => records.get(id)));
+    let isSimple = disk.owner === this.#owner;
+    let replaced = 0;
+    for (const path of new Set([
+      ...paths,
+      ...[...due].flatMap((id) => records.get(id)?.path ?? []),
+    ])) {
+      const [record, info] = [records.at(path), disk.info(path)];
+      if (record && info) {
+        due.add(record.id);
+        listing.files.set(path, info);
+        if (info.identity !== record.identity) replaced++;
+      } else if (record || info || listing.files.has(path) || listing.directories.has(path))
+        isSimple = false;
+    }
+    // Two replaced files may have swapped names.
+    if (!isSimple || replaced > 1 || [...due].some((id) => records.get(id)?.gone))
+      return this.syncAll(false, due);
+    await this.#syncTexts([...due]);
+  }
+
+  /** Whether the next pass can learn that an edit has left this device. */
+  get hasUnsent(): boolean {
+    return this.#unsent.size > 0;
+  }
+
+  async #syncTexts(ids: readonly DocumentId[]): Promise<void> {
+    const { records, space } = this.#context;
+    await this.#text.sync(ids);
+    for (const id of ids) if (records.get(id)?.unsent) this.#unsent.add(id);
+    const [{ equal, missing, coming }, { storedTo }] = [space.sync.get(), space.core.sent.get()];
+    if (this.hasUnsent && equal && missing + coming === 0) {
+      await space.catalog.catchUp();
+      for (const id of this.#unsent) {
+        if ((records.get(id)?.unsent ?? 0) > storedTo) continue;
+        this.#unsent.delete(id);
+        // Whoever trashes the note from now on can have seen the edit.
+        if (!space.tree.get().is("trashed", id)) records.update(id, { unsent: undefined });
+      }
+    }
+    await commit(this.#context);
+  }
+
+  async #claim(): Promise<void> {
+    const { disk } = this.#context;
+    if (!disk.exists) throw vanished(disk.root, "is missing");
+    if (disk.owner !== this.#owner) {
+      if (this.#isClaimed && disk.owner !== undefined)
+        throw new SkeinError("folder-in-use", `Another device has started to sync ${disk.root}.`);
+      await disk.claim(this.#owner);
+    }
+    this.#isClaimed = true;
+  }
+
+  /** Records change in memory only, so that the texts can be compared next. */
+  #preview(steps: readonly Step[]): void {
+    const { records, onChange } = this.#context;
+    for (const step of steps) {
+      const label = labelOf(step, this.#context);
+      if (label !== undefined) onChange(step.kind, label);
+      if (step.kind === "pair") records.put(step);
+      if (step.kind === "move note") records.update(step.id, { path: step.path, gone: undefined });
+    }
+  }
+}

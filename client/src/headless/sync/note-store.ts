@@ -1,0 +1,144 @@
+/** Reads notes, and edits them in two steps so that an edit can be journalled before it enters the log. */
+import { createHash } from "node:crypto";
+import { NoteAuthors } from "@skein/shared/device/authored-updates.ts";
+import { stores } from "@skein/shared/device/stores.ts";
+import { documentRow } from "@skein/shared/device/tail-rows.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import { markInitialText } from "@skein/shared/note/initial-text.ts";
+import { noteContent, noteSchemaVersion, schemaOf } from "@skein/shared/note/note-schema.ts";
+import { type NoteOperation, NoteSession } from "@skein/shared/note/note-session.ts";
+import * as Y from "yjs";
+import { type Content, keyOf } from "../../model/content/content.ts";
+import { LiveContent } from "../../model/content/live-content.ts";
+import { mergeWithMoves } from "../../model/content/merge-moves.ts";
+import type { LiveSpace } from "../../runtime/compose/space.ts";
+import { noteEntries } from "../../runtime/notes/note-entries.ts";
+import type { NotePeer } from "../../runtime/notes/note-peers.ts";
+import { SkeinError } from "../../sdk/errors.ts";
+import { textEdit } from "../../sdk/note-text.ts";
+import type { Outgoing } from "./records.ts";
+
+export interface Draft {
+  readonly outgoing: Outgoing;
+  append(): Promise<void>;
+}
+
+export interface StoredNote {
+  readonly content: Content;
+  readonly digest: string;
+  readonly hasMovedAway: boolean;
+}
+
+/** Changes with every update of the note. */
+export async function versionOf({ core }: LiveSpace, id: DocumentId): Promise<string> {
+  const row = await core.device.kv.read([stores.documents], (tx) => documentRow(tx, core.tag, id));
+  return `${row.last} ${row.changedMs}`;
+}
+
+export const readNote = (space: LiveSpace, id: DocumentId): Promise<StoredNote> =>
+  withSession(space, id, undefined, ({ doc }) => {
+    const content = contentIn(doc);
+    const digest = createHash("sha256").update(keyOf(content)).digest("base64");
+    const hasMovedAway = [...doc.getMap("bases").keys()].some((key) => key.endsWith("/labels"));
+    return { content, digest, hasMovedAway };
+  });
+
+/** Undefined if nothing changes. */
+export function draftEdit(
+  space: LiveSpace,
+  id: DocumentId,
+  change: (content: Content, doc: Y.Doc) => Content,
+): Promise<Draft | undefined> {
+  const operations: NoteOperation<NotePeer>[] = [];
+  const { core, notePeers } = space;
+  return withSession(space, id, operations, (session) => {
+    if (schemaOf(session.doc) > noteSchemaVersion)
+      throw new SkeinError("read-only", "Update Skein to edit this note.");
+    const isNew = session.doc.store.clients.size === 0;
+    const snapshot = session.snapshot();
+    const live = new LiveContent(noteContent(session.doc));
+    live.put(change(live.content, session.doc), undefined, textEdit);
+    live.close();
+    if (isNew && session.doc.store.clients.size > 0) markInitialText(session.doc);
+    session.flush();
+    const end = session.resumable();
+    if (snapshot === undefined || end === undefined || operations.length === 0) return undefined;
+    return {
+      outgoing: {
+        snapshot,
+        client: end.peer.client,
+        updates: operations.map(({ update }) => update),
+      },
+      async append() {
+        await Promise.all(
+          noteEntries(operations).map((build) => core.append(id, build, { shares: true })),
+        );
+        notePeers.giveBack(id, end.peer, end.clock, core.head.get());
+      },
+    };
+  });
+}
+
+/** The part of an interrupted edit that did not reach the log. */
+export const draftRest = (
+  space: LiveSpace,
+  id: DocumentId,
+  { snapshot, client, updates }: Outgoing,
+): Promise<Draft | undefined> =>
+  draftEdit(space, id, (content, doc) => {
+    const replay = new NoteSession({
+      clock: space.core.device.env.clock,
+      emit: () => {},
+      snapshot,
+    });
+    const rest = updates.map((update) => ({ client, update }));
+    while (rest.length > 0 && Y.getState(replay.doc.store, client) < Y.getState(doc.store, client))
+      replay.receive(rest.splice(0, 1));
+    const reached = contentIn(replay.doc);
+    replay.receive(rest);
+    const wanted = contentIn(replay.doc);
+    replay.close();
+    return mergeWithMoves(reached, wanted, content);
+  });
+
+function contentIn(doc: Y.Doc): Content {
+  const live = new LiveContent(noteContent(doc));
+  const { content } = live;
+  live.close();
+  return content;
+}
+
+/** @param operations receives the edits. Without it, the note is only read. */
+async function withSession<Result>(
+  { core, notePeers }: LiveSpace,
+  id: DocumentId,
+  operations: NoteOperation<NotePeer>[] | undefined,
+  task: (session: NoteSession<NotePeer>) => Result,
+): Promise<Result> {
+  const { models, env, suite } = core.device;
+  const { snapshot, updates, pending } = await models.document(core.tag, id);
+  if (pending) throw new SkeinError("unreachable", "The note has not arrived yet.");
+  let damage: string | undefined;
+  const session: NoteSession<NotePeer> = new NoteSession<NotePeer>({
+    clock: env.clock,
+    snapshot: snapshot?.bytes,
+    tail: new NoteAuthors(suite, id).authored(updates),
+    ...(operations && { nextPeer: () => notePeers.next(id) }),
+    emit: (effect) => {
+      if (effect.kind === "omitted") damage = effect.reasons.join("; ");
+      else if (effect.kind === "ended") damage = effect.reason;
+      else if (effect.kind === "persist") {
+        operations?.push(...effect.operations);
+        session.persisted();
+      }
+    },
+  });
+  try {
+    const result = task(session);
+    if (damage !== undefined)
+      throw new SkeinError("storage", `The note cannot be synced: ${damage}.`);
+    return result;
+  } finally {
+    session.close();
+  }
+}

@@ -1,0 +1,100 @@
+/** Collects what the plan needs to know about the folder and the space. */
+import { setTimeout as pause } from "node:timers/promises";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { NoteTree } from "@skein/shared/space/note-tree.ts";
+import { SkeinError } from "../../sdk/errors.ts";
+import { attempt, type Context } from "./context.ts";
+import { savingMs } from "./disk.ts";
+import { locateFiles } from "./locate.ts";
+import { readNote, versionOf } from "./note-store.ts";
+import { isNotePath } from "./paths.ts";
+import type { ListedNote, Observed } from "./plan.ts";
+
+/** Members decide how deep the tree is. */
+const depthMax = 100;
+
+export function titlesTo(tree: NoteTree, id: DocumentId | undefined): string[] {
+  const titles: string[] = [];
+  for (let at = id; at !== undefined && titles.length < depthMax; at = tree.parentOf(at))
+    titles.unshift(tree.get(at)?.title ?? "");
+  return titles;
+}
+
+export const vanished = (root: string, what: string): SkeinError =>
+  new SkeinError(
+    "not-found",
+    `${root} ${what}. Nothing was deleted. Put it back, or pass --restore to write the notes again.`,
+  );
+
+export async function observe(context: Context, restores: boolean): Promise<Observed> {
+  const { space, disk } = context;
+  const records = context.records.all();
+  const located = await listAtRest(context, restores);
+  const { listing } = context;
+  const tree = space.tree.get();
+  const notes = new Map<DocumentId, ListedNote>();
+  for (const { id, kind, title } of tree.notes.toSorted((a, b) => a.createdMs - b.createdMs)) {
+    if (kind === "folder") continue;
+    notes.set(id, {
+      place: { folders: titlesTo(tree, tree.parentOf(id)), title },
+      isTrashed: tree.is("trashed", id),
+    });
+  }
+
+  const settled = new Set(
+    [...located].flatMap(([id, path]) => (tree.is("trashed", id) ? [] : [path])),
+  );
+  const texts = new Map<string, string>();
+  for (const path of listing.files.keys()) {
+    if (!isNotePath(path) || settled.has(path)) continue;
+    const file = await attempt(context, path, () => disk.read(path));
+    if (file) texts.set(path, file.text);
+  }
+
+  const [edited, movedAway] = [new Set<DocumentId>(), new Set<DocumentId>()];
+  const found = texts.size > 0 ? locateFiles(records, listing, texts) : located;
+  for (const { id, path, base, gone, version, digest } of records) {
+    const mayBeRestored = found.has(id)
+      ? tree.is("trashed", id)
+      : base && gone !== "trashed" && version !== (await versionOf(space, id));
+    if (!mayBeRestored || !notes.has(id)) continue;
+    const note = await attempt(context, path, () => readNote(space, id));
+    if (note ? note.digest !== digest : !gone) edited.add(id);
+    if (note?.hasMovedAway) movedAway.add(id);
+  }
+  const erased = space.deletedNotes.get();
+  return {
+    records,
+    notes,
+    listing,
+    texts,
+    edited,
+    movedAway,
+    erased,
+    restores: restores || !space.core.mayWrite,
+  };
+}
+
+/** A file counts as deleted once it has stayed away and no more are disappearing. */
+async function listAtRest(context: Context, restores: boolean): Promise<Map<DocumentId, string>> {
+  const { disk, space } = context;
+  const records = context.records.all();
+  const tree = space.tree.get();
+  const written = records.filter(
+    ({ id, base, gone }) => base && !gone && tree.get(id) && !tree.is("trashed", id),
+  );
+  for (let awaited = new Set<unknown>(); ; await pause(savingMs)) {
+    context.listing = disk.list();
+    const located = locateFiles(records, context.listing);
+    const missing = written.filter(({ id }) => !located.has(id));
+    if (restores || missing.length === 0) return located;
+    if (missing.every((record) => awaited.has(record))) {
+      if (![...context.listing.files.keys()].some(isNotePath))
+        throw vanished(disk.root, disk.exists ? "has no notes any more" : "is missing");
+      if (disk.owner === undefined)
+        throw vanished(disk.root, "has lost files and its .skein folder");
+      return located;
+    }
+    awaited = new Set(missing);
+  }
+}

@@ -1,0 +1,58 @@
+/** Gives notes paths that are valid and distinct on every system. */
+import { getOrInsert } from "@skein/shared/bytes/maps.ts";
+import { fileNames } from "../../model/export/file-names.ts";
+import { nameOf } from "../../model/import/vault-map.ts";
+import type { Listing, NoteRecord, Place } from "./records.ts";
+
+export const fold = (path: string): string => path.normalize("NFC").toLowerCase();
+export const isNotePath = (path: string): boolean => /\.md$/iu.test(path);
+export const titleOf = (path: string): string => nameOf(path).slice(0, -".md".length);
+export const within = (directory: string, name: string): string =>
+  directory === "" ? name : `${directory}/${name}`;
+export const isSamePlace = (a: Place, b: Place): boolean =>
+  a.title === b.title && JSON.stringify(a.folders) === JSON.stringify(b.folders);
+
+/** `a`, `a/b` and `a/b/c` for `a/b/c`. */
+export const stepsTo = (path: string): string[] =>
+  path === "" ? [] : path.split("/").map((_, at, parts) => parts.slice(0, at + 1).join("/"));
+
+export function freePath(
+  directory: string,
+  title: string,
+  ending: string,
+  isTaken: (path: string) => boolean,
+): string {
+  const base = within(directory, fileNames()(title));
+  for (let number = 1; ; number++) {
+    const path = `${number === 1 ? base : `${base} ${number}`}${ending}`;
+    if (!isTaken(path)) return path;
+  }
+}
+
+/** Some systems limit the length of a path. */
+const depthMax = 12;
+
+/** Returns the directory for a chain of folder titles. A directory that exists keeps its spelling. */
+export function directoriesFor(
+  records: readonly NoteRecord[],
+  listing: Listing,
+): (folders: readonly string[]) => string {
+  const known = new Map<string, string>([["[]", ""]]);
+  for (const { path, place, gone } of records) {
+    const steps = stepsTo(path).slice(0, -1);
+    if (gone || steps.length !== place.folders.length) continue;
+    for (const [at, step] of steps.entries())
+      known.set(JSON.stringify(place.folders.slice(0, at + 1)), step);
+  }
+  const spellings = new Map(Array.from(listing.directories, (path) => [fold(path), path]));
+  const taken = new Set([...listing.files.keys(), ...listing.blocked].map(fold));
+  const directoryOf = (folders: readonly string[]): string =>
+    getOrInsert(known, JSON.stringify(folders), () => {
+      const [above, title = ""] = [directoryOf(folders.slice(0, -1)), folders.at(-1)];
+      if (listing.directories.has(within(above, title))) return within(above, title);
+      if (folders.length > depthMax) return above;
+      const path = freePath(above, title, "", (each) => taken.has(fold(each)) || isNotePath(each));
+      return getOrInsert(spellings, fold(path), () => path);
+    });
+  return directoryOf;
+}

@@ -1,0 +1,78 @@
+/** What the sync remembers between runs (docs/design/folder-sync.md). */
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { Found } from "../../model/export/surroundings.ts";
+
+export interface Place {
+  /** Titles, from the top. */
+  readonly folders: readonly string[];
+  readonly title: string;
+}
+
+/**
+ * What each link in a text led to, by `linkKey`. A link without a target is `wanted` if it was typed in this
+ * folder, and `foreign` if it came from the note. Otherwise a member could fetch a file by typing its name.
+ */
+export type Links = ReadonlyMap<string, Found | "wanted" | "foreign">;
+
+/** The last synced version of a file. */
+export interface Base {
+  readonly text: string;
+  readonly links: Links;
+  readonly aliases: readonly string[];
+}
+
+/** An edit on its way into the log. */
+export interface Outgoing {
+  readonly snapshot: Uint8Array;
+  readonly client: number;
+  readonly updates: readonly Uint8Array[];
+}
+
+export interface NoteRecord {
+  readonly id: DocumentId;
+  readonly path: string;
+  /** The note's place when the file got its path. The path stays until the place changes. */
+  readonly place: Place;
+  readonly base?: Base | undefined;
+  /** See `FileInfo`. */
+  readonly identity?: string | undefined;
+  readonly stamp?: string | undefined;
+  /** Of the note when the file last had all of it. */
+  readonly version?: string | undefined;
+  readonly digest?: string | undefined;
+  /** The log position of an edit that no other party is known to have. */
+  readonly unsent?: number | undefined;
+  /** `deleted` in the folder, or `trashed` in the space. */
+  readonly gone?: "deleting" | "deleted" | "trashed" | undefined;
+  readonly outgoing?: Outgoing | undefined;
+  /** The file has this base once `staged` no longer exists. */
+  readonly incoming?:
+    | { readonly staged: string; readonly base: Base; readonly identity: string }
+    | undefined;
+  readonly moving?: { readonly path: string; readonly place: Place } | undefined;
+}
+
+export interface AttachmentRecord {
+  readonly id: string;
+  readonly path: string;
+  readonly found: Found & { readonly kind: "file" };
+  /** Undefined until it is downloaded. */
+  readonly hash?: string | undefined;
+  readonly stamp?: string | undefined;
+}
+
+export interface FileInfo {
+  /** Stays the same when the file is renamed. */
+  readonly identity: string;
+  /** Changes when it is written. */
+  readonly stamp: string;
+  readonly size: number;
+  readonly modifiedMs: number;
+}
+
+export interface Listing {
+  readonly files: Map<string, FileInfo>;
+  readonly directories: Set<string>;
+  /** Links, unreadable directories and other synced folders. Nothing in them counts as deleted. */
+  readonly blocked: Set<string>;
+}

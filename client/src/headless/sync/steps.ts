@@ -1,0 +1,219 @@
+/** Carries out a plan. Each step is either safe to plan again after a crash, or recorded before it starts. */
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import { parseFrontMatter } from "../../model/import/front-matter.ts";
+import { folderOf, nameOf } from "../../model/import/vault-map.ts";
+import type { NotePlan } from "../../runtime/catalog/catalog.ts";
+import { checkWritable } from "../../sdk/channels.ts";
+import { attempt, batchesOf, commit, type Context } from "./context.ts";
+import { titlesTo } from "./observe.ts";
+import { directoriesFor, stepsTo, titleOf } from "./paths.ts";
+import type { Observed, Step } from "./plan.ts";
+import type { NoteRecord, Place } from "./records.ts";
+import { tagsOf, type TextSync } from "./text-sync.ts";
+
+const createdTogether = 1_024;
+
+interface Folder {
+  readonly id: DocumentId | undefined;
+  readonly titles: readonly string[];
+}
+
+export class StepRunner {
+  readonly #context: Context;
+  readonly #observed: Observed;
+  readonly #text: TextSync;
+  readonly #folders = new Map<string, Folder>([["", { id: undefined, titles: [] }]]);
+  /** New notes and folders that are not in the catalog yet. */
+  readonly #plans: NotePlan[] = [];
+  /** Directories that notes have left. */
+  readonly #left = new Set<string>();
+
+  constructor(context: Context, observed: Observed, text: TextSync) {
+    this.#context = context;
+    this.#observed = observed;
+    this.#text = text;
+    const tree = context.space.tree.get();
+    const directoryOf = directoriesFor(observed.records, observed.listing);
+    for (const { id, kind } of tree.notes) {
+      if (tree.is("trashed", id) || (kind !== "folder" && tree.childrenOf(id).length === 0))
+        continue;
+      const titles = titlesTo(tree, id);
+      if (!this.#folders.has(directoryOf(titles)))
+        this.#folders.set(directoryOf(titles), { id, titles });
+    }
+  }
+
+  /** False if no step succeeded. */
+  async run(steps: readonly Step[]): Promise<boolean> {
+    const context = this.#context;
+    let hasProgressed = false;
+    for (const batch of batchesOf(steps, createdTogether, context)) {
+      for (const step of batch) {
+        const label = labelOf(step, context);
+        if (!(await attempt(context, step.path, () => this.#run(step)))) continue;
+        hasProgressed = true;
+        if (label !== undefined) context.onChange(step.kind, label);
+      }
+      await this.#createPlanned();
+    }
+    await this.#trashEmptyFolders();
+    return hasProgressed;
+  }
+
+  async #run(step: Step): Promise<boolean> {
+    const { records, space, write } = this.#context;
+    if (step.kind.endsWith("note")) checkWritable(space);
+    if (step.kind === "create note") return this.#createNote(step.path);
+    const { id, path } = step;
+    const record = records.get(id);
+    // The step that was to free the path has failed.
+    if (step.kind === "pair" && (records.at(path) ?? record) !== record && records.at(path)?.base)
+      return false;
+    if (step.kind === "pair")
+      records.put({ id, path, place: step.place, outgoing: record?.outgoing });
+    else if (step.kind === "forget" || record === undefined) records.delete(id);
+    else if (step.kind === "restore note") await write(() => space.catalog.trashNote(id, false));
+    else if (step.kind === "move note") await this.#moveNote(record, path);
+    else if (step.kind === "move file") return this.#moveFile(record, path, step.place);
+    else if (step.kind === "trash note") return this.#trashNote(record);
+    else if (step.kind === "trash file") return this.#trashFile(record, path, step.hasFile);
+    return true;
+  }
+
+  #createNote(path: string): boolean {
+    const { space, records, listing } = this.#context;
+    const [text = "", file] = [this.#observed.texts.get(path), listing.files.get(path)];
+    const { icon, template, archived, createdMs = file?.modifiedMs } = parseFrontMatter(text).front;
+    const [id, title, folder] = [
+      space.catalog.newNoteId(),
+      titleOf(path),
+      this.#folderAt(folderOf(path)),
+    ];
+    this.#plans.push({
+      id,
+      title,
+      parent: folder.id,
+      tags: tagsOf(text),
+      icon,
+      template,
+      archived,
+      createdMs,
+    });
+    records.put({ id, path, place: { folders: folder.titles, title }, identity: file?.identity });
+    return true;
+  }
+
+  #folderAt(directory: string): Folder {
+    let folder = this.#folders.get(directory);
+    if (folder === undefined) {
+      const [above, title] = [this.#folderAt(folderOf(directory)), nameOf(directory)];
+      const id = this.#context.space.catalog.newNoteId();
+      this.#plans.push({ id, title, kind: "folder", parent: above.id });
+      folder = { id, titles: [...above.titles, title] };
+      this.#folders.set(directory, folder);
+    }
+    return folder;
+  }
+
+  async #createPlanned(): Promise<void> {
+    const { space, write } = this.#context;
+    await commit(this.#context);
+    if (this.#plans.length > 0) await write(() => space.catalog.createNotes(this.#plans.splice(0)));
+  }
+
+  /** Only what changed, so that a rename here and a move in the space both apply. */
+  async #moveNote({ id, path: from, place }: NoteRecord, path: string): Promise<void> {
+    const {
+      space: { catalog },
+      records,
+      write,
+    } = this.#context;
+    let { folders, title } = place;
+    if (titleOf(path) !== titleOf(from)) {
+      title = titleOf(path);
+      await write(() => catalog.renameNote(id, title));
+    }
+    if (folderOf(path) !== folderOf(from)) {
+      const folder = this.#folderAt(folderOf(path));
+      await this.#createPlanned();
+      await write(() => catalog.moveNote(id, folder.id, "last"));
+      folders = folder.titles;
+      this.#left.add(folderOf(from));
+    }
+    records.update(id, { path, place: { folders, title }, gone: undefined });
+  }
+
+  async #moveFile({ id, path: from }: NoteRecord, path: string, place: Place): Promise<boolean> {
+    const { records, disk } = this.#context;
+    if (path !== from) {
+      records.update(id, { moving: { path, place }, identity: disk.info(from)?.identity });
+      await commit(this.#context);
+      records.update(id, { moving: undefined });
+      if (!disk.move(from, path)) return false;
+    }
+    records.update(id, { path, place, version: undefined });
+    return true;
+  }
+
+  async #trashNote({ id, path, place }: NoteRecord): Promise<boolean> {
+    const { records, space, disk, listing, write } = this.#context;
+    if (disk.info(path)?.identity !== listing.files.get(path)?.identity) return false;
+    // Trashing a note takes along the notes below it, whose files are still there.
+    const tree = space.tree.get();
+    const children = tree.childrenOf(id).filter(({ trashed }) => !trashed);
+    if (children.length > 0) {
+      await write(async () => {
+        const folder = await space.createFolder(place.title, tree.parentOf(id));
+        for (const child of children) await space.catalog.moveNote(child.id, folder, "last");
+        for (const [directory, each] of this.#folders)
+          if (each.id === id) this.#folders.set(directory, { ...each, id: folder });
+      });
+    }
+    records.update(id, { gone: "deleting" });
+    await commit(this.#context);
+    await write(() => space.catalog.trashNote(id, true));
+    records.update(id, { gone: "deleted" });
+    this.#left.add(folderOf(path));
+    return true;
+  }
+
+  async #trashFile({ id }: NoteRecord, path: string, hasFile: boolean): Promise<boolean> {
+    const { records, disk, listing } = this.#context;
+    if (hasFile && this.#observed.movedAway.has(id)) {
+      // The note's new audience collects late edits from the original.
+      records.update(id, { path });
+      await this.#text.sync([id]);
+    }
+    if (hasFile && (disk.info(path)?.stamp !== listing.files.get(path)?.stamp || !disk.trash(path)))
+      return false;
+    records.update(id, { gone: "trashed", unsent: undefined });
+    // Before another note's file takes the path.
+    await commit(this.#context);
+    return true;
+  }
+
+  async #trashEmptyFolders(): Promise<void> {
+    const { space, listing, write } = this.#context;
+    for (const directory of new Set([...this.#left].flatMap(stepsTo).sort().reverse())) {
+      const [id, tree] = [this.#folders.get(directory)?.id, space.tree.get()];
+      if (id === undefined || listing.directories.has(directory) || tree.get(id)?.kind !== "folder")
+        continue;
+      if (tree.childrenOf(id).every(({ trashed }) => trashed))
+        await write(() => space.catalog.trashNote(id, true));
+    }
+  }
+}
+
+/** Undefined for a step that changes only records. */
+export function labelOf(step: Step, { records }: Context): string | undefined {
+  if (step.kind === "create note") return step.path;
+  if (
+    step.kind === "pair" ||
+    step.kind === "forget" ||
+    (step.kind === "trash file" && !step.hasFile)
+  )
+    return undefined;
+  if (!step.kind.startsWith("move")) return step.path;
+  const from = records.get(step.id)?.path;
+  return from === step.path ? undefined : `${from} -> ${step.path}`;
+}

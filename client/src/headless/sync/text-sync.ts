@@ -1,0 +1,304 @@
+/** Merges each file's edits into its note, and then the note's into the file. */
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import { tagsMax } from "@skein/shared/space/catalog-view.ts";
+import { type Content, isEqual } from "../../model/content/content.ts";
+import { documentOf } from "../../model/export/note-markdown.ts";
+import { nodesOf } from "../../model/export/space-file.ts";
+import type { Found } from "../../model/export/surroundings.ts";
+import { finishedNodes, headOf, tagsInText } from "../../model/import/foreign-text.ts";
+import { parseFrontMatter } from "../../model/import/front-matter.ts";
+import { bringer } from "../../runtime/api/bring-file.ts";
+import { checkWritable } from "../../sdk/channels.ts";
+import { SkeinError } from "../../sdk/errors.ts";
+import { editedNote, isEmptyLine, parseNote } from "../../sdk/note-text.ts";
+import { download, upload } from "./attachments.ts";
+import { closestBase, union } from "./bases.ts";
+import { attempt, batchesOf, commit, type Context } from "./context.ts";
+import type { TextFile } from "./disk.ts";
+import { encodeLike } from "./encoding.ts";
+import { FolderLinks, foundIn } from "./links.ts";
+import { type Draft, draftEdit, draftRest, readNote, versionOf } from "./note-store.ts";
+import { patchText } from "./patch-text.ts";
+import { isNotePath } from "./paths.ts";
+import type { Base, Links, NoteRecord } from "./records.ts";
+
+const batchSize = 64;
+/** Some file systems give two writes within this time the same timestamp. */
+const timestampMs = 2_000;
+/** Nobody has read and reverted a change within this time. */
+const unseenMs = 2_000;
+
+interface Pushed {
+  readonly id: DocumentId;
+  readonly file: TextFile | undefined;
+  readonly draft?: Draft | undefined;
+  /** Only in a dry run, which does not store it. */
+  readonly merged?: Content | undefined;
+}
+
+export class TextSync {
+  readonly #context: Context;
+  #links: FolderLinks;
+  #bring = bringer();
+  #replaced: { readonly id: DocumentId; readonly base: Base; readonly atMs: number }[] = [];
+
+  constructor(context: Context) {
+    this.#context = context;
+    this.#links = new FolderLinks(context, new Map());
+  }
+
+  /** Call it when paths have changed. @param texts of new files. */
+  relink(texts: ReadonlyMap<string, string>): void {
+    const aliases = Array.from(
+      texts,
+      ([path, text]) => [path, parseFrontMatter(text).front.aliases] as const,
+    );
+    this.#links = new FolderLinks(this.#context, new Map(aliases));
+  }
+
+  /** Whether a link's target has appeared, moved or changed. */
+  hasStaleLinks({ path, base }: NoteRecord): boolean {
+    const { attachments, listing, records } = this.#context;
+    return [...(base?.links ?? [])].some(([key, link]) => {
+      const target = this.#links.pathOf(key, path);
+      if (typeof link === "string") return link === "wanted" && target !== undefined;
+      if (link.kind === "note")
+        return this.#links.fileOf(link.note) && records.at(target ?? "")?.id !== link.note;
+      if (target === undefined) return false;
+      const known = attachments.at(target);
+      return known?.id !== link.file.file || known.stamp !== listing.files.get(target)?.stamp;
+    });
+  }
+
+  /** Completes edits that a crash interrupted. */
+  async recover(): Promise<void> {
+    const { records, space, isDryRun } = this.#context;
+    for (const { id, path, outgoing } of isDryRun ? [] : records.all()) {
+      if (outgoing === undefined || !space.tree.get().get(id)) continue;
+      const rest = await attempt(this.#context, path, async () => {
+        checkWritable(space);
+        return { id, file: undefined, draft: await draftRest(space, id, outgoing) };
+      });
+      if (rest === undefined) continue;
+      records.update(id, { outgoing: rest.draft?.outgoing, unsent: space.core.head.get() });
+      await this.#append([rest]);
+    }
+  }
+
+  async sync(ids: readonly DocumentId[]): Promise<void> {
+    const context = this.#context;
+    const { records, disk } = context;
+    this.#bring = bringer(context.patienceMs);
+    for (const batch of batchesOf(ids, batchSize, context)) {
+      const pushed: Pushed[] = [];
+      for (const record of batch.flatMap((id) => records.get(id) ?? [])) {
+        const result = await attempt(context, record.path, () => this.#push(record));
+        if (result) pushed.push(result);
+      }
+      await this.#append(pushed);
+      const finishes: (readonly [NoteRecord, () => void])[] = [];
+      for (const each of pushed) {
+        const record = records.get(each.id);
+        const finish =
+          record && (await attempt(context, record.path, () => this.#pull(record, each)));
+        if (record && finish) finishes.push([record, finish]);
+      }
+      await commit(context);
+      for (const [{ id, path }, finish] of finishes) {
+        records.update(id, { incoming: undefined });
+        await attempt(context, path, finish);
+      }
+      await commit(context);
+      if (!context.isDryRun) disk.clearStaged();
+    }
+  }
+
+  async #append(pushed: readonly Pushed[]): Promise<void> {
+    const {
+      records,
+      space: { core },
+      write,
+      isDryRun,
+    } = this.#context;
+    const drafts = pushed.flatMap(({ id, draft }) => (draft ? [{ id, draft }] : []));
+    if (drafts.length === 0 || isDryRun) return;
+    await commit(this.#context);
+    await write(() => Promise.all(drafts.map(({ draft }) => draft.append())));
+    await core.untilApplied(core.head.get());
+    for (const { id } of drafts)
+      records.update(id, { outgoing: undefined, unsent: core.head.get() });
+  }
+
+  async #push(record: NoteRecord): Promise<Pushed | undefined> {
+    const context = this.#context;
+    const { records, space, disk, isDryRun } = context;
+    const { id, path } = record;
+    if (record.outgoing || space.deletedNotes.get().has(id)) return undefined;
+    const file = await disk.read(path, record.base?.text);
+    if (file === undefined) return record.base ? undefined : { id, file };
+    // It was renamed into place after the folder was listed.
+    if (file.identity !== context.listing.files.get(path)?.identity) return undefined;
+    const { text, identity } = file;
+    const stamp = Date.now() - file.modifiedMs > timestampMs ? file.stamp : undefined;
+    if (text === record.base?.text && !(space.core.mayWrite && this.hasStaleLinks(record))) {
+      if (identity !== record.identity || stamp !== record.stamp)
+        records.update(id, { identity, stamp });
+      return { id, file };
+    }
+    const recent = this.#replaced.filter(
+      (each) => each.id === id && Math.abs(file.modifiedMs - each.atMs) < unseenMs,
+    );
+    const base =
+      record.base &&
+      closestBase(
+        text,
+        record.base,
+        recent.map((each) => each.base),
+      );
+    const links = await this.#resolve(record, text);
+    const given = this.#links.parse(text, (key) => foundIn(links, key));
+    if (!finishedNodes(documentOf(nodesOf(given)), headOf("", ""), { find: () => undefined }))
+      throw new SkeinError("invalid-input", "It is nested too deeply for a note.");
+    const roundTrip = (content: Content): Content => this.#links.roundTrip(content, record);
+    let merged: Content | undefined;
+    let isFirstText = false;
+    const draft = await draftEdit(space, id, (content) => {
+      isFirstText = !base && content.every(isEmptyLine);
+      if (isFirstText) return (merged = given.every(isEmptyLine) ? content : given);
+      return (merged = editedNote(content, {
+        given: base ? given : union(text.trim() === "" ? [] : roundTrip(given), roundTrip(content)),
+        base: base && this.#links.parse(base.text, (key) => foundIn(base.links, key)),
+        roundTrip,
+        memberNames: space.authors().map(({ name }) => name),
+      }));
+    });
+    if (draft) checkWritable(space);
+    if (draft && base && !isDryRun) await this.#retag(id, base.text, text);
+    if (draft && !isFirstText) context.onChange("update note", path);
+    this.#replaced = this.#replaced.filter((each) => each.id !== id);
+    records.update(id, {
+      base: baseOf(text, links),
+      identity,
+      stamp,
+      version: undefined,
+      outgoing: draft?.outgoing,
+    });
+    return { id, file, draft, merged: isDryRun ? merged : undefined };
+  }
+
+  /** A link to a note keeps its target, whatever has been renamed since. */
+  async #resolve({ id, path, base }: NoteRecord, text: string): Promise<Links> {
+    const context = this.#context;
+    const targets = new Map<string, string | undefined>();
+    this.#links.parse(text, (key) => void targets.set(key, this.#links.pathOf(key, path)));
+    const files = [...targets.values()].flatMap((target) =>
+      target && !isNotePath(target) ? [target] : [],
+    );
+    if (!base && files.length > 0)
+      await download(context, id, (await readNote(context.space, id)).content, this.#bring, files);
+    const links = new Map<string, Found | "wanted" | "foreign">();
+    for (const [key, target] of targets) {
+      const old = base?.links.get(key);
+      let link = old;
+      const found = foundIn(base?.links, key);
+      if (target !== undefined && old !== "foreign" && found?.kind !== "note") {
+        link =
+          isNotePath(target) || !context.space.core.mayWrite
+            ? this.#links.find(key, path)
+            : await attempt(context, target, () => upload(context, id, target, found));
+      }
+      links.set(key, link ?? old ?? "wanted");
+    }
+    return links;
+  }
+
+  async #retag(id: DocumentId, before: string, after: string): Promise<void> {
+    const [old, add] = [tagsOf(before), tagsOf(after)];
+    if (isEqual(old, add)) return;
+    const change = {
+      add: add.filter((tag) => !old.includes(tag)),
+      remove: old.filter((tag) => !add.includes(tag)),
+    };
+    await this.#context.write(() => this.#context.space.catalog.tagNote(id, change));
+  }
+
+  /** Stages the file's next text, and returns a function that puts it in place. */
+  async #pull(record: NoteRecord, { file, merged }: Pushed): Promise<(() => void) | undefined> {
+    const context = this.#context;
+    const { records, space, disk } = context;
+    const { id, path } = record;
+    // Before the content, so that an edit in between is not missed.
+    const version = await versionOf(space, id);
+    if (version === record.version && !this.hasStaleLinks(record)) return undefined;
+    const stored = await readNote(space, id);
+    const content = merged ?? stored.content;
+    const isComplete = await download(context, id, content, this.#bring);
+    const base = this.#nextBase(record, content);
+    const synced = { base, digest: stored.digest, version: isComplete ? version : undefined };
+    if (base.text === file?.text) {
+      records.update(id, synced);
+      return undefined;
+    }
+    const action = file ? "update file" : "create file";
+    if (context.isDryRun) return () => context.onChange(action, path);
+    const staged = await disk.stage(encodeLike(file?.bytes ?? new Uint8Array(), base.text), path);
+    const identity = disk.info(staged)?.identity ?? "";
+    records.update(id, { incoming: { staged, base, identity } });
+    return () => {
+      if (!disk.replace(staged, path, file)) return;
+      records.update(id, { ...synced, identity, stamp: undefined });
+      const atMs = Date.now();
+      this.#replaced = this.#replaced.filter((each) => atMs - each.atMs < 2 * unseenMs);
+      if (record.base) this.#replaced.unshift({ id, base: record.base, atMs });
+      context.onChange(action, path);
+    };
+  }
+
+  #nextBase(record: NoteRecord, content: Content): Base {
+    const { path, base } = record;
+    const printed = new Map<string, Found>();
+    const wanted = this.#links.print(content, record, printed);
+    const find = (key: string): Found | undefined => {
+      const old = foundIn(base?.links, key);
+      // A link to a trashed note stays as typed.
+      const isGone = old?.kind === "note" && !this.#links.fileOf(old.note);
+      return (
+        printed.get(key) ??
+        (isGone ? old : (this.#links.find(key, path) ?? (old?.kind === "file" ? old : undefined)))
+      );
+    };
+    const reprint = (text: string): string =>
+      this.#links.print(this.#links.parse(text, find), record);
+    let text = base?.text ?? reprint(wanted);
+    if (base && text !== wanted && reprint(text) !== wanted) {
+      // Printing can lose a detail once. After that the text is stable.
+      const [before, after] = [reprint(reprint(text)), reprint(wanted)];
+      const right = [after, reprint(after)];
+      if (!right.includes(before))
+        text = patchText(text, before, after, (each) => right.includes(reprint(reprint(each))));
+    }
+    const links = new Map<string, Found | "wanted" | "foreign">();
+    this.#links.parse(
+      text,
+      (key) =>
+        void links.set(
+          key,
+          find(key) ?? (base?.links.get(key) === "wanted" ? "wanted" : "foreign"),
+        ),
+    );
+    return baseOf(text, links);
+  }
+}
+
+const baseOf = (text: string, links: Links): Base => ({
+  text,
+  links,
+  aliases: parseFrontMatter(text).front.aliases,
+});
+
+export function tagsOf(text: string): string[] {
+  const inline = /#[^\s#]/u.test(text)
+    ? tagsInText(nodesOf(parseNote(text, { find: () => undefined })))
+    : [];
+  return [...new Set([...parseFrontMatter(text).front.tags, ...inline])].slice(0, tagsMax);
+}

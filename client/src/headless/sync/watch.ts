@@ -1,0 +1,77 @@
+/** Runs a pass whenever files or notes change. */
+import { once } from "node:events";
+import { relative, sep } from "node:path";
+import { setTimeout as pause } from "node:timers/promises";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import { watch } from "chokidar";
+import type { SyncOptions } from "./context.ts";
+import { isHidden, settleMs } from "./disk.ts";
+import type { FolderSync } from "./folder-sync.ts";
+
+/** Retries what failed, and finds changes that the system did not report. */
+const rescanMs = 60_000;
+
+/** Until the signal aborts. */
+export async function watchFolder(
+  sync: FolderSync,
+  { space, disk, signal, onProblem }: SyncOptions,
+  onReady: () => void,
+): Promise<void> {
+  const { core } = space;
+  const nothing = (): { paths: Set<string>; notes: Set<DocumentId>; all: boolean } => ({
+    paths: new Set(),
+    notes: new Set(),
+    all: false,
+  });
+  let due = nothing();
+  let woken = Promise.withResolvers<void>();
+  const wake = (): void => woken.resolve();
+  const rescan = (): void => {
+    due.all = true;
+    wake();
+  };
+  const onNote = (id: DocumentId): void => {
+    due.notes.add(id);
+    wake();
+  };
+  const inFolder = (path: string): string => relative(disk.root, path).replaceAll(sep, "/");
+  const watcher = watch(disk.root, {
+    ignoreInitial: true,
+    followSymlinks: false,
+    ignorePermissionErrors: true,
+    atomic: false,
+    ignored: (path) => isHidden(inFolder(path)),
+  });
+  watcher.on("all", (_, path) => {
+    due.paths.add(inFolder(path));
+    wake();
+  });
+  watcher.on("error", (error) =>
+    onProblem(".", `Changes may take a minute to be noticed: ${String(error)}`),
+  );
+  const timer = setInterval(rescan, rescanMs);
+  const stops = [
+    core.onApplied.on((entries) => entries.forEach(({ document }) => document && onNote(document))),
+    core.onFilled.on(onNote),
+    core.onMissed.on(rescan),
+    space.tree.subscribe(rescan),
+    ...[space.sync, core.sent].map((state) => state.subscribe(() => sync.hasUnsent && wake())),
+  ];
+  void once(signal, "abort").then(wake);
+  try {
+    await new Promise<void>((ready) => void watcher.once("ready", ready));
+    await sync.syncAll();
+    onReady();
+    while (!signal.aborted) {
+      await woken.promise;
+      await pause(settleMs);
+      const { paths, notes, all } = due;
+      [due, woken] = [nothing(), Promise.withResolvers<void>()];
+      await (all ? sync.syncAll(false, notes) : sync.syncSome(paths, notes));
+    }
+  } finally {
+    clearInterval(timer);
+    for (const stop of stops) stop();
+    await watcher.close();
+  }
+}

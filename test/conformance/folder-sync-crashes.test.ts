@@ -1,0 +1,133 @@
+import { renameSync, statSync } from "node:fs";
+import { draftEdit, draftRest } from "@skein/client/headless/sync/note-store.ts";
+import { parseNote } from "@skein/client/sdk/note-text.ts";
+import { type Kv, KvFailure } from "@skein/shared/device/kv.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import fc from "fast-check";
+import { expect, inject, it, vi } from "vitest";
+import { syncedFolder } from "../support/synced-folder.ts";
+
+/** Both sides add unique words and delete some. Each note starts with a word that names it. */
+async function story() {
+  const world = await syncedFolder();
+  const { space, live, read, write, paths, at } = world;
+  const numbers = fc.sample(fc.noBias(fc.nat()), { seed: inject("propertySeed"), numRuns: 10_000 });
+  const below = (count: number) => (numbers.pop() ?? 0) % count;
+  const words = new Set<string>();
+  let next = 0;
+  const word = () => {
+    words.add(`w${++next}x`);
+    return `w${next}x`;
+  };
+  const wordsIn = (text: string): string[] => text.match(/w\d+x/g) ?? [];
+  const newText = () =>
+    `# ${word()}\n\nsome ${word()} text\n\n* item ${word()}\n* more ${word()}\n`;
+  const edit = (text: string) => {
+    const found = wordsIn(text).slice(1);
+    const [target, kind] = [found[below(found.length)], below(5)];
+    if (target === undefined || kind === 0) return `${text}\nline ${word()}\n`;
+    if (kind === 1)
+      return text.replace(/^([*-]) .*$/m, (line, mark: string) => `${line}\n${mark} ${word()}`);
+    if (kind === 2) words.delete(target);
+    return text.replace(target, kind === 2 ? word() : `${target} ${word()}`);
+  };
+  let notes = 2;
+  write("sub/A.md", newText());
+  write("sub/B.md", newText());
+  await world.sync();
+  const editBoth = async () => {
+    for (const path of paths()) {
+      if (below(3) > 0) write(path, edit(read(path)));
+      if (below(10) === 0) renameSync(at(path), at(`File ${++next}.md`));
+    }
+    for (const { id } of await space.notes()) {
+      if (below(3) > 0) await space.updateNote(id, edit);
+      if (below(10) === 0) await live.renameNote(id as DocumentId, `Note: ${++next}`);
+    }
+    if (notes === 5 || below(3) > 0) return;
+    if (notes++ % 2 === 0) write(`new/File ${++next}.md`, newText());
+    else await space.createNote(`Note: ${++next}`, newText());
+  };
+  const check = async (run: () => Promise<{ length: number }>) => {
+    await run();
+    expect(paths().map(read).flatMap(wordsIn).sort()).toEqual([...words].sort());
+    expect(paths()).toHaveLength(notes);
+    const inNotes = async () =>
+      Promise.all((await space.notes()).map(({ id }) => space.readNote(id)));
+    const orders = (texts: string[]) => texts.map((text) => wordsIn(text).join()).sort();
+    await expect
+      .poll(async () => orders(await inNotes()), { timeout: 30_000 })
+      .toEqual(orders(paths().map(read)));
+    // A file name, which has no colon, must not come back as a title.
+    expect((await space.notes()).filter(({ title }) => title.startsWith("Note "))).toEqual([]);
+    const state = async () => [
+      paths().map((path) => [path, statSync(at(path)).ctimeMs]),
+      await inNotes(),
+    ];
+    const before = await state();
+    expect(await run()).toHaveLength(0);
+    expect(await state()).toEqual(before);
+  };
+  return { ...world, below, editBoth, check };
+}
+
+it("loses and doubles no text when the command is killed at random moments", async () => {
+  const { command, below, editBoth, check } = await story();
+  const NODE_OPTIONS = `--import ${new URL("../support/kill-after-writes.ts", import.meta.url).href}`;
+  for (let kills = 0; kills < 5;) {
+    await editBoth();
+    const run = await command(["notes", "--once"], {
+      NODE_OPTIONS,
+      KILL_AFTER_WRITES: String(1 + below(10)),
+    });
+    if ((await run.closed) === "SIGKILL") kills++;
+    expect(run.stderr).toBe("");
+  }
+  await check(async () => (await command(["notes", "--once"])).output());
+}, 300_000);
+
+it("loses and doubles no text when a run ends just before or after storing its records", async () => {
+  const { sync, below, editBoth, check } = await story();
+  const crash = new KvFailure("failed", "crash");
+  for (let round = 0; round < 16; round++) {
+    await editBoth();
+    let left = 1 + below(9);
+    const wrap = (kv: Kv): Kv => ({
+      read: (stores, body) => kv.read(stores, body),
+      close: () => {},
+      async write(stores, durability, body) {
+        if (--left <= 0) throw crash;
+        const result = await kv.write(stores, durability, body);
+        if (--left <= 0) throw crash;
+        return result;
+      },
+    });
+    expect(
+      await sync({ wrap }).then(
+        () => crash,
+        (error: unknown) => error,
+      ),
+    ).toBe(crash);
+  }
+  await check(sync);
+}, 300_000);
+
+it("completes a long edit of which only the first entry was stored", async () => {
+  const { space, live } = await syncedFolder();
+  const id = (await space.createNote("Long", "start\n")).id as DocumentId;
+  const text = `start\n${Array.from({ length: 100 }, (_, at) => `\nline${at}${" word".repeat(300)}\n`).join("")}`;
+  const draft = await draftEdit(live, id, () => parseNote(text, { find: () => undefined }));
+  const append = live.core.append.bind(live.core);
+  const spy = vi
+    .spyOn(live.core, "append")
+    .mockImplementationOnce(append)
+    .mockRejectedValue(new Error("killed"));
+  await expect(draft?.append()).rejects.toThrow("killed");
+  await spy.mock.results[0]?.value;
+  spy.mockRestore();
+  await live.core.untilApplied(live.core.head.get());
+  const edit = (each: string) => each.replace("line1 ", "changed ");
+  await space.updateNote(id, edit);
+  await (draft && (await draftRest(live, id, draft.outgoing)))?.append();
+  expect(await space.readNote(id)).toBe(edit(text));
+});

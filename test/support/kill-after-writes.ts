@@ -1,0 +1,24 @@
+/** Preloaded with `--import`. Kills the process after KILL_AFTER_WRITES durable commits and renames. */
+import fs from "node:fs";
+import { syncBuiltinESMExports } from "node:module";
+import { DatabaseSync } from "node:sqlite";
+
+let left = Number(process.env["KILL_AFTER_WRITES"]);
+const count = () => --left === 0 && process.kill(process.pid, "SIGKILL");
+
+const { renameSync } = fs;
+fs.renameSync = (from, to) => {
+  renameSync(from, to);
+  count();
+};
+syncBuiltinESMExports();
+
+const exec = Reflect.get(DatabaseSync.prototype, "exec");
+const [durable, writing] = [new Set<DatabaseSync>(), new Set<DatabaseSync>()];
+DatabaseSync.prototype.exec = function (sql) {
+  exec.call(this, sql);
+  if (sql.endsWith("= FULL")) durable.add(this);
+  else if (sql.endsWith("= NORMAL")) durable.delete(this);
+  else if (sql === "BEGIN IMMEDIATE") writing.add(this);
+  else if (sql === "COMMIT" && writing.delete(this) && durable.has(this)) count();
+};

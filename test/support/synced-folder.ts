@@ -1,0 +1,101 @@
+/** A member with the SDK, and a second device that syncs a folder in this process. */
+import * as fs from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { Disk } from "@skein/client/headless/sync/disk.ts";
+import { FolderSync } from "@skein/client/headless/sync/folder-sync.ts";
+import { openState } from "@skein/client/headless/sync/state.ts";
+import { openSkein, type SkeinSpace } from "@skein/client/sdk/index.ts";
+import { runtimeOf } from "@skein/client/sdk/space.ts";
+import type { Kv } from "@skein/shared/device/kv.ts";
+import { expect, onTestFinished } from "vitest";
+import { UserCommand } from "./command.ts";
+import { startRelay } from "./relay.ts";
+
+const main = join(import.meta.dirname, "../../scripts/cli/main.ts");
+
+async function deliver(from: SkeinSpace, to: SkeinSpace) {
+  const [{ core }, { core: other, catalog }] = [runtimeOf(from).space, runtimeOf(to).space];
+  await expect
+    .poll(() => other.vector.get().get(core.log) ?? 0, { timeout: 60_000, interval: 10 })
+    .toBeGreaterThanOrEqual(core.head.get());
+  await catalog.catchUp();
+}
+
+export async function syncedFolder(role: "editor" | "reader" = "editor") {
+  const home = fs.realpathSync(fs.mkdtempSync(join(tmpdir(), "skein sync ")));
+  const [root, data] = [join(home, "notes"), join(home, "peer")];
+  const relay = await startRelay();
+  const owner = await openSkein({
+    data: join(home, "owner"),
+    relay: relay.address,
+    relayOnly: true,
+  });
+  const device = await openSkein({ data, relayOnly: true });
+  const state = openState(data);
+  const commands: UserCommand[] = [];
+  onTestFinished(async () => {
+    await Promise.all(commands.map((each) => each.stop("SIGKILL")));
+    await Promise.all([owner.close(), device.close(), state.close()]);
+    await relay.close();
+    fs.rmSync(home, { recursive: true });
+  });
+  const space = await owner.createSpace("Workshop");
+  const joined = await device.join(await space.invite({ role }));
+  const at = (path: string) => join(root, path);
+  const read = (path: string) => fs.readFileSync(at(path), "utf8");
+  const paths = () => fs.globSync("**/*.*", { cwd: root }).sort();
+  return {
+    home,
+    root,
+    space,
+    joined,
+    at,
+    read,
+    paths,
+    live: runtimeOf(space).space,
+    files: () => Object.fromEntries(paths().map((path) => [path, read(path)])),
+    /** Dated in the past, so that the sync does not wait for the save to end. */
+    write: (path: string, bytes: string | Uint8Array) => {
+      fs.mkdirSync(dirname(at(path)), { recursive: true });
+      fs.writeFileSync(at(path), bytes);
+      fs.utimesSync(at(path), 1e9, 1e9);
+    },
+    /** One run, from the stored records. Returns what it reported. */
+    sync: async ({
+      isDryRun = false,
+      restores = false,
+      isConfirmed = true,
+      wrap = (kv: Kv) => kv,
+    } = {}) => {
+      await deliver(space, joined);
+      const lines: string[] = [];
+      const report = (...parts: string[]) => void lines.push(parts.join(": "));
+      const sync = new FolderSync(wrap(state.open()), {
+        space: runtimeOf(joined).space,
+        disk: new Disk(root),
+        isDryRun,
+        patienceMs: 30_000,
+        signal: new AbortController().signal,
+        write: (task) => task(),
+        onChange: report,
+        onProblem: report,
+      });
+      try {
+        await sync.open(restores);
+        await sync.syncAll(restores);
+        while (isConfirmed && sync.hasUnsent) await joined.sync().then(() => sync.syncSome([], []));
+      } finally {
+        await deliver(joined, space);
+      }
+      return lines.sort();
+    },
+    /** Hands the device to the real command. `sync` no longer works afterwards. */
+    command: async (args: string[], environment: NodeJS.ProcessEnv = {}) => {
+      await Promise.all([device.close(), state.close(), space.sync()]);
+      const command = new UserCommand(home, [process.execPath, main, "sync", ...args], environment);
+      commands.push(command);
+      return command;
+    },
+  };
+}
