@@ -22,11 +22,13 @@ export const tasksBench: Bench = {
         await choosing
       ).setFiles({ name: "Garden.zip", mimeType: "application/zip", buffer: await vault(notes) });
       await page.getByText(/came in\./).waitFor();
+      say("waiting for the relay");
       await page.keyboard.press("Escape");
       await page.keyboard.press("Control+K");
-      await page.keyboard.type("Bed 100");
-      await page.getByRole("option", { name: "Bed 100 Note" }).click();
+      await page.getByRole("combobox").fill("Bed 100");
+      await page.getByRole("option").getByText("Bed 100", { exact: true }).first().click();
       await page.getByText("Sent: safe to close").waitFor();
+      say("building the index");
       const note = new URL(page.url()).hash;
       const space = note.replace(/\/n\/.*/, "");
       await restart(page, space);
