@@ -1,6 +1,10 @@
 /** Tasks across notes, in whole runtimes. */
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
-import { taskLine, taskTargets } from "@skein/client/features/tasks/message-task.ts";
+import {
+  hasOutsideReaders,
+  taskLine,
+  taskTargets,
+} from "@skein/client/features/tasks/message-task.ts";
 import { byDate, headingOf, isMine, taskRows } from "@skein/client/features/tasks/task-rows.ts";
 import { LiveContent } from "@skein/client/model/content/live-content.ts";
 import { readMarkdown } from "@skein/client/model/export/read-markdown.ts";
@@ -172,7 +176,7 @@ it("lists private tasks for their audience, and flags notes with more readers th
     await app.converse(ana.space.tag, { kind: "private", name: "board", others: [] }),
   );
   await write(ana.space, "- [ ] Dig 📅 2027-03-01");
-  await write(board, "- [ ] Audit 📅 2027-03-02");
+  const audit = await write(board, "- [ ] Audit 📅 2027-03-02");
   await write(spaceOf(ana.tab, await app.onlyMe(ana.space.tag)), "- [ ] Resign");
   await expect.poll(() => noteAudiences(ana.space).get().length, eventually).toBe(3);
   const { shows } = await view(ana.space);
@@ -187,4 +191,11 @@ it("lists private tasks for their audience, and flags notes with more readers th
     ["Plan · Only me", false],
   ]);
   expect(taskTargets(app, ana.space).some(({ isWider }) => isWider)).toBe(false);
+  const target = taskTargets(app, board).find(({ note }) => note === audit)!;
+  expect(await hasOutsideReaders(app, target)).toBe(false);
+  await untilIdle(ana.browser);
+  const sharing = await app.openSharing(board.tag, audit);
+  await sharing.createLink("reader");
+  sharing.close();
+  await expect.poll(() => hasOutsideReaders(app, target), eventually).toBe(true);
 });

@@ -17,7 +17,7 @@ import { wordsOrFiles } from "../chat/message-quote.tsx";
 import { useWays } from "../common/app-context.ts";
 import { rosterOf } from "../../runtime/api/roster.ts";
 import { DueField } from "../notes/aids/due-dialog.tsx";
-import { newNoteTitle, taskLine, taskTargets } from "./message-task.ts";
+import { hasOutsideReaders, newNoteTitle, taskLine, taskTargets } from "./message-task.ts";
 import "../chat/share-dialog.css";
 
 export function MessageTaskDialog(props: MessageDialogProps): ReactNode {
@@ -52,11 +52,9 @@ function TaskForm({ place, from, message, onClose }: MessageFormProps): ReactNod
 
   const create = async (): Promise<void> => {
     if (!isReady) return;
-    const now = taskTargets(app, from);
-    // The note may have been published while the dialog was open.
-    if (!target.isWider && now.some(({ value, isWider }) => value === chosen && isWider)) {
+    if (!target.isWider && (await hasOutsideReaders(app, target))) {
       setConfirmed(false);
-      return setTargets(now);
+      return setTargets(targets.with(targets.indexOf(target), { ...target, isWider: true }));
     }
     const tag = target.space?.tag ?? (await app.onlyMe?.(from.within ?? from.tag));
     const space = tag && app.space(tag);

@@ -22,7 +22,7 @@ export interface TaskTarget {
   readonly isWider: boolean;
 }
 
-/** The first is the default. It never has a wider audience than the message. */
+/** The first is the default, and is in the message's own audience or private. */
 export function taskTargets(app: App, from: Space): TaskTarget[] {
   const outer = (from.within && app.space(from.within)) ?? from;
   const isWritable = (space: Space): boolean => space.myRole.get() !== "reader";
@@ -60,6 +60,15 @@ export function taskTargets(app: App, from: Space): TaskTarget[] {
   const own = lists.find(({ kind }) => kind === "me") ?? fresh(undefined, "Only me");
   notes.sort((a, b) => a.label.localeCompare(b.label));
   return [...new Set([...(isWritable(from) ? [shared] : []), own, ...notes])];
+}
+
+/** Whether the note has a guest link or is published. Either can change while a dialog is open. */
+export async function hasOutsideReaders(app: App, { space, note }: TaskTarget): Promise<boolean> {
+  if (space === undefined || note === undefined) return false;
+  const sharing = await app.openSharing?.(space.tag, note);
+  const hasGuests = Boolean(sharing?.links.get().length);
+  sharing?.close();
+  return hasGuests || space.tree.get().get(note)?.published !== undefined;
 }
 
 /** @param href the message's address. @param due empty for none. */

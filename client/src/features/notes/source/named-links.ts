@@ -8,6 +8,7 @@ import { propertiesLanguage, stringOf } from "../../../model/note/source-syntax.
 import type { Space } from "../../../runtime/api/space.ts";
 import { findAliases } from "./aliases.ts";
 import { partsIn } from "./source-parts.ts";
+import { linkableNotes, linkTarget } from "../../../runtime/api/audiences.ts";
 
 /** How many catalog changes are searched for a former title. */
 const changesMax = 5_000;
@@ -16,7 +17,7 @@ const changesMax = 5_000;
 const names = (link: string, title: unknown): boolean =>
   typeof title === "string" && `/${link.toLowerCase()}`.endsWith(`/${title.trim().toLowerCase()}`);
 
-function byTitle(space: Space, link: string): DocumentId | undefined {
+function byTitle(space: Pick<Space, "notes" | "tree">, link: string): DocumentId | undefined {
   const tree = space.tree.get();
   const found = space.notes
     .get()
@@ -39,24 +40,30 @@ async function byFormerTitle(space: Space, link: string): Promise<DocumentId | u
   )?.id;
 }
 
-/** @param stored the link's entry in the `targets` attribute. */
+/**
+ * @param stored the link's entry in the `targets` attribute.
+ * @param outer the space around a private note's audience.
+ */
 export async function noteNamed(
   space: Space,
   link: string,
   stored?: string,
+  outer = space,
 ): Promise<DocumentId | undefined> {
-  const target = space.notes.get().find(({ id }) => id === stored);
+  const target = stored === undefined ? undefined : linkTarget(outer, stored as DocumentId)?.row;
   if (target?.trashed === false) return target.id;
   return (
-    byTitle(space, link) ??
+    byTitle(linkableNotes(space, outer), link) ??
     target?.id ??
     (await findAliases(space, link)).find(({ alias }) => names(link, alias))?.note ??
-    byFormerTitle(space, link)
+    (await byFormerTitle(space, link)) ??
+    (outer === space ? undefined : byFormerTitle(outer, link))
   );
 }
 
 /** Stores the targets of links whenever this user edits properties. Returns its own end. */
-export function storeLinkTargets(editor: Editor, space: Space): () => void {
+export function storeLinkTargets(editor: Editor, space: Space, outer = space): () => void {
+  const linkable = linkableNotes(space, outer);
   const store = ({ transaction }: { readonly transaction: Transaction }): void => {
     if (transaction.getMeta(ySyncPluginKey) !== undefined || editor.view.composing) return;
     const { doc, tr } = editor.state;
@@ -64,7 +71,7 @@ export function storeLinkTargets(editor: Editor, space: Space): () => void {
       if (block.attrs["language"] !== propertiesLanguage) return;
       if (transaction.before.children.includes(block)) return;
       const lines = partsIn(block).flatMap(({ kind, body, note }) => {
-        const target = kind === "name" && body !== "" && (note ?? byTitle(space, body));
+        const target = kind === "name" && body !== "" && (note ?? byTitle(linkable, body));
         return target ? `${target} ${body}` : [];
       });
       const targets = [...new Set(lines)].join("\n");

@@ -13,28 +13,31 @@ import { showPreviews } from "./previews.ts";
 import { skipProperties, wouldJoinProperties } from "./source-commands.ts";
 import { type Part, partsIn } from "./source-parts.ts";
 import { markTypedSource, startFormula } from "./source-rules.ts";
+import { audienceWith } from "../../../runtime/api/audiences.ts";
+import { spaceOfNotes } from "../../../runtime/api/note-links.ts";
 
 export function useSource(editor: Editor, space: Space, openNote: string): void {
-  const { go } = useWays();
+  const { app, go } = useWays();
+  const outer = spaceOfNotes(app, space);
   const openNamed = useEffectEvent(async ({ body, anchor = "", note: stored }: Part) => {
-    const note = await noteNamed(space, body, stored);
+    const note = await noteNamed(space, body, stored, outer);
     if (note === undefined) return tell(`No note is called “${body}”.`);
     wantedAnchor.set({ note, anchor });
-    go({ kind: "note", space: space.tag, note });
+    go({ kind: "note", space: (audienceWith(outer, note)?.space ?? space).tag, note });
   });
   useEffect(() => {
     skipProperties(editor);
     const ends = [
       showPreviews(editor),
       markTypedSource(editor),
-      storeLinkTargets(editor, space),
+      storeLinkTargets(editor, space, outer),
       revealAnchors(editor, openNote),
       listen(editor, (part) => attempt(openNamed(part), "The note could not be opened.")),
     ];
     return () => {
       for (const end of ends) end();
     };
-  }, [editor, space, openNote]);
+  }, [editor, space, outer, openNote]);
 }
 
 /** A click or Alt+Enter follows a link, or goes between a footnote and its text. Returns its own end. */
