@@ -42,7 +42,7 @@ export function dueDatesIn(text: string): DueDate[] {
 }
 
 /** Numbers alone must start with the year: 01/02/2027 is a different day in different countries. */
-export function dayOf(written: string): string | undefined {
+function dayOf(written: string): string | undefined {
   const numbers = written.match(/\d+/gu) ?? [];
   const named = months.findIndex((name) => written.toLowerCase().includes(name)) + 1;
   const [year = "", month = "", day = ""] =
