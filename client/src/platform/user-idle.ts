@@ -1,11 +1,9 @@
 /** Tells background work when the user has left this tab alone for a while. */
 const inputEvents = ["keydown", "pointerdown", "wheel", "touchmove"];
 const quietMs = 2_000;
-/** Hidden tabs get few idle periods. */
-const idleWaitMsMax = 1_000;
 
 export interface IdleWatch {
-  /** Resolves when there has been no input for two seconds and the main thread is free. */
+  /** Resolves when there has been no input for two seconds. */
   untilIdle(): Promise<void>;
   close(): void;
 }
@@ -23,9 +21,6 @@ export function watchIdle(): IdleWatch | undefined {
     async untilIdle() {
       while (performance.now() < idleAtMs)
         await new Promise((done) => setTimeout(done, idleAtMs - performance.now()));
-      // Safari has none.
-      if ("requestIdleCallback" in globalThis)
-        await new Promise((done) => requestIdleCallback(done, { timeout: idleWaitMsMax }));
     },
     close: () => stop.abort(),
   };
