@@ -97,6 +97,12 @@ test("pastes and files arrive in a note that was left for another space", async 
     await expect.poll(() => asksBeforeClosing(page)).toBe(false);
     await page.keyboard.type("ing");
     await expect(tab.editor.locator("p").last()).toHaveText(`${lines.at(-1)}ing`);
+
+    await paste(tab);
+    const title = page.getByRole("textbox", { name: "Title of the note" });
+    await title.focus();
+    await expect.poll(() => asksBeforeClosing(page)).toBe(false);
+    await expect(title).toBeFocused();
   });
   await expect(page.locator(".trouble-serious")).toHaveCount(0);
   expect(errors).toEqual([]);

@@ -23,6 +23,7 @@ import {
 } from "../support/app-people.ts";
 import { AppWorld } from "../support/app-world.ts";
 import type { NoteHistory, NoteVersion } from "@skein/client/runtime/api/history.ts";
+import { chosenVault } from "@skein/client/model/import/vault-file.ts";
 
 const minuteMs = 60_000;
 
@@ -77,6 +78,33 @@ async function compact({ core, tag }: LiveSpace, note: OpenNote): Promise<void> 
   if (snapshot === undefined) throw new Error("no snapshot");
   await store.replaceTail(tag, epoch as number, note.id, snapshot.bytes, snapshot.upTo);
 }
+
+it.each(["imported", "duplicated"])(
+  "keeps a note as it was %s apart from an immediate edit",
+  async (how) => {
+    const [{ space }] = await together(world, "Ana");
+    const lines = ["Chop the plums.", "Simmer for 95 minutes.", "Fill the jars."];
+    const options = { signal: new AbortController().signal, onProgress: () => {}, fileBytesMax: 1 };
+    await space.importNotes(chosenVault([new File([lines.join("\n\n")], "Chutney.md")]), options);
+    let id = space.notes.get().find(({ title }) => title === "Chutney")?.id;
+    if (id !== undefined && how === "duplicated") id = await space.duplicateNote(id, "Copy");
+    if (id === undefined) throw new Error("no note");
+    const note = await space.openNote(id);
+    // This one is stored before the edit, as by compaction.
+    if (how === "duplicated") await keepPast(space.core, id, undefined);
+    note.doc.getXmlFragment(note.fragment).delete(1);
+    await note.close();
+    await space.core.untilApplied(space.core.head.get());
+    for (const days of [0, 100]) {
+      world.aheadMs = days * 24 * 60 * minuteMs;
+      if (days > 0) await keepPast(space.core, id, undefined);
+      const history = await space.openHistory(id);
+      const texts = await Promise.all(history.versions.get().map((each) => textIn(history, each)));
+      expect(texts).toEqual([lines.toSpliced(1, 1).join("\n"), lines.join("\n")]);
+      history.close();
+    }
+  },
+);
 
 it("brings a version back as an edit that can be undone, beside what others write meanwhile", async () => {
   world.relay();

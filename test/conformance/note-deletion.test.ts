@@ -10,11 +10,13 @@ import { draftName } from "@skein/client/runtime/api/comments.ts";
 import { exportSpace } from "@skein/client/runtime/export/export-space.ts";
 import { appendStep } from "@skein/client/runtime/erasure/owner-steps.ts";
 import { NoteFiles } from "@skein/client/runtime/files/note-files.ts";
+import { EarlierNotes } from "@skein/client/runtime/import/earlier-notes.ts";
 import { keepPast } from "@skein/client/runtime/notes/past.ts";
 import {
   another,
   compared,
   eventually,
+  spaceOf,
   type Talker,
   talking,
   untilAlone,
@@ -287,6 +289,24 @@ it("lets any participant delete a conversation's note", async () => {
   await expectReadable([ana, ben], [secret], [secret]);
   await destroy(ben, note);
   await expectReadable([ana, ben], [secret, "hello"], ["hello"]);
+});
+
+it("erases a note that only its author can see", async () => {
+  const [ana] = await talking(world, "Ana");
+  const own = { ...ana, space: spaceOf(ana.tab, await ana.tab.app.onlyMe(ana.space.tag)) };
+  const note = await noteOf(own, "Contacts", secret);
+  await expectReadable([own], [secret], [secret]);
+  await destroy(own, note);
+  await expectReadable([own], [secret], []);
+});
+
+it("never gives an imported note the id of a deleted one", async () => {
+  const [ana] = await talking(world, "Ana");
+  const { core, catalog } = ana.space;
+  const id = new EarlierNotes(core, catalog).newId("Chutney.md");
+  await appendStep(core, "erase", [id]);
+  vi.spyOn(catalog, "newNoteId").mockReturnValueOnce(id);
+  expect(new EarlierNotes(core, catalog).newId("Chutney.md")).not.toBe(id);
 });
 
 /** Ana has published a snapshot and a history with the note. */

@@ -47,7 +47,8 @@ export class EarlierNotes {
   newId(source: string): DocumentId {
     const id = (this.#fingerprint(source) +
       this.#catalog.newNoteId().slice(fingerprintDigits)) as DocumentId;
-    if (this.#given.has(id) || this.#tree.get(id)) return this.newId(source);
+    if (this.#given.has(id) || this.#tree.get(id) || this.#catalog.deleted.get().has(id))
+      return this.newId(source);
     this.#given.add(id);
     return id;
   }

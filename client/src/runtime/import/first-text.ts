@@ -4,6 +4,7 @@
  */
 import { encodeFile, type AttachedFile } from "@skein/shared/chat/file.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import { markInitialText } from "@skein/shared/note/initial-text.ts";
 import { noteContent } from "@skein/shared/note/note-schema.ts";
 import { type NoteOperation, NoteSession } from "@skein/shared/note/note-session.ts";
 import type { Content } from "../../model/content/content.ts";
@@ -47,6 +48,7 @@ export async function writeFirstText(
   live.put(bindAssignees(content, rosterOf(core)), undefined);
   live.close();
   placeSaid(session.doc, said);
+  markInitialText(session.doc);
   session.flush();
   session.close();
   if (damage !== undefined) throw new Error(`a text that fits no note: ${damage}`);

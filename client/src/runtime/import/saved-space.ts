@@ -8,6 +8,7 @@ import { type AttachedFile, fileNameOf, nameOfObject } from "@skein/shared/chat/
 import { type ObjectRef, pieceBytes } from "@skein/shared/crypto/sealed-object.ts";
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import { tagOf } from "@skein/shared/space/catalog-view.ts";
+import { markInitialText } from "@skein/shared/note/initial-text.ts";
 import { LiveContent } from "../../model/content/live-content.ts";
 import type { SpaceCatalog, NotePlan } from "../catalog/catalog.ts";
 import type { Space } from "../api/space.ts";
@@ -138,6 +139,7 @@ async function fillNote(
     live.put(contentOf(content.map((node) => leadingTo(names, node))), undefined);
     live.close();
     placeSaid(open.doc, said);
+    markInitialText(open.doc);
   } finally {
     await open.close();
   }

@@ -211,6 +211,7 @@ export class SpaceSearch {
   }
 
   async #filled(document: DocumentId): Promise<void> {
+    if (this.#core.rules.deletions.erased.get().has(document)) return this.#forget();
     await this.#channels.get(document)?.filled();
     if (this.#partialNotes.has(document)) this.#unreadNotes.add(document);
   }

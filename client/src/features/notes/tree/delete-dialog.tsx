@@ -4,6 +4,7 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
 import { FormError } from "../../../ui/form.tsx";
+import { tell } from "../../../ui/notices.tsx";
 import { useObservable } from "../../../ui/observable.ts";
 import { useAction } from "../../../ui/use-action.ts";
 import { useSpace } from "../../common/app-context.ts";
@@ -24,7 +25,12 @@ export function DeleteDialog({
   const isDelayed = useObservable(space.delaysErasure);
   const trashed = notes.filter((note) => tree.is("trashed", note));
   const count = trashed.filter((note) => tree.get(note)?.kind === "page").length;
-  const { busy, failed, run } = useAction(() => space.deleteNotes(trashed).then(onClose));
+  const { busy, failed, run } = useAction(async () => {
+    await space.deleteNotes(trashed);
+    // Replaces an offer to undo the move to the trash.
+    tell("Permanently deleted.");
+    onClose();
+  });
   return (
     <Dialog title={title} onClose={onClose}>
       <div className="dialog-content">
