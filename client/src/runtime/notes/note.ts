@@ -250,8 +250,10 @@ export class LiveNote {
     this.#session.close();
     clearTimeout(this.#wake);
     // While the database refuses, the operations wait in this tab, and the person was told.
-    if (this.trouble.get() === undefined) await this.#persisting;
-    else return;
+    for (const _ of ["being written", "typed since"]) {
+      if (this.trouble.get() !== undefined) return;
+      await this.#persisting;
+    }
     const resumable = this.#session.resumable();
     if (resumable === undefined) return;
     peers.giveBack(this.id, resumable.peer, resumable.clock, this.#ownSeq.get());
