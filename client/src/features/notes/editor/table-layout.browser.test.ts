@@ -61,6 +61,6 @@ it("does not widen a column for a longer sentence", () => {
 
 it("lets the lower part of a merged cell be clicked", () => {
   const [cell] = show("<tr><td rowspan=2>a<td>b<tr><td>c", 300).all("td");
-  const { left = 0, bottom = 0 } = cell?.getBoundingClientRect() ?? {};
+  const { left, bottom } = cell?.getBoundingClientRect() ?? new DOMRect();
   expect(document.elementFromPoint(left + 20, bottom - 10)).toBe(cell);
 });
