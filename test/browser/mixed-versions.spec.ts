@@ -31,6 +31,9 @@ interface Feature {
 /** Two chunks. */
 const fileOf = (writer: Version): Buffer => Buffer.alloc(200_000, writer);
 
+const deletesNotes = (writer: Version): boolean =>
+  writer === "current" && test.info().title.startsWith("a current owner");
+
 const features: Record<string, Feature> = {
   chat: {
     async write(tab, writer) {
@@ -104,6 +107,27 @@ const features: Record<string, Feature> = {
     async check(tab, writer) {
       await tab.openNote("Plan");
       await expect(tab.editor).toContainText(`Typed in ${writer}.`);
+    },
+  },
+  "permanent deletion": {
+    async write(tab, writer) {
+      const { page } = tab;
+      if (!deletesNotes(writer)) return;
+      await tab.newNote("Contacts");
+      await tab.type("Treasurer 555 0142");
+      await page.getByRole("button", { name: "Note options" }).click();
+      await page.getByRole("menuitem", { name: "Move to trash" }).click();
+      await page.getByRole("link", { name: "Trash" }).click();
+      await page.getByRole("button", { name: "Empty trash" }).click();
+      await expect(page.getByRole("dialog")).toContainText("older version");
+      await page.getByRole("button", { name: "Delete permanently" }).click();
+      await expect(page.getByRole("dialog")).toBeHidden();
+      await tab.newNote("Afterwards");
+    },
+    async check(tab, writer) {
+      if (!deletesNotes(writer)) return;
+      await tab.openNote("Afterwards");
+      await expect(tab.page.getByRole("link", { name: /Trash|Contacts/u })).toHaveCount(0);
     },
   },
   files: {
