@@ -3,9 +3,12 @@ import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import * as Y from "yjs";
 import { nameOfObject } from "@skein/shared/chat/file.ts";
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
+import { queueRelayErasure } from "@skein/shared/device/erased-documents.ts";
 import { FileShelf } from "@skein/shared/device/file-shelf.ts";
 import { snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import { commentsOn } from "@skein/shared/note/comments-channel.ts";
+import { CatalogEngine } from "@skein/client/runtime/catalog/catalog-engine.ts";
 import { draftName } from "@skein/client/runtime/api/comments.ts";
 import { exportSpace } from "@skein/client/runtime/export/export-space.ts";
 import { appendStep } from "@skein/client/runtime/erasure/owner-steps.ts";
@@ -281,6 +284,86 @@ it.each(["before", "after"])("converges when a demotion arrives %s the erasure",
   await idle(ana, ben);
   await expectListed([ana, ben], when === "before" ? ["Contacts"] : []);
   await expectReadable([ana, ben], [secret], when === "before" ? [secret] : []);
+});
+
+it("spares a note that entered the folder after the owner was asked", async () => {
+  const [ana] = await talking(world, "Ana");
+  const folder = await ana.space.createFolder("Committee");
+  const shown = [folder, await noteOf(ana, "Contacts", secret, folder)];
+  await noteOf(ana, "Minutes", "sow beans", folder);
+  await ana.space.trashNote(folder, true);
+  await ana.space.deleteNotes(shown, { recursive: false });
+  await idle(ana);
+  await expectListed([ana], ["Minutes"]);
+  await expectReadable([ana], [secret, "sow beans"], ["sow beans"]);
+});
+
+it("spares a restored note when the owner's list of notes fails to refresh", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const note = await noteOf(ana, "Contacts", secret);
+  await ana.space.trashNote(note, true);
+  await idle(ana, ben);
+  await goOffline(ana);
+  await ana.space.deleteNotes([note]);
+  await ben.space.trashNote(note, false);
+  await idle(ben);
+  vi.spyOn(CatalogEngine.prototype, "pull").mockRejectedValue(new Error("unreadable"));
+  vi.spyOn(ana.space.core.device.troubles, "storage").mockReturnValue();
+  await ana.tab.app.setOffline(false);
+  const { deletions } = ana.space.core.rules;
+  await vi.waitFor(() => expect(deletions.notesAt("request")).toEqual([]), eventually);
+  expect(deletions.notesAt("confirm", "erase")).toEqual([]);
+});
+
+it("spares channels and comments whose ids are listed as notes", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const comments = commentsOn(ana.space.core.device.suite, await ana.space.createNote("Plan"));
+  const ids = [comments, await ana.space.createChannel("seeds")];
+  const parent = await ben.space.createFolder("Scraps");
+  await ben.space.catalog.createNotes(ids.map((id) => ({ id, title: "Scrap", parent })));
+  await expectListed([ana], ["Plan", "Scrap", "Scrap", "Scraps"]);
+  await destroy(ana, parent);
+  const { deletions } = ben.space.core.rules;
+  await vi.waitFor(() => expect(deletions.notesAt("erase")).toContain(parent), eventually);
+  expect([...deletions.byNote.get().keys()]).toEqual([parent]);
+  await expectListed([ana, ben], ["Plan"]);
+});
+
+it("does not repeat a former owner's erasure because members erased their own entries", async () => {
+  const [ana, ben, cleo] = await talking(world, "Ana", "Ben", "Cleo");
+  const note = await noteOf(ana, "Contacts", secret);
+  const channel = await ana.space.createChannel("seeds");
+  const own = await ben.space.createNote("Draft");
+  for (const role of ["owner", "editor"] as const) {
+    await ana.space.setRole(ben.space.core.me, role);
+    await vi.waitFor(() => expect(ben.space.core.record.get().seeds.role).toBe(role), eventually);
+    await idle(ana, ben, cleo);
+  }
+  for (const [person, document] of [
+    [cleo, note],
+    [ben, channel],
+    [ben, own],
+  ] as const) {
+    await write(person, document, "withdrawn");
+    await idle(ana, person);
+    const { device, tag, log: replica } = person.space.core;
+    const seq = (await device.models.document(tag, document)).updates.at(-1)?.id.seq ?? 0;
+    const hashes = await device.store.hashes(tag, replica, seq, seq);
+    await queueRelayErasure(
+      device.kv,
+      tag,
+      hashes.map((hash) => ({ replica, seq, hash })),
+    );
+    await goOffline(person);
+    await person.tab.app.setOffline(false);
+  }
+  await vi.waitFor(async () => {
+    expect(await recoverableAtRelay(ana.space.core, relay.store)).not.toContain("withdrawn");
+  }, eventually);
+  await appendStep(ben.space.core, "erase", [note, channel, own]);
+  const { deletions } = ana.space.core.rules;
+  await vi.waitFor(() => expect(deletions.notesAt("erase")).toContain(own), eventually);
+  expect(deletions.notesAt("erase")).toEqual([own]);
 });
 
 it("lets any participant delete a conversation's note", async () => {

@@ -147,8 +147,12 @@ export interface Space {
   /**
    * Permanently deletes notes and folders, with everything in them. They are hidden when this resolves, and erased once
    * an owner's device is in sync, unless restored by then. Rejects unless all are in the trash and `mayDeleteNotes`.
+   * With `recursive: false`, contents that are not listed move to the top level instead.
    */
-  deleteNotes(notes: readonly DocumentId[]): Promise<void>;
+  deleteNotes(
+    notes: readonly DocumentId[],
+    options?: { readonly recursive?: boolean },
+  ): Promise<void>;
   readonly mayDeleteNotes: Observable<boolean>;
   readonly deletedNotes: Observable<ReadonlySet<DocumentId>>;
   /** A member's device has an older version, for which erasure waits up to 30 days. */

@@ -243,8 +243,11 @@ export class LiveSpace implements Space {
     return this.catalog.trashNote(note, trashed);
   }
 
-  deleteNotes(notes: readonly DocumentId[]): Promise<void> {
-    return this.#services.deletion.request(notes);
+  deleteNotes(
+    notes: readonly DocumentId[],
+    options?: { readonly recursive?: boolean },
+  ): Promise<void> {
+    return this.#services.deletion.request(notes, options);
   }
 
   get mayDeleteNotes(): Observable<boolean> {

@@ -10,6 +10,7 @@ import type { SpaceCatalog } from "../catalog/catalog.ts";
 import { outdatedDevices } from "../core/features.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { filesOf, keepSharedFiles } from "./shared-files.ts";
+import { readStoredCatalog } from "./stored-catalog.ts";
 
 /** An abandoned device must not prevent erasure for good. */
 const waitForUpdatesMs = 30 * dayMs;
@@ -32,6 +33,7 @@ export async function requestDeletion(
   core: SpaceCore,
   catalog: SpaceCatalog,
   roots: readonly DocumentId[],
+  { recursive = true } = {},
 ): Promise<void> {
   await core.ready;
   if (!core.rules.deletions.mayDelete)
@@ -42,7 +44,7 @@ export async function requestDeletion(
   for (const note of notes) {
     if (!tree.is("trashed", note))
       throw new RangeError("Only notes in the trash can be deleted permanently.");
-    for (const { id } of tree.childrenOf(note)) notes.add(id);
+    if (recursive) for (const { id } of tree.childrenOf(note)) notes.add(id);
   }
   // If this takes several entries, a note whose folder went first would no longer be in the trash.
   await appendStep(
@@ -63,17 +65,18 @@ export async function completeDeletions(
   const requested = deletions.notesAt("request");
   await catalog.untilCurrent();
   if (requested.length > 0) {
-    const deleted = catalog.deleted.get();
+    const { tree, channels } = await readStoredCatalog(core);
+    const isDue = (note: DocumentId): boolean =>
+      !channels.has(note) && (tree.get(note) === undefined || tree.is("trashed", note));
+    await catalog.removeNotes(
+      requested.filter((note) => channels.has(note) && tree.is("trashed", note)),
+    );
     await appendStep(
       core,
       "cancel",
-      requested.filter((note) => !deleted.has(note)),
+      requested.filter((note) => !isDue(note)),
     );
-    await appendStep(
-      core,
-      "confirm",
-      requested.filter((note) => deleted.has(note)),
-    );
+    await appendStep(core, "confirm", requested.filter(isDue));
     // These steps start another run once they are sent.
     return false;
   }

@@ -5,6 +5,7 @@ import type { SpaceCore } from "../core/space-core.ts";
 import { authorsIn } from "../messages/channel-amendments.ts";
 import { isErasedAtRelay } from "../moderation/review-deletions.ts";
 import { appendStep } from "./owner-steps.ts";
+import { readStoredCatalog } from "./stored-catalog.ts";
 
 type Sessions = () => Iterable<Session>;
 
@@ -27,7 +28,13 @@ export async function repeatRefused(
       if (isGone === true) due.push(note);
       isDone &&= isGone !== undefined;
     }
-    await appendStep(core, "erase", due);
+    if (due.length === 0) continue;
+    const { channels } = await readStoredCatalog(core);
+    await appendStep(
+      core,
+      "erase",
+      due.filter((note) => erasedHere.has(note) || !channels.has(note)),
+    );
   }
   return isDone;
 }
@@ -41,11 +48,11 @@ async function isGoneAtRelay(
   const { snapshot, updates } = await core.device.models.document(core.tag, note);
   const earliest = new Map(snapshot?.vector);
   for (const { id } of updates) if (!earliest.has(id.replica)) earliest.set(id.replica, id.seq);
-  // Anyone can erase their own entries, so those prove nothing about a note that others wrote in.
+  // Anyone can erase their own entries, so it takes one of every other writer.
   const others = [...earliest].filter(([log]) => authorsIn(core).memberOf(log) !== by);
   for (const [replica, seq] of others.length > 0 ? others : earliest) {
     const isErased = await isErasedAtRelay(sessions, { replica, seq, index: 0 });
-    if (isErased !== false) return isErased;
+    if (isErased !== true) return isErased;
   }
-  return false;
+  return earliest.size > 0;
 }

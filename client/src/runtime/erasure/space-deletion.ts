@@ -1,7 +1,7 @@
 /** The permanent deletion of a space's notes in this tab. Its steps are loaded on first use. */
-import type { DocumentId } from "@skein/shared/id/id.ts";
 import { derived, type Observable } from "../../platform/observable.ts";
 import type { Publishing } from "../api/notes.ts";
+import type { Space } from "../api/space.ts";
 import type { SpaceCatalog } from "../catalog/catalog.ts";
 import { outdatedDevices } from "../core/features.ts";
 import type { SpaceCore } from "../core/space-core.ts";
@@ -12,7 +12,7 @@ const steps = () => import("./owner-steps.ts");
 export class SpaceDeletion {
   readonly isAllowed: Observable<boolean>;
   readonly isDelayed: Observable<boolean>;
-  readonly request: (notes: readonly DocumentId[]) => Promise<void>;
+  readonly request: Space["deleteNotes"];
   readonly #start: () => () => void;
   #stop: (() => void) | undefined;
 
@@ -22,7 +22,8 @@ export class SpaceDeletion {
       [core.membership, core.registersVersion],
       () => outdatedDevices(core, "note-deletion").length > 0,
     );
-    this.request = async (notes) => (await steps()).requestDeletion(core, catalog, notes);
+    this.request = async (notes, options) =>
+      (await steps()).requestDeletion(core, catalog, notes, options);
     this.#start = () =>
       runDeletionTask(core, "deleting notes", async () =>
         (await steps()).completeDeletions(core, catalog, publishing),

@@ -26,7 +26,7 @@ export function DeleteDialog({
   const trashed = notes.filter((note) => tree.is("trashed", note));
   const count = trashed.filter((note) => tree.get(note)?.kind === "page").length;
   const { busy, failed, run } = useAction(async () => {
-    await space.deleteNotes(trashed);
+    await space.deleteNotes(trashed, { recursive: false });
     // Replaces an offer to undo the move to the trash.
     tell("Permanently deleted.");
     onClose();

@@ -1,0 +1,29 @@
+/** What an owner checks before an irreversible step. The tab's own view stays stale when a refresh fails. */
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import { commentsOn } from "@skein/shared/note/comments-channel.ts";
+import { NoteTree } from "@skein/shared/space/note-tree.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+
+interface StoredCatalog {
+  readonly tree: NoteTree;
+  /** Any editor can list one of these ids as a note, and erasing that would erase the messages. */
+  readonly channels: ReadonlySet<DocumentId>;
+}
+
+export async function readStoredCatalog(core: SpaceCore): Promise<StoredCatalog> {
+  const { readCatalog } = await import("../catalog/catalog-engine.ts");
+  const { models, suite } = core.device;
+  const withMessages = await models.channels(core.tag);
+  const { catalog } = await readCatalog(core);
+  const { view, damage } = catalog;
+  catalog.close();
+  if (damage !== undefined) throw new Error(`the catalog cannot be read: ${damage}`);
+  return {
+    tree: new NoteTree(view.notes),
+    channels: new Set([
+      ...withMessages.keys(),
+      ...view.channels.map(({ id }) => id),
+      ...view.notes.map(({ id }) => commentsOn(suite, id)),
+    ]),
+  };
+}
