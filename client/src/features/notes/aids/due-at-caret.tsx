@@ -1,5 +1,6 @@
 /** Sets the due date of the task that has the caret. */
 import { type ReactNode, useState } from "react";
+import { flushSync } from "react-dom";
 import { type Editor, findParentNode } from "@tiptap/core";
 import { ySyncPluginKey } from "@tiptap/y-tiptap";
 import type * as Y from "yjs";
@@ -27,11 +28,14 @@ export function DueAtCaret({ editor, content, onClose }: DueAtCaretProps): React
     content.doc?.transact((transaction) => setDueDate(transaction, task, day), ySyncPluginKey);
   };
   const close = (): void => {
+    // The editor is inert until the dialog is gone, and `commands.focus` would wait for a frame.
+    flushSync(onClose);
+    if (editor.isDestroyed) return;
     const { doc } = editor.state;
     const at = task && taskPositions(doc)[taskElements(content).indexOf(task)];
     // After the date, which Enter would otherwise carry into the next task.
-    editor.commands.focus(at === undefined ? null : doc.resolve(at + 2).end());
-    onClose();
+    if (at !== undefined) editor.commands.setTextSelection(doc.resolve(at + 2).end());
+    editor.view.focus();
   };
   return <DueDialog due={task && readTask(task).due} onChoose={choose} onClose={close} />;
 }
