@@ -3,6 +3,7 @@ import { type Content, Element, type Piece, Text } from "../content/content.ts";
 import { knownProperties, valuesIn } from "../note/properties.ts";
 import { propertiesLanguage } from "../note/source-syntax.ts";
 import { type Addresses, noteMarkdown } from "./note-markdown.ts";
+import { withCurrentLinks } from "./property-links.ts";
 
 export interface NoteHead {
   readonly title: string;
@@ -42,7 +43,14 @@ const quoted = (text: string): string => JSON.stringify(text);
 /** The whole Markdown file of a note. */
 export function noteFileText(note: NoteHead, content: Content, addresses: Addresses): string {
   // Two members may each have added a block while offline.
-  const typed = content.flatMap((piece) => propertiesIn(piece) || []).join("\n");
+  const typed = content
+    .flatMap((piece) => {
+      const yaml = propertiesIn(piece);
+      return yaml && piece instanceof Element
+        ? withCurrentLinks(yaml, piece.attributes["targets"], addresses)
+        : [];
+    })
+    .join("\n");
   const body = content.filter((piece) => propertiesIn(piece) === undefined);
   return frontMatterOf(note, typed) + noteMarkdown(note.title, body, addresses);
 }

@@ -52,13 +52,13 @@ export async function noteNamed(
 ): Promise<DocumentId | undefined> {
   const target = stored === undefined ? undefined : linkTarget(outer, stored as DocumentId)?.row;
   if (target?.trashed === false) return target.id;
-  return (
+  const found =
     byTitle(linkableNotes(space, outer), link) ??
     target?.id ??
     (await findAliases(space, link)).find(({ alias }) => names(link, alias))?.note ??
     (await byFormerTitle(space, link)) ??
-    (outer === space ? undefined : byFormerTitle(outer, link))
-  );
+    (outer === space ? undefined : await byFormerTitle(outer, link));
+  return found && (linkTarget(outer, found)?.row.id ?? found);
 }
 
 /** Stores the targets of links whenever this user edits properties. Returns its own end. */
