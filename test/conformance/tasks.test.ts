@@ -16,10 +16,12 @@ import { rosterOf } from "@skein/client/runtime/api/roster.ts";
 import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
 import { exportSpace } from "@skein/client/runtime/export/export-space.ts";
 import { loadTasks, saveTasks } from "@skein/client/runtime/tasks/stored-tasks.ts";
+import { runtimeOf } from "@skein/client/sdk/space.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { another, eventually, spaceOf, together } from "../support/app-people.ts";
 import { AppWorld } from "../support/app-world.ts";
 import { untilIdle } from "../support/idle.ts";
+import { syncedFolder } from "../support/synced-folder.ts";
 
 let world: AppWorld;
 beforeEach(() => {
@@ -28,7 +30,7 @@ beforeEach(() => {
 });
 afterEach(() => world.end());
 
-/** As an older app or a script writes: mentions are unbound, and nothing is indexed. */
+/** As an older app writes: mentions are unbound, and nothing is indexed. */
 async function write(space: LiveSpace, markdown: string, existing?: DocumentId) {
   const id = existing ?? (await space.createNote("Plan"));
   const note = await space.openNote(id);
@@ -166,6 +168,36 @@ it("keeps dates and assignees through Markdown, among namesakes and after a rena
   await shows(["Sow @Ben (2) (message)"], "mine");
   expect(rows().map(({ task }) => task.due)).toEqual(["2027-03-05"]);
   await (await view(first.space)).shows([], "mine");
+});
+
+const nonBreaking = "- [ ] Dig\n  - [ ] Rake".replaceAll(" ", "\u00A0");
+
+it.each(["", "---\nby: Ana\n# Added by Skein\n---\n"])(
+  "imports a subtask with non-breaking spaces after %j",
+  async (head) => {
+    const [{ space }] = await together(world, "Ana");
+    await importTexts(space, [head + nonBreaking]);
+    await (await view(space)).shows(["Dig", "Rake"]);
+    expect(await exported(space)).toContain("- [ ] Dig\n  - [ ] Rake");
+  },
+);
+
+it("keeps tasks from scripts and synced files assigned after a rename", async () => {
+  const { space, live, joined, write: save, sync, read } = await syncedFolder();
+  const called = async (name: string) => {
+    await runtimeOf(space).app.rename(name);
+    for (const { core } of [live, runtimeOf(joined).space])
+      await expect.poll(() => core.nameOf(live.core.me), eventually).toBe(name);
+  };
+  await called("Ana");
+  await space.createNote("Plan", `${nonBreaking} @Ana`);
+  await space.updateNote("Plan", (text) => `${text}- [ ] Sow @Ana\n`);
+  await sync();
+  save("Plan.md", `${read("Plan.md")}- [ ] Mow @Ana\n`);
+  expect(await sync()).toEqual(["update note: Plan.md"]);
+  await called("Hanna");
+  await space.updateNote("Plan", (text) => text.replace("Sow", "Weed"));
+  await (await view(live)).shows(["Rake @Ana", "Weed @Ana", "Mow @Ana"], "mine");
 });
 
 it("lists private tasks for their audience, and flags notes with more readers than a message", async () => {

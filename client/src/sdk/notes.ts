@@ -7,6 +7,9 @@ import type { Attributes, Content } from "../model/content/content.ts";
 import { LiveContent } from "../model/content/live-content.ts";
 import type { Found } from "../model/export/surroundings.ts";
 import { parseFrontMatter } from "../model/import/front-matter.ts";
+import { withPlainTasks } from "../model/import/markdown-spaces.ts";
+import { bindAssignees, bindNewAssignees } from "../model/tasks/bind-assignees.ts";
+import { rosterOf } from "../runtime/api/roster.ts";
 import type { LiveSpace } from "../runtime/compose/space.ts";
 import { checkWritable } from "./channels.ts";
 import { SkeinError } from "./errors.ts";
@@ -68,7 +71,7 @@ export function notesFacade(space: LiveSpace, life: Lifetime): Notes {
           createdMs,
         });
         await withNote(id, (live, _, doc) => {
-          live.put(content, undefined);
+          live.put(bindAssignees(content, rosterOf(space)), undefined);
           if (markdown !== "") markInitialText(doc);
         });
         return { id, title };
@@ -86,7 +89,7 @@ export function notesFacade(space: LiveSpace, life: Lifetime): Notes {
             roundTrip: (each) => parse(markdownOf(each), content),
             memberNames: space.authors().map(({ name }) => name),
           });
-          live.put(next, undefined, textEdit);
+          live.put(bindNewAssignees(content, next, rosterOf(space)), undefined, textEdit);
         });
       }),
   };
@@ -118,7 +121,7 @@ function parse(markdown: string, note: Content): Content {
     elementsIn(note, "noteLink").map(({ attributes }) => [shown(attributes), attributes]),
   );
   return mapElements(
-    parseNote(markdown, { find: (address) => files.get(address) }),
+    parseNote(withPlainTasks(markdown), { find: (address) => files.get(address) }),
     ({ name, attributes }) => (name === "noteLink" && links.get(shown(attributes))) || attributes,
   );
 }

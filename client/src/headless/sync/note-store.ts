@@ -11,6 +11,8 @@ import * as Y from "yjs";
 import { type Content, keyOf } from "../../model/content/content.ts";
 import { LiveContent } from "../../model/content/live-content.ts";
 import { mergeWithMoves } from "../../model/content/merge-moves.ts";
+import { bindNewAssignees } from "../../model/tasks/bind-assignees.ts";
+import { rosterOf } from "../../runtime/api/roster.ts";
 import type { LiveSpace } from "../../runtime/compose/space.ts";
 import { noteEntries } from "../../runtime/notes/note-entries.ts";
 import type { NotePeer } from "../../runtime/notes/note-peers.ts";
@@ -57,7 +59,8 @@ export function draftEdit(
     const isNew = session.doc.store.clients.size === 0;
     const snapshot = session.snapshot();
     const live = new LiveContent(noteContent(session.doc));
-    live.put(change(live.content, session.doc), undefined, textEdit);
+    const edited = change(live.content, session.doc);
+    live.put(bindNewAssignees(live.content, edited, rosterOf(space)), undefined, textEdit);
     live.close();
     if (isNew && session.doc.store.clients.size > 0) markInitialText(session.doc);
     session.flush();

@@ -5,19 +5,35 @@ import { linklessBlocks, linklessMarks } from "../mentions/linkless.ts";
 import { mentionAddress } from "../note/mention-address.ts";
 
 /** Binds each `@Name` in a task to its member, so that the task stays theirs after a rename. */
-export function bindAssignees(content: Content, roster: Roster, isInTask = false): Content {
+export function bindAssignees(
+  content: Content,
+  roster: Roster,
+  isInTask = false,
+  unchanged?: ReadonlySet<Text>,
+): Content {
   return content.map((piece) => {
     if (piece instanceof Text)
-      return (isInTask && textOf(piece.runs.flatMap((run) => bound(run, roster)))) || piece;
+      return (
+        (isInTask &&
+          !unchanged?.has(piece) &&
+          textOf(piece.runs.flatMap((run) => bound(run, roster)))) ||
+        piece
+      );
     const { name, attributes, children } = piece;
     if (linklessBlocks.has(name)) return piece;
-    return new Element(
-      name,
-      attributes,
-      bindAssignees(children, roster, isInTask || name === "taskItem"),
-    );
+    const next = bindAssignees(children, roster, isInTask || name === "taskItem", unchanged);
+    return next.every((child, at) => child === children[at])
+      ? piece
+      : new Element(name, attributes, next);
   });
 }
+
+/** Binds only in lines that an edit wrote. @param edited shares its unchanged texts with `original`. */
+export const bindNewAssignees = (original: Content, edited: Content, roster: Roster): Content =>
+  bindAssignees(edited, roster, false, new Set(textsIn(original)));
+
+const textsIn = (content: Content): Text[] =>
+  content.flatMap((piece) => (piece instanceof Text ? piece : textsIn(piece.children)));
 
 function bound({ text, marks }: Run, roster: Roster): Run[] {
   const isLiteral = linklessMarks.some((mark) => mark in marks);
