@@ -18,6 +18,8 @@ import type {
   VersionContent,
 } from "../../runtime/api/history.ts";
 import { Form } from "../../ui/form.tsx";
+import { sizeOf } from "../../model/content/content.ts";
+import { growsPastLimit } from "../../model/note/note-size.ts";
 
 /** What a version is shown beside; `people`: nothing, with the colours of who wrote it. */
 type Look = "before" | "now" | "people" | "plain";
@@ -117,8 +119,10 @@ interface ComparedProps {
 function Compared({ history, look, version, other }: ComparedProps) {
   const one = useContent(history, version);
   const beside = useContent(history, look === "before" || look === "now" ? other : undefined);
+  const [isConfirmed, setConfirmed] = useState(false);
+  const asks = !isConfirmed && [one, beside].some(isOversized);
   const shown = useMemo((): readonly Shown<Author | undefined>[] | undefined => {
-    if (one === "coming" || beside === "coming") return undefined;
+    if (asks || one === "coming" || beside === "coming") return undefined;
     const content = one?.content ?? [];
     switch (look) {
       case "before":
@@ -130,9 +134,19 @@ function Compared({ history, look, version, other }: ComparedProps) {
       case "plain":
         return withAuthors(content, []);
     }
-  }, [look, one, beside]);
+  }, [asks, look, one, beside]);
   if (one === undefined) {
     return <p className="panel-quiet">This version is not on this device any more.</p>;
+  }
+  if (asks) {
+    return (
+      <>
+        <p>This text is very large, and may take minutes to show.</p>
+        <div className="button-row">
+          <Button onPress={() => setConfirmed(true)}>Show anyway</Button>
+        </div>
+      </>
+    );
   }
   if (shown === undefined) return null;
   return (
@@ -142,6 +156,10 @@ function Compared({ history, look, version, other }: ComparedProps) {
     </>
   );
 }
+
+const isOversized = (version: VersionContent | "coming" | undefined): boolean =>
+  typeof version === "object" &&
+  growsPastLimit({ characters: sizeOf(version.content), blocks: version.content.length });
 
 function useContent(
   history: NoteHistory,
