@@ -117,15 +117,16 @@ async function measure(
 ): Promise<Measured> {
   const tab = new DeviceTab(page);
   const openMs = await openingMs(page, address);
-  const listedMs = await page.evaluate(async (count) => {
+  const listing = page.evaluate(async (count) => {
     const listed = () => document.querySelectorAll('[aria-label="Channels"] .row-link').length;
     while (listed() <= count) await new Promise(requestAnimationFrame);
     return performance.now();
   }, conversations);
-  const loadedMs = await page.evaluate(async () => {
+  const loading = page.evaluate(async () => {
     while (document.querySelector(".tick") === null) await new Promise(requestAnimationFrame);
     return performance.now();
   });
+  const [listedMs, loadedMs] = await Promise.all([listing, loading]);
   await tab.syncPill.filter({ hasText: /Up to date|nobody else/ }).waitFor();
   // The pill does not wait for idle conversations. The other two are the space and the personal space.
   await expect
