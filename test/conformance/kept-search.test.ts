@@ -309,3 +309,36 @@ it("reports the share that an unfinished search has covered", async () => {
   await expect.poll(find, eventually).not.toHaveProperty("progress");
   search.close();
 });
+
+const cacheAll = ({ space, channel }: Talker): Promise<boolean> =>
+  cacheChannel(space.core, channel.id, messagesAtOnce, async () => true);
+
+it("idle indexing does not store a message that was erased after it was read", async () => {
+  const [ana] = await talking(world, "Ana");
+  await say(ana, [...numbered("plum", 8), "secret"]);
+  await untilIdleDevices(ana.browser);
+  const keep = vi.spyOn(KeptWords.prototype, "keep");
+  keep.mockImplementationOnce(async function (this: KeptWords, ...batch) {
+    ana.channel.remove(keyOf(ana, "secret"));
+    ana.space.removals.finish();
+    await untilIdleDevices(ana.browser);
+    return this.keep(...batch);
+  });
+  expect(await cacheAll(ana)).toBe(false);
+  expect(JSON.stringify(keep.mock.calls[0])).toContain("secret");
+  expect(await onDisk(ana)).not.toContain("secret");
+});
+
+it("idle indexing does not store an expired message that is not erased yet", async () => {
+  const [ana] = await talking(world, "Ana");
+  await say(ana, numbered("plum", 8));
+  await ana.space.setStays(ana.channel.id, 1);
+  await untilIdleDevices(ana.browser);
+  await say(ana, ["secret"]);
+  await untilIdleDevices(ana.browser);
+  const { clock } = ana.space.core.device.env;
+  const laterMs = clock.now() + 3 * 86_400_000;
+  vi.spyOn(clock, "now").mockReturnValue(laterMs);
+  await cacheAll(ana);
+  expect(await onDisk(ana)).not.toContain("secret");
+});
