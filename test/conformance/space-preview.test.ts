@@ -6,6 +6,7 @@ import { stores } from "@skein/shared/device/stores.ts";
 import { another, eventually, type Talker, talking, textsIn } from "../support/app-people.ts";
 import { AppWorld } from "../support/app-world.ts";
 import { untilIdle } from "../support/idle.ts";
+import { setTimeout as pause } from "node:timers/promises";
 
 let world: AppWorld;
 let ana: Talker;
@@ -28,13 +29,24 @@ async function say(person: Talker, text: string): Promise<void> {
   await settled();
 }
 
-/** Ben's next page, which has not painted yet. */
-async function reload(): Promise<Talker & { readonly paint: () => void }> {
+/** The person's next page, which has not painted yet. */
+async function reload(person = ben): Promise<Talker & { readonly paint: () => void }> {
   await settled();
-  ben.tab.close();
+  person.tab.close();
   const { promise: shown, resolve: paint } = Promise.withResolvers<void>();
   const first = { space: ben.space.tag, isChannel: true, shown };
-  return { ...(await another(ben, { first })), paint };
+  return { ...(await another(person, { first })), paint };
+}
+
+/** Paints, and gives whatever does not wait for the members time to run without them. */
+async function paintAndLoadSlowly({
+  space: { core },
+  paint,
+}: Awaited<ReturnType<typeof reload>>): Promise<void> {
+  const readOutgoing = core.readOutgoing.bind(core);
+  vi.spyOn(core, "readOutgoing").mockImplementationOnce(() => pause(300).then(readOutgoing));
+  paint();
+  await core.ready;
 }
 
 const firstKey = ({ channel }: Talker): string => channel.messages.get()[0]?.key ?? "";
@@ -71,6 +83,7 @@ it("holds writes until the members are loaded", async () => {
   const posting = page.channel.post("Hello @Ana");
   page.channel.remove(firstKey(page));
   expect(page.channel.remove(page.channel.messages.get()[1]?.key ?? "")()).toBe(true);
+  void page.channel.pin(page.channel.messages.get()[1]?.key ?? "", true);
   expect(append).not.toHaveBeenCalled();
   page.paint();
   await posting;
@@ -114,4 +127,61 @@ it("updates the outline when a member is renamed", async () => {
   ]);
   await expect.poll(read, eventually).toMatchObject({ names });
   service.close();
+});
+
+it("counts a held deletion as unsaved", async () => {
+  await say(ben, "Wrong channel");
+  const page = await reload();
+  page.channel.remove(firstKey(page));
+  expect(page.tab.app.saving.get()).toBe(true);
+  page.paint();
+  await page.space.core.ready;
+  page.space.removals.finish();
+  await expect.poll(() => page.tab.app.saving.get(), eventually).toBe(false);
+});
+
+it("never counts read messages as unread while it loads", async () => {
+  await say(ana, "Sow beans");
+  await ben.channel.markAllRead();
+  const page = await reload();
+  const { summary, core } = page.space;
+  const counts = new Set([summary.get().unread]);
+  summary.subscribe(() => counts.add(summary.get().unread));
+  core.onFilled.emit(page.channel.id);
+  await paintAndLoadSlowly(page);
+  await settled();
+  expect([...counts]).toEqual([0]);
+});
+
+it("leads, and opens others' receipts, only after the members are loaded", async () => {
+  await say(ben, "Done");
+  const page = await reload();
+  const { core } = page.space;
+  const [lead, take] = [vi.spyOn(page.space, "lead"), vi.spyOn(core.board, "take")];
+  const clock = await core.keyring.registerName("clock");
+  const hasOpened = (): boolean =>
+    take.mock.calls.some(([{ name, replica }]) => name === clock && replica !== core.replica);
+  await paintAndLoadSlowly(page);
+  expect([lead.mock.calls.length > 0, hasOpened()]).toEqual([false, false]);
+  await expect
+    .poll(() => [lead.mock.calls.length > 0, hasOpened()], eventually)
+    .toEqual([true, true]);
+});
+
+it("refuses an early invite where only owners may invite", async () => {
+  await ana.space.restrictInvites(true);
+  const page = await reload();
+  const inviting = page.space.createInvite({ role: "editor", expiresMs: undefined, uses: 1 });
+  await paintAndLoadSlowly(page);
+  expect(await inviting).toHaveProperty("detail", expect.stringMatching(/owners/));
+});
+
+it("hands the space over if its primary owner leaves early", async () => {
+  await ana.space.namePrimary(ana.space.core.me);
+  maintainOutline(ana.space.core, 2).close();
+  const { space, paint } = await reload(ana);
+  const preparing = space.prepareToLeave();
+  paint();
+  await preparing;
+  expect(space.ownership.get().primary).toBe(ben.space.core.me);
 });

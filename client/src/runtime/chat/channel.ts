@@ -206,11 +206,11 @@ export class LiveChannel implements OpenChannel {
   }
 
   loadNewer(): Promise<void> {
-    return this.#closed ? Promise.resolve() : this.#pages.newer();
+    return this.#whenLoaded(() => (this.#closed ? Promise.resolve() : this.#pages.newer()));
   }
 
   toNewest(): Promise<void> {
-    return this.#pages.newest();
+    return this.#whenLoaded(() => this.#pages.newest());
   }
 
   async reach(message: string): Promise<string | undefined> {
@@ -256,18 +256,17 @@ export class LiveChannel implements OpenChannel {
   }
 
   post(text: string, answered?: string, files: readonly AttachedFile[] = []): Promise<PostResult> {
-    return this.#whenLoaded(() => this.#writer.post(text, answered, files));
+    return this.#write(() => this.#writer.post(text, answered, files));
   }
 
   edit(message: string, text: string): Promise<PostResult> {
-    return this.#whenLoaded(() => this.#writer.edit(message, text));
+    return this.#write(() => this.#writer.edit(message, text));
   }
 
   remove(message: string): () => boolean {
-    const { preview, ready } = this.#options.core;
-    if (preview?.outline === undefined) return this.#writer.remove(message);
+    if (this.#options.core.preview?.outline === undefined) return this.#writer.remove(message);
     let undo: (() => boolean) | undefined;
-    void ready.then(() => (undo ??= this.#writer.remove(message)));
+    void this.#write(async () => (undo ??= this.#writer.remove(message)));
     return () => (undo ??= () => true)();
   }
 
@@ -276,14 +275,14 @@ export class LiveChannel implements OpenChannel {
   }
 
   react(message: string, emoji: string, given: boolean): Promise<void> {
-    return this.#whenLoaded(() => this.#writer.react(message, emoji, given));
+    return this.#write(() => this.#writer.react(message, emoji, given));
   }
 
   pin(message: string, pinned: boolean): Promise<void> {
     const stored = this.#window.message(message) ?? this.#storedPin(message);
     return stored === undefined
       ? Promise.resolve()
-      : this.#writer.amend(stored, pinned ? "pin" : "unpin");
+      : this.#write(() => this.#writer.amend(stored, pinned ? "pin" : "unpin"));
   }
 
   receipt(message: string): Observable<Receipt> {
@@ -311,7 +310,7 @@ export class LiveChannel implements OpenChannel {
 
   async markUnread(message: string): Promise<void> {
     const stored = this.#window.message(message);
-    if (stored !== undefined) await this.#unread.mark(message, stored);
+    if (stored !== undefined) await this.#write(() => this.#unread.mark(message, stored));
   }
 
   typing(): void {
@@ -334,6 +333,14 @@ export class LiveChannel implements OpenChannel {
   #whenLoaded<T>(action: () => Promise<T>): Promise<T> {
     const { preview, ready } = this.#options.core;
     return preview?.outline ? ready.then(action) : action();
+  }
+
+  /** A write that waits for the members counts as unsaved, so that closing the page warns. */
+  #write<T>(action: () => Promise<T>): Promise<T> {
+    const { preview, ready, device } = this.#options.core;
+    if (preview?.outline === undefined) return action();
+    device.troubles.startSaving(action);
+    return ready.then(action).finally(() => device.troubles.finishSaving(action));
   }
 
   async #begin(): Promise<void> {

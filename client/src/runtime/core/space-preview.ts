@@ -18,6 +18,9 @@ export interface Outline {
   readonly names: ReadonlyMap<MemberId, string>;
 }
 
+/** Leaves room for a frame. */
+const repaintMs = 50;
+
 export const outlineKey = (space: SpaceTag): readonly string[] => [space, "outline 1"];
 
 export class SpacePreview {
@@ -29,6 +32,12 @@ export class SpacePreview {
   readonly found: Promise<void>;
   readonly #core: SpaceCore;
   readonly #released = Promise.withResolvers<void>();
+  readonly #replaced = Promise.withResolvers<void>();
+  /**
+   * Resolves once the loaded space has been painted, or its load has failed; at once without an outline.
+   * Work that waits for `device.shown` also waits for this if it is heavy or needs the members.
+   */
+  readonly replaced: Promise<void> = this.#replaced.promise;
 
   constructor(core: SpaceCore) {
     const { device, tag } = core;
@@ -44,12 +53,19 @@ export class SpacePreview {
   /** With an outline, `load` starts after the first paint, because both need the main thread. */
   async deferLoad<T>(load: () => Promise<T>): Promise<T> {
     await this.found;
-    if (this.outline === undefined) return load();
+    if (this.outline === undefined) {
+      this.#replaced.resolve();
+      return load();
+    }
     await Promise.race([this.#core.device.shown, this.#released.promise]);
-    const loaded = await load();
-    this.outline = undefined;
-    this.#core.namesChanged();
-    return loaded;
+    try {
+      const loaded = await load();
+      this.outline = undefined;
+      this.#core.namesChanged();
+      return loaded;
+    } finally {
+      setTimeout(this.#replaced.resolve, repaintMs);
+    }
   }
 
   /** Records that the real membership is needed, and starts loading it. */

@@ -136,7 +136,7 @@ export class SpaceRegisters {
     // What is unread follows from these.
     await take(true);
     const { shown, troubles } = this.#core.device;
-    shown
+    Promise.all([shown, this.#core.preview?.replaced])
       .then(() => take(false))
       .catch((error: unknown) => troubles.storage(`registers ${this.#core.tag}`, error));
   }

@@ -82,6 +82,7 @@ export async function createInvite(
 ): Promise<InviteLink | Failed> {
   const { device, tag } = core;
   const { env } = device;
+  await core.ready;
   const { members } = core.membership.get();
   const own = members.get(core.me)?.role ?? core.record.get().seeds.role;
   if (!mayInvite(own, options.role)) {
@@ -168,6 +169,7 @@ const byHandLifeMs = 3_600_000;
 
 /** For one person who is near, where no relay can keep a link. They answer it with a code. */
 export async function inviteByHand(core: SpaceCore, link: LeaderLink): Promise<HandAnswer> {
+  await core.ready;
   const membership = core.membership.get();
   if (membership.onlyOwnersInvite === true && membership.members.get(core.me)?.role !== "owner")
     throw new Error(onlyOwners);
@@ -240,6 +242,7 @@ export async function revokeInvite(
   link: LeaderLink,
   id: string,
 ): Promise<{ readonly kind: "done" } | Failed> {
+  await core.ready;
   const offered = core.membership.get().invites.filter(({ invite }) => invite === id);
   const [first] = offered;
   if (first === undefined) return { kind: "failed", detail: "there is no such invite" };

@@ -67,7 +67,8 @@ export class TabLifecycle {
     stopNoting();
     this.#listen();
     if (isChanged) this.#recordsChanged();
-    Promise.all([device.shown, held.whole])
+    const previewed = device.previewed && held.core(device.previewed);
+    Promise.all([device.shown, held.whole, previewed?.preview?.replaced])
       .then(() => this.#takePart(identity))
       .catch((error: unknown) => device.troubles.storage("start", error));
   }

@@ -202,6 +202,8 @@ export class ReadMarks {
   async #read(): Promise<void> {
     const core = this.#core;
     await core.device.shown;
+    // A preview has no read marks, so everything would count as unread.
+    if (core.preview?.outline) await core.ready;
     const { channelNews } = await import("./channel-news.ts");
     const isWhole = this.#isStale;
     this.#isStale = false;
