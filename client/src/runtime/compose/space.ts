@@ -448,6 +448,7 @@ export class LiveSpace implements Space {
   }
 
   async prepareToLeave(): Promise<void> {
+    await this.core.ready;
     if (this.ownership.get().primary !== this.core.me) return;
     const { handOverToSenior } = await import("../keys/ownership-changes.ts");
     return handOverToSenior(this.core);
