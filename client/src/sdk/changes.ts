@@ -1,9 +1,15 @@
 /** The stream of changes to messages, notes and members. */
 import { amendmentOf } from "@skein/shared/chat/amendment.ts";
-import { covers, mergeVectors } from "@skein/shared/clock/version-vector.ts";
-import type { Delivered } from "@skein/shared/crdt/crdt.ts";
+import {
+  covers,
+  dominates,
+  mergeVectors,
+  type VersionVector,
+} from "@skein/shared/clock/version-vector.ts";
+import type { Delivered, OpId } from "@skein/shared/crdt/crdt.ts";
 import type { Amendment } from "@skein/shared/crdt/op/amendment.ts";
 import { updateKind } from "@skein/shared/device/operation-kinds.ts";
+import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { NoteTree } from "@skein/shared/space/note-tree.ts";
 import { type Observable, sameValue } from "../platform/observable.ts";
@@ -17,13 +23,14 @@ import { channelsOf } from "./channels.ts";
 import { SkeinError } from "./errors.ts";
 import type { Lifetime } from "./lifetime.ts";
 import { membersOf } from "./members.ts";
+import { missedAmendments } from "./missed-amendments.ts";
 import { noteOf } from "./note-tree.ts";
 import { messageById } from "./stored-messages.ts";
 import { Stream } from "./stream.ts";
 import type { Change, Member, WaitOptions } from "./types.ts";
 
-/** Reads a change when the consumer asks for it. Undefined if it had no effect. */
-type Pending = () => Promise<Change | undefined>;
+/** Reads a change when the consumer asks for it. Undefined if it had no effect; a list for a snapshot. */
+type Pending = () => Promise<Change | Pending[] | undefined>;
 
 const queuedMax = 100_000;
 const reported = new Set(["edit", "delete", "react", "unreact"]);
@@ -70,11 +77,20 @@ export function changes(
   function watch(core: SpaceCore): void {
     // Healing a fork applies the whole history again.
     let seen = core.vector.get();
+    /** What searches of snapshots cover. It can be ahead of the entries reported so far. */
+    let searched = seen;
+    /** A gap is announced after the entries that follow it. */
+    let latest: { before: VersionVector; entries: readonly ReadyEntry[] } = {
+      before: seen,
+      entries: [],
+    };
     const stop = core.onApplied.on((entries) => {
+      latest = { before: seen, entries };
       for (const entry of entries) {
         const { document, replica, seq, lamport, operations } = entry;
         if (document === undefined || isBackfilled(entry) || covers(seen, replica, seq)) continue;
         if (operations.some(({ kind }) => kind === updateKind)) void noteEdited(document);
+        if (covers(searched, replica, seq)) continue;
         for (const [index, op] of operations.map(amendmentOf).entries()) {
           if (op === undefined || !reported.has(op.kind)) continue;
           add(() =>
@@ -88,7 +104,36 @@ export function changes(
       }
       seen = mergeVectors(seen, new Map(entries.map(({ replica, seq }) => [replica, seq])));
     });
-    stream.onEnd(stop);
+    const onMissed = (): void => {
+      const [from, to] = [mergeVectors(latest.before, searched), core.vector.get()];
+      const told = new Set(latest.entries.map(({ replica, seq }) => `${replica}:${seq}`));
+      searched = mergeVectors(searched, to);
+      if (dominates(from, to)) return;
+      add(() =>
+        missedChanges(
+          core,
+          ({ replica, seq }) =>
+            covers(to, replica, seq) &&
+            !covers(from, replica, seq) &&
+            !told.has(`${replica}:${seq}`),
+        ),
+      );
+    };
+    stream.onEnd(stop, core.onMissed.on(onMissed));
+  }
+
+  async function missedChanges(
+    core: SpaceCore,
+    isMissed: (id: OpId) => boolean,
+  ): Promise<Pending[]> {
+    const channels = (await channelsOf(app, space)).filter(({ home }) => home.core === core);
+    const missed = await missedAmendments(
+      core,
+      channels.map(({ id }) => id),
+      ({ id, op }) => reported.has(op.kind) && isMissed(id),
+      stream.signal,
+    );
+    return missed.map((each) => () => messageChange(app, space, core.tag, each.channel, each));
   }
 
   const watched = new WeakSet<SpaceCore>();
@@ -107,12 +152,17 @@ export function changes(
   void space.core.ready.then(() => follow(membersOf(space), memberChanges));
   void space.catalog.painted.then(() => follow(space.tree, noteChanges));
 
+  async function* resolve(read: Pending): AsyncIterable<Change> {
+    const result = await stream.run(read);
+    if (Array.isArray(result)) for (const each of result) yield* resolve(each);
+    else if (result !== undefined) yield result;
+  }
+
   async function* drain(): AsyncIterable<Change> {
     for (;;) {
       for (const [key, read] of queue) {
         queue.delete(key);
-        const change = await stream.run(read);
-        if (change !== undefined) yield change;
+        yield* resolve(read);
       }
       if (hasOverflowed)
         throw new SkeinError("refused", `The loop fell more than ${queuedMax} changes behind.`);
