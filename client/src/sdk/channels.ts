@@ -11,6 +11,7 @@ import { SkeinError } from "./errors.ts";
 import type { Channel, Message } from "./types.ts";
 import type { TextRefusal } from "@skein/shared/chat/message-text.ts";
 import type { LiveChannel } from "../runtime/chat/channel.ts";
+import { LaterConversations } from "./later-conversations.ts";
 import { pick } from "./names.ts";
 
 export interface LiveChannelRow extends Channel {
@@ -29,7 +30,10 @@ export async function channelsOf(
   const isListed = listedChannels(app, space).some(
     ({ id, name, kind }) => id === wanted || (name === wanted && kind === "public"),
   );
-  if (!isListed) await space.catalog.untilCurrent();
+  if (!isListed) {
+    await LaterConversations.of(space.core)?.untilListed(app);
+    await space.catalog.untilCurrent();
+  }
   return listedChannels(app, space);
 }
 

@@ -14,6 +14,7 @@ import type { RelayOrigin } from "../transport/address.ts";
 import type { SkeinOptions } from "./types.ts";
 import { CopyTurns } from "../node/copy-turns.ts";
 import { Records } from "@skein/shared/device/records.ts";
+import { LaterConversations, staleCopy } from "./later-conversations.ts";
 import { tokenRefusal } from "./tokens.ts";
 
 /** Time for sockets to close cleanly, so that others see at once that this device is gone. */
@@ -28,6 +29,7 @@ export class NodeDevice {
   readonly #folder: PeerFolder;
   readonly #options: SkeinOptions;
   readonly #isBrief: boolean;
+  readonly #later: LaterConversations | undefined;
   #platform: NodePlatform | undefined;
   #starting: Promise<LiveApp> | undefined;
   #isClosed = false;
@@ -37,6 +39,7 @@ export class NodeDevice {
     this.#isBrief = isBrief;
     this.#folder = folder;
     this.#options = options;
+    this.#later = options.credential === undefined ? undefined : new LaterConversations();
   }
 
   /** Only the first call counts. @param relay for new spaces. */
@@ -56,7 +59,11 @@ export class NodeDevice {
       replica,
       traits: isSendOnly ? ["program", "send-only"] : ["program"],
       ...(isSendOnly && { keepsFiles: false }),
-      newCopyCoordinator: (...space) => new CopyTurns(...space),
+      ...(this.#later && { staleCopy }),
+      newCopyCoordinator: (core, syncing) => {
+        this.#later?.follow(core);
+        return new CopyTurns(core, syncing);
+      },
     };
     if (!isReader && relayOnly !== undefined)
       await new DeviceSettingsRecord(kv).change({ relayOnly });
@@ -93,6 +100,8 @@ export class NodeDevice {
       if (!spaces.some(({ core }) => isSendingPushes(core))) break;
       await pause(pollMs);
     }
+    if (started.status === "fulfilled" && started.value)
+      await this.#later?.untilSettled(started.value);
     this.#isClosed = true;
     this.#platform?.leave();
     if (started.status === "fulfilled") started.value?.close();

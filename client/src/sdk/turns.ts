@@ -21,9 +21,12 @@ export async function inTurn<Result>(
   write: () => Promise<Result>,
 ): Promise<Result> {
   try {
-    await untilTurn(space, life);
+    const hasTurn = await untilTurn(space, life);
     const { mayWrite, isIntroduced, record } = space.core;
-    if (mayWrite && !isIntroduced && "isDone" in record.get().admission)
+    const { admission } = record.get();
+    // The job that entered a conversation may have died before the relay had its first entry.
+    const mayBegin = hasTurn && admission.kind === "named";
+    if (mayWrite && !isIntroduced && "isDone" in admission && !mayBegin)
       throw new SkeinError(
         "unreachable",
         "A folder made from a credential must sync before it writes.",
@@ -50,23 +53,28 @@ export async function change<Result>(
   return result;
 }
 
-async function untilTurn(space: LiveSpace, { signal, catchUpMs }: Lifetime): Promise<void> {
+/** False if the wait ended without a turn. */
+async function untilTurn(space: LiveSpace, { signal, catchUpMs }: Lifetime): Promise<boolean> {
   const { core } = space;
   const { clock } = core.device.env;
   const startMs = clock.now();
   while (core.mayWrite) {
     const turns = CopyTurns.of(core);
-    if (turns?.request() === true) return void isStalled.delete(space);
+    if (turns?.request() === true) {
+      isStalled.delete(space);
+      return true;
+    }
     const { network } = space.sync.get();
     // Parallel jobs can overload a machine until handshakes time out, and would then all fork.
     const isConnecting =
       network.kind === "waiting"
         ? core.record.get().relays.some(isReachable)
         : network.kind.startsWith("connect");
-    if (turns?.isConnected !== true && (hasWaited.has(space) || !isConnecting)) return;
+    if (turns?.isConnected !== true && (hasWaited.has(space) || !isConnecting)) break;
     if (clock.now() >= Math.max(startMs, turns?.advancedAtMs ?? 0) + catchUpMs)
       isStalled.add(space);
-    if (isStalled.has(space)) return;
+    if (isStalled.has(space)) break;
     await pause(pollMs, undefined, { signal });
   }
+  return false;
 }

@@ -51,6 +51,10 @@ export class CatchUp {
     return () => (this.#countAtLeader = undefined);
   }
 
+  get isOnline(): boolean {
+    return this.#isOnline;
+  }
+
   /** False for a new member who has not heard from anybody yet. */
   get knowsHistory(): boolean {
     const { record, vector, log } = this.#core;

@@ -17,6 +17,8 @@ import type { Marks, Page, StoragePort, NotificationPort } from "../../platform/
 import type { Replica } from "@skein/shared/replica.ts";
 import type { CopyCoordinator } from "./copy-coordinator.ts";
 import type { SpaceCore } from "./space-core.ts";
+import type { PersonalSettings } from "./settings.ts";
+import type { SpaceRecord } from "./space-records.ts";
 import type { Trait } from "./programs.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 
@@ -45,6 +47,17 @@ export interface Device {
 
 export interface Platform {
   readonly newCopyCoordinator?: (core: SpaceCore, replica: Replica) => CopyCoordinator;
+  /** Set for a copy of a device that starts from the same old state on every run. */
+  readonly staleCopy?: {
+    /** Gives the space time to catch up, so that a write does not fork its log. */
+    untilCurrent(core: SpaceCore): Promise<void>;
+    /** Lets all copies continue one log in a conversation. Returns the record to store. */
+    shareReplica(
+      personal: PersonalSettings,
+      tag: SpaceTag,
+      record: SpaceRecord,
+    ): Promise<SpaceRecord>;
+  };
   /** The page's origin: its relay, unless a space names others. */
   readonly origin: string;
   /** `?replica=b` in the page's address: a whole device of its own in this browser. */

@@ -69,7 +69,9 @@ export class OwnLog {
     await this.#untilDone(async () => {
       const head = await load();
       // Only a joiner has to wait: founders and named members count as recipients already.
-      if (head === undefined && core.mayWrite && core.record.get().admission.kind !== "joiner") {
+      const { admission } = core.record.get();
+      const waits = admission.kind === "joiner" || "isDone" in admission;
+      if (head === undefined && core.mayWrite && !waits) {
         await this.#introduce();
       }
     });

@@ -83,7 +83,7 @@ export type SpaceAdmission =
   /** `others`: whom the founder admits in the same breath. */
   | { readonly kind: "founder"; readonly isRanked?: boolean; readonly others?: readonly MemberId[] }
   /** Somebody else admitted this member by name. */
-  | { readonly kind: "named" }
+  | { readonly kind: "named"; readonly isDone?: boolean }
   /** `isDone`: another copy has written the first entry, and this one downloads it. */
   | { readonly kind: "joiner"; readonly inviteSeed: Uint8Array; readonly isDone?: boolean };
 

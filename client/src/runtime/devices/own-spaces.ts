@@ -124,9 +124,11 @@ export class OwnSpaces {
   async #run(): Promise<void> {
     const personal = this.#host.personal.get();
     if (this.#closed || personal === undefined) return;
-    const { troubles } = this.#device;
+    const { troubles, platform } = this.#device;
     try {
       await personal.ready;
+      if (platform.staleCopy) await platform.staleCopy.untilCurrent(personal.core);
+      if (this.#closed) return;
       await this.#compare(personal);
       troubles.storage("own spaces", undefined);
     } catch (error) {
@@ -141,7 +143,8 @@ export class OwnSpaces {
     if (!personal.core.mayWrite) return;
     const me = this.#host.me();
     await cancelForgedSignOuts(personal, me.deviceId);
-    await tellOfDevice(this.#device, personal, me.deviceId);
+    // Parallel copies would fork the log over this every day.
+    if (!this.#device.platform.staleCopy) await tellOfDevice(this.#device, personal, me.deviceId);
     const name = personal.get(nameKey).get();
     if (name !== undefined) await this.#host.called(name);
     // A further device waits for what the first one says.

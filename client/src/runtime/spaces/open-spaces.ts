@@ -274,6 +274,7 @@ export class OpenSpaces<Space extends ManagedSpace> {
   #opened(core: SpaceCore): SpaceCore {
     this.cores.set([...this.cores.get(), core]);
     if (core.record.get().kind === "personal") {
+      if (this.#device.platform.staleCopy) core.catchUp.follow(this.#options.status);
       const settings = new PersonalSettings(core);
       this.personal.set(settings);
       this.#device.privacy.begin(core, settings);

@@ -83,7 +83,11 @@ export class SpaceEntry {
   /** With keys that this person has already, and a replica of this device's own. */
   async enterOwn(tag: SpaceTag, entrance: Entrance): Promise<void> {
     const replica = await newReplica(this.#host.device.suite, this.#host.me(), tag);
-    await this.#enter(tag, await this.#host.records.add(tag, { ...entrance, replica }));
+    const record = { ...entrance, replica };
+    const personal = entrance.within && this.#host.personal.get();
+    const shared =
+      personal && (await this.#host.device.platform.staleCopy?.shareReplica(personal, tag, record));
+    await this.#enter(tag, await this.#host.records.add(tag, shared || record));
   }
 
   /** A space that is new to this device: open in all tabs once we have introduced ourselves. */
