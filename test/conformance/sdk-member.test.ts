@@ -1,5 +1,7 @@
 /** A program does what a member does, and another one follows the changes. */
 import type { Change, MemberSpace } from "@skein/client/sdk/index.ts";
+import { runtimeOf } from "@skein/client/sdk/space.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
 import { expect, it, vi } from "vitest";
 import { collect, patience, sdkPair } from "../support/sdk-world.ts";
 
@@ -124,4 +126,19 @@ it("changes roles, removes members and leaves", async () => {
   await expect(bot.notes()).rejects.toMatchObject({ code: "not-found" });
   await botDevice.close();
   expect(await next()).toMatchObject({ kind: "member-left", member: { name: "Bot" } });
+});
+
+it("does not list the hidden spaces of private notes and guest links", async () => {
+  const { ana, anaDevice } = await sdkPair();
+  const { app, space } = runtimeOf(ana);
+  const note = await ana.createNote("Plan", "Dig");
+  const sharing = await app.openSharing(space.tag, note.id as DocumentId);
+  await sharing.createLink("reader");
+  sharing.close();
+  await app.space(await app.onlyMe(space.tag))?.createNote("Dig alone");
+  expect(space.inner.all.get()).toHaveLength(2);
+  expect(anaDevice.spaces()).toHaveLength(1);
+  expect(await ana.channels()).toMatchObject([{ name: "general" }]);
+  expect(await ana.notes()).toEqual([note]);
+  expect(await ana.search("dig")).toMatchObject([{ note }]);
 });

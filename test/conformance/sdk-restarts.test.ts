@@ -4,8 +4,9 @@ import { join } from "node:path";
 import { UsedLinks } from "@skein/client/node/joining.ts";
 import { ChannelWriter } from "@skein/client/runtime/chat/channel-writer.ts";
 import { SendKeys } from "@skein/client/sdk/send-keys.ts";
+import { runtimeOf } from "@skein/client/sdk/space.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
-import { afterEach, expect, it, vi } from "vitest";
+import { afterEach, assert, expect, it, vi } from "vitest";
 import { dropConnections } from "../support/dropped-connections.ts";
 import { collect, patience, sdkPair } from "../support/sdk-world.ts";
 
@@ -38,16 +39,26 @@ it("a subscription gets both sides of a fork once, also where they sort before w
   expect(() => ana.subscribe({ name: "all" })).toThrow("is running");
   await bot.waitFor(await bot.send("general", "shared"), "sent");
   await botDevice.close();
-  let isOffline = false;
+  let isOffline = true;
   dropConnections(() => isOffline);
+  const copies: { name: string; hash: Uint8Array }[] = [];
+  for (const name of ["first", "second"]) {
+    cpSync(join(folder, "Bot"), join(folder, name), { recursive: true });
+    const device = await open(name, { name: "Bot", catchUpMs: 0 });
+    const { core } = runtimeOf(device.space()).space;
+    await device.space().send("general", `${name} 1`);
+    const { head } = await core.device.store.writerBase(core.tag, core.replica);
+    assert(head);
+    copies.push({ name, hash: head.hash });
+    await device.space().send("general", `${name} 2`);
+    await device.close();
+  }
+  isOffline = false;
   const expected = ["shared"];
-  for (const copy of ["first", "second"]) {
-    cpSync(join(folder, "Bot"), join(folder, copy), { recursive: true });
-    isOffline = true;
-    const device = await open(copy, { name: "Bot", catchUpMs: 0 });
-    for (const at of [1, 2])
-      expected.push((await device.space().send("general", `${copy} ${at}`)).text);
-    isOffline = false;
+  // The smaller hash arrives last, and so moves the handled messages to a branch.
+  for (const { name } of copies.sort((a, b) => Buffer.compare(b.hash, a.hash))) {
+    const device = await open(name, { name: "Bot" });
+    expected.push(`${name} 1`, `${name} 2`);
     await expect.poll(() => textsOf(heard), patience).toEqual(expected);
     await device.close();
   }

@@ -9,9 +9,9 @@ import { startRelay } from "./relay.ts";
 export const patience = { timeout: 30_000 };
 
 /** Ana owns a space that Bot has joined. */
-export async function sdkPair() {
+export async function sdkPair(relayOptions: Parameters<typeof startRelay>[0] = {}) {
   const [folder, store] = [tempFolder(), new MemoryRelayStore()];
-  const relay = await startRelay({ store });
+  const relay = await startRelay({ ...relayOptions, store });
   onTestFinished(() => relay.close());
   const open = async (name: string, options: Partial<SkeinOptions> = {}) => {
     const skein = await openSkein({
