@@ -149,3 +149,40 @@ test("only a note's audience holds its title, its text and its keys", async ({
   await expect(guest.page.getByText(/removed you from “Grievances”/).first()).toBeVisible();
   await expect(guest.editor).toHaveAttribute("contenteditable", "false");
 });
+
+test("a narrowed note names its original, and stays private through export and import", async ({
+  browser,
+  relay,
+}, info) => {
+  const { ana, ben } = await pairUp(browser, relay);
+  const { page } = ben.tab;
+  const dialog = page.getByRole("dialog");
+  const command = async (tab: DeviceTab, name: string): Promise<void> => {
+    await tab.page.getByRole("button", { name: "Find", exact: true }).click();
+    await tab.page.getByRole("dialog").getByRole("combobox").fill(name);
+    await tab.page.getByRole("dialog").getByRole("option", { name }).first().click();
+  };
+  await ben.tab.newNote("Diary");
+  await moveNote(ben.tab, "Only me", /trash and remains visible to all current/);
+  await ben.tab.type("Quinces");
+  await openAudience(ben.tab);
+  await expect(dialog).toContainText(/original.*still visible to all current/);
+  await dialog.getByRole("button", { name: "Close" }).click();
+  await untilIdle(ben.tab);
+
+  await command(ben.tab, "Export this space");
+  await dialog.getByText("Include my private channels").click();
+  const saving = page.waitForEvent("download");
+  await dialog.getByRole("button", { name: "Export", exact: true }).click();
+  const path = info.outputPath("Garden.zip");
+  await (await saving).saveAs(path);
+
+  await command(ana.tab, "Import notes");
+  const choosing = ana.tab.page.waitForEvent("filechooser");
+  await ana.tab.page.getByRole("button", { name: "Choose a zip or files" }).click();
+  await (await choosing).setFiles(path);
+  await expect(ana.tab.page.getByRole("dialog")).toContainText("Added 1 private note");
+  await ana.tab.page.getByRole("button", { name: "Done", exact: true }).click();
+  await ana.tab.page.getByRole("region", { name: "Notes for Only me" }).getByText("Diary").click();
+  await expect(ana.tab.editor).toHaveText("Quinces");
+});

@@ -2,7 +2,11 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { Element } from "@skein/client/model/content/content.ts";
 import { guestNoteId } from "@skein/client/model/note/derived-ids.ts";
+import { syncGuestCopy } from "@skein/client/runtime/audiences/guest-copy.ts";
+import { countMerge } from "@skein/client/runtime/audiences/merge-counts.ts";
+import { withNote } from "@skein/client/runtime/audiences/note-pair.ts";
 import {
+  another,
   arrive,
   eventually,
   inviteFrom,
@@ -12,7 +16,7 @@ import {
   together,
 } from "../support/app-people.ts";
 import { AppWorld, type RelayHost } from "../support/app-world.ts";
-import { restart, token, untilHas } from "../support/hosting.ts";
+import { recoverAt, restart, token, untilAt, untilHas } from "../support/hosting.ts";
 import { untilIdle } from "../support/idle.ts";
 import {
   append,
@@ -84,9 +88,13 @@ it("a guest edits with the members through any of the host's devices, until a me
   await append(ana, plan, "Secret");
   await append(gus, gus.copy, "Late");
   await idle(ana, gus);
+  expect(sharing.closingLinks.get()).toMatchObject([{ creator: "Ben" }]);
   await phone.tab.app.setOffline(false);
   await untilOut(gus);
-  await expect.poll(() => phone.space.inner.all.get().length, eventually).toBe(0);
+  await expect
+    .poll(() => phone.space.inner.all.get().map(({ name }) => name.get()), eventually)
+    .toEqual(["Only me"]);
+  await expect.poll(() => sharing.closingLinks.get(), eventually).toEqual([]);
   expect([await linesOf(ana, plan), await linesOf(gus, gus.copy)]).toEqual([
     ["Sow", "Secret"],
     ["Sow", "Late"],
@@ -146,5 +154,115 @@ it.each(["leaves", "is removed", "finds the note deleted"])(
       .poll(() => ben.space.core.device.store.heads(gus.space.tag), eventually)
       .toEqual([]);
     expect(await ana.tab.app.join(link)).toMatchObject({ reason: "unknown or revoked" });
+    if (how !== "is removed") return;
+    await ana.space.setRole(ben.space.core.me, "editor");
+    await idle(ana);
+    ben.tab.close();
+    const back = await another(ben);
+    await expect
+      .poll(() => [back.space.isRemoved.get(), back.space.core.mayWrite], eventually)
+      .toEqual([false, true]);
+    await idle(ana, back);
+    const { links } = await sharingOf(back, plan);
+    await expect.poll(() => links.get(), eventually).toEqual([]);
   },
 );
+
+async function hosting() {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  const plan = await written(ben, ben.space, "Plan", "Dig");
+  const link = await (await sharingOf(ben, plan)).createLink("editor");
+  const gus = await visit(link);
+  await untilReads(gus, gus.copy, "Dig");
+  await idle(ana, ben, gus);
+  return { ana, ben, gus, plan, link };
+}
+
+it("edits that a revocation overtakes become a private note of the host", async () => {
+  const { ana, ben, gus, plan, link } = await hosting();
+  const hal = await visit(link, "Hal");
+  await ben.tab.app.setOffline(true);
+  await append(gus, gus.copy, "Sow");
+  await untilReads(hal, hal.copy, "Dig", "Sow");
+  await append(hal, hal.copy, "Reap");
+  const seeds = await attach(hal, hal.copy, "Seeds");
+  await expect.poll(() => fileText(gus, gus.copy, seeds), eventually).toBe("Seeds");
+  await (await sharingOf(ben, plan)).revokeLink(gus.space.tag);
+  await idle(gus, hal);
+  await ben.tab.app.setOffline(false);
+  const { kind, space } = await vi.waitUntil(() => ben.space.audiences.get()[1], eventually);
+  const { id, title } = await vi.waitUntil(() => space.notes.get()[0], eventually);
+  const kept = { space: space.tag, note: id };
+  expect([kind, title]).toEqual(["me", "Plan (guest edits)"]);
+  await untilReads(ben, kept, "Dig", "Sow", "Reap");
+  expect(await fileText(ben, kept, seeds)).toBe("Seeds");
+  expect(await linesOf(ana, plan)).toEqual(["Dig"]);
+});
+
+it("a host who leaves merges the last edits, and has no link after rejoining", async () => {
+  const { ana, ben, gus, plan } = await hosting();
+  await ben.tab.app.setOffline(true);
+  await append(ben, gus.copy, "Sow");
+  await ben.tab.app.leave(ben.space.tag);
+  await ben.tab.app.setOffline(false);
+  await untilReads(ana, plan, "Dig", "Sow");
+  await expect
+    .poll(() => [ben.tab.app.space(plan.space), ana.space.members.get().length], eventually)
+    .toEqual([undefined, 1]);
+  await idle(ana, ben);
+  await joined(ben.tab, await inviteFrom(ana.space));
+  await expect.poll(() => ana.space.members.get().length, eventually).toBe(2);
+  const { links, closingLinks } = await sharingOf(ana, plan);
+  await expect.poll(() => [links.get(), closingLinks.get()], eventually).toEqual([[], []]);
+});
+
+it("text that two of the host's devices merged apart ends up in the note once", async () => {
+  const { ana, ben, gus, plan } = await hosting();
+  const phone = await alsoOn(world, ben);
+  await untilHas(phone.tab, gus.space);
+  await idle(ben, phone, gus);
+  const hosts = [ben, phone];
+  // Holds back merges until both devices have the edit and are cut off.
+  const apart = Promise.withResolvers<void>();
+  for (const { space } of hosts) {
+    const { platform, name } = space.core.device;
+    void platform.locks.request(`${name}/copying/${plan.note}`, () => apart.promise);
+  }
+  await edit(gus, gus.copy, () => [paragraph("Dig deep"), paragraph("Sow")]);
+  for (const host of hosts) await untilReads(host, gus.copy, "Dig deep", "Sow");
+  for (const { tab } of hosts) await tab.app.setOffline(true);
+  apart.resolve();
+  for (const { tab, space } of hosts)
+    await syncGuestCopy({ space, note: plan.note }, spaceOf(tab, gus.space.tag), "editor");
+  for (const { tab } of hosts) await tab.app.setOffline(false);
+  await idle(ana, ben, phone, gus);
+  await untilReads(ana, plan, "Dig deep", "Sow");
+  await expect.poll(() => linesOf(gus, gus.copy), eventually).toEqual(["Dig deep", "Sow"]);
+});
+
+it("no merge runs while only half of an earlier one has arrived", async () => {
+  const { ben, gus, plan } = await hosting();
+  const [source, guests] = [{ ...plan, space: ben.space }, spaceOf(ben.tab, gus.space.tag)];
+  await withNote(source, (note) => countMerge(guests.core, gus.copy.note, note));
+  await append(ben, gus.copy, "Sow");
+  await syncGuestCopy(source, guests, "editor");
+  expect(await linesOf(ben, plan)).toEqual(["Dig"]);
+  await withNote({ ...gus.copy, space: guests }, (copy) =>
+    countMerge(guests.core, gus.copy.note, copy),
+  );
+  await untilReads(ben, plan, "Dig", "Sow");
+});
+
+it("guests, private notes and recovery follow a move to another relay", async () => {
+  const { ana, ben, gus, plan } = await hosting();
+  const next = world.relay("https://new.test");
+  const mine = spaceOf(ben.tab, await ben.tab.app.onlyMe(plan.space));
+  const diary = await written(ben, mine, "Diary", "Plums");
+  await (await ana.space.relay()).announce(next.origin);
+  await untilAt(gus.space, next);
+  await expect.poll(() => relay.connectionCount, eventually).toBe(0);
+  relay.stop();
+  await append(gus, gus.copy, "Sow");
+  await untilReads(ana, plan, "Dig", "Sow");
+  await untilReads({ tab: await recoverAt(world, ben.tab, next) }, diary, "Plums");
+});

@@ -1,13 +1,21 @@
 /** Private notes, notes of conversations, and moves between audiences. */
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { Element, keyOf } from "@skein/client/model/content/content.ts";
+import { Element, keyOf, plainText } from "@skein/client/model/content/content.ts";
 import { linkTarget } from "@skein/client/runtime/api/audiences.ts";
 import { exportWithPrivate } from "@skein/client/runtime/api/export-private.ts";
 import type { NotePlace } from "@skein/client/runtime/api/note-sharing.ts";
+import { recordMove } from "@skein/client/runtime/audiences/records.ts";
 import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
-import { eventually, type Person, spaceOf, together, wordsAlone } from "../support/app-people.ts";
+import {
+  another,
+  eventually,
+  type Person,
+  spaceOf,
+  together,
+  wordsAlone,
+} from "../support/app-people.ts";
 import { AppWorld, type RelayHost } from "../support/app-world.ts";
-import { recoverAt, untilHas } from "../support/hosting.ts";
+import { recoverAt, restoreAt, untilAt, untilHas, wipe } from "../support/hosting.ts";
 import { untilIdle } from "../support/idle.ts";
 import {
   append,
@@ -156,6 +164,7 @@ it("a move carries files and offline edits, and asks about those from outside th
   expect(await linesOf(ana, moved)).toEqual(["Ben's", "Agenda", "Secret"]);
   const sharing = await sharingOf(ben, moved);
   expect(sharing.editedOriginal.get()).toEqual(original);
+  expect(sharing.originals.get()).toEqual([original]);
   await sharing.settle("merge");
   await idle(ana, ben, cem, phone);
   expect(sharing.editedOriginal.get()).toBeUndefined();
@@ -221,4 +230,62 @@ it("a restored original no longer changes the moved note", async () => {
     ["Keep this"],
     undefined,
   ]);
+});
+
+it("false move records and reused ids draw nothing out of a private note", async () => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  const [mine, audience] = [await onlyMe(ana), await board(ana, ben)];
+  const draft = await written(ana, mine, "Draft", "Hello");
+  const shared = await move(ana, draft, audience);
+  await append(ana, draft, "Secret");
+  await audience.trashNote(shared.note, true);
+  for (const [note, original] of [
+    [ben.space.catalog.newNoteId(), shared.note],
+    [shared.note, draft.note],
+  ] as const) {
+    await ben.space.catalog.createNotes([{ id: note, title: "Bait" }]);
+    await recordMove(ben.space.core, { note, original, copied: new Map() });
+    await idle(ana, ben);
+    const sharing = await sharingOf(ana, { space: ana.space.tag, note });
+    expect.soft(sharing.editedOriginal.get()).toBeUndefined();
+    sharing.close();
+  }
+  const index = await written(ana, mine, "Index", "See");
+  const link = new Element("noteLink", { note: shared.note, title: "Draft" }, []);
+  await append(ana, index, new Element("paragraph", {}, [link]));
+  expect(keyOf(await edit(ana, await move(ana, index, ana.space)))).not.toContain("Draft");
+});
+
+it("private notes and their history outlast removal, readmission, a backup and a wiped relay", async () => {
+  const [ana, ben] = await together(world, "Ana", "Ben");
+  const mine = await onlyMe(ben);
+  const diary = await move(ben, await written(ben, ben.space, "Diary", "Plums"), mine);
+  await idle(ana, ben);
+  await ana.space.removeMember(ben.space.core.me);
+  await expect.poll(() => ben.space.isRemoved.get(), eventually).toBe(true);
+  await append(ben, diary, "Pears");
+  await idle(ana, ben);
+  expect(listed(ben)).toEqual(["Only me: Diary"]);
+  await ana.space.setRole(ben.space.core.me, "editor");
+  await idle(ana);
+  ben.tab.close();
+  const back = await another(ben);
+  await expect
+    .poll(() => [back.space.isRemoved.get(), back.space.core.mayWrite], eventually)
+    .toEqual([false, true]);
+  await expect.poll(() => listed(back), eventually).toEqual(["Only me: Diary"]);
+
+  const restored = await restoreAt(world, back, relay);
+  wipe(relay);
+  const again = await untilHas(restored.tab, mine);
+  await untilReads(restored, diary, "Plums", "Pears");
+  const history = await again.openHistory(diary.note);
+  await expect.poll(() => history.versions.get().length, eventually).toBe(2);
+  const first = history.versions.get()[1]?.key ?? "";
+  expect(plainText((await history.read(first))?.content ?? []).trim()).toBe("Plums");
+  await history.restore(first);
+  history.close();
+  await untilAt(again, relay);
+  await idle(restored);
+  await untilReads({ tab: await recoverAt(world, restored.tab, relay) }, diary, "Plums");
 });

@@ -4,6 +4,7 @@
  */
 import { useState } from "react";
 import type { Space } from "../../runtime/api/space.ts";
+import { noteAudiences } from "../../runtime/api/audiences.ts";
 import { useWays } from "../common/app-context.ts";
 import { Button } from "../../ui/button.tsx";
 import { copyText } from "../../ui/clipboard.ts";
@@ -89,6 +90,7 @@ function Way({ space }: { readonly space: Space }) {
   const name = useObservable(space.name);
   useObservable(space.removers);
   useObservable(space.members);
+  const hasPrivate = useObservable(noteAudiences(space)).length > 1;
   const way = wayOutOf(space);
   const exportIt = () => {
     go({ kind: "space", space: space.tag, list: undefined });
@@ -101,8 +103,10 @@ function Way({ space }: { readonly space: Space }) {
         {way === undefined
           ? "You were removed from this space. Ask for a new link."
           : wayOutWords(way)}
+        {hasPrivate &&
+          " Your new identity cannot open your private notes. Include them in an export now, and import it afterwards."}
       </p>
-      {way?.removers.length === 0 && (
+      {(hasPrivate || way?.removers.length === 0) && (
         <Button size="small" label={`Export ${name}`} onPress={exportIt}>
           Export
         </Button>

@@ -40,7 +40,8 @@ export function ImportDialog({ onClose }: { readonly onClose: () => void }) {
             <p>
               Import notes from Obsidian, Notion, Logseq, Evernote or Google Keep, or Markdown,
               TextBundle, HTML and CSV files. Everybody in <bdi>{job.space.name.get()}</bdi> will
-              see them. You can also choose a Slack, Telegram or WhatsApp export.
+              see them, except for the private notes of a Skein export. You can also choose a Slack,
+              Telegram or WhatsApp export.
             </p>
             <FormError>{state.problem}</FormError>
             <div className="dialog-actions">
@@ -89,6 +90,9 @@ export function ImportDialog({ onClose }: { readonly onClose: () => void }) {
         {state.kind === "done" && (
           <>
             <Result report={state.report} />
+            {state.privateNotes !== undefined && (
+              <p>Added {counted(state.privateNotes, "private note")} under “Only me”.</p>
+            )}
             <div className="dialog-actions">
               {state.report.remarksNote !== undefined && (
                 <Button

@@ -1,6 +1,7 @@
 /** The import of one space. It continues without its dialog, and the next dialog shows how far it is. */
 import { detectSource } from "../../model/import/detect-source.ts";
 import type { DateOrder } from "../../model/import/chats/chat-export.ts";
+import { notesOfSpace } from "../../model/import/space-export.ts";
 import { keepNoteOf } from "../../model/import/sources/keep.ts";
 import { Unreadable, type Vault } from "../../model/import/vault-file.ts";
 import { bytesInWords } from "../../model/text/list-words.ts";
@@ -20,9 +21,17 @@ type State =
   | { readonly kind: "reading"; readonly progress: ImportProgress | undefined }
   | { readonly kind: "chats"; readonly found: FoundChats }
   | { readonly kind: "chats done"; readonly report: ChatReport; readonly found: FoundChats }
-  | { readonly kind: "done"; readonly report: ImportReport };
+  | { readonly kind: "done"; readonly report: ImportReport; readonly privateNotes?: number };
 
 const notesStopped = "The notes imported so far are in the trash.";
+
+const nothing: ImportReport = {
+  top: undefined,
+  notes: 0,
+  files: 0,
+  remarks: [],
+  remarksNote: undefined,
+};
 
 const jobs = new WeakMap<Space, ImportJob>();
 
@@ -62,7 +71,9 @@ export class ImportJob {
   read(chosen: readonly File[]): Promise<void> {
     return this.#step(notesStopped, async (options) => {
       const vault = await readChosen(chosen);
-      const bytes = vault.files.reduce((sum, { size }) => sum + size, 0);
+      const bytes = [vault, ...(vault.privateParts ?? [])]
+        .flatMap(({ files }) => files)
+        .reduce((sum, { size }) => sum + size, 0);
       const { usedBytes = 0, quotaBytes = Number.POSITIVE_INFINITY } = this.#app.storage.get();
       if (bytes > quotaBytes - usedBytes) {
         const free = bytesInWords(Math.max(0, quotaBytes - usedBytes));
@@ -72,15 +83,19 @@ export class ImportJob {
       const found = await findChats(vault, options.signal);
       if (found.chats.length > 0 || found.warnings.length > 0) return { kind: "chats", found };
       const source = detectSource(vault);
-      return source.kind === "refused" && !(await hasKeepNotes(vault, options.signal))
-        ? { kind: "asking", problem: source.message }
-        : this.#importNotes(vault, options);
+      if (source.kind !== "refused" || (await hasKeepNotes(vault, options.signal)))
+        return this.#importNotes(vault, options);
+      return vault.privateParts?.length
+        ? this.#importNotes({ ...vault, files: [] }, options)
+        : { kind: "asking", problem: source.message };
     });
   }
 
   /** Imports the files that belong to no chat. */
   importAsNotes({ vault, notes = vault }: FoundChats): Promise<void> {
-    return this.#step(notesStopped, (options) => this.#importNotes(notes, options));
+    return this.#step(notesStopped, (options) =>
+      this.#importNotes({ ...vault, ...notes }, options),
+    );
   }
 
   chooseAgain(): void {
@@ -96,9 +111,29 @@ export class ImportJob {
   }
 
   async #importNotes(vault: Vault, options: ImportOptions): Promise<State> {
-    const report = await this.space.importNotes(vault, options);
+    const privateNotes = await this.#importPrivate(vault.privateParts ?? [], options);
+    const isAllPrivate = privateNotes !== undefined && vault.files.length === 0;
+    const report = isAllPrivate ? nothing : await this.space.importNotes(vault, options);
     if (report.top !== undefined) setOpen(this.space.tag, report.top, true);
-    return { kind: "done", report };
+    return { kind: "done", report, ...(privateNotes !== undefined && { privateNotes }) };
+  }
+
+  /** Notes of conversations also go to "Only me", because their members may not be the same here. */
+  async #importPrivate(
+    parts: readonly Vault[],
+    options: ImportOptions,
+  ): Promise<number | undefined> {
+    if (parts.length === 0) return undefined;
+    const tag = await this.#app.onlyMe?.(this.space.within ?? this.space.tag);
+    const mine = tag && this.#app.space(tag);
+    if (mine === undefined) return undefined;
+    let count = 0;
+    options.signal.addEventListener("abort", () => {
+      if (count > 0) tell("Private notes that were imported completely stay under “Only me”.");
+    });
+    for (const part of parts)
+      count += (await mine.importNotes(await notesOfSpace(part), options)).notes;
+    return count;
   }
 
   async #step(stopped: string, run: (options: ImportOptions) => Promise<State>): Promise<void> {

@@ -45,14 +45,18 @@ export class NoArchive extends Error {
 
 /** What somebody chose: a folder, files, or archives, which are opened. Rejects with `NoArchive`. */
 export async function readChosen(chosen: readonly File[]): Promise<Vault> {
-  const { files, leftOut, name } = withoutConversations(chosenVault(chosen));
+  const { files, leftOut, name, privateParts = [] } = withoutConversations(chosenVault(chosen));
   const archives = files.filter(({ path }) => isArchive(path));
   // In a folder of notes, an archive is an attachment.
   if (archives.length === 0 || (name !== "" && archives.length < files.length)) {
-    return withoutPrivateArchives(await notesOfSpace({ name, files, leftOut }));
+    return withoutPrivateArchives(await notesOfSpace({ name, files, leftOut, privateParts }));
   }
   const vault = await withoutPrivateArchives(await joined(archives, name, leftOut, 0));
-  return { ...vault, files: [...vault.files, ...files.filter(({ path }) => !isArchive(path))] };
+  return {
+    ...vault,
+    files: [...vault.files, ...files.filter(({ path }) => !isArchive(path))],
+    privateParts: [...privateParts, ...(vault.privateParts ?? [])],
+  };
 }
 
 const archiveEnding = /\.(?:zip|textpack|bear2bk)$/iu;
@@ -177,10 +181,14 @@ const merged = (name: string, vaults: readonly Vault[]): Vault => ({
   files: vaults.flatMap(({ files }) => files),
   leftOut: vaults.flatMap(({ leftOut }) => leftOut),
   notes: vaults.flatMap(({ notes = [] }) => notes),
+  privateParts: vaults.flatMap(({ privateParts = [] }) => privateParts),
 });
 
 /** Each archive gets a folder, so that equal paths in two of them stay two files. */
-function inFolder({ name, files, leftOut, notes = [] }: Vault, root: string): Vault {
+function inFolder(
+  { name, files, leftOut, notes = [], privateParts = [] }: Vault,
+  root: string,
+): Vault {
   const moved = <T extends { readonly path: string }>(item: T): T => ({
     ...item,
     path: `${root}/${item.path}`,
@@ -193,6 +201,7 @@ function inFolder({ name, files, leftOut, notes = [] }: Vault, root: string): Va
     // The archive of a single conversation is named after it.
     leftOut: leftOut.map((each) => (each === privateLeftOut ? each : moved(each))),
     notes: notes.map(moved),
+    privateParts,
   };
 }
 

@@ -84,8 +84,9 @@ function CopyDialog({
         <Form className="dialog-content" onSubmit={() => void (isValid && !isBusy && copy())}>
           <p>
             Skein copies the notes, open channels and their files. You become their author, and
-            messages start with the original author’s name. Members, private conversations,
-            reactions, poll votes and note history stay in this space, which does not change.
+            messages start with the original author’s name. Members, private notes and
+            conversations, reactions, poll votes and note history stay in this space, which does not
+            change.
           </p>
           <TextField
             label="Name"

@@ -74,6 +74,8 @@ export function LeaveSpaceDialog({ onClose }: { readonly onClose: () => void }) 
                 : "Unsent changes are sent before it is deleted."}{" "}
               You can reopen it from the list of spaces while a relay or another device has it.
               “Storage on the relay” in the sync panel says how long the relay keeps it.
+              {hasPrivate &&
+                " Other members cannot keep your private notes for you. Unless another of your devices has them, include them in an export first."}
             </p>
           </div>
           <Button

@@ -163,8 +163,8 @@ function EndingLine() {
         <b>
           <bdi>{ending.by || "An owner"}</bdi> is deleting this space for everyone.
         </b>{" "}
-        It will be removed from your devices {onDay(ending.atMs, nowMs)}. Export what you want to
-        keep.
+        It will be removed from your devices {onDay(ending.atMs, nowMs)}. That includes your private
+        notes. Export what you want to keep.
       </span>
       <Button size="small" onPress={() => show({ kind: "export" })}>
         Export

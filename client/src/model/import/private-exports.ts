@@ -1,5 +1,6 @@
 /** Keeps exported private conversations out of imported notes, which everyone in the space can read. */
 import { conversationFileName } from "../export/private-layout.ts";
+import { spaceFileName } from "../export/space-file.ts";
 import type { LeftOut, Vault } from "./vault-file.ts";
 
 export const marksConversation = (path: string): boolean =>
@@ -23,5 +24,19 @@ export function withoutConversations(vault: Vault): Vault {
     ...vault,
     files: vault.files.filter(isOpen),
     leftOut: [privateLeftOut, ...vault.leftOut.filter(isOpen)],
+    privateParts: folders
+      .map((folder) => partIn(vault, folder))
+      .filter(({ files }) => files.some(({ path }) => path.startsWith("notes/"))),
   };
+}
+
+function partIn({ name, files, leftOut }: Vault, folder: string): Vault {
+  const inside = <T extends { readonly path: string }>(items: readonly T[]): T[] =>
+    items
+      .filter(({ path }) => path.startsWith(folder))
+      .map((item) => {
+        const path = item.path.slice(folder.length);
+        return { ...item, path: path === conversationFileName ? spaceFileName : path };
+      });
+  return { name: folder.split("/").at(-2) ?? name, files: inside(files), leftOut: inside(leftOut) };
 }

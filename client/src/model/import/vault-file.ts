@@ -32,6 +32,8 @@ export interface Vault {
   readonly leftOut: readonly LeftOut[];
   /** Of an export of a space. */
   readonly notes?: readonly CommentedNote[];
+  /** The private audiences of a Skein export that have notes, each laid out like an exported space. */
+  readonly privateParts?: readonly Vault[];
 }
 
 /** A note of an export, and what people said about it. */

@@ -21,6 +21,10 @@ export class SharingRefused extends Error {}
 
 export interface NoteSharing {
   readonly links: Observable<readonly GuestLink[]>;
+  /** Revoked links that may still open, because no device of their creator has confirmed the revocation. */
+  readonly closingLinks: Observable<readonly GuestLink[]>;
+  /** The notes that this one was moved from, which their audiences can still read. */
+  readonly originals: Observable<readonly NotePlace[]>;
   /** An original that was edited after this note was moved from it, and whose changes are not merged. */
   readonly editedOriginal: Observable<NotePlace | undefined>;
   /** Names of the members of an audience who use a version that does not list its notes. */

@@ -7,7 +7,13 @@ import { type GuestRole, SharingRefused } from "../api/note-sharing.ts";
 import { hostsGuests } from "../core/hidden-spaces.ts";
 import { changeMember } from "../keys/key-change.ts";
 import { type NoteRef, type NoteSpace, type NoteSpaces, parentOf } from "./note-ref.ts";
-import { readRecords, recordLink, untilReadable } from "./records.ts";
+import {
+  type LinkRecord,
+  readRecords,
+  recordClosed,
+  recordLink,
+  untilReadable,
+} from "./records.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
 
 const connectMsMax = 20_000;
@@ -42,7 +48,7 @@ export async function createGuestLink(
     if (invite.kind === "link") return invite.url;
     throw new SharingRefused(`The relay did not accept the link (${invite.detail}).`);
   } catch (error) {
-    await recordLink(core, tag, undefined);
+    await recordClosed(core, tag);
     // Marked as removed, so that leaving does not wait for a relay that refuses the space.
     await held.core(tag)?.changeRecord((record) => ({ ...record, removed: { by: undefined } }));
     await held.part(tag, "leave");
@@ -86,14 +92,37 @@ export async function dismissGuests(space: NoteSpace): Promise<void> {
 /** Before the user leaves a space or conversation: nobody could close their links afterwards. */
 export async function dismissGuestsOf(held: NoteSpaces, leaving: SpaceTag): Promise<void> {
   await held.whole;
-  const core = held.space(leaving)?.core;
-  const links = core === undefined ? [] : (await readRecords(core)).links;
-  const hosted = held.all
-    .get()
+  const links = new Map<SpaceTag, { readonly source: NoteSpace; readonly link: LinkRecord }>();
+  const all = held.all.get();
+  if (!all.some(({ core }) => hostsGuests(core))) return;
+  for (const source of all) {
+    if (hostsGuests(source.core) || (source.tag !== leaving && source.within !== leaving)) continue;
+    for (const link of (await readRecords(source.core)).links)
+      if (link.created?.host === source.core.me) links.set(link.space, { source, link });
+  }
+  const hosted = all
     .filter((space) => hostsGuests(space.core) && space.core.record.get().left === undefined)
-    .filter(({ within, tag }) => within === leaving || links.some(({ space }) => space === tag));
+    .filter(({ within, tag }) => within === leaving || links.has(tag));
   for (const space of hosted) {
+    const { source, link } = links.get(space.tag) ?? {};
+    if (source && link) await mergeLastEdits(source, space, link);
     await dismissGuests(space);
+    if (source) await recordClosed(source.core, space.tag);
     await held.part(space.tag, "leave");
   }
+}
+
+async function mergeLastEdits(
+  space: NoteSpace,
+  guests: NoteSpace,
+  { by, grant }: LinkRecord,
+): Promise<void> {
+  if (grant?.role !== "editor" || by !== space.core.me || !space.core.mayWrite) return;
+  if (!space.notes.get().some(({ id, trashed }) => id === grant.note && !trashed)) return;
+  const { syncGuestCopy } = await import("./guest-copy.ts");
+  await syncGuestCopy({ space, note: grant.note }, guests, grant.role, { isLast: true }).catch(
+    (error: unknown) => {
+      if (!(error instanceof SharingRefused)) throw error;
+    },
+  );
 }

@@ -19,6 +19,7 @@ import {
   type LinkRecord,
   type MoveRecord,
   readRecords,
+  recordClosed,
   recordLink,
   type Records,
   watchDocument,
@@ -84,7 +85,7 @@ export class LeaderCopies {
         // Nobody else can choose what this user's guests receive.
         const grant = link.by === core.me ? link.grant : undefined;
         ensure([core.replica, target.core.replica, grant?.note].join(), () =>
-          this.#serve(space, target, grant),
+          this.#serve(space, target, { ...link, grant }),
         );
       }
     }
@@ -124,7 +125,7 @@ export class LeaderCopies {
     });
   }
 
-  #serve(space: NoteSpace, target: NoteSpace, grant: LinkRecord["grant"]): Stop {
+  #serve(space: NoteSpace, target: NoteSpace, { grant, created }: LinkRecord): Stop {
     const parent = parentOf(this.#held, space);
     return startCopyJob({
       ...{ status: this.#status, source: space, target },
@@ -140,7 +141,7 @@ export class LeaderCopies {
       ],
       run: async () => {
         if (target.core.record.get().left !== undefined || !target.core.mayWrite) return true;
-        if (grant === undefined || !space.core.mayWrite) return this.#close(target);
+        if (grant === undefined || !space.core.mayWrite) return this.#close(space, target, created);
         await space.catalog.catchUp();
         const tree = space.tree.get();
         if (
@@ -161,11 +162,20 @@ export class LeaderCopies {
     });
   }
 
-  async #close(target: NoteSpace): Promise<boolean> {
+  async #close(
+    space: NoteSpace,
+    target: NoteSpace,
+    created: LinkRecord["created"],
+  ): Promise<boolean> {
     await dismissGuests(target);
     const { ahead, undelivered } = target.core.record.get();
     // The record changes when the relay has the new keys, which runs the job again.
-    if ((ahead ?? undelivered) === undefined) await this.#held.part(target.tag, "leave");
+    if ((ahead ?? undelivered) !== undefined) return true;
+    await recordClosed(space.core, target.tag);
+    await space.catalog.catchUp();
+    if (created?.role === "editor" && !space.deletedNotes.get().has(created.note))
+      await (await import("./guest-copy.ts")).keepGuestEdits(this.#held, target);
+    await this.#held.part(target.tag, "leave");
     return true;
   }
 }

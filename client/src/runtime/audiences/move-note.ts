@@ -9,8 +9,16 @@ import { SharingRefused } from "../api/note-sharing.ts";
 import { isOnlyMe } from "../core/hidden-spaces.ts";
 import { copyFiles } from "./copy-files.ts";
 import { editsOf } from "./late-edits.ts";
+import { awaitsOtherHalf, countMerge } from "./merge-counts.ts";
 import { basesOf, copyOrigin, type PairedNote, withNote, withPair } from "./note-pair.ts";
-import { type NoteRef, type NoteSpace, type NoteSpaces, parentOf, siblingsOf } from "./note-ref.ts";
+import {
+  isUnambiguous,
+  type NoteRef,
+  type NoteSpace,
+  type NoteSpaces,
+  parentOf,
+  siblingsOf,
+} from "./note-ref.ts";
 import { recordMove, untilReadable } from "./records.ts";
 import { markInitialText } from "@skein/shared/note/initial-text.ts";
 
@@ -57,11 +65,14 @@ export async function moveNote(
   return note;
 }
 
-/** @param move the id that the move gave the note. */
-export const hasLateEdits = (from: NoteRef, move: DocumentId): Promise<boolean> =>
+/**
+ * Undefined if the original knows of no such move.
+ * @param move the id that the move gave the note.
+ */
+export const hasLateEdits = (from: NoteRef, move: DocumentId): Promise<boolean | undefined> =>
   withNote(from, (original) => {
     const base = original.base(move);
-    if (base === undefined) return false;
+    if (base === undefined) return undefined;
     const before = storedLabels(original, move);
     const isRelabelled = labelsOf(from).some((label, at) => label !== before[at]);
     return isRelabelled || !isSame(base.content, original.text.content);
@@ -89,11 +100,17 @@ export const mergeLateText = (
     if (!(await copyFiles(from, to, after))) throw new SharingRefused(fileMissing);
     // Another device has merged meanwhile.
     if (!isSame(before, base.content)) return;
+    if (awaitsOtherHalf(from.space.core, to.note, copy, original))
+      throw new SharingRefused(
+        "Another of your devices is adding these changes. Try again in a minute.",
+      );
     const [mine, theirs] = [copy.text.content, redacted(held, to.space, after)];
     const merged = merge(redacted(held, to.space, before), mine, theirs);
     copy.text.put(new NoteForm().allow(merged, mine, theirs), copyOrigin);
+    countMerge(from.space.core, to.note, copy);
     await copy.commit();
     base.put(after, copyOrigin);
+    countMerge(from.space.core, to.note, original);
   });
 
 export const mergeLateLabels = (
@@ -131,8 +148,13 @@ function storedLabels({ doc }: PairedNote, move: DocumentId): readonly string[] 
 
 function redacted(held: NoteSpaces, audience: NoteSpace, content: Content): Content {
   if (isOnlyMe(audience.core)) return content;
-  const trees = [audience, parentOf(held, audience)].map(({ tree }) => tree.get());
-  return withoutTitles(content, (note) => trees.some((tree) => tree.get(note as DocumentId)));
+  const readable = [audience, parentOf(held, audience)];
+  return withoutTitles(content, (id) => {
+    const note = id as DocumentId;
+    return readable.some(
+      (space) => space.tree.get().get(note) && isUnambiguous(held, { space, note }),
+    );
+  });
 }
 
 function unusedId(held: NoteSpaces, { space, note }: NoteRef): DocumentId {

@@ -40,6 +40,12 @@ export function findOriginal(
   return space === undefined || more.length > 0 ? undefined : { space, note };
 }
 
+/** Whether no other audience has this id. A modified app can reuse the id of a note that it cannot read. */
+export const isUnambiguous = (held: NoteSpaces, { space, note }: NoteRef): boolean =>
+  !siblingsOf(held, space).some(
+    ({ tree, deletedNotes }) => tree.get().get(note) ?? deletedNotes.get().has(note),
+  );
+
 export function canEdit({ core }: NoteSpace, member: MemberId | undefined): boolean {
   const known = member && core.membership.get().members.get(member);
   return known !== undefined && !known.hasLeft && known.role !== "reader";

@@ -17,8 +17,21 @@ import {
 } from "../api/note-sharing.ts";
 import { outdatedDevices } from "../core/features.ts";
 import { trackTask } from "../core/pending-work.ts";
-import { canEdit, findOriginal, type NoteRef, type NoteSpaces, parentOf } from "./note-ref.ts";
-import { type LinkRecord, readRecords, recordLink, watchDocument } from "./records.ts";
+import {
+  canEdit,
+  findOriginal,
+  isUnambiguous,
+  type NoteRef,
+  type NoteSpaces,
+  parentOf,
+} from "./note-ref.ts";
+import {
+  type LinkRecord,
+  readRecords,
+  recordClosed,
+  recordLink,
+  watchDocument,
+} from "./records.ts";
 
 /** Longer than an automatic merge takes, so that it raises no question. */
 const refreshAfterMs = 1_000;
@@ -27,6 +40,8 @@ const loadMoves = () => import("./move-note.ts");
 
 export class LiveNoteSharing implements NoteSharing {
   readonly links: Observable<readonly GuestLink[]>;
+  readonly closingLinks: Observable<readonly GuestLink[]>;
+  readonly originals = new Cell<readonly NotePlace[]>([]);
   readonly editedOriginal: Observable<NotePlace | undefined>;
   readonly #held: NoteSpaces;
   readonly #ref: NoteRef;
@@ -56,6 +71,16 @@ export class LiveNoteSharing implements NoteSharing {
         links.flatMap(({ space, by, grant }) =>
           grant?.note === ref.note && canEdit(ref.space, by)
             ? [{ space, role: grant.role, creator: core.nameOf(by) }]
+            : [],
+        ),
+      sameValue,
+    );
+    this.closingLinks = derived(
+      [this.#links, core.membership],
+      (links) =>
+        links.flatMap(({ space, grant, created, isClosed }) =>
+          !grant && !isClosed && created?.note === ref.note && canEdit(ref.space, created.host)
+            ? [{ space, role: created.role, creator: core.nameOf(created.host) }]
             : [],
         ),
       sameValue,
@@ -131,6 +156,7 @@ export class LiveNoteSharing implements NoteSharing {
     if (this.#isClosed) return;
     try {
       this.#links.set((await readRecords(core)).links);
+      await this.#confirmClosed();
       await this.#findEdited();
       core.device.troubles.storage("note sharing", undefined);
     } catch (error) {
@@ -139,9 +165,22 @@ export class LiveNoteSharing implements NoteSharing {
     }
   }
 
+  /** The user's links can have ended while they were removed or could only read. */
+  async #confirmClosed(): Promise<void> {
+    const { core } = this.#ref.space;
+    for (const { space, created, isClosed } of this.#links.get()) {
+      if (isClosed || created?.host !== core.me || this.#held.core(space)) continue;
+      const record = (await this.#held.records()).find(({ key }) => key === space);
+      if (record?.value.left === "gone") await recordClosed(core, space);
+    }
+  }
+
   /** Follows the note back through all its moves. */
   async #findEdited(): Promise<void> {
     const visited = new Set<DocumentId>();
+    const originals: NotePlace[] = [];
+    let edited: { readonly from: NoteRef; readonly move: DocumentId } | undefined;
+    let isRestored = false;
     for (let at = this.#ref; !visited.has(at.note);) {
       const { space, note } = at;
       visited.add(note);
@@ -151,13 +190,18 @@ export class LiveNoteSharing implements NoteSharing {
         each(this.#held.all, ({ catalog }) => catalog.changed).subscribe(onChange),
       );
       const from = findOriginal(this.#held, space, move.original);
-      if (from?.space.tree.get().is("trashed", from.note) !== true) break;
+      if (from === undefined || !isUnambiguous(this.#held, at)) break;
       this.#watch(from.note, (onChange) => watchDocument(from.space.core, from.note, onChange));
       const maySettle = from.space.core.mayWrite && this.#ref.space.core.mayWrite;
-      if (maySettle && (await (await loadMoves()).hasLateEdits(from, note)))
-        return this.#edited.set({ from, move: note });
+      const isEdited = await (await loadMoves()).hasLateEdits(from, note);
+      // Any editor can write a record, so the original has to confirm it.
+      if (isEdited === undefined) break;
+      originals.push({ space: from.space.tag, note: from.note });
+      isRestored ||= !from.space.tree.get().is("trashed", from.note);
+      if (maySettle && isEdited && !isRestored) edited ??= { from, move: note };
       at = from;
     }
-    this.#edited.set(undefined);
+    this.originals.set(originals);
+    this.#edited.set(edited);
   }
 }

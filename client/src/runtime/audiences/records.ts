@@ -19,6 +19,12 @@ export interface LinkRecord {
   readonly by: MemberId;
   /** Undefined once it is revoked. */
   readonly grant: { readonly note: DocumentId; readonly role: GuestRole } | undefined;
+  /** The first grant and its author. It outlasts a revocation. */
+  readonly created:
+    | { readonly note: DocumentId; readonly role: GuestRole; readonly host: MemberId }
+    | undefined;
+  /** The host has confirmed that the link no longer opens. */
+  readonly isClosed: boolean;
 }
 
 export interface Records {
@@ -45,7 +51,11 @@ export async function readRecords(core: SpaceCore): Promise<Records> {
       const [role] = rest;
       const isLive = version === "1" && (role === "reader" || role === "editor");
       const grant = isLive ? ({ note: note as DocumentId, role } as const) : undefined;
-      links.set(id, { space: id as SpaceTag, by, grant });
+      const before = links.get(id);
+      if (before?.isClosed) continue;
+      const created = before?.created ?? (grant && { ...grant, host: by });
+      const isClosed = version === "closed" && by === created?.host;
+      links.set(id, { space: id as SpaceTag, by, grant, created, isClosed });
     } else if (kind === "moved" && version === "1") {
       const copied = new Map(
         rest.map((log) => [log.slice(0, 32) as ReplicaId, Number(log.slice(33))]),
@@ -70,6 +80,12 @@ export const recordLink = (
   grant: LinkRecord["grant"],
 ): Promise<void> =>
   write(core, `guest/${space}`, grant === undefined ? "" : `1 ${grant.note} ${grant.role}`);
+
+export async function recordClosed(core: SpaceCore, space: SpaceTag): Promise<void> {
+  const link = (await readRecords(core)).links.find((each) => each.space === space);
+  if (core.mayWrite && link?.created?.host === core.me && !link.isClosed)
+    await write(core, `guest/${space}`, "closed");
+}
 
 async function write(core: SpaceCore, key: string, text: string): Promise<void> {
   const value = new TextEncoder().encode(text);

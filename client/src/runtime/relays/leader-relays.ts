@@ -4,7 +4,8 @@
  *  2. A space that is new to this device, and names only relays that this page may not use, stays there until
  *     the user says that it has moved. A page cannot tell a relay that is gone from one that still has the
  *     members. Only the personal space, which has no other members, adopts the page's relay unasked.
- *  3. Conversations follow their space. The personal space follows the last space to leave its relay.
+ *  3. Conversations and guest links follow their space. The personal space follows the last space to leave
+ *     its relay.
  * Nothing else changes a relay: no link does.
  */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
@@ -14,7 +15,7 @@ import type { RelayOrigin } from "../../transport/address.ts";
 import { fetchConnectionReport, isUsableRelay } from "../../transport/relay-reports.ts";
 import type { RelayTransport } from "../../transport/relay-transport.ts";
 import type { SpaceCore } from "../core/space-core.ts";
-import { type MoveNotice, readMoveNotice } from "./move-notice.ts";
+import { isOwner, type MoveNotice, readMoveNotice, writeMoveNotice } from "./move-notice.ts";
 import { movedRecord } from "./moved-record.ts";
 import { restoreInvites } from "./restore-invites.ts";
 
@@ -114,12 +115,13 @@ class RelayFollower {
     const { kind, relays, within, entered } = core.record.get();
     transport.move(core.tag, relays);
     if (transport.stateOf(core.tag).kind === "off") return;
-    const isNew = entered === undefined && within === undefined;
+    const isNew = entered === undefined && (within === undefined || kind === "shared");
     if (isNew && !this.#isReachChecked && !relays.includes(core.device.relay)) {
       this.#start("check reach", () => this.#checkReach(relays));
     }
     if (kind === "shared") {
       this.#followNotice();
+      this.#takeGuestsAlong();
       this.#checkInvites();
     } else this.#followOthers();
   }
@@ -130,8 +132,8 @@ class RelayFollower {
   }
 
   get elsewhere(): RelayOrigin | undefined {
-    const { kind, relays } = this.core.record.get();
-    const isAnswered = this.#announced === this.core.device.relay;
+    const { kind, relays, within } = this.core.record.get();
+    const isAnswered = within !== undefined || this.#announced === this.core.device.relay;
     return kind === "shared" && this.#isOutOfReach && !isAnswered ? relays[0] : undefined;
   }
 
@@ -200,6 +202,21 @@ class RelayFollower {
     return true;
   }
 
+  /** Guests are not in the parent space, so they need a notice of their own. */
+  #takeGuestsAlong(): void {
+    const { core } = this;
+    const { relays: [to] = [], movedFrom = [] } = core.outer?.()?.record.get() ?? {};
+    const { relays, left } = core.record.get();
+    if (to === undefined || left !== undefined || !core.mayWrite || !isOwner(core, core.me)) return;
+    if (this.#isNoticeStale || this.#busy.has("read notice") || this.#announced === to) return;
+    if (relays.includes(to) || !relays.some((relay) => movedFrom.includes(relay))) return;
+    this.#start("follow others", async () => {
+      await writeMoveNotice(core, to);
+      // Rests until the notice has been read back.
+      return false;
+    });
+  }
+
   #followOthers(): void {
     const { core } = this;
     const { kind, relays } = core.record.get();
@@ -216,7 +233,10 @@ class RelayFollower {
     const spaces = this.#options.cores
       .get()
       .map(({ record }) => record.get())
-      .filter(({ kind, removed }) => kind === "shared" && removed === undefined);
+      .filter(
+        ({ kind, within, removed }) =>
+          kind === "shared" && within === undefined && removed === undefined,
+      );
     if (home === undefined || spaces.some(({ relays }) => relays.includes(home))) return undefined;
     return spaces.find(({ movedFrom }) => movedFrom?.includes(home))?.relays;
   }

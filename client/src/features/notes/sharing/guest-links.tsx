@@ -17,6 +17,7 @@ const verbs = { reader: "read", editor: "edit" } as const;
 
 export function GuestLinks({ sharing }: { readonly sharing: NoteSharing }): ReactNode {
   const links = useObservable(sharing.links);
+  const closing = useObservable(sharing.closingLinks);
   const { invitableRole } = useObservable(spaceOfNotes(useApp(), useSpace()).ownership);
   const mayCreate = useMayWrite() && invitableRole !== undefined;
   const [busy, setBusy] = useState<GuestRole>();
@@ -39,6 +40,12 @@ export function GuestLinks({ sharing }: { readonly sharing: NoteSharing }): Reac
       </p>
       {links.map((link) => (
         <LinkRow key={link.space} link={link} sharing={sharing} />
+      ))}
+      {closing.map(({ space, role, creator }) => (
+        <p key={space}>
+          Revocation pending. The link to {verbs[role]} still opens the guests’ copy until{" "}
+          <bdi>{creator}</bdi> is online and has received the revocation.
+        </p>
       ))}
       <FormError>{problem}</FormError>
       {mayCreate && (
@@ -81,7 +88,7 @@ function LinkRow({
     sharing.revokeLink(link.space).then(
       () =>
         tell(
-          `The link stops working when ${own ? "this device" : link.creator} is online. Guests keep what they have received.`,
+          `The link stops working when ${own ? "this device" : link.creator} is online. Guests keep what they have received.${link.role === "editor" ? ` Edits that have not reached the note go to ${own ? "your" : `${link.creator}’s`} private notes.` : ""}`,
         ),
       (error: unknown) => tell(problemOf(error)),
     );

@@ -7,7 +7,7 @@ import { Button } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
 import { Choice } from "../../../ui/field.tsx";
 import { FormError } from "../../../ui/form.tsx";
-import { useObservable } from "../../../ui/observable.ts";
+import { useMaybeObservable, useObservable } from "../../../ui/observable.ts";
 import { useSpace, useWays } from "../../common/app-context.ts";
 import { useMayWrite } from "../../common/may-write.ts";
 import { GuestLinks } from "./guest-links.tsx";
@@ -35,6 +35,11 @@ export function ShareNoteDialog({ note, onClose }: ShareNoteProps): ReactNode {
   const title = useObservable(space.tree).get(note)?.title.trim() || "Untitled";
   const audiences = useAudiences();
   const current = audiences.find(({ value }) => value === space.tag) ?? onlyMe;
+  const originals = useMaybeObservable(sharing?.originals) ?? [];
+  const earlier = audiences.filter(
+    ({ value }) =>
+      space.within && value !== space.tag && originals.some((original) => original.space === value),
+  );
   const [choice, setChoice] = useState(current.value);
   const [isBusy, setBusy] = useState(false);
   const [problem, setProblem] = useState<string>();
@@ -78,6 +83,12 @@ export function ShareNoteDialog({ note, onClose }: ShareNoteProps): ReactNode {
             </p>
           </>
         )}
+        {earlier.map(({ value, readers }) => (
+          <p key={value} className="field-hint">
+            The original from before this note moved is still visible to {readers}, until it is
+            deleted permanently from their trash.
+          </p>
+        ))}
         {outdated.length > 0 && (
           <p className="field-hint">
             <bdi>{namesInWords(outdated)}</bdi> must update Skein to see notes there. Older versions

@@ -20,7 +20,10 @@ export function AudienceButton({ note }: NoteProps): ReactNode {
   const { show } = useWays();
   const phone = usePhone();
   const conversation = useObservable(space.conversation);
-  const hasGuests = Boolean(useMaybeObservable(useSharing(note)?.links)?.length);
+  const sharing = useSharing(note);
+  const links = useMaybeObservable(sharing?.links) ?? [];
+  const closing = useMaybeObservable(sharing?.closingLinks) ?? [];
+  const hasGuests = links.length + closing.length > 0;
   if (useIsGuestSpace()) return null;
   const isPrivate = space.within !== undefined;
   const audience = !isPrivate ? "Everyone" : conversation ? "Private" : "Only me";
