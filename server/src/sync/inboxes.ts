@@ -20,7 +20,7 @@ import type { Effects } from "@skein/shared/sync/effects.ts";
 import type { InboxEnd, InboxFrame, Session } from "@skein/shared/sync/session.ts";
 import type { Bus } from "../bus/bus.ts";
 import { encodePublication } from "../bus/publication.ts";
-import type { RelayStore } from "../store/store.ts";
+import { QuotaExceeded, type RelayStore } from "../store/store.ts";
 
 /** For a register that has reached its member. After a crash, its sender reconnects and resends it. */
 const saveAfterMs = 30_000;
@@ -159,7 +159,7 @@ export class Inboxes implements InboxEnd {
   }
 
   async #save(batch: readonly Unverified[]): Promise<void> {
-    const { suite, store, tag, bus } = this.#options;
+    const { suite, tag, bus } = this.#options;
     const verifying = batch.map(async ({ publicKey, bytes, source }) => {
       const verdict = await verifyRegister(suite, tag, publicKey, bytes);
       if (!isRefusal(verdict)) return [verdict];
@@ -168,12 +168,25 @@ export class Inboxes implements InboxEnd {
     });
     const verified = (await Promise.all(verifying)).flat();
     try {
-      await store.putRegisters(tag, verified);
+      await this.#putWhatFits(verified);
     } finally {
       // A failed write may have stored some of them.
       for (const register of bus.isAlone === true ? [] : verified) {
         bus.publish(tag, encodePublication({ kind: "register", register }));
       }
+    }
+  }
+
+  /**
+   * A store stops at the first register beyond the quota, but later ones may need no room, such as
+   * withdrawn read marks. The rest wait for a routine comparison, since a quick retry would fail too.
+   */
+  async #putWhatFits(registers: readonly StoredRegister[]): Promise<void> {
+    try {
+      await this.#options.store.putRegisters(this.#options.tag, registers);
+    } catch (error) {
+      if (!(error instanceof QuotaExceeded)) throw error;
+      if (registers.length > 1) for (const each of registers) await this.#putWhatFits([each]);
     }
   }
 
