@@ -3,8 +3,16 @@ import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { MemoryRelayStore } from "@skein/server/store/memory.ts";
 import { inboxNameOf } from "@skein/shared/device/addressed-receipts.ts";
 import { RegisterBoard } from "@skein/shared/device/register-board.ts";
-import { another, eventually, type Talker, talking, untilNewKeys } from "../support/app-people.ts";
+import {
+  another,
+  eventually,
+  openGeneral,
+  type Talker,
+  talking,
+  untilNewKeys,
+} from "../support/app-people.ts";
 import { AppWorld, type RelayHost } from "../support/app-world.ts";
+import { recoverAt, untilAt, untilHas, untilSays } from "../support/hosting.ts";
 import { untilIdle } from "../support/idle.ts";
 import { PeerHub } from "../support/peer-hub.ts";
 import { alsoOn } from "../support/second-device.ts";
@@ -133,4 +141,28 @@ it("are broadcast for an author and by a reader who have only direct connections
   await ben.channel.post("Pears");
   await read("Pears", ana);
   await untilInfo(ben, "Pears", { Ana: "read", Cleo: "delivered", Dan: "delivered" });
+});
+
+it("follow a move, and give a recovered device its ticks and read marks", async () => {
+  const people = await team();
+  const [ana, ben, cleo] = people;
+  await ana.channel.post("Plums");
+  await read("Plums", ben);
+  await ben.channel.post("Pears");
+  await read("Pears", cleo);
+  await idle(...people);
+  const old = relay;
+  relay = world.relay("https://new.test");
+  await (await ana.space.relay()).announce("new.test");
+  for (const { space } of people) await untilAt(space, relay);
+  await expect.poll(() => old.connectionCount, eventually).toBe(0);
+  await idle(...people);
+  const tab = await recoverAt(world, ben.tab, relay);
+  const space = await untilHas(tab, ben.space);
+  await untilSays(space, ["Plums", "Pears"]);
+  const channel = await openGeneral(space);
+  const levels = { Ana: "delivered", Cleo: "read", Dan: "delivered" };
+  await untilInfo({ ...ben, channel }, "Pears", levels);
+  const mark = () => space.core.board.readMark(channel.id, ben.space.core.replica);
+  await expect.poll(() => mark().has(ana.space.core.log), eventually).toBe(true);
 });

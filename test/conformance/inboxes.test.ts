@@ -1,15 +1,23 @@
 /** Addressed registers between the core and a relay, in virtual time. */
-import { afterEach, beforeEach, expect, it } from "vitest";
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { MemoryRelayStore } from "@skein/server/store/memory.ts";
+import { noBounds } from "@skein/server/store/store.ts";
 import type { Relay } from "@skein/server/sync/relay.ts";
 import { sealRegister } from "@skein/shared/crypto/sealed-register.ts";
 import { inboxNameOf } from "@skein/shared/device/addressed-receipts.ts";
 import { documentId, type MemberId, type RegisterName } from "@skein/shared/id/id.ts";
 import type { StoredRegister } from "@skein/shared/log/store.ts";
 import { DeviceWorld, type TestDevice } from "../support/device-world.ts";
-import { hasRead, inboxDevice, inboxDevices, markRead } from "../support/inbox-devices.ts";
+import {
+  hasRead,
+  inboxDevice,
+  inboxDevices,
+  markRead,
+  routeReceipts,
+} from "../support/inbox-devices.ts";
 
 let world: DeviceWorld;
+let bounds: typeof noBounds;
 let store: MemoryRelayStore;
 let relay: Relay;
 let author: TestDevice;
@@ -17,7 +25,8 @@ let reader: TestDevice;
 let name: RegisterName;
 beforeEach(async () => {
   world = await DeviceWorld.begin();
-  store = new MemoryRelayStore();
+  bounds = { ...noBounds };
+  store = new MemoryRelayStore(bounds);
   relay = world.relay(store);
   [author, reader] = [await inboxDevice(world), await inboxDevice(world)];
   name = await inboxNameOf(author.tab.keyring, author.tab.replicaId as string as MemberId);
@@ -103,3 +112,49 @@ it.each(["foreign", "forged", "oversized"])(
     expect([...author.replica.exchange.holdings.addressed]).toMatchObject([{ number: 1 }]);
   },
 );
+
+it("a full space stores the receipts that need no room, and does not keep retrying the rest", async () => {
+  const pass = async (seconds: number) => {
+    for (let at = 0; at < seconds; at += 5) await world.settle(5_000);
+  };
+  const other = await inboxDevice(world);
+  await other.connect(relay);
+  await pass(40);
+  Object.assign(bounds, { bytesMax: 0 });
+  markRead(other, author);
+  await world.until(() => hasRead(author, other));
+  reader.session.sendRegister(await filler(reader, 10));
+  await pass(40);
+  const numberOf = async ({ tab }: TestDevice) =>
+    (await stored()).find(({ replica }) => replica === tab.replicaId)?.number;
+  expect([await numberOf(other), await numberOf(reader)]).toEqual([1, 9]);
+  const put = vi.spyOn(store, "putRegisters");
+  await pass(45);
+  expect(put).not.toHaveBeenCalled();
+
+  Object.assign(bounds, noBounds);
+  await other.connect(relay);
+  await pass(40);
+  expect(await numberOf(other)).toBe(2);
+});
+
+it("a receipt crosses the relays of a cluster, and is stored at once", async () => {
+  await reader.connect(world.relay(store));
+  await world.settle(2_000);
+  markRead(reader, author);
+  await world.settle(2_000);
+  expect(hasRead(author, reader)).toBe(true);
+  expect(await stored()).toMatchObject([{ number: 2 }]);
+});
+
+it("a device that joins waits for its routes instead of broadcasting its first clock", async () => {
+  const joiner = await world.device();
+  const { desk, replicaId } = joiner.tab;
+  desk?.awaitRoutes(() => true);
+  await joiner.connect(relay);
+  await world.settle(2_000);
+  routeReceipts(joiner);
+  joiner.tick();
+  await world.until(() => author.tab.board.clock(replicaId).size === 1);
+  expect(reader.tab.board.clock(replicaId).size).toBe(0);
+});

@@ -11,6 +11,11 @@ export function inboxDevices(world: DeviceWorld, count: number): Promise<TestDev
 
 export async function inboxDevice(world: DeviceWorld): Promise<TestDevice> {
   const device = await world.device();
+  routeReceipts(device);
+  return device;
+}
+
+export function routeReceipts(device: TestDevice): void {
   const me = memberOf(device.tab.replicaId);
   device.replica.routeReceipts({
     me,
@@ -19,7 +24,6 @@ export async function inboxDevice(world: DeviceWorld): Promise<TestDevice> {
     withoutInbox: new Set(),
     memberOf,
   });
-  return device;
 }
 
 const headOf = ({ replica }: TestDevice): number => replica.exchange.holdings.to(replica.ownLog);

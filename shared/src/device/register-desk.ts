@@ -115,6 +115,7 @@ export class RegisterDesk {
   readonly #beganAtMs: number;
   readonly #addressed: AddressedReceipts;
   #routes: ReceiptRoutes | undefined;
+  #expectsRoutes: (() => boolean) | undefined;
   #sealing = false;
   #tellsReads = true;
   #holdsReads = false;
@@ -199,6 +200,11 @@ export class RegisterDesk {
 
   get routes(): ReceiptRoutes | undefined {
     return this.#routes;
+  }
+
+  /** While `isExpected`, the first clock waits for routes, since without them it goes to everybody. */
+  awaitRoutes(isExpected: () => boolean): void {
+    this.#expectsRoutes = isExpected;
   }
 
   route(routes: ReceiptRoutes): void {
@@ -506,7 +512,9 @@ export class RegisterDesk {
   }
 
   #isHeld({ kind }: RegisterTopic): boolean {
-    return kind === "read" && this.#holdsReads;
+    if (kind !== "clock") return kind === "read" && this.#holdsReads;
+    const isFirst = this.#routes === undefined && this.#desk({ kind }).number === 0;
+    return isFirst && this.#expectsRoutes?.() === true;
   }
 
   #desk(topic: RegisterTopic): Desk {

@@ -5,8 +5,10 @@ import type { SpaceCore } from "./space-core.ts";
 const broadcastDevicesMax = 3;
 
 /** Not conversations: an idle one notices new read marks only through its digest. */
-export function usesInboxes({ record, membership }: SpaceCore): boolean {
+export function mayUseInboxes({ record }: SpaceCore): boolean {
   const { kind, within } = record.get();
-  const isLarge = membership.get().memberByReplica.size > broadcastDevicesMax;
-  return isLarge && kind !== "personal" && within === undefined;
+  return kind !== "personal" && within === undefined;
 }
+
+export const usesInboxes = (core: SpaceCore): boolean =>
+  mayUseInboxes(core) && core.membership.get().memberByReplica.size > broadcastDevicesMax;

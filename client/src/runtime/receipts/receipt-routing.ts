@@ -1,11 +1,12 @@
 /** Decides which members get receipts through their inbox at the relay, and which need a broadcast. */
 import { hasInboxes } from "@skein/shared/device/inbox-sync.ts";
 import type { RegisterDesk } from "@skein/shared/device/register-desk.ts";
+import { registerPace } from "@skein/shared/device/register-pace.ts";
 import type { MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import type { Replica } from "@skein/shared/replica.ts";
 import { isRevokedLog } from "@skein/shared/space/membership-revocation.ts";
 import { advertiseInbox, lacksInbox, supports } from "../core/features.ts";
-import { usesInboxes } from "../core/inbox-use.ts";
+import { mayUseInboxes, usesInboxes } from "../core/inbox-use.ts";
 import type { LeaderService } from "../core/leader-service.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { LeaderPresence } from "../peers/leader-presence.ts";
@@ -40,6 +41,9 @@ export class ReceiptRouting implements LeaderService {
       onDue();
     };
     this.#undo = [core.membership.subscribe(review), core.registersVersion.subscribe(review)];
+    // A large space would not broadcast the first clock before this time anyway.
+    const untilMs = this.#nowMs + registerPace.renewMs;
+    space.desk.awaitRoutes(() => this.#nowMs < untilMs && this.#looksLarge());
     this.#reviewDevices(0);
     this.tick();
   }
@@ -78,6 +82,13 @@ export class ReceiptRouting implements LeaderService {
 
   close(): void {
     for (const undo of this.#undo) undo();
+  }
+
+  /** A device that joins hears of the logs before it knows the members. */
+  #looksLarge(): boolean {
+    const { holdings, sessions } = this.#space.replica.exchange;
+    const logs = Math.max(holdings.logs.size, ...[...sessions].map(({ backlog }) => backlog.logs));
+    return logs > registerPace.smallSpaceLogs && mayUseInboxes(this.#space.core);
   }
 
   /** When to announce that this device has lost or regained its inbox. Being offline changes nothing. */
