@@ -53,6 +53,23 @@ it.each([4, 100])(
   },
 );
 
+it.each([1, 4])("devices that are away rest soon after many have arrived, seed %i", (seed) => {
+  const crowd = new Crowd({ seed, count: 40, loss: 0 });
+  const away = { status: "away", where: undefined, typing: false } as const;
+  for (const { gossiper } of crowd.members) gossiper.set(away);
+  crowd.run(100_000);
+  for (const member of crowd.members.slice(25)) {
+    crowd.restart(member);
+    member.gossiper.set(away);
+    crowd.run(2_500);
+  }
+  crowd.run(43_000);
+  const before = crowd.sent.bytes + crowd.received.bytes;
+  crowd.run(132_000);
+  const bytes = crowd.sent.bytes + crowd.received.bytes - before;
+  expect((bytes / 40 / 132) * 3_600).toBeLessThan(60_000);
+});
+
 describe("a device that dies", () => {
   it.each([
     [3, 20],

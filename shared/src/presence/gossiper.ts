@@ -301,6 +301,8 @@ export class Gossiper {
 
   /** News on their way make a difference, too: they need no search, unless some may be back after a cut. */
   #looksFurther(now: number): boolean {
+    // At the idle pace, news have long arrived by the next round.
+    if (this.presence.voice.own.status === "away") return true;
     if (this.#news.isNone || this.#wasWorthIt || this.#random.fraction() < 0.1) return true;
     const [silent] = this.presence.silent(now - gossiperTimes.backSoonMs);
     return silent !== undefined;
