@@ -80,8 +80,59 @@ it.each([
 
 it("merges a new number with words added around it", () => {
   expect(offline("Pay 100 now", "Pay 200 now", "Pay about 100 euros now")).toBe(
-    "Pay about 200 euros now\n",
+    // Both edits bring the line's first space.
+    "Pay about  200 euros now\n",
   );
+  expect(offline("We pay 100 now", "We pay 200 now", "We pay about 100 euros now")).toBe(
+    "We pay about 200 euros now\n",
+  );
+});
+
+it.each([
+  ["oak", "ash", "elm"],
+  ["in progress", "done", "blocked"],
+])("keeps both replacements of %s apart", (...values) => {
+  const lines = ["Buy N now", "Buy N.", 'Buy "N"', "N boards", "N, please", "N", "N!", "# N"];
+  for (const line of [...lines, "- [ ] N", "**N**", "---\nby: N\n---", table("a,b", "x,N")]) {
+    const [base = "", mine = "", theirs = ""] = values.map((value) => line.replace("N", value));
+    expect(offline(base, mine, base)).toBe(print(parse(mine)));
+    for (const merge of [offline, withBase])
+      expect(merge(base, mine, theirs).match(/\w+(?:[@.]\w+)*/g), `${merge.name} ${line}`).toEqual(
+        expect.arrayContaining(values.slice(1)),
+      );
+  }
+});
+
+it("keeps both offline replacements of an address whole", () => {
+  expect(offline("To ana@a.example", "To ben@a.example", "To ana@b.example")).toBe(
+    "To ben@a.example ana@b.example\n",
+  );
+});
+
+it("joins no words when two devices each replace, add or delete one", () => {
+  const words = ["one", "two", "three"];
+  const edits = (word: string) =>
+    [0, 1, 2, 3].flatMap((at) => [
+      words.toSpliced(at, 1, word),
+      words.toSpliced(at, 0, word),
+      words.toSpliced(at, 1),
+    ]);
+  for (const mine of edits("mine")) {
+    for (const theirs of edits("theirs")) {
+      const merged = offline(words.join(" "), mine.join(" "), theirs.join(" "));
+      expect(plainText(parse(merged)).trim().split(/ +/).sort()).toEqual(
+        [
+          ...mine.filter((word) => word === "mine" || theirs.includes(word)),
+          ...theirs.filter((word) => word === "theirs"),
+        ].sort(),
+      );
+    }
+  }
+});
+
+it.each(["N", table("a,b", "x,N")])("keeps text added beside a replaced number in %j", (line) => {
+  const text = (value: string) => line.replace("N", value);
+  expect(offline(text("100"), text("200"), text("100 euros"))).toMatch(/200 +euros/);
 });
 
 const moves = [

@@ -1,6 +1,14 @@
 /** A note as editable Markdown with front matter. Shared by `updateNote` and `skein sync`. */
 import { applyEdit } from "../model/content/apply-edit.ts";
-import { type Content, Element, type Piece, plainText } from "../model/content/content.ts";
+import {
+  type Content,
+  Element,
+  lettersIn,
+  type Piece,
+  plainText,
+  sliced,
+  Text,
+} from "../model/content/content.ts";
 import { mergeWithMoves } from "../model/content/merge-moves.ts";
 import type { WriteOptions } from "../model/content/write-content.ts";
 import { type Addresses, noteMarkdown } from "../model/export/note-markdown.ts";
@@ -28,7 +36,8 @@ export function parseNote(text: string, surroundings: Surroundings): Content {
   );
 }
 
-export function printNote(content: Content, addresses: Addresses): string {
+export function printNote(note: Content, addresses: Addresses): string {
+  const content = note.map(withoutEndSpace);
   const [first, ...others] = content;
   if (first instanceof Element && first.attributes["language"] === propertiesLanguage) {
     const yaml = plainText(first.children);
@@ -42,6 +51,24 @@ export function printNote(content: Content, addresses: Addresses): string {
   const text = noteMarkdown("", content, addresses);
   // A leading rule must not open front matter.
   return parseFrontMatter(text).body === text ? text : text.replace("---", "***");
+}
+
+/** Replacing a whole line leaves a space at its end (`writeText`), which means nothing in Markdown. */
+function withoutEndSpace(piece: Piece): Piece {
+  if (!(piece instanceof Element)) return piece;
+  const { name, attributes, children } = piece;
+  if (name !== "paragraph" && name !== "heading")
+    return new Element(name, attributes, children.map(withoutEndSpace));
+  const last = children.at(-1);
+  if (!(last instanceof Text) || Object.keys(last.runs.at(-1)?.marks ?? {}).length > 0)
+    return piece;
+  const text = lettersIn(last.runs);
+  if (!/\S $/u.test(text)) return piece;
+  return new Element(
+    name,
+    attributes,
+    children.with(-1, new Text(sliced(last.runs, 0, text.length - 1))),
+  );
 }
 
 export interface NoteEdit {

@@ -1,18 +1,28 @@
-/** Differences by whole words and numbers, so that concurrent changes cannot mix their characters. */
-import { Element, type Piece, plainText } from "./content.ts";
+/**
+ * Differences by whole words and numbers, so that concurrent changes cannot mix their characters.
+ *
+ * A word is replaced, added and deleted with the space before it, so two replacements read `ash elm`, not
+ * `ashelm`. The first word has to use the space after it.
+ */
 import { type Hunk, hunksOf } from "./hunks.ts";
-import { type Word, wordsOf } from "./words.ts";
+import { unspacedLetter, type Word, wordsOf } from "./words.ts";
 
 /** In UTF-16 units. */
 export function wordEdits(before: string, now: string): readonly Hunk[] {
   const [words, others] = [unitsOf(before), unitsOf(now)];
   const [here, there] = [startsOf(words, 0), startsOf(others, 0)];
-  return hunksOf(words, others).map(({ from, to, at, until }) => ({
+  const hunks = hunksOf(words, others).map(({ from, to, at, until }) => ({
     from: here[from] ?? 0,
     to: here[to] ?? 0,
     at: there[at] ?? 0,
     until: there[until] ?? 0,
   }));
+  let end = 0;
+  return hunks.map((hunk, index) => {
+    const edit = withSpace(hunk, before, now, end, hunks[index + 1]?.from ?? before.length);
+    end = edit.to;
+    return edit;
+  });
 }
 
 /** Where each word begins, and where the last one ends. */
@@ -21,19 +31,42 @@ export function startsOf(words: readonly Word[], start: number): readonly number
   return [start, ...words.map(({ key }) => (at += key.length))];
 }
 
-const number = String.raw`[\p{Sc}(#+\-v]{0,2}\d(?:[\w%]|[.,:/'\-](?=\d))*`;
-const spacedNumber = new RegExp(String.raw`(^${number} (?!\d)|\s${number})`, "u");
-const loneNumber = new RegExp(`^${number}$`, "u");
+const letter = String.raw`(?:(?!${unspacedLetter})[\p{L}\p{N}_]\p{M}*)`;
+/** Also a date, an amount, an address or a hyphenated word. */
+const value = new RegExp(
+  String.raw`(${letter}+(?:(?:[.:/@'’\-]|(?<=\d),(?=\d))${letter}+)*%?)`,
+  "u",
+);
 
-/** A number includes a space beside it. Two replacements then read `200 105`, not `200105`. */
 const unitsOf = (text: string): readonly Word[] =>
-  text
-    .split(spacedNumber)
-    .flatMap((key, at) => (at % 2 === 1 ? [{ key, isBlank: false }] : wordsOf(key)));
+  text.split(value).flatMap((key, at) => (at % 2 === 1 ? [{ key, isBlank: false }] : wordsOf(key)));
 
-/** A number that is alone in its paragraph, as in a cell, has no space. The paragraph is replaced instead. */
-export const replacesLoneNumber = (a: Piece, b: Piece): boolean =>
-  [a, b].every(
-    (piece) =>
-      piece instanceof Element && piece.name === "paragraph" && loneNumber.test(plainText([piece])),
-  ) && plainText([a]) !== plainText([b]);
+/** Stays within `before[start, end)`, which no other edit touches. */
+function withSpace(hunk: Hunk, before: string, now: string, start: number, end: number): Hunk {
+  const { from, to, at, until } = hunk;
+  const [gone, come] = [before.slice(from, to), now.slice(at, until)];
+  const [left, right] = [before.slice(start, from), before.slice(to, end)];
+  const widened = (back: number, on: number): Hunk => ({
+    from: from - back,
+    to: to + on,
+    at: at - back,
+    until: until + on,
+  });
+  if (gone === "" || come === "") {
+    if (!left.endsWith(" ") || !(gone + come).endsWith(" ")) return hunk;
+    // Either neighbour can take the first space away, so a word added there brings both of its own.
+    return widened(1, gone === "" && before.search(/\s/u) === from - 1 ? 0 : -1);
+  }
+  if (!value.test(gone) || !value.test(come) || /^\s/u.test(come)) return hunk;
+  const leading = /\s[\p{P}\p{S}]{0,3}$/u.exec(left)?.[0];
+  if (leading !== undefined) return widened(leading.length, 0);
+  const trailing = /^[\p{P}\p{S}]{0,3}(?:\s|$)/u.exec(right)?.[0];
+  if (trailing === undefined) return hunk;
+  return widened(/^[\p{P}\p{S}]{1,3}$/u.test(left) ? left.length : 0, trailing.length);
+}
+
+/** Whether a replacement at the end of the text found no space to take along. */
+export const lacksSpace = ({ from, to, at, until }: Hunk, before: string, now: string): boolean =>
+  to === before.length &&
+  [before.slice(from), now.slice(at, until)].every((text) => value.test(text)) &&
+  !/^\s|\s$/u.test(now.slice(at, until));

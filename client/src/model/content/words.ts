@@ -6,6 +6,9 @@ export interface Word {
   readonly isBlank: boolean;
 }
 
+/** A pattern for a character of a script that has no spaces between words. */
+export const unspacedLetter = String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Thai}\p{sc=Lao}\p{sc=Khmer}\p{sc=Myanmar}]`;
+
 /**
  * Spaces, a letter of writing without spaces, a word or number, an emoji with all that belongs to it, or any other
  * character. `Intl.Segmenter` knows more of words, but V8's takes time by the square of the text: a minute for
@@ -14,7 +17,7 @@ export interface Word {
 const word = new RegExp(
   [
     String.raw`\s+`,
-    String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Thai}\p{sc=Lao}\p{sc=Khmer}\p{sc=Myanmar}]\p{M}*`,
+    String.raw`${unspacedLetter}\p{M}*`,
     String.raw`[\p{L}\p{N}_][\p{L}\p{N}\p{M}_]*(?:(?<=\d)[.,:/'\-]\d\w*)*`,
     String.raw`\p{ExtPict}(?:\p{M}|\p{EMod}|\u200D\p{ExtPict})*`,
     ".",

@@ -10,7 +10,6 @@ import { MovedLines } from "./moved-lines.ts";
 import { MovedTasks } from "./moved-tasks.ts";
 import { placesOf } from "./places.ts";
 import { shapeOf } from "./tables.ts";
-import { replacesLoneNumber } from "./word-edits.ts";
 import { changesOf, writeText } from "./write-text.ts";
 
 /** A child of a Yjs type, and what it says. */
@@ -62,10 +61,7 @@ function writeChildren(
   const places = placesOf(
     before,
     content,
-    (a, b) =>
-      isOneType(a, b) &&
-      tasks?.mayPair(a, b) !== false &&
-      !(writer.wholeWords && replacesLoneNumber(a, b)),
+    (a, b) => isOneType(a, b) && tasks?.mayPair(a, b) !== false,
   );
   const insert = (index: number, from: number, to: number): void => {
     if (from < to)

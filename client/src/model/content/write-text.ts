@@ -1,9 +1,11 @@
 /** Changes text in a Yjs document letter by letter, in as few places as possible. */
 import type * as Y from "yjs";
-import { type Attributes, isEqual, lettersIn, type Run, sliced, type Text } from "./content.ts";
+import { type Attributes, isEqual, lettersIn, type Run, sliced, Text } from "./content.ts";
 import { type Hunk, hunksOf } from "./hunks.ts";
-import { startsOf, wordEdits } from "./word-edits.ts";
+import { lacksSpace, startsOf, wordEdits } from "./word-edits.ts";
 import { inCommon, wordsOf } from "./words.ts";
+
+const space: Run = { text: " ", marks: {} };
 
 /** @param types Hold `before`, one after the other. */
 export function writeText(
@@ -13,18 +15,27 @@ export function writeText(
   wholeWords = false,
 ): void {
   const old = lettersIn(before.runs);
+  // The padding below must outlast a second pass.
+  if (wholeWords && old === `${lettersIn(now.runs)} ` && now.runs.length > 0 && endsLine(types))
+    return writeText(types, before, new Text([...now.runs, space]), wholeWords);
   const edits = (wholeWords ? wordEdits : editsOf)(old, lettersIn(now.runs));
   const remove = (from: number, to: number): void =>
     within(types, from, to, (type, start, length) => type.delete(start, length));
+  const last = edits.at(-1);
+  // A space at the end of a line is invisible, and separates two replacements of the whole line.
+  const isPadded =
+    wholeWords && last && endsLine(types) && lacksSpace(last, old, lettersIn(now.runs));
   // From the end on: so the places before stay what they are.
   for (const { from, to, at, until } of edits.toReversed()) {
     // A new word goes inside the old one, so that concurrent text before and after it keeps its side.
-    const [first = ""] = wholeWords && at < until ? old.slice(from, to) : "";
+    const [first = ""] = (wholeWords && at < until && /^\s?./su.exec(old.slice(from, to))) || [];
+    const padding = isPadded && from === last.from ? [space] : [];
+    const added = until - at + padding.length;
     const inside = from + first.length;
     if (first === "") remove(from, to);
-    insert(types, inside, sliced(now.runs, at, until));
+    insert(types, inside, [...sliced(now.runs, at, until), ...padding]);
     if (first === "") continue;
-    remove(inside + until - at, to + until - at);
+    remove(inside + added, to + added);
     remove(from, inside);
   }
   let [from, at] = [0, 0];
@@ -40,6 +51,12 @@ export function writeText(
     }
     [from, at] = [edit.to, edit.until];
   }
+}
+
+function endsLine(types: readonly Y.XmlText[]): boolean {
+  const last = types.at(-1);
+  const name = (last?.parent as Y.XmlElement | null | undefined)?.nodeName;
+  return last?.nextSibling === null && (name === "paragraph" || name === "heading");
 }
 
 /** The new value of each name that has another one; null for what is gone. */
