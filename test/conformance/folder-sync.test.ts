@@ -3,10 +3,11 @@ import { join } from "node:path";
 import { closestBase } from "@skein/client/headless/sync/bases.ts";
 import { Disk } from "@skein/client/headless/sync/disk.ts";
 import { draftEdit } from "@skein/client/headless/sync/note-store.ts";
+import { openSkein } from "@skein/client/sdk/index.ts";
 import { runtimeOf, spaceFacade } from "@skein/client/sdk/space.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import { expect, it, vi } from "vitest";
-import { syncedFolder } from "../support/synced-folder.ts";
+import { expect, it, onTestFinished, vi } from "vitest";
+import { deliver, syncedFolder } from "../support/synced-folder.ts";
 
 async function withFiles(files: Record<string, string | Uint8Array>) {
   const world = await syncedFolder();
@@ -188,6 +189,64 @@ it("restores a note that was trashed before the file's edit could be sent", asyn
   expect(await sync()).toEqual(["restore note: A.md"]);
 });
 
+it("lets a sent edit beat a trashing that had not seen it, and no other", async () => {
+  const { space, sync, write, files, id, home, live, joined } = await withFiles({
+    "A.md": "a",
+    "Old/B.md": "b",
+    "Old/C.md": "c",
+  });
+  const laptop = await openSkein({ data: join(home, "laptop"), relayOnly: true });
+  onTestFinished(() => laptop.close());
+  await deliver(joined, await laptop.join(await space.invite()));
+  const { app, space: offline } = runtimeOf(laptop.space());
+  await app.setOffline(true);
+  await expect
+    .poll(() => offline.sync.get().network.kind, { timeout: 30_000 })
+    .not.toBe("connected");
+  write("A.md", "a edited");
+  write("Old/B.md", "b edited");
+  await sync();
+
+  // Later than the edits, both by the clock and in Lamport time.
+  const other = id("C");
+  for (let count = 0; count < 20; count++) await offline.renameNote(other, `C${count}`);
+  for (const title of ["A", "Old"]) await offline.trashNote(id(title), true);
+  await app.setOffline(false);
+  await deliver(laptop.space(), space);
+  await deliver(laptop.space(), joined);
+  await sync();
+  expect(files()).toEqual({ "A.md": "a edited", "B.md": "b edited" });
+
+  // The laptop's trashing depends on this edit only through the owner's entry.
+  write("A.md", "a again");
+  await sync();
+  await live.trashNote(id("B"), true);
+  await deliver(space, laptop.space());
+  await laptop.space().trashNote("A");
+  await deliver(laptop.space(), joined);
+  expect(await sync()).toEqual(["trash file: A.md", "trash file: B.md"]);
+});
+
+it("keeps a copy of others' text that a save removes", async () => {
+  const { space, sync, write, read } = await withFiles({ "Work/A.md": "one two\n" });
+  for (const line of ["first", "second"]) {
+    await space.updateNote("A", (text) => `${text}\n${line}\n`);
+    await sync();
+  }
+  write("Work/A.md", "one two mine\n\nsecond\n");
+  const report = ["keep overwritten text: .trash/overwritten/Work/A.md", "update note: Work/A.md"];
+  expect(await sync({ isDryRun: true })).toEqual(report);
+  expect(await sync()).toEqual(report);
+  expect(read(".trash/overwritten/Work/A.md")).toBe("one two\n\nfirst\n\nsecond\n");
+  expect(await space.readNote("A")).toBe("one two mine\n\nsecond\n");
+
+  await space.updateNote("A", (text) => `${text}\nthird\n`);
+  await sync();
+  write("Work/A.md", "one\n\nthird\n");
+  expect(await sync()).toEqual(["update note: Work/A.md"]);
+  expect(await space.readNote("A")).toBe("one\n\nthird\n");
+});
+
 it("keeps a link's label when its line changes, also after the target is trashed", async () => {
   const { space, live, sync, read, write, id } = await withFiles({
     "A.md": "x\r\n\r\nsee [this](B.md#top)\n",
@@ -198,7 +257,10 @@ it("keeps a link's label when its line changes, also after the target is trashed
   await sync();
   expect(read("A.md")).toBe("x\r\n\r\nread [this](B.md#top)\n");
   write("A.md", "skip [this](B.md#top)");
-  expect(await sync()).toEqual(["update note: A.md"]);
+  expect(await sync()).toEqual([
+    "keep overwritten text: .trash/overwritten/A.md",
+    "update note: A.md",
+  ]);
   expect(await space.readNote("A")).toBe(`skip [this](note:${id("B")}#top)\n`);
 });
 

@@ -14,7 +14,7 @@ import { startRelay } from "./relay.ts";
 
 const main = join(import.meta.dirname, "../../scripts/cli/main.ts");
 
-async function deliver(from: SkeinSpace, to: SkeinSpace) {
+export async function deliver(from: SkeinSpace, to: SkeinSpace) {
   const [{ core }, { core: other, catalog }] = [runtimeOf(from).space, runtimeOf(to).space];
   await expect
     .poll(() => other.vector.get().get(core.log) ?? 0, { timeout: 60_000, interval: 10 })

@@ -9,7 +9,7 @@ import {
 } from "../../model/content/content.ts";
 import { hunksOf } from "../../model/content/hunks.ts";
 import { placesOf } from "../../model/content/places.ts";
-import { wordsOf } from "../../model/content/words.ts";
+import { type Word, wordsOf } from "../../model/content/words.ts";
 import { comparable } from "./align.ts";
 import type { Base } from "./records.ts";
 
@@ -68,4 +68,14 @@ export function closestBase(text: string, base: Base, replaced: readonly Base[])
     (best, other) => (distanceTo(other) < distanceTo(best) ? other : best),
     base,
   );
+}
+
+/** Whether `text` lacks something that was added between `saved` and `base`. */
+export function removesReceived(saved: string, base: string, text: string): boolean {
+  const words = wordsOf(base);
+  const missingFrom = (other: string): Word[] =>
+    hunksOf(words, wordsOf(other)).flatMap(({ from, to }) => words.slice(from, to));
+  // By spelling, since two comparisons can pick different occurrences of a repeated word.
+  const received = new Set(missingFrom(saved).map(({ key }) => key));
+  return missingFrom(text).some(({ key, isBlank }) => !isBlank && received.has(key));
 }

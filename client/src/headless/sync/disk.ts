@@ -162,11 +162,13 @@ export class Disk {
   }
 
   trash(path: string): boolean {
+    return this.move(path, this.trashPath(path));
+  }
+
+  /** An unused path in the trash. */
+  trashPath(path: string): string {
     const isTaken = (each: string): boolean => statOf(this.resolve(each)) !== undefined;
-    return this.move(
-      path,
-      freePath(folderOf(`.trash/${path}`), ...splitName(nameOf(path)), isTaken),
-    );
+    return freePath(folderOf(`.trash/${path}`), ...splitName(nameOf(path)), isTaken);
   }
 
   /** No committed record may name a staged file any more. */

@@ -9,6 +9,7 @@ import { locateFiles } from "./locate.ts";
 import { readNote, versionOf } from "./note-store.ts";
 import { isNotePath } from "./paths.ts";
 import type { ListedNote, Observed } from "./plan.ts";
+import { Trashings } from "./trashings.ts";
 
 /** Members decide how deep the tree is. */
 const depthMax = 100;
@@ -53,7 +54,8 @@ export async function observe(context: Context, restores: boolean): Promise<Obse
 
   const [edited, movedAway] = [new Set<DocumentId>(), new Set<DocumentId>()];
   const found = texts.size > 0 ? locateFiles(records, listing, texts) : located;
-  for (const { id, path, base, gone, version, digest } of records) {
+  const [trashings, trashedUnseen] = [new Trashings(space), new Set<DocumentId>()];
+  for (const { id, path, base, gone, version, digest, lastEdit } of records) {
     const mayBeRestored = found.has(id)
       ? tree.is("trashed", id)
       : base && gone !== "trashed" && version !== (await versionOf(space, id));
@@ -61,6 +63,8 @@ export async function observe(context: Context, restores: boolean): Promise<Obse
     const note = await attempt(context, path, () => readNote(space, id));
     if (note ? note.digest !== digest : !gone) edited.add(id);
     if (note?.hasMovedAway) movedAway.add(id);
+    if (found.has(id) && lastEdit && space.core.mayWrite && !(await trashings.follow(id, lastEdit)))
+      trashedUnseen.add(id);
   }
   const erased = space.deletedNotes.get();
   return {
@@ -70,6 +74,7 @@ export async function observe(context: Context, restores: boolean): Promise<Obse
     texts,
     edited,
     movedAway,
+    trashedUnseen,
     erased,
     restores: restores || !space.core.mayWrite,
   };

@@ -26,6 +26,8 @@ export interface Observed {
   readonly texts: ReadonlyMap<string, string>;
   /** Notes without a file that have changed since they had one. */
   readonly edited: ReadonlySet<DocumentId>;
+  /** Trashed by a device that had not received the file's last edit. */
+  readonly trashedUnseen: ReadonlySet<DocumentId>;
   /** In the trash because they moved to another audience. They are never restored. */
   readonly movedAway: ReadonlySet<DocumentId>;
   readonly erased: ReadonlySet<DocumentId>;
@@ -120,7 +122,7 @@ export function plan(observed: Observed): Step[] {
 function decide(
   { id, path, place, base, gone, unsent }: NoteRecord,
   file: string | undefined,
-  { notes, texts, edited, erased, movedAway, restores }: Observed,
+  { notes, texts, edited, erased, movedAway, trashedUnseen, restores }: Observed,
 ): Exclude<Step["kind"], "create note"> | undefined {
   const note = notes.get(id);
   if (erased.has(id)) return file === undefined ? "forget" : "trash file";
@@ -132,7 +134,8 @@ function decide(
     if (file === undefined)
       return gone === "deleted" && edited.has(id) ? "restore note" : undefined;
     if (!texts.has(file)) return undefined;
-    return gone || unsent || texts.get(file) !== base?.text ? "restore note" : "trash file";
+    const isEdited = unsent || trashedUnseen.has(id) || texts.get(file) !== base?.text;
+    return gone || isEdited ? "restore note" : "trash file";
   }
   if (file === undefined)
     return gone || !base || restores || edited.has(id) ? "pair" : "trash note";

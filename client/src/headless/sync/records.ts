@@ -1,5 +1,5 @@
 /** What the sync remembers between runs (docs/design/folder-sync.md). */
-import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import type { Found } from "../../model/export/surroundings.ts";
 
 export interface Place {
@@ -28,12 +28,25 @@ export interface Outgoing {
   readonly updates: readonly Uint8Array[];
 }
 
+export interface Position {
+  readonly replica: ReplicaId;
+  readonly seq: number;
+}
+
+/** The log entry that completed a file's latest edit. */
+export interface LastEdit extends Position {
+  readonly atMs: number;
+}
+
 export interface NoteRecord {
   readonly id: DocumentId;
   readonly path: string;
   /** The note's place when the file got its path. The path stays until the place changes. */
   readonly place: Place;
   readonly base?: Base | undefined;
+  /** The file's text before the changes written since its last save. An editor may still show it. */
+  readonly saved?: string | undefined;
+  readonly lastEdit?: LastEdit | undefined;
   /** See `FileInfo`. */
   readonly identity?: string | undefined;
   readonly stamp?: string | undefined;

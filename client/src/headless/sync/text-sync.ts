@@ -12,7 +12,7 @@ import { checkWritable } from "../../sdk/channels.ts";
 import { SkeinError } from "../../sdk/errors.ts";
 import { editedNote, isEmptyLine, parseNote } from "../../sdk/note-text.ts";
 import { download, upload } from "./attachments.ts";
-import { closestBase, union } from "./bases.ts";
+import { closestBase, removesReceived, union } from "./bases.ts";
 import { attempt, batchesOf, commit, type Context } from "./context.ts";
 import type { TextFile } from "./disk.ts";
 import { encodeLike } from "./encoding.ts";
@@ -80,7 +80,7 @@ export class TextSync {
         return { id, file: undefined, draft: await draftRest(space, id, outgoing) };
       });
       if (rest === undefined) continue;
-      records.update(id, { outgoing: rest.draft?.outgoing, unsent: space.core.head.get() });
+      records.update(id, { outgoing: rest.draft?.outgoing, ...this.#appended() });
       await this.#append([rest]);
     }
   }
@@ -125,8 +125,21 @@ export class TextSync {
     await commit(this.#context);
     await write(() => Promise.all(drafts.map(({ draft }) => draft.append())));
     await core.untilApplied(core.head.get());
-    for (const { id } of drafts)
-      records.update(id, { outgoing: undefined, unsent: core.head.get() });
+    for (const { id } of drafts) records.update(id, { outgoing: undefined, ...this.#appended() });
+  }
+
+  #appended(): Pick<NoteRecord, "unsent" | "lastEdit"> {
+    const { head, log } = this.#context.space.core;
+    return { unsent: head.get(), lastEdit: { replica: log, seq: head.get(), atMs: Date.now() } };
+  }
+
+  /** A save from an outdated editor looks the same as a deliberate deletion, so it applies and leaves a copy. */
+  async #keepOverwritten(path: string, text: string): Promise<void> {
+    const { disk, isDryRun, onChange } = this.#context;
+    const copy = disk.trashPath(`overwritten/${path}`);
+    if (!isDryRun && !disk.replace(await disk.stage(Buffer.from(text), path), copy, undefined))
+      throw new SkeinError("storage", `${copy} could not be written.`);
+    onChange("keep overwritten text", copy);
   }
 
   async #push(record: NoteRecord): Promise<Pushed | undefined> {
@@ -173,11 +186,15 @@ export class TextSync {
       }));
     });
     if (draft) checkWritable(space);
+    const { saved } = record;
+    if (draft && base && saved !== undefined && removesReceived(saved, base.text, text))
+      await this.#keepOverwritten(path, base.text);
     if (draft && base && !isDryRun) await this.#retag(id, base.text, text);
     if (draft && !isFirstText) context.onChange("update note", path);
     this.#replaced = this.#replaced.filter((each) => each.id !== id);
     records.update(id, {
       base: baseOf(text, links),
+      saved: text === record.base?.text ? saved : undefined,
       identity,
       stamp,
       version: undefined,
@@ -243,7 +260,7 @@ export class TextSync {
     if (context.isDryRun) return () => context.onChange(action, path);
     const staged = await disk.stage(encodeLike(file?.bytes ?? new Uint8Array(), base.text), path);
     const identity = disk.info(staged)?.identity ?? "";
-    records.update(id, { incoming: { staged, base, identity } });
+    records.update(id, { incoming: { staged, base, identity }, saved: record.saved ?? file?.text });
     return () => {
       if (!disk.replace(staged, path, file)) return;
       records.update(id, { ...synced, identity, stamp: undefined });

@@ -3,7 +3,6 @@ import { once } from "node:events";
 import { relative, sep } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import { watch } from "chokidar";
 import type { SyncOptions } from "./context.ts";
 import { isHidden, settleMs } from "./disk.ts";
 import type { FolderSync } from "./folder-sync.ts";
@@ -17,6 +16,8 @@ export async function watchFolder(
   { space, disk, signal, onProblem }: SyncOptions,
   onReady: () => void,
 ): Promise<void> {
+  // It asks for Node 20.19, so only watching loads it.
+  const { watch } = await import("chokidar");
   const { core } = space;
   const nothing = (): { paths: Set<string>; notes: Set<DocumentId>; all: boolean } => ({
     paths: new Set(),

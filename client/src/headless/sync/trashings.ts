@@ -1,0 +1,95 @@
+/** Finds out whether the device that trashed a note had received this folder's last edit of it. */
+import { isMalformed } from "@skein/shared/bytes/malformed.ts";
+import { getOrInsert } from "@skein/shared/bytes/maps.ts";
+import { authoredChanges } from "@skein/shared/device/authored-updates.ts";
+import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
+import { openHeld } from "@skein/shared/device/opening.ts";
+import { type DocumentId, prefixOf } from "@skein/shared/id/id.ts";
+import type { NoteGesture } from "@skein/shared/space/catalog-history.ts";
+import type { LiveSpace } from "../../runtime/compose/space.ts";
+import type { LastEdit, Position } from "./records.ts";
+
+const recentGestures = 20;
+const entriesReadMax = 2_000;
+
+/** Caches what it reads, so use one per pass. */
+export class Trashings {
+  readonly #space: LiveSpace;
+  readonly #gestures = new Map<number, Promise<readonly NoteGesture[]>>();
+  readonly #entries = new Map<string, Promise<OpenedEntry["plain"]>>();
+  #positions: Promise<Map<string, Position>> | undefined;
+
+  constructor(space: LiveSpace) {
+    this.#space = space;
+  }
+
+  /** Whether the note, or a folder above it, was trashed after the edit had arrived there. */
+  async follow(id: DocumentId, edit: LastEdit): Promise<boolean> {
+    const tree = this.#space.tree.get();
+    for (let at: DocumentId | undefined = id; at !== undefined; at = tree.parentOf(at)) {
+      if (!tree.get(at)?.trashed) continue;
+      const gesture = (await this.#find(at, recentGestures)) ?? (await this.#find(at, Infinity));
+      if (gesture === undefined) return true;
+      const position = (await (this.#positions ??= this.#readPositions())).get(gesture.hash);
+      const depends = position && (await this.#dependsOn(position, edit));
+      // The catalog's times are whole seconds.
+      if (depends ?? gesture.timeMs + 1_000 > edit.atMs) return true;
+    }
+    return false;
+  }
+
+  async #find(note: DocumentId, count: number): Promise<NoteGesture | undefined> {
+    const all = await getOrInsert(this.#gestures, count, () => this.#space.catalog.activity(count));
+    return all.find(({ notes }) =>
+      notes.some(
+        ({ id, fields }) =>
+          id === note && fields.some(({ name, after }) => name === "trashed" && after === true),
+      ),
+    );
+  }
+
+  /** By hash, of the catalog's changes since it was last compacted. */
+  async #readPositions(): Promise<Map<string, Position>> {
+    const { readChange } = await import("@skein/shared/crdt/engine/automerge-change.ts");
+    const { device, tag, documents } = this.#space.core;
+    const positions = new Map<string, Position>();
+    for (const update of (await device.models.document(tag, documents.catalog)).updates) {
+      for (const { change } of authoredChanges(device.suite, documents.catalog, [update])) {
+        const read = readChange(change);
+        if (!isMalformed(read)) positions.set(read.hash, update.id);
+      }
+    }
+    return positions;
+  }
+
+  /** Undefined if the entries in between are pruned, erased or too many. */
+  async #dependsOn(start: Position, edit: Position): Promise<boolean | undefined> {
+    const logs = Map.groupBy(this.#space.core.vector.get().keys(), prefixOf);
+    const lamportMin = (await this.#read(edit))?.lamport ?? 0;
+    const queue = new Map([[keyOf(start), start]]);
+    let isCertain = true;
+    for (const { replica, seq } of queue.values()) {
+      if (replica === edit.replica && seq >= edit.seq) return true;
+      if (replica === edit.replica || seq === 0) continue;
+      if (queue.size > entriesReadMax) return undefined;
+      const plain = await this.#read({ replica, seq });
+      if (plain === undefined) isCertain = false;
+      if (plain === undefined || plain.lamport <= lamportMin) continue;
+      const named = plain.deps.flatMap((each) =>
+        (logs.get(each.replica) ?? []).map((log) => ({ replica: log, seq: each.seq })),
+      );
+      for (const each of [...named, { replica, seq: seq - 1 }]) queue.set(keyOf(each), each);
+    }
+    return isCertain ? false : undefined;
+  }
+
+  #read({ replica, seq }: Position): Promise<OpenedEntry["plain"]> {
+    const { keyring, device } = this.#space.core;
+    return getOrInsert(this.#entries, keyOf({ replica, seq }), async () => {
+      const [entry] = await openHeld({ keyring, store: device.store }, replica, seq, 1);
+      return entry?.seq === seq ? entry.plain : undefined;
+    });
+  }
+}
+
+const keyOf = ({ replica, seq }: Position): string => `${replica} ${seq}`;
