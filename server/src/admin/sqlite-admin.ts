@@ -11,7 +11,7 @@ import { isWithin, readWithin } from "../store/sqlite-blobs-within.ts";
 import { openExisting, openFile } from "../store/sqlite-file.ts";
 import { initState, readState } from "../store/sqlite-registry.ts";
 import { blob, integer, Rows } from "../store/sqlite-rows.ts";
-import { blobCost, entryCost, registerCost } from "../store/store.ts";
+import { addressedDivisor, blobCost, entryCost, registerCost } from "../store/store.ts";
 import { addressOfRoom } from "../store/yjs-address.ts";
 import type { Access, AdminStore, SpaceSize, StoreState } from "./admin-store.ts";
 import { openForReading } from "./sqlite-source.ts";
@@ -221,8 +221,9 @@ const indexRooms = `
 const recountUsage = `
   UPDATE spaces SET
     entries = (SELECT coalesce(sum(last - first + 1), 0) FROM logs WHERE space = spaces.id),
-    register_bytes = (SELECT coalesce(sum(length(bytes) + ${registerCost(0)}), 0)
-      FROM registers WHERE space = spaces.id AND NOT ${isAddressedSql}),
+    register_bytes = (SELECT coalesce(sum((length(bytes) + ${registerCost(0)}) /
+        iif(${isAddressedSql}, ${addressedDivisor}, 1)), 0)
+      FROM registers WHERE space = spaces.id),
     blob_bytes = (SELECT coalesce(sum(size + ${blobCost(0)}), 0) FROM blobs WHERE space = spaces.id);
   UPDATE spaces SET bytes = entries * ${entryCost(1, 0)} +
     (SELECT coalesce(sum(length(bytes) + ${registerCost(0)}), 0) FROM registers

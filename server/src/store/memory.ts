@@ -30,6 +30,7 @@ import {
   type Invite,
   inviteMemoryMs,
   invitesPerSpaceMax,
+  cappedCost,
   mayGrow,
   mayKeepBlob,
   noBounds,
@@ -232,11 +233,12 @@ export class MemoryRelayStore implements RelayStore {
         if (!isNewer) continue;
         const before = held === undefined ? 0 : registerCost(held.bytes.length);
         const growth = registerCost(register.bytes.length) - before;
-        const inMemory = isAddressed(register) ? 0 : growth;
-        if (!mayGrow(this.#bounds, counters, growth, inMemory)) throw new QuotaExceeded();
+        const capped =
+          cappedCost(register.name, before + growth) - cappedCost(register.name, before);
+        if (!mayGrow(this.#bounds, counters, growth, capped)) throw new QuotaExceeded();
         counters.registers.set(key, register);
         counters.bytes += growth;
-        counters.registerBytes += inMemory;
+        counters.registerBytes += capped;
         await this.#logs.putRegisters(space, [register]);
       }
       return outcomes;

@@ -16,9 +16,9 @@ import type { StoredRegister } from "@skein/shared/log/store.ts";
 import { type Database, type Session, statement } from "./postgres-database.ts";
 import { isAddressedSql, type Quotas } from "./postgres-usage.ts";
 import { bigints, byteas, uuids } from "./postgres-values.ts";
-import { registerCost } from "./store.ts";
+import { cappedCost, registerCost } from "./store.ts";
 import { chainsOf, wavesOf } from "./waves.ts";
-import { type InboxFilter, inboxLimits, isAddressed } from "@skein/shared/log/addressed.ts";
+import { type InboxFilter, inboxLimits } from "@skein/shared/log/addressed.ts";
 
 type RegisterColumns = readonly [
   replica: Uint8Array,
@@ -140,7 +140,7 @@ export class RegistersInHand {
   expect({ space, register }: GivenRegister): () => boolean | undefined {
     const { replica, name, bytes } = register;
     const cost = registerCost(bytes.length);
-    this.#quotas.expect(space, cost, isAddressed(register) ? 0 : cost);
+    this.#quotas.expect(space, cost, cappedCost(name, cost));
     const key = space + replica + name;
     const hand = this.#registers.get(key) ?? {
       ...{ space, replica, name },
@@ -182,7 +182,7 @@ export class RegistersInHand {
     if (!newerRegister(register, hand.held)) return false;
     const cost = registerCost(register.bytes.length);
     const bytes = cost - hand.cost;
-    const registerBytes = isAddressed(register) ? 0 : bytes;
+    const registerBytes = cappedCost(hand.name, cost) - cappedCost(hand.name, hand.cost);
     if (!this.#quotas.grow(hand.space, { bytes, entries: 0, registerBytes })) return undefined;
     hand.held = register;
     hand.newest = register;

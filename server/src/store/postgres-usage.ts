@@ -10,6 +10,7 @@ import { uuids } from "./postgres-values.ts";
 import { type Database, type Session, statement } from "./postgres-database.ts";
 import {
   blobCost,
+  addressedDivisor,
   entryCost,
   mayGrow,
   noBounds,
@@ -29,14 +30,14 @@ type UsageRow = readonly [
   entries: number,
   bodyBytes: number,
   registerTotal: number,
-  addressedBytes: number,
+  registerBytes: number,
 ];
 
 export const isAddressedSql = `(name BETWEEN '${addressedPrefix.padEnd(32, "0")}' AND '${addressedPrefix.padEnd(32, "f")}')`;
 const cost = `octet_length(bytes) + ${registerCost(0)}`;
 
 const addUp = statement<UsageRow>(`
-  SELECT logs.entries, logs.bytes, registers.bytes, registers.addressed
+  SELECT logs.entries, logs.bytes, registers.bytes, registers.capped
   FROM unnest($1::uuid[]) WITH ORDINALITY AS wanted (space, n),
   LATERAL (
     SELECT coalesce(sum(last - first + 1), 0)::bigint AS entries,
@@ -45,7 +46,8 @@ const addUp = statement<UsageRow>(`
   ) AS logs,
   LATERAL (
     SELECT coalesce(sum(${cost}), 0)::bigint AS bytes,
-      coalesce(sum(${cost}) FILTER (WHERE ${isAddressedSql}), 0)::bigint AS addressed
+      coalesce(sum((${cost}) / CASE WHEN ${isAddressedSql} THEN ${addressedDivisor} ELSE 1 END), 0)::bigint
+        AS capped
     FROM registers WHERE space = wanted.space
   ) AS registers
   ORDER BY n`);
@@ -62,9 +64,9 @@ async function usagesOf(
   spaces: readonly Uint8Array[],
 ): Promise<Written[]> {
   const rows = await session.query(addUp, uuids(spaces));
-  return rows.map(([entries, bodyBytes, registerTotal, addressedBytes]) => ({
+  return rows.map(([entries, bodyBytes, registerTotal, registerBytes]) => ({
     entries,
-    registerBytes: registerTotal - addressedBytes,
+    registerBytes,
     bytes: entryCost(entries, bodyBytes) + registerTotal,
   }));
 }

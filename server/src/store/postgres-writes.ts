@@ -11,8 +11,7 @@ import { chainsToContinue, continueChains, type GivenRun } from "./postgres-cont
 import type { Database } from "./postgres-database.ts";
 import { type GivenRegister, keepNewer, RegistersInHand } from "./postgres-registers.ts";
 import type { Quotas } from "./postgres-usage.ts";
-import { QuotaExceeded, registerCost } from "./store.ts";
-import { isAddressed } from "@skein/shared/log/addressed.ts";
+import { cappedCost, QuotaExceeded, registerCost } from "./store.ts";
 
 export type Write =
   | { readonly kind: "runs"; readonly space: SpaceTag; readonly runs: readonly VerifiedRun[] }
@@ -62,7 +61,7 @@ async function writeExpected(
     for (const { row } of runs) quotas.expect(space, costOf(row), 0);
     for (const { register } of registers) {
       const cost = registerCost(register.bytes.length);
-      quotas.expect(space, cost, isAddressed(register) ? 0 : cost);
+      quotas.expect(space, cost, cappedCost(register.name, cost));
     }
   }
   const runs: RunToWrite[] = [];
@@ -88,7 +87,7 @@ async function writeExpected(
       register.answer = newer.has(register);
       // One that took the place of another has grown by less: the next sum knows.
       const bytes = register.answer ? registerCost(register.register.bytes.length) : 0;
-      const registerBytes = isAddressed(register.register) ? 0 : bytes;
+      const registerBytes = cappedCost(register.register.name, bytes);
       quotas.grow(register.space, { bytes, entries: 0, registerBytes });
     }
     quotas.remember();

@@ -2,14 +2,9 @@
 import { newerRegister } from "@skein/shared/log/register.ts";
 import { blob, integer, type Rows } from "./sqlite-rows.ts";
 import { count, makeSpace, usageOf, overQuota, type OverQuota } from "./sqlite-spaces.ts";
-import { mayGrow, registerCost, type SpaceBounds } from "./store.ts";
+import { cappedCost, mayGrow, registerCost, type SpaceBounds } from "./store.ts";
 import { fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
-import {
-  addressedPrefix,
-  type InboxFilter,
-  inboxLimits,
-  isAddressed,
-} from "@skein/shared/log/addressed.ts";
+import { addressedPrefix, type InboxFilter, inboxLimits } from "@skein/shared/log/addressed.ts";
 
 export interface RegisterRow {
   readonly replica: Uint8Array;
@@ -105,7 +100,9 @@ function putRegister(
   };
   if (!newerRegister(register, before)) return false;
   const growth = registerCost(bytes.length) - (before?.cost ?? 0);
-  const registerBytes = isAddressed({ name: toHex(name) }) ? 0 : growth;
+  const key = toHex(name);
+  const registerBytes =
+    cappedCost(key, registerCost(bytes.length)) - cappedCost(key, before?.cost ?? 0);
   if (!mayGrow(bounds, usageOf(rows, space), growth, registerBytes)) return overQuota;
   const spaceId = makeSpace(rows, space);
   count(rows, spaceId, { bytes: growth, registerBytes });

@@ -27,6 +27,7 @@ import {
   rotationBytesPerSpaceMax,
   type SpaceBounds,
   type StoredCertificate,
+  QuotaExceeded,
   type StoredOrder,
   type StoredRotation,
 } from "./store.ts";
@@ -62,11 +63,11 @@ export function relayStoreContract(
       await expect(store.ping()).resolves.toBeUndefined();
     });
 
-    test("returns addressed registers only by inbox or sender, and counts them only as bytes", async ({
+    test("returns addressed registers only by inbox or sender, and caps them at four times the register limit", async ({
       skip,
     }) => {
       const cost = registerCost(register(ana, clock, 1).bytes.length);
-      const store = await freshStore({ registerBytesMax: cost });
+      const store = await freshStore({ registerBytesMax: 2 * cost });
       if (store.addressedRegisters === undefined) skip();
       const first = registerName(fromHex(addressedPrefix.padEnd(32, "0")));
       const last = registerName(fromHex(addressedPrefix.padEnd(32, "f")));
@@ -82,7 +83,11 @@ export function relayStoreContract(
       expect(await numbersOf(last)).toEqual([3, 5]);
       expect(await numbersOf(clock)).toEqual([]);
       expect(await store.registers(spaceA)).toMatchObject([{ number: 1 }]);
-      expect(await store.usage(spaceA)).toMatchObject({ bytes: 5 * cost, registerBytes: cost });
+      const fifth = register(ana, registerName(fromHex(addressedPrefix.padEnd(32, "1"))), 7);
+      await expect(store.putRegisters(spaceA, [fifth])).rejects.toThrow(QuotaExceeded);
+      expect(await store.putRegisters(spaceA, [register(ana, first, 8)])).toEqual([true]);
+      const registerBytes = cost + 4 * Math.floor(cost / 4);
+      expect(await store.usage(spaceA)).toMatchObject({ bytes: 5 * cost, registerBytes });
     });
 
     describe("certificates", () => {

@@ -9,7 +9,7 @@ import type { BlobId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { LogStore, StoredRegister } from "@skein/shared/log/store.ts";
 import type { PutBlob } from "../blobs/blob-bytes.ts";
 import type { ReclaimScope } from "../blobs/leased-blobs.ts";
-import type { InboxFilter } from "@skein/shared/log/addressed.ts";
+import { type InboxFilter, isAddressed } from "@skein/shared/log/addressed.ts";
 
 /** @public */
 export type { PutBlob } from "../blobs/blob-bytes.ts";
@@ -140,7 +140,7 @@ export type FoundInvite =
 export interface RelayStore extends LogStore {
   /**
    * At most `inboxLimits.registersMax`. A store with this method leaves addressed registers out of
-   * `registers` and of `Usage.registerBytes`. Without it, devices broadcast their receipts.
+   * `registers`. Without it, devices broadcast their receipts.
    */
   addressedRegisters?(space: SpaceTag, filter: InboxFilter): Promise<readonly StoredRegister[]>;
   certificate(space: SpaceTag): Promise<StoredCertificate | undefined>;
@@ -287,6 +287,13 @@ export const blobCost = (bytes: number): number => bytes + blobOverheadBytes;
 
 export const registerCost = (registerBytes: number): number =>
   registerBytes + registerOverheadBytes;
+
+/** Addressed registers are not held in memory, but readers write them and must not fill the quota. */
+export const addressedDivisor = 4;
+
+/** The part of a register's cost that counts towards `registerBytesMax`. */
+export const cappedCost = (name: string, cost: number): number =>
+  isAddressed({ name }) ? Math.floor(cost / addressedDivisor) : cost;
 
 /** A dozen changes of the largest space, eight hundred of one with fifty devices. */
 export const rotationBytesPerSpaceMax = 8 * 1_048_576;
