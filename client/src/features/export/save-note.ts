@@ -42,11 +42,10 @@ async function read(space: Space, id: DocumentId): Promise<Read> {
   const note = await space.openNote(id);
   try {
     const live = new LiveContent(note.doc.getXmlFragment(note.fragment));
-    const roster = rosterOf(space);
     const content = withPlainMentions(
       live.content,
-      (member) => roster.get(member)?.name,
-      (member) => roster.get(member)?.label,
+      (member) => rosterOf(space).get(member)?.name,
+      (member) => rosterOf(space).get(member)?.label,
     );
     live.close();
     const files = new Map<string, AttachedFile>();
