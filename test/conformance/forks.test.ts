@@ -55,6 +55,8 @@ describe("a log that has forked", () => {
       await world.until(() => allShow(devices, texts));
       expectSame(devices);
       expect([...ben.replica.applied.vector.keys()]).toHaveLength(2);
+      // The forked log stays set aside until the relay lists it again, up to five seconds later.
+      await world.until(() => devices.every(({ session }) => !session.isForked(replica)));
       // Both go on, each in its own log, and so does who reads them.
       await one.post("one 3");
       await two.post("two 4");
