@@ -21,7 +21,7 @@ import {
 import { AppWorld, type RelayHost } from "../support/app-world.ts";
 import { stampOfName } from "@skein/client/runtime/api/chat.ts";
 import { IdleIndexer } from "@skein/client/runtime/search/idle-indexer.ts";
-import { cacheChannel } from "@skein/client/runtime/search/channel-words.ts";
+import { cacheChannel } from "@skein/client/runtime/search/cache-channel.ts";
 import { untilIdle as untilIdleDevices } from "../support/idle.ts";
 
 let world: AppWorld;

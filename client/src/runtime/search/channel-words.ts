@@ -13,7 +13,7 @@ import { nameOfPending, pendingRow } from "@skein/shared/device/snapshot/pending
 import { stores } from "@skein/shared/device/stores.ts";
 import { KeptWords, type Span } from "@skein/shared/device/word-rows.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import { openIndex, type RemoteIndex } from "./index-thread.ts";
+import type { RemoteIndex } from "./index-thread.ts";
 import {
   messageCount,
   type MessageWords,
@@ -244,36 +244,6 @@ export class ChannelWords {
     const stale = new Set(this.#indexed.filter(isStale));
     for (const { to } of stale) this.#index.tell("dropStretch", this.#channel, to);
     this.#indexed = this.#indexed.filter((indexed) => !stale.has(indexed));
-  }
-}
-
-/**
- * Builds the batches that a channel's cache lacks, without loading them into an index.
- * False if `mayContinue` stopped it, or if a change to the channel may have discarded batches.
- */
-export async function cacheChannel(
-  core: SpaceCore,
-  channel: DocumentId,
-  messagesAtOnce: number,
-  mayContinue: () => Promise<boolean>,
-): Promise<boolean> {
-  const index = openIndex();
-  let isChanged = false;
-  const stop = core.onApplied.on((entries) => {
-    isChanged ||= entries.some(({ document }) => document === channel);
-  });
-  try {
-    const words = new ChannelWords(core, index, channel, messagesAtOnce);
-    await words.skipCached();
-    while (words.gap !== undefined) {
-      if (!(await mayContinue())) return false;
-      await words.read();
-      index.clear();
-    }
-    return !isChanged;
-  } finally {
-    stop();
-    index.close();
   }
 }
 

@@ -51,7 +51,7 @@ export class IdleIndexer {
     if (!(await this.#mayContinue())) return;
     for (const [channel, { count }] of await device.models.channels(tag)) {
       if (count - (this.#counts.get(channel) ?? 0) < messagesMin) continue;
-      const { cacheChannel } = await import("./channel-words.ts");
+      const { cacheChannel } = await import("./cache-channel.ts");
       this.#counts.set(channel, count);
       if (await cacheChannel(this.#core, channel, messagesMin, () => this.#mayContinue())) continue;
       this.#counts.delete(channel);
