@@ -1,5 +1,5 @@
 /**
- * Updates comments' anchors when an edit on this device writes their text anew, as splitting, dragging and pasting do.
+ * Updates comments' anchors when an edit on this device reinserts their text, as splitting, dragging and pasting do.
  * Only the editor that makes the edit can tell moved text from equal text that was already there.
  */
 import type { Editor, EditorEvents } from "@tiptap/core";
