@@ -225,6 +225,8 @@ export class DeviceTab {
       if (block === undefined) throw new Error(`there is no paragraph ${index}`);
       getSelection()?.selectAllChildren(block);
       getSelection()?.collapseToEnd();
+      // The browser's own event can come after the next key, which would act on the clicked picture.
+      document.dispatchEvent(new Event("selectionchange"));
     }, paragraph);
   }
 

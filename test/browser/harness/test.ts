@@ -1,6 +1,7 @@
 /** Playwright's `test`, that leaves no page open behind a test, and has a relay that need not be started for each. */
 import { test as base } from "@playwright/test";
 import { giveEachItsFirefox } from "./firefox.ts";
+import { waitWhileInert } from "./inert.ts";
 import { RelayProcess } from "./relay-process.ts";
 import { stallSockets } from "./stalls.ts";
 
@@ -16,6 +17,7 @@ interface OfWorker {
 export const test = base.extend<OfTest, OfWorker>({
   browser: [
     async ({ browser, browserName }, use) => {
+      await waitWhileInert(browser);
       if (browserName === "firefox") giveEachItsFirefox(browser);
       const stallsMsMax = Number(process.env["SKEIN_TEST_STALLS"] ?? 0);
       if (stallsMsMax > 0) stallSockets(browser, stallsMsMax);
