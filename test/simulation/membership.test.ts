@@ -81,6 +81,11 @@ it("keeps a former primary owner's links closed when a removal denies having see
   expect(await runMembership(810311, fault)).toBeUndefined();
 });
 
+it("applies no late entry for the sake of one whose forged time keeps it from being applied", async () => {
+  const fault = { withoutKeys: true, ranks: true, steals: true, forges: true };
+  expect(await runMembership(901421, fault)).toBeUndefined();
+});
+
 it.each([101107, 101221, 101903, 101941, 107791, 109151, 109275, 109471, 109725])(
   "passes seed %i, which has forged times, with and without ranks",
   async (seed) => {

@@ -1,5 +1,7 @@
 /** Owner ranks, the invite policy and device revocation against members with a modified app. */
 import { describe, expect, it } from "vitest";
+import { Delivery } from "@skein/shared/device/delivery.ts";
+import { documentId, idBytes, prefixOf } from "@skein/shared/id/id.ts";
 import { lamportAfter } from "@skein/shared/log/plain.ts";
 import { closingBy, closingOfOwnerLinks } from "@skein/shared/space/membership-closing.ts";
 import { inviteId } from "@skein/shared/space/membership-operation.ts";
@@ -309,3 +311,28 @@ it.each([4, 8])(
     expect(gate.membership.spokenAt).toBeLessThan(lamportAfter(applied));
   },
 );
+
+it("defers a removed member's late entry while its dependant is beyond the Lamport bound", async () => {
+  const { space, ana, ben, dan } = await garden();
+  await space.remove(ana, dan);
+  const gate = await space.gate();
+  const vector = new Map([ben, dan].map(({ replica }) => [replica, 1]));
+  const delivery = new Delivery({ version: 0, vector, frontier: [], lamport: 9 }, (entry) =>
+    gate.passes(entry),
+  );
+  const entry = { seq: 2, hash: new Uint8Array(32), nonces: new Map(), openedAt: 1 };
+  const plain = { document: documentId(new Uint8Array(idBytes.document)), operations: [] };
+  const deps = [{ replica: prefixOf(dan.replica), seq: 2 }];
+  delivery.add({
+    ...entry,
+    replica: ben.replica,
+    plain: { ...plain, deps, lamport: lamportAfter(3) },
+  });
+  delivery.add({ ...entry, replica: dan.replica, plain: { ...plain, deps: [], lamport: 10 } });
+
+  gate.holds(2);
+  expect(delivery.take(10)).toEqual([]);
+  // The late entry itself brings the applied count to three.
+  gate.holds(3);
+  expect(delivery.take(10).map((each) => each.entry.replica)).toEqual([dan.replica, ben.replica]);
+});

@@ -25,7 +25,9 @@ export interface Gate {
     stored?: number,
   ): void;
   /** Another answer may come for what was held back, never for what came out. */
-  passes(entry: Pick<OpenedEntry, "replica" | "seq">): Passage;
+  passes(
+    entry: Pick<OpenedEntry, "replica" | "seq"> & Partial<Pick<OpenedEntry, "plain">>,
+  ): Passage;
   /**
    * Checks what opened entries say about members and devices, and takes in what holds. Facts count
    * from here on, before their entries are applied: the record is a set, order does not matter.

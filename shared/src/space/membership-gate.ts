@@ -8,7 +8,7 @@ import type { Memo } from "../bytes/memo.ts";
 import type { Stamp } from "../crdt/crdt.ts";
 import { type DocumentId, prefixOf, type ReplicaId } from "../id/id.ts";
 import { knownDocument } from "../log/known-document.ts";
-import { lamportHeardAfter, type Plain } from "../log/plain.ts";
+import { lamportAfter, lamportHeardAfter, type Plain } from "../log/plain.ts";
 import {
   type MembershipClaim,
   type MembershipContext,
@@ -56,6 +56,7 @@ export class MembershipGate {
   readonly #document: DocumentId;
   readonly #record = new MembershipRecord();
   readonly #unfounded: Unfounded[] = [];
+  #storedCount = 0;
 
   constructor(context: MembershipContext) {
     this.#context = context;
@@ -80,6 +81,7 @@ export class MembershipGate {
 
   /** So many entries have come out, of all logs. What is said at times beyond that is not heard yet. */
   cameOut(entries: number): void {
+    this.holds(entries);
     this.#record.hear(lamportHeardAfter(entries));
   }
 
@@ -88,6 +90,7 @@ export class MembershipGate {
    * different ones, so this count decides what is heard.
    */
   holds(entries: number): void {
+    this.#storedCount = Math.max(this.#storedCount, entries);
     this.#record.hearAhead(lamportHeardAfter(entries));
   }
 
@@ -95,14 +98,19 @@ export class MembershipGate {
    * Which entries may be applied: of who may write all; of others up to where their log counts. What somebody had
    * applied who may write is applied by everybody, since what they wrote builds on it.
    */
-  passes({ replica, seq }: Pick<ExaminedEntry, "replica" | "seq">) {
+  passes({
+    replica,
+    seq,
+    plain,
+  }: Pick<ExaminedEntry, "replica" | "seq"> & Partial<Pick<ExaminedEntry, "plain">>) {
     const { memberByReplica, reach, strangers } = this.membership;
     // They may have been let in by who had no say any more, and were members to who did not know that yet.
     const isStrangers = strangers.has(replica);
     if (!isStrangers && !memberByReplica.has(replica)) return "held back";
     const to = reach.get(replica) ?? (isStrangers ? 0 : undefined);
-    if (to === undefined) return "through";
-    return seq <= to ? "alone" : "built on";
+    if (to !== undefined) return seq <= to ? "alone" : "built on";
+    // An entry that would wait even if every stored entry were applied vouches for nothing.
+    return (plain?.lamport ?? 0) > lamportAfter(this.#storedCount) ? "alone" : "through";
   }
 
   /** From now on, rival charters do not replace these primary owners. See `termsToKeep`. */
