@@ -7,7 +7,8 @@ import type { StoredRegister } from "../log/store.ts";
 import { codes } from "../protocol/codes.ts";
 import { capabilities } from "../protocol/messages.ts";
 import type { Exchange } from "../sync/exchange.ts";
-import type { InboxEnd, InboxFrame, Session } from "../sync/session.ts";
+import type { InboxEnd, InboxFrame } from "../sync/inbox-end.ts";
+import type { Session } from "../sync/session.ts";
 
 const listEveryMs = 1_000;
 /** Per answer, to stay within a relay's rate limit. */

@@ -53,7 +53,8 @@ import type { BlobShelf } from "./blob-line.ts";
 import type { Listed } from "./comparison.ts";
 import type { RunSource } from "./run-source.ts";
 import { Parcel } from "./sending.ts";
-import { type InboxEnd, Session, type SessionOwner } from "./session.ts";
+import type { InboxEnd } from "./inbox-end.ts";
+import { Session, type SessionOwner } from "./session.ts";
 import { isAddressed } from "../log/addressed.ts";
 
 /** The store as one space sees it. */

@@ -24,14 +24,7 @@ import { runOfFrame } from "../protocol/codec.ts";
 import { type Code, codeOfFault, codes } from "../protocol/codes.ts";
 import { limits } from "../protocol/limits.ts";
 import { capabilities, type Frame, type HeadRow, type Mode } from "../protocol/messages.ts";
-import { BlobAnswers } from "./blob-answers.ts";
-import {
-  type BlobAnswer,
-  BlobLine,
-  type BlobRequest,
-  type BlobsAside,
-  type BlobShelf,
-} from "./blob-line.ts";
+import type { BlobAnswer, BlobRequest, BlobsAside, BlobShelf } from "./blob-line.ts";
 import { BranchWords } from "./branch-words.ts";
 import { Comparison, type Listed } from "./comparison.ts";
 import type { Connection, Ending, LogNumber, LogNumbers } from "./connection.ts";
@@ -46,6 +39,8 @@ import { News } from "./news.ts";
 import { Questions } from "./questions.ts";
 import { RegisterLine } from "./register-line.ts";
 import { type Parcel, Sending } from "./sending.ts";
+import type { InboxEnd } from "./inbox-end.ts";
+import { SessionBlobs } from "./session-blobs.ts";
 
 type Of<Type extends Frame["type"]> = Extract<Frame, { type: Type }>;
 export type EntriesFrame = Of<"entry"> | Of<"entries">;
@@ -54,18 +49,6 @@ export type SpaceFrame = Exclude<
   Extract<Frame, { space: number }>,
   { type: "hello" } | { type: "alias" }
 >;
-
-export type InboxFrame = Of<"inbox"> | Of<"missing">;
-
-/** One party's handling of addressed registers (log/addressed.ts). */
-export interface InboxEnd {
-  onFrame(session: Session, frame: InboxFrame): void;
-  /** Passes on a stored register. */
-  send(register: StoredRegister): unknown;
-  /** A relay verifies and stores them itself, and keeps them out of its holdings. */
-  onRegister?(session: Session, unverified: StoredRegister): void;
-  tick?(session: Session, nowMs: number): void;
-}
 
 /** The party this session belongs to: a relay's room or a device's replica. */
 export interface SessionOwner {
@@ -191,8 +174,7 @@ export class Session implements RunSource, Suspect {
 
   readonly #blobsAside: BlobsAside | undefined;
   #madeRegisters: RegisterLine | undefined;
-  #madeBlobs: BlobLine | undefined;
-  #madeAnswers: BlobAnswers | undefined;
+  #madeBlobs: SessionBlobs | undefined;
   #madeDivergence: Divergence | undefined;
 
   #lastEntryAtMs: number;
@@ -223,23 +205,11 @@ export class Session implements RunSource, Suspect {
 
   // What most sessions of a relay never speak of is made when it is needed: there are ten thousand
 
-  get #blobs(): BlobLine {
-    return (this.#madeBlobs ??= new BlobLine({
-      nowMs: () => this.connection.env.clock.now(),
-      send: (request, number) => this.#askForBlob(request, number),
-    }));
-  }
-
-  get #answers(): BlobAnswers {
-    return (this.#madeAnswers ??= new BlobAnswers({
-      mySpace: this.mySpace,
-      shelf: this.#owner.shelf,
-      effects: this.#owner.effects,
+  get #blobs(): SessionBlobs {
+    return (this.#madeBlobs ??= new SessionBlobs({
+      session: this,
+      owner: this.#owner,
       mayKeep: this.#mayAppend,
-      isClosed: () => this.isClosed,
-      send: (frame) => this.connection.send(frame),
-      onTooMany: () => this.connection.end(codes.tooFast, "too many requests for blobs", 1_000),
-      onFailed: (code) => this.leave(code, 0, "the store does not answer"),
     }));
   }
 
@@ -523,13 +493,6 @@ export class Session implements RunSource, Suspect {
   async askForBlob(request: BlobRequest): Promise<BlobAnswer> {
     const answer = this.isClosed ? undefined : await this.#blobsAside?.(request);
     return answer ?? (this.isClosed ? { type: "unanswered" } : this.#blobs.ask(request));
-  }
-
-  #askForBlob(request: BlobRequest, number: number): void {
-    const asked = { space: this.mySpace, request: number };
-    if (request.type === "blob") {
-      this.connection.send({ ...request, ...asked, isAnswer: false });
-    } else this.connection.send({ ...request, ...asked });
   }
 
   sendWhisper(publicKey: Uint8Array, whisper: Uint8Array): void {
@@ -884,27 +847,16 @@ export class Session implements RunSource, Suspect {
         return this.#owner.onWhisper(this, frame.publicKey, frame.whisper);
       case "keep":
       case "get":
-        return this.#answers.answer(frame);
       case "blob":
-        return frame.isAnswer ? this.#onBlobAnswer(frame) : this.#answers.answer(frame);
       case "lacking":
       case "kept":
-        return this.#onBlobAnswer(frame);
+        return this.#blobs.onFrame(frame);
       case "truncate":
         return this.#owner.onTruncate(this, frame);
       case "invite":
       case "uninvite":
         return this.#owner.onInvite(this, frame);
     }
-  }
-
-  // Blobs
-
-  #onBlobAnswer(frame: Of<"lacking"> | Of<"kept"> | Of<"blob">): void {
-    // What is kept beyond the step must not be a view of the transport's buffer.
-    const own = frame.type === "blob" ? { ...frame, bytes: frame.bytes.slice() } : frame;
-    if (this.#madeBlobs?.answered(own) === true) return;
-    this.connection.end(codes.outOfTurn, "an answer to no question");
   }
 
   /** What they hold of all logs is known now, or known anew. */
