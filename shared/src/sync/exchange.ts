@@ -12,7 +12,6 @@
  *  4. Another party is asked for a log only while no other session is being asked.
  */
 import { SparseMap, SparseSet } from "../bytes/sparse.ts";
-import { zeroHash } from "../log/chain.ts";
 import {
   beginsAfter,
   type Branch,
@@ -23,24 +22,20 @@ import {
 } from "../log/branch.ts";
 import type { Env } from "../env.ts";
 import type { ReplicaId, SpaceTag } from "../id/id.ts";
-import { bodyBytes, type Entry, lastSeq, type Run } from "../log/entry.ts";
+import { lastSeq, type Run } from "../log/entry.ts";
 import { equalBytes } from "../bytes/bytes.ts";
 import { DamagedEntries, type Repaired } from "../log/damage.ts";
-import { isRefusal } from "../log/refusal.ts";
-import { newerRegister, parseRegister, verifyRegister } from "../log/register.ts";
 import { replicaIdOf } from "../log/replica-key.ts";
-import {
-  type Appended,
-  isSameHead,
-  type LogHead,
-  type Split,
-  type SplitOff,
-  type StoredRegister,
-  type VerifiedRun,
+import type {
+  Appended,
+  LogHead,
+  Split,
+  SplitOff,
+  StoredRegister,
+  VerifiedRun,
 } from "../log/store.ts";
 import type { VerifyingSuite } from "../log/suite.ts";
-import { isMalformed } from "../bytes/malformed.ts";
-import { codeOfFault, codes } from "../protocol/codes.ts";
+import { codes } from "../protocol/codes.ts";
 import { limits } from "../protocol/limits.ts";
 import type { Frame, HeadRow } from "../protocol/messages.ts";
 import type { Effects } from "./effects.ts";
@@ -55,7 +50,10 @@ import type { RunSource } from "./run-source.ts";
 import { Parcel } from "./sending.ts";
 import type { InboxEnd } from "./inbox-end.ts";
 import { Session, type SessionOwner } from "./session.ts";
-import { isAddressed } from "../log/addressed.ts";
+import { RegisterIntake } from "./register-intake.ts";
+import { reachingBack } from "./fork-proof.ts";
+import { HeadReloader } from "./head-reloader.ts";
+import { EntryRequests } from "./entry-requests.ts";
 
 /** The store as one space sees it. */
 export interface SpaceStore {
@@ -138,19 +136,16 @@ export class Exchange implements SessionOwner, IntakeHost {
   #holdsBack = false;
   /** What was taken back here though others have it: up to where it is asked for, by log. */
   readonly #hollow = new SparseMap<ReplicaId, number>();
-  /** Whom missing entries of a log were asked of. */
-  readonly #asked = new SparseMap<ReplicaId, WeakSet<Session>>();
+  readonly #requests: EntryRequests;
   readonly #options: ExchangeOptions;
   readonly #intake: Intake;
   readonly #mending: Mending;
   readonly #forks: Forks | undefined;
   readonly #branches: Branches;
-  /** Signers whose heads are read from the store anew, and whether something was told meanwhile. */
-  readonly #rereading = new SparseMap<ReplicaId, "once" | "again">();
+  readonly #reloader: HeadReloader;
   /** Keys of logs that are not held yet but were announced: needed to pass a first run on. */
   readonly #publicKeys = new SparseMap<ReplicaId, Uint8Array>();
-  #registerBatch: { register: StoredRegister; source: Session }[] = [];
-  #puttingRegisters = false;
+  readonly #registers: RegisterIntake;
 
   constructor(options: ExchangeOptions) {
     this.#options = options;
@@ -166,6 +161,9 @@ export class Exchange implements SessionOwner, IntakeHost {
       turnToCheck: options.turnToCheck,
       turnToStore: options.turnToStore,
     });
+    this.#registers = new RegisterIntake(this, options);
+    this.#requests = new EntryRequests(this, this.#intake);
+    this.#reloader = new HeadReloader(this, this.#intake, options);
     const { store } = options;
     this.#mending = new Mending({
       suite: options.suite,
@@ -212,7 +210,7 @@ export class Exchange implements SessionOwner, IntakeHost {
 
   /** No run is being verified or committed. */
   get idle(): boolean {
-    return !this.#intake.busy && !this.#puttingRegisters;
+    return !this.#intake.busy && !this.#registers.busy;
   }
 
   join(session: Session): void {
@@ -287,8 +285,7 @@ export class Exchange implements SessionOwner, IntakeHost {
     const end = Math.max(to, to === 0 ? beginsAfter(run) : 0);
     if (lastSeq(run) <= to || run.first > end + 1) return;
     const { replica, publicKey } = run;
-    const signer = signerOf(run);
-    if (this.#rereading.has(signer)) this.#rereading.set(signer, "again");
+    this.#reloader.onGrown(signerOf(run));
     const hash = run.hashes[run.hashes.length - 1];
     if (hash === undefined) throw new Error("a run is never empty");
     const held = this.holdings.head(replica);
@@ -304,12 +301,7 @@ export class Exchange implements SessionOwner, IntakeHost {
 
   /** The store holds a register that did not come through a session. */
   ownRegister(register: StoredRegister): void {
-    if (!newerRegister(register, this.holdings.register(register.replica, register.name))) return;
-    this.holdings.setRegister(register);
-    if (isAddressed(register)) return void this.inbox?.send(register);
-    for (const session of this.sessions) {
-      if (session.hearsRegisters) session.sendRegister(register);
-    }
+    this.#registers.ownRegister(register);
   }
 
   /** Somebody here holds another branch of that log, and it has not healed. */
@@ -430,42 +422,7 @@ export class Exchange implements SessionOwner, IntakeHost {
   }
 
   onRegister(session: Session, publicKey: Uint8Array, bytes: Uint8Array): void {
-    const { suite, tag, effects } = this.#options;
-    const parts = parseRegister(bytes);
-    if (isMalformed(parts)) return session.connection.end(codeOfFault(parts.fault), parts.message);
-    if (isAddressed(parts) && !session.withRelay) {
-      const { replica, name, number, bodyHash } = parts;
-      if (!session.proven.has(replica)) return;
-      const copies = {
-        publicKey: publicKey.slice(),
-        bodyHash: bodyHash.slice(),
-        bytes: bytes.slice(),
-      };
-      return this.inbox?.onRegister?.(session, { replica, name, number, ...copies });
-    }
-    // Who may only read speaks for themselves at a relay, and fills nobody's room with made-up replicas.
-    if (this.#options.forwards === "verified" && !session.mayBring(parts.replica)) return;
-    if (!this.#isNewRegister(parts, session)) return;
-    if (!isAddressed(parts) && !this.isReplicaKey(parts.replica, publicKey)) {
-      return session.connection.end(codes.entryRefused, "register is not of its replica's key");
-    }
-    effects.start(verifyRegister(suite, tag, publicKey, bytes), (verdict) => {
-      if (isRefusal(verdict)) {
-        // A relay forwards these before verifying them.
-        if (isAddressed(parts)) return;
-        return session.connection.end(codeOfFault(verdict.fault), verdict.words);
-      }
-      if (!this.#isNewRegister(verdict, session)) return;
-      const before = this.holdings.register(verdict.replica, verdict.name);
-      if (
-        before === undefined &&
-        this.holdings.registersOf(verdict.replica) >= limits.registersMax
-      ) {
-        return session.leave(codes.tooLarge, 0, "too many registers of one replica");
-      }
-      this.#registerBatch.push({ register: verdict, source: session });
-      this.#flushRegisters();
-    });
+    this.#registers.onRegister(session, publicKey, bytes);
   }
 
   onWhisper(session: Session, publicKey: Uint8Array, whisper: Uint8Array): void {
@@ -497,41 +454,7 @@ export class Exchange implements SessionOwner, IntakeHost {
   }
 
   onTheyHoldMore(session: Session, rows: readonly HeadRow[]): void {
-    // A relay pushes unasked; only what others merely hold is asked for, of one at a time.
-    if (session.withRelay || !session.isSource) return;
-    for (const { replica, from, to } of rows) {
-      if (session.proven.has(replica)) continue;
-      const isHeld = this.holdings.head(replica) !== undefined;
-      const start = isHeld ? undefined : session.startOf(replica)?.seq;
-      const first = Math.max(this.#intake.reachesTo(replica), start ?? 0) + 1;
-      // What lies below where it begins there, nobody can ask for.
-      if (from > first || first > to) continue;
-      if (!session.mayWant) return session.askLater();
-      let asked = this.#askedFor(replica);
-      if (asked === undefined) {
-        asked = this.#nextToAsk(session, replica, first);
-        asked.want(replica, first, to);
-      }
-      if (asked.holdsTo(replica) < to) session.askLater();
-    }
-  }
-
-  /** Who holds it may be unable to read it: each is asked once before any is asked again. */
-  #nextToAsk(session: Session, replica: ReplicaId, first: number): Session {
-    const asked = this.#asked.get(replica) ?? new WeakSet();
-    this.#asked.set(replica, asked);
-    const able = [...this.sessions].filter(
-      (other) => other === session || (!other.withRelay && other.mayLend(replica, first)),
-    );
-    const next = able.find((other) => !asked.has(other)) ?? session;
-    if (asked.has(next)) for (const other of able) asked.delete(other);
-    asked.add(next);
-    return next;
-  }
-
-  #askedFor(replica: ReplicaId): Session | undefined {
-    for (const session of this.sessions) if (session.isWanting(replica)) return session;
-    return undefined;
+    this.#requests.onTheyHoldMore(session, rows);
   }
 
   onFork(session: Session, replica: ReplicaId, seq: number, theirHash: Uint8Array): void {
@@ -573,7 +496,7 @@ export class Exchange implements SessionOwner, IntakeHost {
     this.#intake.pause(split.replica, async () => {
       if (this.isOwn(split.replica)) this.#splitting.add(split.replica);
       try {
-        const reaching = proof && (await this.#reachingBack(proof));
+        const reaching = proof && (await reachingBack(this, proof));
         const taking = store.split?.({ ...split, ...(reaching && { proof: reaching }) });
         const off = await this.#mending.watch(taking ?? Promise.resolve(moved));
         if (this.effects.closed) return;
@@ -598,104 +521,7 @@ export class Exchange implements SessionOwner, IntakeHost {
 
   /** Another party of the same store has taken logs of that key apart, and says so, perhaps again. */
   splitElsewhere(signer: ReplicaId): void {
-    if (this.#rereading.has(signer)) {
-      this.#rereading.set(signer, "again");
-      return;
-    }
-    this.#rereading.set(signer, "once");
-    const over = (): void => {
-      const again = this.#rereading.get(signer) === "again";
-      this.#rereading.delete(signer);
-      if (again) this.splitElsewhere(signer);
-    };
-    this.effects.start(this.#reread(signer), over, (error) => {
-      over();
-      this.#options.host.onStoreFailed(error);
-    });
-  }
-
-  async #reread(signer: ReplicaId): Promise<void> {
-    const before = new Map(this.holdings.logs);
-    const heads = await this.#options.store.heads?.();
-    if (heads === undefined || this.effects.closed) return;
-    const stored = new Map(heads.map((head) => [head.replica, head]));
-    const logs = [...before.values(), ...this.holdings.logs.values(), ...heads]
-      .filter((head) => signerOf(head) === signer)
-      .map(({ replica }) => replica);
-    const changed = new Set<ReplicaId>();
-    for (const replica of new Set(logs)) {
-      const [held, head] = [this.holdings.head(replica), stored.get(replica)];
-      if (held !== before.get(replica)) {
-        // What has come while the store was read may not be in it: it is read again.
-        this.#rereading.set(signer, "again");
-        continue;
-      }
-      if (isSameHead(held, head)) continue;
-      changed.add(replica);
-      if (head === undefined) this.holdings.removeLog(replica);
-      else {
-        this.holdings.setHead(head);
-        this.#intake.rewound(replica);
-        this.#options.host.onFound(head);
-      }
-    }
-    if (changed.size === 0) return;
-    for (const session of this.sessions) {
-      for (const log of changed.add(signer)) session.takenApart(log);
-    }
-    this.compare();
-  }
-
-  /**
-   * Whoever holds a branch holds what shows that it is one: others take it for nothing less. What stays of
-   * a log may end at an earlier head than the proof begins at: then it needs what both have in common in
-   * between, at most a run. What cannot be read, or is more, comes from the other party with the rest.
-   */
-  async #reachingBack(proof: VerifiedRun): Promise<VerifiedRun> {
-    const { replica, first } = proof;
-    const { from = first } = this.holdings.head(replica) ?? {};
-    const earliest = Math.max(from, lastSeq(proof) + 1 - limits.runEntriesMax);
-    if (earliest >= first) return proof;
-    try {
-      const piece = await this.#behindHead(replica, earliest, first);
-      if (piece === undefined) return proof;
-      const entries = [...piece.entries, ...proof.entries];
-      if (bodyBytes({ entries }) > limits.runBytesMax) return proof;
-      const start = piece.first;
-      const hashes = await this.hashes(replica, Math.max(1, start - 1), first - 1);
-      const previous = start === 1 ? zeroHash : hashes[0];
-      const common = start === 1 ? hashes : hashes.slice(1);
-      if (previous === undefined || common.length !== piece.entries.length) return proof;
-      return { ...proof, first: start, entries, previous, hashes: [...common, ...proof.hashes] };
-    } catch (error) {
-      if (error instanceof DamagedEntries) return proof;
-      throw error;
-    }
-  }
-
-  /** What stands between the last signed head before `end` and there; or from `earliest` on. */
-  async #behindHead(
-    replica: ReplicaId,
-    earliest: number,
-    end: number,
-  ): Promise<{ readonly first: number; readonly entries: readonly Entry[] } | undefined> {
-    // Mostly near: further back only if there is no head.
-    for (let back = 16; ; back *= 4) {
-      const start = Math.max(earliest, end - back);
-      for (let next = start; next < end;) {
-        // One stored run each, so that each ends at a head; where the first begins is known at `earliest` only.
-        const run = await this.read(replica, next, 1);
-        if (run === undefined) return undefined;
-        const last = lastSeq(run);
-        const isBehindHead = next > start || start === earliest;
-        if (last >= end && isBehindHead) {
-          return { first: next, entries: run.entries.slice(0, end - next) };
-        }
-        if (last === end - 1) return undefined;
-        next = last + 1;
-      }
-      if (start === earliest) return undefined;
-    }
+    this.#reloader.reload(signer);
   }
 
   #holdsProof({ rest, proven }: LogsSplit, proof: VerifiedRun): void {
@@ -782,7 +608,7 @@ export class Exchange implements SessionOwner, IntakeHost {
 
   onHeld(run: VerifiedRun, source: RunSource | undefined): void {
     this.#publicKeys.delete(run.replica);
-    this.#asked.delete(run.replica);
+    this.#requests.onHeld(run.replica);
     this.#options.host.onHeld(run);
     for (const session of this.sessions) session.reconsider(run.replica);
     if (this.#forks !== undefined) this.#branches.onHeld(run);
@@ -827,62 +653,6 @@ export class Exchange implements SessionOwner, IntakeHost {
     for (const session of this.sessions) {
       if (session !== source && mayHave(session)) session.offer(parcel);
     }
-  }
-
-  /** Also tells `source` when it has sent the version that is held. */
-  #isNewRegister(
-    register: Pick<StoredRegister, "replica" | "name" | "number" | "bodyHash">,
-    source: Session,
-  ): boolean {
-    const held = this.holdings.register(register.replica, register.name);
-    if (held === undefined || newerRegister(register, held)) return true;
-    if (!newerRegister(held, register)) source.registerRepeated(held);
-    return false;
-  }
-
-  #registerHeld(register: StoredRegister, source: Session): void {
-    this.holdings.setRegister(register);
-    this.#options.host.onRegister(register);
-    if (isAddressed(register)) return;
-    for (const session of this.sessions) {
-      if (session === source) continue;
-      if (this.#options.forwards === "held") session.renewed(register);
-      else if (session.hearsRegisters) session.sendRegister(register);
-    }
-  }
-
-  #flushRegisters(): void {
-    if (this.#puttingRegisters || this.#registerBatch.length === 0) return;
-    this.#puttingRegisters = true;
-    const turn = this.#options.turnToStore?.();
-    if (turn === undefined) this.#putRegisters();
-    else this.effects.start(turn, () => this.#putRegisters());
-  }
-
-  #putRegisters(): void {
-    const batch = this.#registerBatch;
-    this.#registerBatch = [];
-    this.effects.start(
-      this.#options.store.putRegisters(batch.map(({ register }) => register)),
-      (wereNew) => {
-        this.#puttingRegisters = false;
-        // One that was not news to the store is there already, or a newer one is: another tab or
-        // relay has put it. Either way it is held, and may be news here.
-        for (const [index, { register, source }] of batch.entries()) {
-          if (this.#isNewRegister(register, source)) this.#registerHeld(register, source);
-          else if (wereNew[index]) this.#options.host.onRegisterReadEarly?.(register);
-        }
-        this.#flushRegisters();
-        this.onIdle();
-      },
-      (error) => {
-        for (const { source } of [...batch, ...this.#registerBatch]) source.registerLost();
-        this.#puttingRegisters = false;
-        this.#registerBatch = [];
-        this.#options.host.onStoreFailed(error);
-        this.onIdle();
-      },
-    );
   }
 }
 
