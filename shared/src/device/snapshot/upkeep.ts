@@ -14,49 +14,34 @@
  *  3. An order names only a snapshot of its own author that another device has confirmed and none has
  *     refused.
  */
-import { equalBytes, toHex } from "../../bytes/bytes.ts";
-import { isMalformed } from "../../bytes/malformed.ts";
-import { entriesWithin, dominates, seqOf, type VersionVector } from "../../clock/version-vector.ts";
+import { entriesWithin, type VersionVector } from "../../clock/version-vector.ts";
 import { objectKeyBytes, sealObject } from "../../crypto/sealed-object.ts";
 import type { Suite } from "../../crypto/suite.ts";
 import type { Env } from "../../env.ts";
-import type { BlobId, ReplicaId, SpaceTag } from "../../id/id.ts";
-import { ifBranch, ownFirst, signerOf } from "../../log/branch.ts";
+import type { ReplicaId, SpaceTag } from "../../id/id.ts";
+import { ifBranch } from "../../log/branch.ts";
 import type { TruncationRow } from "../../log/truncation.ts";
-import { limits } from "../../protocol/limits.ts";
 import type { Session } from "../../sync/session.ts";
 import type { DoneErasure } from "../erasing.ts";
 import type { RegisterBoard } from "../register-board.ts";
 import type { RegisterDesk } from "../register-desk.ts";
-import { advance, type CheckpointPorts } from "./checkpoint.ts";
+import type { CheckpointPorts } from "./checkpoint.ts";
+import type { ErasedDocuments } from "./erased-content.ts";
 import {
-  type ErasedDocuments,
-  hasErasedPart,
-  hasSameContent,
-  predatesErasure,
-} from "./erased-content.ts";
-import {
-  blobsOf,
   canonicalDigest,
-  decodeManifest,
   encodeManifest,
   entriesIn,
-  type Manifest,
   manifestBytesMax,
   vectorOf,
 } from "./manifest.ts";
-import {
-  type MemberOf,
-  type Offer,
-  offerKey,
-  offersOf,
-  type SnapshotNotice,
-  verdictsOn,
-  withVerdict,
-} from "./notice.ts";
+import { type MemberOf, type Offer, offersOf, type SnapshotNotice } from "./notice.ts";
 import type { SnapshotPolicy } from "./policy.ts";
-import type { HeldSnapshot, SnapshotShelf, Taken } from "./shelf.ts";
+import type { HeldSnapshot, SnapshotShelf } from "./shelf.ts";
 import type { SnapshotSource } from "./source.ts";
+import { LocalCheckpoints } from "./local-checkpoints.ts";
+import { Witnessing } from "./witnessing.ts";
+import { Leases } from "./leases.ts";
+import { StaleSnapshots } from "./stale-snapshots.ts";
 
 /** Why nothing came of it, for diagnostics. */
 export type UpkeepTrouble =
@@ -117,22 +102,32 @@ export class Upkeep {
    */
   readonly #atMs = new Map<Job, number>();
   #lookAtMs = Number.NEGATIVE_INFINITY;
-  /** Counts what may have made the published one outdated; how many of these were looked at. */
-  #splits = 1;
-  #splitsChecked = 0;
-  #renewedAtMs = Number.NEGATIVE_INFINITY;
-  /** Since then also these have been asked whether they keep everything. */
-  #renewedWith = new WeakSet<Session>();
   #publishedAtMs = Number.NEGATIVE_INFINITY;
   /** Entries that the last order let go of. */
   #orderedTo = 0;
-  /** Until when nothing is done about a snapshot that cannot be replayed here, or not yet; by `offerKey`. */
-  readonly #passedUntilMs = new Map<string, number>();
-  /** Snapshots that could not be loaded: they cover nothing. Of those that are on offer, by `offerKey`. */
-  readonly #useless = new Set<string>();
+  readonly #checkpoints: LocalCheckpoints;
+  readonly #witnessing: Witnessing;
+  readonly #leases: Leases;
+  readonly #stale: StaleSnapshots;
 
   constructor(options: UpkeepOptions) {
     this.#options = options;
+    const common = { ...options, isClosed: () => this.#closed, offers: () => this.#offers() };
+    const checkpoints = new LocalCheckpoints(common);
+    this.#checkpoints = checkpoints;
+    this.#witnessing = new Witnessing({
+      ...common,
+      checkpoints,
+      notices: () => this.#notices(),
+      retryAtMs: () => this.#againAtMs(patience),
+    });
+    this.#leases = new Leases({ ...common, connected: () => this.#connected() });
+    this.#stale = new StaleSnapshots({
+      ...common,
+      checkpoints,
+      publish: () => this.#publish(),
+      withdraw: () => this.withdraw(),
+    });
   }
 
   close(): void {
@@ -146,7 +141,7 @@ export class Upkeep {
 
   /** The snapshots stored here may be out of date. */
   checkAgain(): void {
-    this.#splits++;
+    this.#stale.checkAgain();
     this.look();
   }
 
@@ -222,19 +217,16 @@ export class Upkeep {
     const { policy, host } = this.#options;
     switch (job) {
       case "check":
-        return this.#splitsChecked < this.#splits;
+        return this.#stale.isDue;
       case "publish":
         return (
           host.mayWrite &&
           (this.#unpublished() >= policy.publishEntries || this.#isAskedForMore(nowMs))
         );
       case "witness":
-        return this.#toWitness() !== undefined;
+        return this.#witnessing.toWitness() !== undefined;
       case "renew":
-        return (
-          Math.abs(nowMs - this.#renewedAtMs) >= policy.renewEveryMs ||
-          this.#connected().some((session) => !this.#renewedWith.has(session))
-        );
+        return this.#leases.isDue(nowMs);
       case "order": {
         const offer = host.isOwner ? this.#confirmed() : undefined;
         return offer !== undefined && offer.entries - this.#orderedTo >= policy.truncateEntries;
@@ -245,13 +237,13 @@ export class Upkeep {
   #do(job: Job): Promise<boolean> {
     switch (job) {
       case "check":
-        return this.#check();
+        return this.#stale.check();
       case "publish":
         return this.#publish();
       case "witness":
-        return this.#witness();
+        return this.#witnessing.witness();
       case "renew":
-        return this.#renew();
+        return this.#leases.renew();
       case "order":
         return this.#order();
     }
@@ -275,7 +267,7 @@ export class Upkeep {
       // Whoever refuses ours refuses the same once more: publishing it again changes nobody's mind.
       const isOurs = offer.author === self;
       const isUsable =
-        isOurs || (offer.refusedBy.length === 0 && !this.#useless.has(offerKey(offer)));
+        isOurs || (offer.refusedBy.length === 0 && !this.#witnessing.isUseless(offer));
       return isUsable ? offer.entries : 0;
     });
     return entriesWithin(host.applied) - Math.max(0, ...covered);
@@ -292,29 +284,6 @@ export class Upkeep {
     return isAsked && entriesWithin(host.applied) > (desk.notice.published?.entries ?? 0);
   }
 
-  #toWitness(): Offer | undefined {
-    const { self, desk, policy, env } = this.#options;
-    const now = env.clock.now();
-    const judged = new Set(desk.notice.verdicts.map(({ digest }) => toHex(digest)));
-    return this.#offers().find(
-      (offer) =>
-        offer.author !== self &&
-        // Each refusal asks for one word more: one device alone must not settle it.
-        offer.witnesses.length < policy.witnesses + offer.refusedBy.length &&
-        !judged.has(toHex(offer.digest)) &&
-        now >= (this.#passedUntilMs.get(offerKey(offer)) ?? Number.NEGATIVE_INFINITY),
-    );
-  }
-
-  /** What is no longer on offer need not be remembered. */
-  #forgetOld(): void {
-    const offered = new Set(this.#offers().map(offerKey));
-    for (const key of this.#passedUntilMs.keys()) {
-      if (!offered.has(key)) this.#passedUntilMs.delete(key);
-    }
-    for (const key of this.#useless) if (!offered.has(key)) this.#useless.delete(key);
-  }
-
   #confirmed(): Offer | undefined {
     const { self } = this.#options;
     return this.#offers().find(
@@ -329,84 +298,12 @@ export class Upkeep {
     );
   }
 
-  // What a fork leaves behind
-
-  /** Takes back what was published if it is of logs that have been taken apart since. */
-  async #check(): Promise<boolean> {
-    const { desk, shelf, suite, space } = this.#options;
-    const splits = this.#splits;
-    const held = desk.notice.published && (await shelf.held());
-    const manifest = held && decodeManifest(suite, space, held.manifest);
-    const isKnown = manifest !== undefined && !isMalformed(manifest);
-    if (isKnown && !(await this.#isOfOurLogs(manifest))) this.withdraw();
-    if (!(await this.#replaceErased())) return false;
-    if ((await this.#isEveryOfferStale()) && !(await this.#publish())) return false;
-    this.#splitsChecked = splits;
-    return true;
-  }
-
-  /** Replaces the snapshots that contain erased content. A new notice takes the old one's key from the relay. */
-  async #replaceErased(): Promise<boolean> {
-    const { desk, shelf, suite, space, host } = this.#options;
-    const erasures = (await host.erasures?.()) ?? [];
-    if (erasures.length + this.#erased.size === 0) return true;
-    const isStale = (bytes: Uint8Array | undefined): boolean => {
-      const manifest = bytes && decodeManifest(suite, space, bytes);
-      return (
-        manifest !== undefined &&
-        !isMalformed(manifest) &&
-        (predatesErasure(manifest, erasures) || hasErasedPart(manifest, this.#erased))
-      );
-    };
-    if (isStale(await shelf.checkpoint())) {
-      const replayed = await this.#replay(await this.#base(), host.applied);
-      if (replayed === undefined) return false;
-    }
-    if (this.#closed || !isStale((await shelf.held())?.manifest)) return true;
-    // An offer is never just withdrawn: the relay may have pruned the entries that it covers.
-    if (desk.notice.published !== undefined) return !host.mayWrite || this.#publish();
-    await shelf.hold(undefined);
-    await this.#sweep();
-    return true;
-  }
-
-  get #erased(): ErasedDocuments {
-    return this.#options.host.erasedDocuments ?? new Map();
-  }
-
-  /** Their publishers may stay away, so an owner gives new members a snapshot without the erased notes. */
-  async #isEveryOfferStale(): Promise<boolean> {
-    const { host, source } = this.#options;
-    let isStale = false;
-    for (const offer of host.isOwner && this.#erased.size > 0 ? this.#offers() : []) {
-      const manifest = await source.manifest(offer);
-      if (manifest === undefined || manifest === "void") continue;
-      isStale = hasErasedPart(manifest, this.#erased);
-      if (!isStale) break;
-    }
-    return isStale;
-  }
-
-  /** What it has of each log is what the log has here, as far as that can be told. */
-  async #isOfOurLogs({ logs }: Manifest): Promise<boolean> {
-    const { log } = await this.#options.host.checkpointPorts();
-    const heads = new Map((await log.heads()).map((head) => [head.replica, head]));
-    if ([...heads.values()].every(({ branch }) => branch === undefined)) return true;
-    for (const { replica, seq, hash } of logs) {
-      const head = heads.get(replica);
-      if (head === undefined || head.to < seq) return false;
-      const [held] = await log.hashes(replica, seq, seq);
-      if (held !== undefined && !equalBytes(held, hash)) return false;
-    }
-    return true;
-  }
-
   // Publishing
 
   async #publish(): Promise<boolean> {
     const { env, suite, desk, shelf, host, policy } = this.#options;
-    const base = await this.#base();
-    const made = await this.#replay(base, host.applied);
+    const base = await this.#checkpoints.base();
+    const made = await this.#checkpoints.replay(base, host.applied);
     if (made === undefined || this.#closed) return false;
     const vector = vectorOf(made);
     const left = entriesWithin(host.applied) - entriesWithin(vector);
@@ -414,16 +311,16 @@ export class Upkeep {
     if (left >= policy.publishEntries) return false;
     const manifest = encodeManifest(made);
     if (manifest.length > manifestBytesMax) {
-      this.#cannot("its list of parts is too long");
+      this.#checkpoints.cannot("its list of parts is too long");
       return false;
     }
     const root = await sealObject(suite, env.random.bytes(objectKeyBytes), manifest);
     await shelf.put(root.blobs);
     const held: HeldSnapshot = { manifest, root: root.ref.chunks };
-    if (!(await this.#bring(made, held.root))) return false;
-    if (this.#closed || !(await this.#isOfOurLogs(made))) return false;
+    if (!(await this.#leases.bring(made, held.root))) return false;
+    if (this.#closed || !(await this.#checkpoints.isOfOurLogs(made))) return false;
     await shelf.hold(held);
-    await this.#sweep(made);
+    await this.#checkpoints.sweep(made);
     const digest = canonicalDigest(suite, made);
     const published = { digest, root: root.ref, entries: entriesIn(made) };
     desk.setNotice({ ...desk.notice, published });
@@ -433,258 +330,11 @@ export class Upkeep {
     return true;
   }
 
-  /** The newest checkpoint here: what the next one goes on from. */
-  async #base(): Promise<Manifest | undefined> {
-    const { shelf, suite, space } = this.#options;
-    const row = await shelf.checkpoint();
-    const manifest = row && decodeManifest(suite, space, row);
-    if (manifest === undefined || isMalformed(manifest)) return undefined;
-    return (await this.#isOfOurLogs(manifest)) ? manifest : undefined;
-  }
-
-  /** As far as entries can be replayed towards `target`. Undefined if nothing could be told. */
-  async #replay(base: Manifest | undefined, target: VersionVector): Promise<Manifest | undefined> {
-    const { host, policy } = this.#options;
-    const ports = await host.checkpointPorts();
-    let at = base;
-    let began = base === undefined;
-    for (;;) {
-      if (this.#closed) return undefined;
-      const step = await advance(ports, at, target, policy.stepEntries);
-      switch (step.kind) {
-        case "advanced": {
-          const isThere = dominates(vectorOf(step.manifest), target);
-          at = step.manifest;
-          await this.#keep(at);
-          if (isThere) return at;
-          break;
-        }
-        case "stuck":
-          // As far as it goes; what is missing comes in its time.
-          return at;
-        case "lacking":
-        case "unusable":
-          if (began) return this.#cannot(step.kind === "lacking" ? "pieces are lost" : step.reason);
-          // From the first entry, if that is still here.
-          began = true;
-          at = undefined;
-          break;
-        case "damaged":
-          return this.#cannot(`document ${step.document} is damaged`);
-        case "too large":
-          return this.#cannot("a document is too large");
-      }
-    }
-  }
-
-  /** As the newest checkpoint, unless one that reaches further is kept. */
-  async #keep(manifest: Manifest): Promise<void> {
-    // Another tab may lead now, and stand on other pieces.
-    if (this.#closed) return;
-    const newest = await this.#base();
-    const isNewest =
-      newest === undefined ||
-      entriesWithin(vectorOf(newest)) < entriesWithin(vectorOf(manifest)) ||
-      (isSameVector(vectorOf(newest), vectorOf(manifest)) && hasErasedPart(newest, this.#erased));
-    if (isNewest) await this.#options.shelf.keep(encodeManifest(manifest));
-    await this.#sweep(manifest);
-  }
-
-  #cannot(reason: string): undefined {
-    this.#options.host.onTrouble({ kind: "no checkpoint", reason });
-    return undefined;
-  }
-
-  /** Sees to it that a relay keeps every piece; at least one must. */
-  async #bring(manifest: Manifest, root: readonly BlobId[]): Promise<boolean> {
-    const ids = [...new Set([...root, ...blobsOf(manifest)])];
-    const sessions = this.#connected();
-    let kept = false;
-    for (const session of sessions) kept = (await this.#bringTo(session, ids)) || kept;
-    return kept;
-  }
-
-  async #bringTo(session: Session, ids: readonly BlobId[]): Promise<boolean> {
-    const { shelf, host } = this.#options;
-    for (let at = 0; at < ids.length; at += limits.blobsMax) {
-      const blobs = ids.slice(at, at + limits.blobsMax);
-      const answer = await session.askForBlob({ type: "keep", blobs });
-      if (answer.type !== "lacking") return false;
-      // Relays take nothing from readers.
-      if (!host.mayWrite) continue;
-      for (const id of answer.blobs) {
-        const bytes = await shelf.get(id);
-        if (bytes === undefined || this.#closed) return false;
-        const kept = await session.askForBlob({ type: "blob", bytes });
-        if (kept.type !== "kept") return false;
-        if (kept.code !== 0) {
-          host.onTrouble({ kind: "not kept", code: kept.code });
-          return false;
-        }
-      }
-    }
-    return true;
-  }
-
-  // Witnessing
-
-  async #witness(): Promise<boolean> {
-    const { suite, desk, source, host, shelf } = this.#options;
-    this.#forgetOld();
-    const offer = this.#toWitness();
-    if (offer === undefined) return true;
-    const pass = (untilMs = Number.POSITIVE_INFINITY): true => {
-      this.#passedUntilMs.set(offerKey(offer), untilMs);
-      return true;
-    };
-    const manifest = await source.manifest(offer);
-    if (this.#closed) return false;
-    if (manifest === undefined || manifest === "void") {
-      this.#useless.add(offerKey(offer));
-      // A void one is no reason to keep its pieces, of which there may be more with every notice.
-      if (manifest === "void") await this.#sweep();
-      // What its own author's digest denies says nothing. What is nowhere may be had later; the others
-      // do not wait for it.
-      return pass(manifest === "void" ? undefined : this.#againAtMs(patience));
-    }
-    this.#useless.delete(offerKey(offer));
-    const target = vectorOf(manifest);
-    // Not everything it covers is here yet: later.
-    if (!dominates(host.applied, target)) return pass(this.#againAtMs(patience));
-    const taken = await this.#takenOnFaith();
-    const replayed = await this.#reach(target, taken !== undefined);
-    if (replayed === undefined || this.#closed) return pass();
-    if (!isSameVector(vectorOf(replayed), target)) return pass();
-    // Of another branch of a log: that is no fault of its author's. Once all know of the fork nobody
-    // comes in by it, and it covers nothing.
-    if (!isOfSameLogs(replayed, manifest)) {
-      if (await this.#isForkKnown(replayed, manifest)) this.#useless.add(offerKey(offer));
-      return pass(this.#againAtMs(patience));
-    }
-    const agrees =
-      equalBytes(canonicalDigest(suite, replayed), offer.digest) ||
-      (await this.#agreesAfterErasure(replayed, manifest));
-    if (agrees === "never known") return pass();
-    if (agrees === undefined) return pass(this.#againAtMs(patience));
-    if (taken !== undefined) {
-      // As yet this would say no more than that one author agrees with themselves.
-      if (!this.#isOfAnother(offer, taken)) return pass(this.#againAtMs(patience));
-      if (!agrees) {
-        host.onTrouble({ kind: "disputed", ...taken });
-        return pass();
-      }
-      await shelf.confirm();
-    }
-    desk.setNotice(withVerdict(desk.notice, { digest: offer.digest, agrees }));
-    host.onChanged();
-    if (!agrees) host.onTrouble({ kind: "disputed", author: offer.author, digest: offer.digest });
-    return true;
-  }
-
-  /** For snapshots whose digests differ. Undefined if it cannot be decided yet. */
-  async #agreesAfterErasure(
-    ours: Manifest,
-    theirs: Manifest,
-  ): Promise<boolean | "never known" | undefined> {
-    const { suite, source, host } = this.#options;
-    const erasures = (await host.erasures?.()) ?? [];
-    if (predatesErasure(theirs, erasures)) return "never known";
-    if ([ours, theirs].some((each) => hasErasedPart(each, this.#erased))) return "never known";
-    return (
-      erasures.length + this.#erased.size > 0 &&
-      hasSameContent(suite, ours, theirs, (ref) => source.object(ref, false))
-    );
-  }
-
-  /** Every log in which the two differ is known to have forked. */
-  async #isForkKnown(ours: Manifest, theirs: Manifest): Promise<boolean> {
-    const { log } = await this.#options.host.checkpointPorts();
-    const forked = new Set((await log.heads()).flatMap(({ branch }) => branch?.signer ?? []));
-    return ours.logs.every(
-      (each, at) =>
-        equalBytes(each.hash, theirs.logs[at]?.hash ?? new Uint8Array(0)) ||
-        forked.has(signerOf(each)),
-    );
-  }
-
-  /**
-   * What replaying comes to at `target`, or on the way there: from our checkpoint, if it lies below, or
-   * from the first entry. Undefined if there is no way.
-   */
-  async #reach(target: VersionVector, isOnFaith: boolean): Promise<Manifest | undefined> {
-    const { host, policy } = this.#options;
-    const base = await this.#base();
-    if (base !== undefined) {
-      const from = vectorOf(base);
-      const isThere = isSameVector(from, target);
-      if (dominates(target, from) && !isThere) return this.#replay(base, target);
-      // Whoever has taken a snapshot in cannot confirm that very one; but others may confirm it here.
-      if (isThere && isOnFaith) return base;
-    }
-    const ports = await host.checkpointPorts();
-    const isWhole = (await ports.log.heads()).every(
-      ({ replica, from, branch }) => seqOf(target, replica) === 0 || from <= ownFirst(branch),
-    );
-    if (!isWhole || entriesWithin(target) > policy.replayEntriesMax) return undefined;
-    return this.#replay(undefined, target);
-  }
-
-  /** What is replayed here goes on from this snapshot, for which nobody but its author's person stands. */
-  async #takenOnFaith(): Promise<Taken | undefined> {
-    const { shelf, host } = this.#options;
-    const taken = await shelf.unconfirmed();
-    if (taken === undefined) return undefined;
-    const found = verdictsOn(taken.digest, this.#notices(), host.memberOf);
-    const author = host.memberOf(taken.author);
-    if (author !== undefined && found.get(author) === true) found.delete(author);
-    const isConfirmed = found.size > 0 && ![...found.values()].includes(false);
-    if (isConfirmed) await shelf.confirm();
-    return isConfirmed ? undefined : taken;
-  }
-
-  /** Somebody stands for it who is not the person that we took the other one from. */
-  #isOfAnother({ author, witnesses, refusedBy }: Offer, taken: Taken): boolean {
-    const { memberOf } = this.#options.host;
-    const theirs = memberOf(taken.author);
-    const voices = [memberOf(author), ...witnesses];
-    return (
-      refusedBy.length === 0 && voices.some((voice) => voice !== undefined && voice !== theirs)
-    );
-  }
-
   // Keeping alive
 
-  async #renew(): Promise<boolean> {
-    const { shelf, env, suite, space, host } = this.#options;
-    const sessions = this.#connected();
-    const held = await shelf.held();
-    const manifest = held && decodeManifest(suite, space, held.manifest);
-    if (held !== undefined && manifest !== undefined && !isMalformed(manifest)) {
-      if (!(await this.#bring(manifest, held.root))) return false;
-    }
-    this.#renewedAtMs = env.clock.now();
-    this.#renewedWith = new WeakSet([...sessions]);
-    host.onKept("renewed");
-    return true;
-  }
-
-  /**
-   * The snapshots by which somebody would come in, whoever made them: an author may stay away for longer than a lease,
-   * while the relay has let go of the entries. Their pieces need not be here. False if the relay did not answer.
-   */
-  async renewOffered(relay: Session): Promise<boolean> {
-    let left = renewedOffersMax;
-    for (const offer of this.#offers()) {
-      const manifest = await this.#options.source.manifest(offer);
-      if (manifest === undefined || manifest === "void") continue;
-      const ids = [...new Set([...offer.root.chunks, ...blobsOf(manifest)])];
-      for (let at = 0; at < ids.length; at += limits.blobsMax) {
-        const blobs = ids.slice(at, at + limits.blobsMax);
-        if ((await relay.askForBlob({ type: "keep", blobs })).type !== "lacking") return false;
-      }
-      if (--left === 0) break;
-    }
-    return !relay.isClosed;
+  /** See `Leases`. */
+  renewOffered(relay: Session): Promise<boolean> {
+    return this.#leases.renewOffered(relay);
   }
 
   async #order(): Promise<boolean> {
@@ -701,24 +351,7 @@ export class Upkeep {
     this.#orderedTo = offer.entries;
     return true;
   }
-
-  /** Drops pieces that nothing stands on: the checkpoint, the held snapshot, what is being made. */
-  async #sweep(making?: Manifest): Promise<void> {
-    const { shelf, suite, space } = this.#options;
-    const needed = new Set<BlobId>(making && blobsOf(making));
-    const [checkpoint, held] = [await shelf.checkpoint(), await shelf.held()];
-    for (const id of held?.root ?? []) needed.add(id);
-    for (const bytes of [checkpoint, held?.manifest]) {
-      const manifest = bytes && decodeManifest(suite, space, bytes);
-      if (manifest === undefined || isMalformed(manifest)) continue;
-      for (const id of blobsOf(manifest)) needed.add(id);
-    }
-    await shelf.sweep(needed);
-  }
 }
-
-/** The best offer may name pieces that are nowhere: newcomers take the next one then. */
-const renewedOffersMax = 2;
 
 /** Nobody tells of time that somebody has to spare. */
 const lookEveryMsMin = 1_000;
@@ -727,10 +360,3 @@ const lookEveryMsMin = 1_000;
 const patience = 10;
 
 const jobs: readonly Job[] = ["check", "renew", "witness", "publish", "order"];
-
-/** @param b of the same vector. */
-const isOfSameLogs = (a: Manifest, b: Manifest): boolean =>
-  a.logs.every(({ hash }, at) => equalBytes(hash, b.logs[at]?.hash ?? new Uint8Array(0)));
-
-const isSameVector = (a: VersionVector, b: VersionVector): boolean =>
-  dominates(a, b) && dominates(b, a);

@@ -1,0 +1,101 @@
+/** Uploads a snapshot's chunks to relays and renews their leases. */
+import { isMalformed } from "../../bytes/malformed.ts";
+import type { BlobId } from "../../id/id.ts";
+import { limits } from "../../protocol/limits.ts";
+import type { Session } from "../../sync/session.ts";
+import { blobsOf, decodeManifest, type Manifest } from "./manifest.ts";
+import type { Offer } from "./notice.ts";
+import type { UpkeepOptions } from "./upkeep.ts";
+
+/** The best offer may name pieces that are nowhere: newcomers take the next one then. */
+const renewedOffersMax = 2;
+
+interface LeasesOptions extends UpkeepOptions {
+  isClosed(): boolean;
+  offers(): Offer[];
+  /** The sessions with relays. */
+  connected(): Session[];
+}
+
+export class Leases {
+  readonly #options: LeasesOptions;
+  #renewedAtMs = Number.NEGATIVE_INFINITY;
+  /** Since then also these have been asked whether they keep everything. */
+  #renewedWith = new WeakSet<Session>();
+
+  constructor(options: LeasesOptions) {
+    this.#options = options;
+  }
+
+  isDue(nowMs: number): boolean {
+    const { policy } = this.#options;
+    return (
+      Math.abs(nowMs - this.#renewedAtMs) >= policy.renewEveryMs ||
+      this.#options.connected().some((session) => !this.#renewedWith.has(session))
+    );
+  }
+
+  async renew(): Promise<boolean> {
+    const { shelf, env, suite, space, host } = this.#options;
+    const sessions = this.#options.connected();
+    const held = await shelf.held();
+    const manifest = held && decodeManifest(suite, space, held.manifest);
+    if (held !== undefined && manifest !== undefined && !isMalformed(manifest)) {
+      if (!(await this.bring(manifest, held.root))) return false;
+    }
+    this.#renewedAtMs = env.clock.now();
+    this.#renewedWith = new WeakSet([...sessions]);
+    host.onKept("renewed");
+    return true;
+  }
+
+  /**
+   * The snapshots by which somebody would come in, whoever made them: an author may stay away for longer than a lease,
+   * while the relay has let go of the entries. Their pieces need not be here. False if the relay did not answer.
+   */
+  async renewOffered(relay: Session): Promise<boolean> {
+    let left = renewedOffersMax;
+    for (const offer of this.#options.offers()) {
+      const manifest = await this.#options.source.manifest(offer);
+      if (manifest === undefined || manifest === "void") continue;
+      const ids = [...new Set([...offer.root.chunks, ...blobsOf(manifest)])];
+      for (let at = 0; at < ids.length; at += limits.blobsMax) {
+        const blobs = ids.slice(at, at + limits.blobsMax);
+        if ((await relay.askForBlob({ type: "keep", blobs })).type !== "lacking") return false;
+      }
+      if (--left === 0) break;
+    }
+    return !relay.isClosed;
+  }
+
+  /** Sees to it that a relay keeps every piece; at least one must. */
+  async bring(manifest: Manifest, root: readonly BlobId[]): Promise<boolean> {
+    const ids = [...new Set([...root, ...blobsOf(manifest)])];
+    const sessions = this.#options.connected();
+    let kept = false;
+    for (const session of sessions) kept = (await this.#bringTo(session, ids)) || kept;
+    return kept;
+  }
+
+  async #bringTo(session: Session, ids: readonly BlobId[]): Promise<boolean> {
+    const { shelf, host } = this.#options;
+    for (let at = 0; at < ids.length; at += limits.blobsMax) {
+      const blobs = ids.slice(at, at + limits.blobsMax);
+      const answer = await session.askForBlob({ type: "keep", blobs });
+      if (answer.type !== "lacking") return false;
+      // Relays take nothing from readers.
+      if (!host.mayWrite) continue;
+      for (const id of answer.blobs) {
+        const bytes = await shelf.get(id);
+        if (bytes === undefined || this.#options.isClosed()) return false;
+        const kept = await session.askForBlob({ type: "blob", bytes });
+        if (kept.type !== "kept") return false;
+        if (kept.code !== 0) {
+          host.onTrouble({ kind: "not kept", code: kept.code });
+          return false;
+        }
+      }
+    }
+    return true;
+  }
+}
