@@ -1,0 +1,150 @@
+/** Finds the snapshot from which a device with pruned logs rebuilds its state after a fork. */
+import { equalBytes } from "../../bytes/bytes.ts";
+import { isMalformed } from "../../bytes/malformed.ts";
+import { seqOf } from "../../clock/version-vector.ts";
+import type { BlobId, ReplicaId } from "../../id/id.ts";
+import { ownFirst } from "../../log/branch.ts";
+import type { LogHead, Split } from "../../log/store.ts";
+import type { Arrival } from "./arrival.ts";
+import type { Installation } from "./install.ts";
+import { blobsOf, decodeManifest, type Manifest, vectorOf } from "./manifest.ts";
+import { offersOf } from "./notice.ts";
+import type { Taken } from "./shelf.ts";
+import type { SnapshotSource } from "./source.ts";
+import type { PartLoader } from "./part-loader.ts";
+import type { KeeperOptions, SnapshotKeeper } from "./keeper.ts";
+
+type Keeper = Pick<SnapshotKeeper, "heads" | "memberOf" | "wantSnapshot" | "onFailed">;
+
+export class Foundations {
+  readonly #options: KeeperOptions;
+  readonly #keeper: Keeper;
+  readonly #source: SnapshotSource;
+  readonly #parts: PartLoader;
+  readonly #arrival: Arrival;
+  /** Ready to begin with, by the branch that is to be taken off. */
+  readonly #foundations = new Map<ReplicaId, Installation>();
+  #preparing = false;
+  #hasFoundation = false;
+  /** Nobody has one: others are asked to make a snapshot. */
+  #needsFoundation = false;
+
+  constructor(
+    options: KeeperOptions,
+    keeper: Keeper,
+    source: SnapshotSource,
+    parts: PartLoader,
+    arrival: Arrival,
+  ) {
+    this.#options = options;
+    this.#keeper = keeper;
+    this.#source = source;
+    this.#parts = parts;
+    this.#arrival = arrival;
+  }
+
+  get isNeeded(): boolean {
+    return this.#needsFoundation;
+  }
+
+  /** Returns whether the split used a foundation. */
+  onSplit(): boolean {
+    const hadFoundation = this.#hasFoundation;
+    this.#needsFoundation = false;
+    this.#hasFoundation = false;
+    return hadFoundation;
+  }
+
+  /**
+   * What a device begins with that came in by a snapshot and has to apply everything anew: its own newest
+   * checkpoint, if that is from before the branch, or a snapshot of others that names it. Undefined until
+   * its parts were read; then logs are compared once more.
+   */
+  foundation(split: Split): Installation | undefined {
+    const ready = this.#foundations.get(split.into);
+    this.#foundations.clear();
+    if (ready !== undefined) {
+      this.#hasFoundation = true;
+      return { ...ready, appliedAtMs: this.#options.env.clock.now() };
+    }
+    if (this.#preparing) return undefined;
+    this.#preparing = true;
+    this.#prepare(split)
+      .then((found) => {
+        this.#preparing = false;
+        this.#needsFoundation = found === undefined;
+        if (found === undefined) return this.#keeper.wantSnapshot(true);
+        this.#foundations.set(split.into, found);
+        this.#options.replica.exchange.compare();
+      })
+      .catch((error: unknown) => {
+        this.#preparing = false;
+        this.#keeper.onFailed(error);
+      });
+    return undefined;
+  }
+
+  async #prepare(split: Split): Promise<Installation | undefined> {
+    const { shelf, keyring, board, gate } = this.#options;
+    const row = await shelf.checkpoint();
+    const own = row && decodeManifest(keyring.suite, keyring.space, row);
+    const taken = await shelf.unconfirmed();
+    if (own !== undefined && !isMalformed(own) && (await this.#isAtHand(own))) {
+      const found = await this.#foundedOn(own, split, (await shelf.held())?.root ?? [], taken);
+      if (found !== undefined) return found;
+    }
+    for (const offer of offersOf(board.notices, this.#keeper.memberOf)) {
+      if (offer.refusedBy.length > 0) continue;
+      const manifest = await this.#source.manifest(offer);
+      if (manifest === undefined || manifest === "void") continue;
+      const { author, digest, root, witnesses } = offer;
+      const unconfirmed = witnesses.length === 0 ? { digest, author } : undefined;
+      const found = await this.#foundedOn(manifest, split, root.chunks, unconfirmed);
+      if (found === undefined) continue;
+      for (const { replica, branch } of manifest.logs) {
+        if (branch !== undefined) gate.know(replica, branch.signer);
+      }
+      return found;
+    }
+    return undefined;
+  }
+
+  async #foundedOn(
+    manifest: Manifest,
+    split: Split,
+    root: readonly BlobId[],
+    unconfirmed: Taken | undefined,
+  ): Promise<Installation | undefined> {
+    if (!isFoundation(manifest, split, [...this.#keeper.heads])) return undefined;
+    if (!(await this.#isWithout(split, manifest))) return undefined;
+    const given = await this.#parts.gather(manifest);
+    return given && { manifest, given, appliedAtMs: 0, root, unconfirmed };
+  }
+
+  /** Every piece of it is here: nobody else may have what is of an own checkpoint. */
+  async #isAtHand(manifest: Manifest): Promise<boolean> {
+    const { shelf } = this.#options;
+    for (const id of blobsOf(manifest)) if ((await shelf.get(id)) === undefined) return false;
+    return true;
+  }
+
+  /** Whether it has nothing of the branch under the id of the log that this is to be taken off. */
+  async #isWithout({ replica, branch, into }: Split, { logs }: Manifest): Promise<boolean> {
+    const { store, keyring } = this.#options;
+    const log = logs.find((each) => each.replica === replica);
+    if (log === undefined || log.seq < branch.seq) return true;
+    if (logs.some((each) => each.replica === into)) return true;
+    const [ours] = await store.hashes(keyring.space, replica, log.seq, log.seq);
+    return ours === undefined ? this.#arrival.isOfOther(log) : !equalBytes(ours, log.hash);
+  }
+}
+
+/** Whether nothing is missing between it and what is held of other logs. */
+function isFoundation(manifest: Manifest, { replica }: Split, heads: readonly LogHead[]): boolean {
+  const vector = vectorOf(manifest);
+  return heads.every((head) => {
+    const begins = head.from <= ownFirst(head.branch) ? 0 : head.from - 1;
+    const covered = seqOf(vector, head.replica);
+    return covered >= begins && (covered <= head.to || head.replica === replica);
+  });
+}

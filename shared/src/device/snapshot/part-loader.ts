@@ -1,0 +1,109 @@
+/** Fetches and verifies a snapshot's parts: those needed to start, and later the rest. */
+import { equalBytes } from "../../bytes/bytes.ts";
+import type { DocumentId } from "../../id/id.ts";
+import { knownDocument } from "../../log/known-document.ts";
+import { essentialsOf } from "./install.ts";
+import type { Manifest, Stored } from "./manifest.ts";
+import type { PendingPart } from "./pending-rows.ts";
+import type { SnapshotSource } from "./source.ts";
+import type { KeeperOptions, SnapshotKeeper } from "./keeper.ts";
+
+type Keeper = Pick<SnapshotKeeper, "checkpointPorts">;
+
+/** Objects that are fetched at a time: the line of each session has places for as many. */
+const fetchedAtOnce = 4;
+
+export class PartLoader {
+  readonly #options: KeeperOptions;
+  readonly #keeper: Keeper;
+  readonly #source: SnapshotSource;
+
+  constructor(options: KeeperOptions, keeper: Keeper, source: SnapshotSource) {
+    this.#options = options;
+    this.#keeper = keeper;
+    this.#source = source;
+  }
+
+  /** What a device needs of a snapshot to begin with it; undefined if it is not to be had. */
+  async gather(manifest: Manifest): Promise<Map<Stored, Uint8Array> | undefined> {
+    const { suite, space } = this.#options.keyring;
+    const catalog = catalogIn(manifest, knownDocument(suite, space, "catalog"));
+    const needed = [...essentialsOf(manifest), ...catalog];
+    const newest = newestIn(manifest);
+    const given = await this.fetch([...needed, ...newest.map(([segment]) => segment)]);
+    if (given === undefined || !needed.every((stored) => given.has(stored))) return undefined;
+    // Nobody is kept out for want of these.
+    const amendments = (await this.fetch(newest.flatMap(([, ...parked]) => parked))) ?? [];
+    for (const [stored, plain] of amendments) given.set(stored, plain);
+    for (const [segment, ...parked] of newest) {
+      if (!parked.every((stored) => given.has(stored))) given.delete(segment);
+    }
+    for (const part of manifest.parts) {
+      const plain = part.kind === "engine" ? given.get(part) : undefined;
+      if (part.kind !== "engine" || plain === undefined) continue;
+      if (!(await this.#isState(part.document, plain, part))) return undefined;
+    }
+    return given;
+  }
+
+  async fill(part: PendingPart): Promise<boolean> {
+    const { keyring, store, leaderEpoch, env, host } = this.#options;
+    const { document, row } = part;
+    const plain = await this.#source.object(row.object);
+    if (!(plain instanceof Uint8Array)) return false;
+    if (row.kind === "engine" && !(await this.#isState(document, plain, row))) return false;
+    const now = env.clock.now();
+    const outcome = await store.fill(keyring.space, leaderEpoch, part, plain, now);
+    if (outcome !== "applied") return outcome === "moved";
+    host.onFilled(document);
+    return true;
+  }
+
+  /**
+   * Whether an engine's snapshot is the state whose digest others have confirmed: they have made it
+   * themselves, and never seen these bytes.
+   */
+  async #isState(document: DocumentId, plain: Uint8Array, { digest }: Stored): Promise<boolean> {
+    const { engines } = await this.#keeper.checkpointPorts();
+    const state = await engines.advance(document, plain, []);
+    return state !== undefined && equalBytes(state.digest, digest);
+  }
+
+  /** What could be had of these; undefined if one of them is void. */
+  async fetch(all: readonly Stored[]): Promise<Map<Stored, Uint8Array> | undefined> {
+    const given = new Map<Stored, Uint8Array>();
+    let isVoid = false;
+    for (let at = 0; at < all.length; at += fetchedAtOnce) {
+      const some = all.slice(at, at + fetchedAtOnce);
+      await Promise.all(
+        some.map(async (stored) => {
+          const plain = await this.#source.object(stored.object);
+          if (plain instanceof Uint8Array) given.set(stored, plain);
+          else isVoid ||= plain === "void";
+        }),
+      );
+    }
+    return isVoid ? undefined : given;
+  }
+}
+
+/** Channels whose newest messages are there from the first moment; the others follow. */
+const channelsAtOnce = 32;
+
+/** The list of notes: whoever painted an empty one would write into it. */
+const catalogIn = ({ parts }: Manifest, catalog: DocumentId): Stored[] =>
+  parts.flatMap((part) => (part.kind === "engine" && part.document === catalog ? [part] : []));
+
+/** What a person sees first, beside members, settings and the list of notes: messages, and what became of them. */
+const newestIn = ({ parts }: Manifest): (readonly [Stored, ...Stored[]])[] =>
+  parts
+    .flatMap((part) =>
+      part.kind === "channel" ? part.segments.slice(-1).map((segment) => ({ part, segment })) : [],
+    )
+    .slice(0, channelsAtOnce)
+    .map(({ part, segment }) => [
+      segment,
+      ...parts.flatMap((each) =>
+        each.kind === "parked" && each.document === part.document ? [each] : [],
+      ),
+    ]);
