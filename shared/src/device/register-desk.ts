@@ -14,8 +14,7 @@
  *     there is a newer one. One that has lost to what was sealed here before it came is never read back; a
  *     newer one that offers nothing counts as a withdrawal. What was withdrawn is known as long as the desk lives.
  */
-import { equalBytes } from "../bytes/bytes.ts";
-import { isMalformed, type Malformed } from "../bytes/malformed.ts";
+import { isMalformed } from "../bytes/malformed.ts";
 import { dominates, mergeVectors, type VersionVector } from "../clock/version-vector.ts";
 import type { EntrySealer } from "../crypto/seal.ts";
 import { openRegister, sealRegister } from "../crypto/sealed-register.ts";
@@ -26,58 +25,34 @@ import type { StoredRegister } from "../log/store.ts";
 import { type RegisterTopic, topicName, topicOfPart } from "./register-board.ts";
 import { type RegisterPace, registerPace, renewEveryMs } from "./register-pace.ts";
 import {
-  alwaysShared,
-  decodeHandedOn,
   decodeIntroduction,
   decodeItems,
-  decodeProfile,
-  decodeSharing,
-  decodeVectorRegister,
-  encodeHandedOn,
   encodeIntroduction,
   encodeItems,
-  encodeProfile,
-  encodeSharing,
-  encodeVectorRegister,
   type HandedOn,
   type Sharing,
 } from "./register-values.ts";
-import { decodeHandovers, encodeHandovers, type Handover } from "../space/handover.ts";
-import { decodeKeyPage, encodeKeyPage } from "../space/key-pages.ts";
-import {
-  decodeNotice,
-  encodeNotice,
-  noNotice,
-  type SnapshotNotice,
-  withForgotten,
-} from "./snapshot/notice.ts";
+import { noNotice, type SnapshotNotice, withForgotten } from "./snapshot/notice.ts";
 import { isAddressed } from "../log/addressed.ts";
 import { AddressedReceipts, type ReceiptRoutes } from "./addressed-receipts.ts";
+import {
+  decodeValue,
+  encodeValue,
+  firstValue,
+  type Handovers,
+  isHandedOn,
+  isIntroduction,
+  isNotice,
+  isSame,
+  isVector,
+  nothingHandedOn,
+  nothingRead,
+  offeredIn,
+  type Value,
+} from "./topic-values.ts";
 
 /** Of each register at most one version in so many ms. */
 const everyMs = 1_000;
-
-/** A vector is merged, anything else replaced. Introductions, items and push preferences are kept as bytes. */
-type Value = VersionVector | string | Sharing | SnapshotNotice | HandedOn | Handovers | Uint8Array;
-type Handovers = readonly Handover[];
-
-const isVector = (value: Value): value is VersionVector => value instanceof Map;
-const isSharing = (value: Value): value is Sharing =>
-  typeof value === "object" && "shares" in value;
-const isHandovers = (value: Value): value is Handovers => Array.isArray(value);
-const isIntroduction = (value: Value): value is Uint8Array => value instanceof Uint8Array;
-const isHandedOn = (value: Value): value is HandedOn =>
-  typeof value === "object" && "index" in value;
-const isNotice = (value: Value): value is SnapshotNotice =>
-  typeof value === "object" &&
-  !isVector(value) &&
-  !isSharing(value) &&
-  !isHandedOn(value) &&
-  !isHandovers(value) &&
-  !isIntroduction(value);
-
-const nothingRead: VersionVector = new Map();
-const nothingHandedOn: HandedOn = { index: undefined };
 
 interface Desk {
   readonly topic: RegisterTopic;
@@ -537,72 +512,3 @@ export class RegisterDesk {
     return desk;
   }
 }
-
-const offeredIn = (value: Value): number => (isNotice(value) ? (value.published?.entries ?? 0) : 0);
-
-function firstValue({ kind }: RegisterTopic): Value {
-  switch (kind) {
-    case "profile":
-      return "";
-    case "receipts":
-      return alwaysShared;
-    case "snapshot":
-      return noNotice;
-    case "past":
-      return nothingHandedOn;
-    case "handovers":
-      return [];
-    case "introduction":
-    case "keys":
-    case "push":
-      return new Uint8Array(0);
-    case "features":
-      return encodeItems([]);
-    case "clock":
-    case "read":
-      return new Map();
-  }
-}
-
-function encodeValue(value: Value): Uint8Array<ArrayBuffer> {
-  if (typeof value === "string") return encodeProfile(value);
-  if (isIntroduction(value)) return value.slice();
-  if (isSharing(value)) return encodeSharing(value);
-  if (isHandovers(value)) return encodeHandovers(value);
-  if (isHandedOn(value)) return encodeHandedOn(value);
-  return isVector(value) ? encodeVectorRegister(value) : encodeNotice(value);
-}
-
-function decodeValue({ kind }: RegisterTopic, plain: Uint8Array): Value | Malformed {
-  switch (kind) {
-    case "profile":
-      return decodeProfile(plain);
-    case "receipts":
-      return decodeSharing(plain);
-    case "snapshot":
-      return decodeNotice(plain);
-    case "past":
-      return decodeHandedOn(plain);
-    case "handovers":
-      return decodeHandovers(plain);
-    case "push":
-      return plain.filter((byte) => byte !== 0);
-    case "features": {
-      const items = decodeItems(plain);
-      return isMalformed(items) ? items : encodeItems(items);
-    }
-    case "keys": {
-      const keys = decodeKeyPage(plain);
-      return isMalformed(keys) ? keys : encodeKeyPage(keys);
-    }
-    case "introduction": {
-      const introduction = decodeIntroduction(plain);
-      return isMalformed(introduction) ? introduction : encodeIntroduction(introduction);
-    }
-    case "clock":
-    case "read":
-      return decodeVectorRegister(plain);
-  }
-}
-
-const isSame = (a: Value, b: Value): boolean => equalBytes(encodeValue(a), encodeValue(b));

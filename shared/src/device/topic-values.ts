@@ -1,0 +1,124 @@
+/** The value of each register topic: its type, its initial value and its codec. */
+import { equalBytes } from "../bytes/bytes.ts";
+import { isMalformed, type Malformed } from "../bytes/malformed.ts";
+import type { VersionVector } from "../clock/version-vector.ts";
+import type { RegisterTopic } from "./register-board.ts";
+import {
+  alwaysShared,
+  decodeHandedOn,
+  decodeIntroduction,
+  decodeItems,
+  decodeProfile,
+  decodeSharing,
+  decodeVectorRegister,
+  encodeHandedOn,
+  encodeIntroduction,
+  encodeItems,
+  encodeProfile,
+  encodeSharing,
+  encodeVectorRegister,
+  type HandedOn,
+  type Sharing,
+} from "./register-values.ts";
+import { decodeHandovers, encodeHandovers, type Handover } from "../space/handover.ts";
+import { decodeKeyPage, encodeKeyPage } from "../space/key-pages.ts";
+import { decodeNotice, encodeNotice, noNotice, type SnapshotNotice } from "./snapshot/notice.ts";
+
+/** A vector is merged, anything else replaced. Introductions, items and push preferences are kept as bytes. */
+export type Value =
+  | VersionVector
+  | string
+  | Sharing
+  | SnapshotNotice
+  | HandedOn
+  | Handovers
+  | Uint8Array;
+export type Handovers = readonly Handover[];
+
+export const isVector = (value: Value): value is VersionVector => value instanceof Map;
+const isSharing = (value: Value): value is Sharing =>
+  typeof value === "object" && "shares" in value;
+const isHandovers = (value: Value): value is Handovers => Array.isArray(value);
+export const isIntroduction = (value: Value): value is Uint8Array => value instanceof Uint8Array;
+export const isHandedOn = (value: Value): value is HandedOn =>
+  typeof value === "object" && "index" in value;
+export const isNotice = (value: Value): value is SnapshotNotice =>
+  typeof value === "object" &&
+  !isVector(value) &&
+  !isSharing(value) &&
+  !isHandedOn(value) &&
+  !isHandovers(value) &&
+  !isIntroduction(value);
+
+export const nothingRead: VersionVector = new Map();
+export const nothingHandedOn: HandedOn = { index: undefined };
+
+export const offeredIn = (value: Value): number =>
+  isNotice(value) ? (value.published?.entries ?? 0) : 0;
+
+export function firstValue({ kind }: RegisterTopic): Value {
+  switch (kind) {
+    case "profile":
+      return "";
+    case "receipts":
+      return alwaysShared;
+    case "snapshot":
+      return noNotice;
+    case "past":
+      return nothingHandedOn;
+    case "handovers":
+      return [];
+    case "introduction":
+    case "keys":
+    case "push":
+      return new Uint8Array(0);
+    case "features":
+      return encodeItems([]);
+    case "clock":
+    case "read":
+      return new Map();
+  }
+}
+
+export function encodeValue(value: Value): Uint8Array<ArrayBuffer> {
+  if (typeof value === "string") return encodeProfile(value);
+  if (isIntroduction(value)) return value.slice();
+  if (isSharing(value)) return encodeSharing(value);
+  if (isHandovers(value)) return encodeHandovers(value);
+  if (isHandedOn(value)) return encodeHandedOn(value);
+  return isVector(value) ? encodeVectorRegister(value) : encodeNotice(value);
+}
+
+export function decodeValue({ kind }: RegisterTopic, plain: Uint8Array): Value | Malformed {
+  switch (kind) {
+    case "profile":
+      return decodeProfile(plain);
+    case "receipts":
+      return decodeSharing(plain);
+    case "snapshot":
+      return decodeNotice(plain);
+    case "past":
+      return decodeHandedOn(plain);
+    case "handovers":
+      return decodeHandovers(plain);
+    case "push":
+      return plain.filter((byte) => byte !== 0);
+    case "features": {
+      const items = decodeItems(plain);
+      return isMalformed(items) ? items : encodeItems(items);
+    }
+    case "keys": {
+      const keys = decodeKeyPage(plain);
+      return isMalformed(keys) ? keys : encodeKeyPage(keys);
+    }
+    case "introduction": {
+      const introduction = decodeIntroduction(plain);
+      return isMalformed(introduction) ? introduction : encodeIntroduction(introduction);
+    }
+    case "clock":
+    case "read":
+      return decodeVectorRegister(plain);
+  }
+}
+
+export const isSame = (a: Value, b: Value): boolean => equalBytes(encodeValue(a), encodeValue(b));
