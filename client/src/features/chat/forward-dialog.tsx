@@ -2,11 +2,11 @@
 import { type ReactNode, useEffect, useRef, useState } from "react";
 import { plainName } from "../../model/files/file-words.ts";
 import { forward } from "../../runtime/api/forward.ts";
-import { Button } from "../../ui/button.tsx";
 import { Choice, Switch } from "../../ui/field.tsx";
 import { Form, FormError } from "../../ui/form.tsx";
 import { tell } from "../../ui/notices.tsx";
 import { useWays } from "../common/app-context.ts";
+import { CopyActions, copyWarning } from "./copy-form.tsx";
 import { type Destination, destinationsIn } from "./destinations.ts";
 import { excerpt } from "./message-quote.tsx";
 import {
@@ -36,14 +36,13 @@ function ForwardForm({ place, from, message, onClose }: MessageFormProps): React
   const [problem, setProblem] = useState<string>();
   const running = useRef<AbortController>(undefined);
   useEffect(() => () => running.current?.abort(), []);
-  const source = from.channels.get().find(({ id }) => id === place.channel);
-  const warning = [
-    from.within !== undefined && "This message is from a private conversation.",
-    (message.expiresMs !== undefined || Boolean(source?.stays?.days)) &&
-      "A forwarded copy does not disappear with the original.",
-  ]
-    .filter(Boolean)
-    .join(" ");
+  const warning = copyWarning(
+    { place, from, message },
+    {
+      audience: from.within !== undefined && "This message is from a private conversation.",
+      expiry: "A forwarded copy does not disappear with the original.",
+    },
+  );
   const isReady = chosen !== undefined && (warning === "" || isConfirmed);
 
   const send = async (): Promise<void> => {
@@ -99,15 +98,9 @@ function ForwardForm({ place, from, message, onClose }: MessageFormProps): React
       {isBusy && message.files.length > 0 && (
         <output className="text-caption">Copying attachments…</output>
       )}
-      <FormError>{problem}</FormError>
-      <div className="dialog-actions">
-        <Button look="quiet" onPress={onClose}>
-          Cancel
-        </Button>
-        <Button submits look="primary" isBusy={isBusy} isDisabled={!isReady}>
-          Forward
-        </Button>
-      </div>
+      <CopyActions problem={problem} isBusy={isBusy} isReady={isReady} onClose={onClose}>
+        Forward
+      </CopyActions>
     </Form>
   );
 }

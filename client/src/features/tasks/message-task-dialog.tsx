@@ -4,10 +4,10 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import { plainWords } from "../../model/chat/markdown.ts";
 import { editableText } from "../../model/chat/member-mentions.ts";
 import { pathOf } from "../../model/places/place.ts";
-import { Button } from "../../ui/button.tsx";
 import { Choice, Switch, TextField } from "../../ui/field.tsx";
-import { Form, FormError } from "../../ui/form.tsx";
+import { Form } from "../../ui/form.tsx";
 import { tell } from "../../ui/notices.tsx";
+import { CopyActions, copyWarning } from "../chat/copy-form.tsx";
 import {
   MessageDialog,
   type MessageDialogProps,
@@ -40,14 +40,13 @@ function TaskForm({ place, from, message, onClose }: MessageFormProps): ReactNod
   /** By target, so that a second attempt does not create a second note. */
   const created = useRef(new Map<string, DocumentId>());
   const target = targets.find(({ value }) => value === chosen);
-  const channel = from.channels.get().find(({ id }) => id === place.channel);
-  const warning = [
-    target?.isWider && "People who cannot read this message can read that note.",
-    (message.expiresMs !== undefined || Boolean(channel?.stays?.days)) &&
-      "The task does not disappear with the message.",
-  ]
-    .filter(Boolean)
-    .join(" ");
+  const warning = copyWarning(
+    { place, from, message },
+    {
+      audience: target?.isWider && "People who cannot read this message can read that note.",
+      expiry: "The task does not disappear with the message.",
+    },
+  );
   const isReady = target !== undefined && text.trim() !== "" && (warning === "" || isConfirmed);
 
   const create = async (): Promise<void> => {
@@ -110,15 +109,9 @@ function TaskForm({ place, from, message, onClose }: MessageFormProps): ReactNod
           </Switch>
         </>
       )}
-      <FormError>{problem}</FormError>
-      <div className="dialog-actions">
-        <Button look="quiet" onPress={onClose}>
-          Cancel
-        </Button>
-        <Button submits look="primary" isBusy={isBusy} isDisabled={!isReady}>
-          Create task
-        </Button>
-      </div>
+      <CopyActions problem={problem} isBusy={isBusy} isReady={isReady} onClose={onClose}>
+        Create task
+      </CopyActions>
     </Form>
   );
 }
