@@ -5,6 +5,8 @@ import { relayLimits } from "../../server/src/limits/limits.ts";
 import { openLog } from "../../server/src/base/log.ts";
 import { MemoryRelayStore } from "../../server/src/store/memory.ts";
 import type { Env } from "@skein/shared/env.ts";
+import type { RegisterName } from "@skein/shared/id/id.ts";
+import { addressedPrefix } from "@skein/shared/log/addressed.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
 import { RedisServer } from "../support/redis.ts";
 import { MovableClock, type RelayStage, startRelay, yjsRooms } from "../support/relay.ts";
@@ -97,6 +99,32 @@ test("so do people with any Yjs editor", async () => {
   await redis.start();
   ana.editor.write(", back");
   await agree();
+});
+
+test("a receipt reaches its author at another relay, and no other inbox", async () => {
+  const [store, space] = [new MemoryRelayStore(), await TestSpace.found()];
+  const reader = await member(store, space);
+  const authorWith = async (inbox: string) => {
+    const { client } = await member(store, space);
+    const name = addressedPrefix.padEnd(32, inbox) as RegisterName;
+    client.send({ type: "inbox", space: client.numberOf(space), name, senders: [], hashes: [] });
+    // Once its only list is answered from the store, receipts can reach it only through Redis.
+    await expect.poll(() => client.next("missing")).toMatchObject({ listAgain: false });
+    return { client, name };
+  };
+  const authors = [await authorWith("a"), await authorWith("b")];
+  for (const version of [1, 2]) {
+    for (const { client, name } of authors) {
+      const { publicKey, bytes: register } = await reader.replica.register(version, 40, name);
+      reader.client.send({
+        type: "register",
+        space: reader.client.numberOf(space),
+        publicKey,
+        register,
+      });
+      expect(await client.next("register")).toMatchObject({ register });
+    }
+  }
 });
 
 test("three relays of which one has all the people even out, and then let people be", async () => {

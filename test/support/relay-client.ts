@@ -14,7 +14,7 @@ import type { EntrySealer } from "@skein/shared/crypto/seal.ts";
 import { sealRegister } from "@skein/shared/crypto/sealed-register.ts";
 import type { SigningPair } from "@skein/shared/crypto/suite.ts";
 import type { Random } from "@skein/shared/env.ts";
-import { registerName, type ReplicaId } from "@skein/shared/id/id.ts";
+import { registerName, type RegisterName, type ReplicaId } from "@skein/shared/id/id.ts";
 import { chainHashes, labels, zeroHash } from "@skein/shared/log/chain.ts";
 import { type Entry, headMessage, type Run } from "@skein/shared/log/entry.ts";
 import { replicaIdOf } from "@skein/shared/log/replica-key.ts";
@@ -131,9 +131,9 @@ export class TestReplica {
     };
   }
 
-  register(number: number, bytes = 40, name = 1): Promise<StoredRegister> {
+  register(number: number, bytes = 40, name: number | RegisterName = 1): Promise<StoredRegister> {
     return sealRegister(this.#sealer, {
-      name: registerName(new Uint8Array(16).fill(name)),
+      name: typeof name === "number" ? registerName(new Uint8Array(16).fill(name)) : name,
       number,
       nonce: testRandom.bytes(12),
       plain: testRandom.bytes(bytes),
