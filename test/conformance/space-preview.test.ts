@@ -59,6 +59,7 @@ it("shows authors, edits, mentions and the unread line before any member is load
   await say(ana, "Thanks @Ben");
   const { space, channel, paint } = await reload();
   expect(space.core.membership.get().members.size).toBe(0);
+  expect([space.isLoaded.get(), space.members.get().length]).toEqual([false, 0]);
   const early = channel.messages.get();
   expect(early.map(({ authorName, text }) => `${authorName}: ${text}`)).toEqual([
     "Ana: Sow peas",
@@ -71,6 +72,7 @@ it("shows authors, edits, mentions and the unread line before any member is load
 
   paint();
   await space.core.ready;
+  expect([space.isLoaded.get(), space.members.get().length]).toEqual([true, 2]);
   expect(channel.messages.get()).toEqual(early);
   await expect.poll(() => receipt.get().level, eventually).toBe("delivered");
 });

@@ -8,10 +8,13 @@ export function awaitedWords(
   conversations: readonly Pick<ConversationRow, "others" | "awaited">[],
   members: readonly Pick<MemberRow, "id">[],
 ): string | undefined {
+  // An empty list has not loaded yet, so it does not show that anyone has left.
+  const mayBeMember = (id: MemberRow["id"]): boolean =>
+    members.length === 0 || members.some((each) => each.id === id);
   const awaited = new Map(
     conversations.flatMap(({ others, awaited: ids }) =>
       others
-        .filter(({ id }) => ids.includes(id) && members.some((each) => each.id === id))
+        .filter(({ id }) => ids.includes(id) && mayBeMember(id))
         .map(({ id, name }) => [id, name] as const),
     ),
   );

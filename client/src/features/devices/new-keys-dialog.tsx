@@ -82,7 +82,10 @@ export function NewKeysDialog({ onClose }: { readonly onClose: () => void }) {
 /** Undefined where this person was removed already. */
 function wayOutOf({ name, removers, members }: Space): WayOut | undefined {
   const names = removers.get();
-  return names && { space: name.get(), removers: names, isAlone: members.get().length < 2 };
+  const count = members.get().length;
+  return (
+    names && { space: name.get(), removers: names, isAlone: count < 2, isLoading: count === 0 }
+  );
 }
 
 function Way({ space }: { readonly space: Space }) {

@@ -4,12 +4,15 @@ export interface WayOut {
   /** Names of owners whose removal of this person holds. */
   readonly removers: readonly string[];
   readonly isAlone: boolean;
+  /** The members are unknown, so `removers` and `isAlone` mean nothing yet. */
+  readonly isLoading?: boolean;
 }
 
 const anyOf = new Intl.ListFormat("en", { type: "disjunction" });
 const namedMax = 3;
 
-export function wayOutWords({ removers, isAlone }: WayOut): string {
+export function wayOutWords({ removers, isAlone, isLoading }: WayOut): string {
+  if (isLoading) return "Its members have not loaded yet. Check again before erasing this device.";
   if (removers.length > 0) {
     return `Ask ${anyOf.format(removers.slice(0, namedMax))}, in person or by phone, to remove you and anyone who has since joined with your links, and to send you a new link.`;
   }

@@ -75,7 +75,10 @@ export interface Space {
   readonly within: SpaceTag | undefined;
   /** What a conversation is; undefined for any other space. */
   readonly conversation: Observable<ConversationRow | undefined>;
+  /** Empty until `isLoaded`, and after joining until the first sync. */
   readonly members: Observable<readonly MemberRow[]>;
+  /** False until the membership stored on this device has been read. */
+  readonly isLoaded?: Observable<boolean>;
   /** Everybody who is a member or ever was: what they wrote stays. */
   authors(): readonly Pick<MemberRow, "id" | "name" | "isMe">[];
   /** Whom owners have removed, last one first. */

@@ -6,7 +6,7 @@ import type { NoteTree } from "@skein/shared/space/note-tree.ts";
 import type { Vault } from "../../model/import/vault-file.ts";
 import type { NoteSort } from "../../model/note/note-sort.ts";
 import type { TextQuery } from "../../model/search/text-query.ts";
-import { type Cell, derived, type Observable } from "../../platform/observable.ts";
+import { Cell, derived, type Observable } from "../../platform/observable.ts";
 import type { SpaceSummary } from "../api/app.ts";
 import type { ChannelNews, ChannelRow, ConversationRow, OpenThread } from "../api/chat.ts";
 import type { NoteComments } from "../api/comments.ts";
@@ -96,6 +96,7 @@ export class LiveSpace implements Space {
   readonly requests: ConversationRequests;
   readonly removals: Removals;
   readonly members: Observable<readonly MemberRow[]>;
+  readonly isLoaded: Cell<boolean> = new Cell(false);
   readonly removedMembers: Observable<readonly RemovedMember[]>;
   readonly removers: Observable<readonly string[] | undefined>;
   readonly furtherDevices: Observable<readonly FurtherDevice[]>;
@@ -171,6 +172,7 @@ export class LiveSpace implements Space {
     this.sync = this.inner.sync(syncStateOf(core, link.status, services.outbox.waiting));
     this.outbox = this.inner.outbox(services.outbox.items);
     this.members = memberRows(core, link.status, device.platform.page.active, settingsByKey);
+    void core.ready.then(() => this.isLoaded.set(true));
     this.removedMembers = removedMembers(core);
     this.removers = removers(core);
     this.furtherDevices = furtherDevices(core);
