@@ -459,25 +459,30 @@ it("sends messages written while the snapshot downloads and during the rebase", 
 
 it("sends unsent messages of a device that already writes to a branch", async () => {
   const { world, ana, ben } = await start();
-  let copy = ben;
-  // The hashes decide which copy moves to a branch.
-  while (copy.space.core.log === copy.space.core.replica) {
-    const restore = await backUp(copy);
-    await copy.channel.post("original");
-    await world.settle(copy.space);
-    copy.browser.closeAll();
-    restore();
-    copy = await another(ben);
-    await commit(copy, "copy");
-    await copy.tab.app.setOffline(false);
-    const spaces = [ana.space, copy.space];
+  const restore = await backUp(ben);
+  await commit(ben, "original");
+  await world.settle(ben.space);
+  const restoreOriginal = await backUp(ben);
+  const heal = async (restoreProfile: () => void, text?: string): Promise<Talker> => {
+    ben.browser.closeAll();
+    restoreProfile();
+    const device = await another(ben);
+    if (text !== undefined) await commit(device, text);
+    await device.tab.app.setOffline(false);
+    const spaces = [ana.space, device.space];
     // Healing takes several comparisons, which are seconds apart.
     const hurry = setInterval(() => {
       world.aheadMs += 2_000;
       for (const space of spaces) space.syncNow();
     }, 200);
     await world.settle(...spaces).finally(() => clearInterval(hurry));
-  }
+    return device;
+  };
+  // The hashes decide which of the two moves to a branch. Forking again until it is the copy can add
+  // enough entries for an early prune command, and the relay ignores others while that is pending.
+  let copy = await heal(restore, "copy");
+  if (copy.space.core.log === copy.space.core.replica) copy = await heal(restoreOriginal);
+  expect(copy.space.core.log).not.toBe(copy.space.core.replica);
   const before = await restoreAfterPruning(world, ana, copy);
   const restored = await another(ben);
   await expectRebase(world, ana, restored, before, await write(restored, 1));
