@@ -105,7 +105,9 @@ export class Account {
     const personal = this.#held.personal.get();
     if (personal === undefined) throw new Error("settings before the first name");
     if (value === "" || !/^device\/\w+\/out$/u.test(key)) return personal.set(key, value);
-    await (await import("./signed-settings.ts")).setSigned(personal, this.current, key, value);
+    const { setSigned } = await import("./signed-settings.ts");
+    const { removeOther } = await import("./removal-lock.ts");
+    await removeOther(personal, () => setSigned(personal, this.current, key, value));
   }
 
   async recoveryWords(secret?: string): Promise<string | undefined> {

@@ -19,6 +19,7 @@ import { custodyKey, forgetKey, hasErasedItself } from "./device-requests.ts";
 import { lostSpaces, relistSpace } from "./lost-spaces.ts";
 import { reportedCustody } from "./own-devices.ts";
 import { isPersonalSafe, ownRevoked, rotateWithout, updateAdminKey } from "./personal-keys.ts";
+import { removeOther } from "./removal-lock.ts";
 import { setSigned } from "./signed-settings.ts";
 
 interface Host {
@@ -56,14 +57,16 @@ export class LiveDeviceManager implements DeviceManager {
     if (!isRevoked && !this.#devices().includes(device)) throw new Error("not one of your devices");
     if (isRevoked && (await isPersonalSafe(core))) return "revoked";
     const proof = await signRevocation(core.device.suite, member, device);
-    await rotateWithout(core, me.seed, device, proof);
+    await removeOther(this.#personal, () => rotateWithout(core, me.seed, device, proof));
     return "revoked";
   }
 
   async signOut(device: DeviceId, secret?: string): Promise<void> {
     const me = await this.#host.unlocked(secret);
     await memberOf(this.#personal.core.device, me);
-    await setSigned(this.#personal, me, outKey(device), this.#now());
+    await removeOther(this.#personal, () =>
+      setSigned(this.#personal, me, outKey(device), this.#now()),
+    );
   }
 
   async protect(words: string, { here, removesElsewhere }: Protection): Promise<boolean> {

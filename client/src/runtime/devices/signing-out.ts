@@ -10,6 +10,7 @@ import type { Device } from "../core/device.ts";
 import type { PersonalSettings } from "../core/settings.ts";
 import { cancelForgedSignOuts, mustSignOut } from "./device-requests.ts";
 import { reportedCustody } from "./own-devices.ts";
+import { withRemovalLock } from "./removal-lock.ts";
 import { authorOf } from "./signed-settings.ts";
 import { goneKey } from "./signed-out.ts";
 import type { SpaceCore } from "../core/space-core.ts";
@@ -35,21 +36,31 @@ const sendsForMs = 60_000;
 
 /** Resolves without having done it where this device stays after all. */
 export async function signOut(place: SigningOut): Promise<void> {
-  const { device, me, cores, personal, forget } = place;
+  const { cores, personal, forget } = place;
   const core = cores.get().find(({ record }) => record.get().kind === "personal");
   if (core === undefined) return;
   if (!(await untilSent(place, core, () => cores.get()))) return;
+  if (!(await withRemovalLock(personal, () => markGone(place)))) return;
+  if (await untilSent(place, core, () => [core])) await forget();
+}
+
+/** The point of no return. False if this device stays. */
+async function markGone({ device, me, personal }: SigningOut): Promise<boolean> {
+  const { core } = personal;
   await cancelForgedSignOuts(personal);
+  if (!(await mustSignOut(personal, me))) return false;
   const { replicas = [] } = core.membership.get().members.get(core.me) ?? {};
   const devices = replicas.map((each) => each.device);
   // A managing device asks without the words being typed, so it must not erase their last copy.
   const managing = devices.filter((each) => reportedCustody(personal, each) !== "none");
   const author = authorOf(personal, outKey(me));
   const groups = managing.some((each) => each === author) ? [devices, managing] : [devices];
-  if (groups.some((group) => whoStays(group, personal.all.get()) === me))
-    return personal.set(outKey(me), "");
+  if (groups.some((group) => whoStays(group, personal.all.get()) === me)) {
+    await personal.set(outKey(me), "");
+    return false;
+  }
   await personal.set(goneKey(me), String(device.env.clock.now()));
-  if (await untilSent(place, core, () => [core])) await forget();
+  return true;
 }
 
 /** False if there is no reason any more. */
