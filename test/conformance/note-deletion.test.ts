@@ -28,6 +28,7 @@ import {
 } from "../support/app-people.ts";
 import { AppWorld, type RelayHost } from "../support/app-world.ts";
 import { conversationOf, idle, newcomer } from "../support/chatting.ts";
+import { PeerHub } from "../support/peer-hub.ts";
 import { asText, recoverableAtRelay, recoverableOnDevice } from "../support/recoverable.ts";
 
 let world: AppWorld;
@@ -224,6 +225,35 @@ it("spares what was restored or moved out while the owner was offline", async ()
   await expectListed([ana, ben], ["Minutes", "Plan"]);
 });
 
+it("spares a note restored at the relay while the owner reaches only a stale peer", async () => {
+  const peers = (world.peers = new PeerHub());
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  world.peers = undefined;
+  const cleo = await newcomer(world, "Cleo", ana);
+  const restored = await noteOf(ana, "Minutes", "sow beans");
+  const notes = [restored, await noteOf(ana, "Contacts", secret)];
+  for (const note of notes) await ana.space.trashNote(note, true);
+  await vi.waitUntil(() => peers.openChannels > 0, eventually);
+  await idle(ana, ben, cleo);
+  cleo.browser.ledTo = world.relayBeside(relay);
+  relay.stop();
+  await cleo.space.trashNote(restored, false);
+  await cleo.space.core.untilSent(cleo.space.core.head.get());
+
+  // The status can still report a relay when the peer's acknowledgement arrives.
+  const status = vi.spyOn(ana.space.core.catchUp.isInSyncWithRelay, "get").mockReturnValue(true);
+  await ana.space.deleteNotes(notes);
+  await expectListed([ana, ben], []);
+  await vi.waitUntil(() => ana.space.sync.get().equal, eventually);
+  await idle(ana, ben);
+  expect(ana.space.core.rules.deletions.notesAt("request")).toEqual(notes);
+  status.mockRestore();
+  relay.start();
+  for (const { tab } of [ana, ben]) tab.app.connectNow();
+  await expectReadable([ana, ben, cleo], [secret, "sow beans"], ["sow beans"]);
+  await expectListed([ana, ben, cleo], ["Minutes"]);
+});
+
 it.each(["online", "offline"])("keeps a file until a copy made %s is deleted too", async (how) => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
   const note = await noteOf(ben, "Contacts", secret);
@@ -286,6 +316,38 @@ it.each(["before", "after"])("converges when a demotion arrives %s the erasure",
   await expectReadable([ana, ben], [secret], when === "before" ? [secret] : []);
 });
 
+it("returns notes to the trash when a demotion interrupts their deletion", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const folder = await ana.space.createFolder("Committee");
+  const note = await noteOf(ana, "Draft", secret, folder);
+  await ana.space.catalog.renameNote(note, "Contacts");
+  await ana.space.catalog.tagNote(note, { add: ["old", "people"] });
+  await ana.space.catalog.tagNote(note, { remove: ["old"] });
+  await ana.space.setRole(ben.space.core.me, "owner");
+  await vi.waitFor(() => expect(ben.space.core.record.get().seeds.role).toBe("owner"), eventually);
+  await idle(ana, ben);
+  await goOffline(ana);
+  // Ben unlists the notes, and then waits for an older device.
+  vi.spyOn(ben.space.core.board.features, "get").mockReturnValue(undefined);
+  await destroy(ben, folder);
+  await expect.poll(() => ben.space.catalog.changed.get(), eventually).toMatchObject({ notes: [] });
+  await idle(ben);
+  await ana.space.setRole(ben.space.core.me, "editor");
+  await ana.tab.app.setOffline(false);
+  await expectListed([ben, ana], ["Committee", "Contacts"]);
+  expect(ben.space.notes.get()).toMatchObject([
+    { id: note, trashed: true, tags: ["people"], createdBy: ana.space.core.me },
+  ]);
+
+  await ana.space.trashNote(folder, false);
+  expect(ana.space.notes.get()).toMatchObject([{ trashed: false }]);
+  await idle(ana, ben);
+  await expectReadable([ana, ben], [secret], [secret]);
+  await destroy(ana, folder);
+  await expectReadable([ana, ben], [secret], []);
+  await expectListed([ana, ben], []);
+});
+
 it("spares a note that entered the folder after the owner was asked", async () => {
   const [ana] = await talking(world, "Ana");
   const folder = await ana.space.createFolder("Committee");
@@ -334,6 +396,9 @@ it("does not repeat a former owner's erasure because members erased their own en
   const note = await noteOf(ana, "Contacts", secret);
   const channel = await ana.space.createChannel("seeds");
   const own = await ben.space.createNote("Draft");
+  const inUse = await ben.space.createNote("Plan");
+  await ana.space.trashNote(note, true);
+  await ben.space.trashNote(own, true);
   for (const role of ["owner", "editor"] as const) {
     await ana.space.setRole(ben.space.core.me, role);
     await vi.waitFor(() => expect(ben.space.core.record.get().seeds.role).toBe(role), eventually);
@@ -342,6 +407,7 @@ it("does not repeat a former owner's erasure because members erased their own en
   for (const [person, document] of [
     [cleo, note],
     [ben, channel],
+    [ben, inUse],
     [ben, own],
   ] as const) {
     await write(person, document, "withdrawn");
@@ -360,7 +426,7 @@ it("does not repeat a former owner's erasure because members erased their own en
   await vi.waitFor(async () => {
     expect(await recoverableAtRelay(ana.space.core, relay.store)).not.toContain("withdrawn");
   }, eventually);
-  await appendStep(ben.space.core, "erase", [note, channel, own]);
+  await appendStep(ben.space.core, "erase", [note, channel, inUse, own]);
   const { deletions } = ana.space.core.rules;
   await vi.waitFor(() => expect(deletions.notesAt("erase")).toContain(own), eventually);
   expect(deletions.notesAt("erase")).toEqual([own]);

@@ -29,6 +29,7 @@ import {
   noteBucket,
 } from "./catalog-genesis.ts";
 import { type NoteGesture, noteGestures, takingBack } from "./catalog-history.ts";
+import { noteStates } from "./catalog-replay.ts";
 import {
   type CatalogChange,
   type CatalogChannel,
@@ -70,6 +71,7 @@ export interface NewNote {
   readonly tags?: readonly string[];
   readonly template?: boolean | undefined;
   readonly archived?: boolean | undefined;
+  readonly trashed?: boolean | undefined;
   /** If not now: of a note that was brought from elsewhere. */
   readonly createdMs?: number | undefined;
   readonly createdBy: MemberId;
@@ -211,6 +213,7 @@ export class Catalog<Actor extends WritingActor = WritingActor> {
           createdBy,
           template: note.template,
           archived: note.archived,
+          trashed: note.trashed,
           ...Object.fromEntries(tags.map((tag) => [tagField(tag), true])),
         });
       }
@@ -280,7 +283,7 @@ export class Catalog<Actor extends WritingActor = WritingActor> {
     return this.#flagNote(id, "trashed", trashed, timeMs);
   }
 
-  /** Unlists notes for good: no concurrent or later change brings them back. At most one change's worth. */
+  /** Unlists notes. Only creating them again brings them back. At most one change's worth. */
   removeNotes(ids: readonly DocumentId[], timeMs: number): CatalogEdit<Actor> | undefined {
     return this.#edit(timeMs, (handle) => {
       for (const id of ids) if (this.#notes.has(id)) handle.delete(noteBucket(id), id);
@@ -405,21 +408,17 @@ export class Catalog<Actor extends WritingActor = WritingActor> {
 
   /** Every room in which these notes were ever published, even if they are removed. Reads the whole history. */
   roomsOf(notes: ReadonlySet<DocumentId>): (Published & { readonly note: DocumentId })[] {
-    const items = new Map<string, { note: DocumentId; fields: Record<string, unknown> }>();
     const rooms = new Map<string, Published & { readonly note: DocumentId }>();
-    for (const change of this.#document.handle.getChanges([])) {
-      const { ops, startOp, actor } = decodeChange(change);
-      for (const [at, { action, obj, key, value }] of ops.entries()) {
-        if (action === "makeMap" && isDocumentId(key) && notes.has(key))
-          items.set(`${startOp + at}@${actor}`, { note: key, fields: {} });
-        const item = items.get(obj);
-        if (item === undefined || action !== "set") continue;
-        item.fields[key] = value;
-        const { published } = noteOf(item.note, item.fields);
-        if (published !== undefined) rooms.set(published.room, { ...published, note: item.note });
-      }
-    }
+    for (const { id, published } of noteStates(this.#document.handle, notes))
+      if (published !== undefined) rooms.set(published.room, { ...published, note: id });
     return [...rooms.values()];
+  }
+
+  /** These notes as last written, even if they are removed. Reads the whole history. */
+  lastStatesOf(notes: ReadonlySet<DocumentId>): Omit<CatalogNote, "published">[] {
+    const last = new Map<DocumentId, CatalogNote>();
+    for (const note of noteStates(this.#document.handle, notes)) last.set(note.id, note);
+    return [...last.values()].sort(compareOrder);
   }
 
   /** Takes back what one change did to notes, as far as it still stands as that left it. */
@@ -603,7 +602,7 @@ export function* notesTogether<Note extends Pick<NewNote, "title" | "icon" | "ta
 const togetherMax = 128;
 /** What a note of no words takes in a change, rounded up. */
 const noteBytes = 220;
-const noteOperations = 10;
+const noteOperations = 11;
 const tagBytes = 24;
 /** Of an entry's 64 KiB. */
 const togetherBytesMax = 56_000;

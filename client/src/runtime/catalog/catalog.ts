@@ -35,7 +35,10 @@ export type CatalogChannelRow = Pick<
 >;
 
 /** A note to be made here, under an id of `newNoteId`. */
-export type NotePlan = Omit<NewNote, "createdBy">;
+export type NotePlan = Omit<NewNote, "createdBy"> & {
+  /** Default: this member. */
+  readonly createdBy?: NewNote["createdBy"] | undefined;
+};
 
 /** Keeps the row under the leader's epoch. False if this tab leads no longer. */
 export type KeepCatalog = (upTo: number, model: CatalogRow) => Promise<boolean>;
@@ -137,11 +140,11 @@ export class SpaceCatalog {
    * need room, not one each.
    */
   async createNotes(notes: readonly NotePlan[]): Promise<void> {
-    const { me: createdBy } = this.#core;
+    const { me } = this.#core;
     // The engine comes with it.
     const { notesTogether } = await import("@skein/shared/space/catalog.ts");
     for (const together of notesTogether(notes)) {
-      const made = together.map((note) => ({ ...note, createdBy }));
+      const made = together.map((note) => ({ ...note, createdBy: note.createdBy ?? me }));
       await this.#edit((catalog, timeMs) => catalog.createNotes(made, timeMs));
     }
   }

@@ -307,7 +307,7 @@ export class LeaderSpaceServices extends LeaderServices {
       new LeaderRanks(core, () => this.replica.isAtRest && this.progress.isLevel),
       new LeaderModeration(core, () => this.replica.exchange.sessions),
       { close: runDeletionTask(core, "erasing notes", (isClosed) => this.#eraseNotes(isClosed)) },
-      { close: core.catchUp.lead(this.replica.exchange) },
+      { close: core.catchUp.lead(this.replica.exchange, () => this.progress.equalsRelay) },
       this.effects,
       new KeptReceipts(core, leaderEpoch),
       { close: addWorkSource(device, () => leaderWork(this)) },

@@ -13,8 +13,10 @@ const listingMsMax = 5_000;
 
 export class CatchUp {
   readonly isInSync = new Cell(false);
+  readonly isInSyncWithRelay = new Cell(false);
   /** Entries that exist here or at a connected party. The leader knows this sooner than its status says. */
   #countAtLeader: (() => number) | undefined;
+  #equalsRelay: (() => boolean) | undefined;
   readonly #core: SpaceCore;
   #reported = 0;
   #isOnline = true;
@@ -29,6 +31,7 @@ export class CatchUp {
     const update = (): void => {
       const {
         equal = false,
+        equalsRelay = false,
         missing = 0,
         network = status.get().network,
       } = status.get().spaces.get(this.#core.tag) ?? {};
@@ -36,19 +39,26 @@ export class CatchUp {
       this.#isOnline = network.kind === "connecting" || network.kind === "connected";
       this.#wasInSync ||= equal;
       this.isInSync.set(equal);
+      this.isInSyncWithRelay.set(equal && equalsRelay);
     };
     update();
     return status.subscribe(update);
   }
 
   /** Returns a function to call when this tab no longer leads. */
-  lead({ sessions, holdings }: Exchange): () => void {
+  lead({ sessions, holdings }: Exchange, equalsRelay?: () => boolean): () => void {
+    this.#equalsRelay = equalsRelay;
     this.#countAtLeader = () =>
       [...holdings.logs.values()].reduce(
         (sum, { to }) => sum + to,
         Math.max(0, ...Array.from(sessions, ({ missing }) => missing)),
       );
-    return () => (this.#countAtLeader = undefined);
+    return () => (this.#countAtLeader = this.#equalsRelay = undefined);
+  }
+
+  /** `isInSyncWithRelay` without the delay of the status. False in a tab that does not lead. */
+  get equalsRelayNow(): boolean {
+    return this.#equalsRelay?.() === true;
   }
 
   get isOnline(): boolean {

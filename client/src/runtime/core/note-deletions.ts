@@ -16,7 +16,7 @@ export class NoteDeletions {
   readonly byNote: Observable<ReadonlyMap<DocumentId, NoteDeletion>>;
   /** Notes and comment channels to erase, each with the operations that say so. */
   readonly erased: Observable<ReadonlyMap<DocumentId, readonly OpId[]>>;
-  /** Erasures whose authors were not owners. */
+  /** Confirmations and erasures whose authors were not owners. */
   readonly refused = new Cell<readonly NoteDeletion[]>([]);
   /** The leader's tasks that have work left. */
   readonly unfinished = new Set<object>();
@@ -52,7 +52,9 @@ export class NoteDeletions {
 
   evaluate(all: readonly NoteDeletion[], isByOwner: (operation: Stamp) => boolean): void {
     const valid = all.filter(isByOwner);
-    const refused = all.filter((each) => each.step === "erase" && !isByOwner(each));
+    const refused = all.filter(
+      (each) => ["confirm", "erase"].includes(each.step) && !isByOwner(each),
+    );
     if (!sameValue(valid, this.#valid.get())) this.#valid.set(valid);
     if (!sameValue(refused, this.refused.get())) this.refused.set(refused);
   }

@@ -32,6 +32,8 @@ export interface SpaceStatus {
   readonly missing: number;
   /** Somebody is there to compare with, and holds what we hold. */
   readonly equal: boolean;
+  /** A relay holds the same entries. Absent if the leader runs an older version. */
+  readonly equalsRelay?: boolean;
   /** Logs whose author's device is not known. */
   readonly unknownDevices: number;
   /** Logs of which two versions exist. */

@@ -1,7 +1,15 @@
 /** Runs the leader's work on deleted notes. A device that is behind may have missed a restore or a demotion. */
+import type { Observable } from "../../platform/observable.ts";
 import { trackTask } from "../core/pending-work.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { RetryingTask } from "../push/retrying-task.ts";
+
+interface TaskOptions {
+  /** Default: with any relay or peer. */
+  readonly isInSync?: Observable<boolean>;
+  /** Further changes that call for a run. */
+  readonly triggers?: readonly Observable<unknown>[];
+}
 
 /**
  * Calls `work` once the space is in sync: at the start, when deletions change, and when a deleted note is written to.
@@ -11,6 +19,7 @@ export function runDeletionTask(
   core: SpaceCore,
   name: string,
   work: (isClosed: () => boolean) => Promise<boolean>,
+  { isInSync = core.catchUp.isInSync, triggers = [] }: TaskOptions = {},
 ): () => void {
   const { byNote, erased, refused, unfinished } = core.rules.deletions;
   let isBlocked = false;
@@ -19,7 +28,7 @@ export function runDeletionTask(
     isBlocked = true;
     if (await core.device.store.isPartial(core.tag)) return true;
     // An own step counts only once somebody else has it.
-    if (!core.catchUp.isInSync.get() || core.sent.get().sentTo < core.head.get()) return true;
+    if (!isInSync.get() || core.sent.get().sentTo < core.head.get()) return true;
     isBlocked = false;
     const isDone = await work(() => task.isClosed);
     if (isDone) unfinished.delete(task);
@@ -33,8 +42,8 @@ export function runDeletionTask(
     if (isBlocked) task.request();
   };
   const undo = [
-    ...[byNote, refused, core.membership].map((each) => each.subscribe(request)),
-    ...[core.catchUp.isInSync, core.sent].map((each) => each.subscribe(resume)),
+    ...[byNote, refused, core.membership, ...triggers].map((each) => each.subscribe(request)),
+    ...[isInSync, core.sent].map((each) => each.subscribe(resume)),
     core.onFilled.on(resume),
     core.onMissed.on(request),
     core.onApplied.on((entries) => {

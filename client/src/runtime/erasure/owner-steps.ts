@@ -9,6 +9,7 @@ import type { Publishing } from "../api/notes.ts";
 import type { SpaceCatalog } from "../catalog/catalog.ts";
 import { outdatedDevices } from "../core/features.ts";
 import type { SpaceCore } from "../core/space-core.ts";
+import { relistNotes } from "./relist-notes.ts";
 import { filesOf, keepSharedFiles } from "./shared-files.ts";
 import { readStoredCatalog } from "./stored-catalog.ts";
 
@@ -65,6 +66,8 @@ export async function completeDeletions(
   const requested = deletions.notesAt("request");
   await catalog.untilCurrent();
   if (requested.length > 0) {
+    // The relay must have the request, so that every earlier restore there has arrived.
+    if (!core.catchUp.equalsRelayNow) return false;
     const { tree, channels } = await readStoredCatalog(core);
     const isDue = (note: DocumentId): boolean =>
       !channels.has(note) && (tree.get(note) === undefined || tree.is("trashed", note));
@@ -85,6 +88,7 @@ export async function completeDeletions(
   const due = await dueForErasure(core);
   await keepSharedFiles(core, await filesOf(core, due));
   await appendStep(core, "erase", due);
+  await relistNotes(core, catalog);
   return (
     (await emptyRooms(core, publishing, confirmed)) && deletions.notesAt("confirm").length === 0
   );

@@ -17,10 +17,10 @@ export async function repeatRefused(
 ): Promise<boolean> {
   const { deletions } = core.rules;
   let isDone = true;
-  for (const { id, notes } of deletions.mayDelete ? deletions.refused.get() : []) {
+  for (const { id, step, notes } of deletions.mayDelete ? deletions.refused.get() : []) {
     const author = authorsIn(core).memberOf(id.replica);
     const formerOwner = core.membership.get().owners.find((owner) => owner === author);
-    if (formerOwner === undefined) continue;
+    if (step !== "erase" || formerOwner === undefined) continue;
     const due: DocumentId[] = [];
     for (const note of notes.filter((each) => deletions.byNote.get().get(each)?.step !== "erase")) {
       const isGone =
@@ -29,11 +29,14 @@ export async function repeatRefused(
       isDone &&= isGone !== undefined;
     }
     if (due.length === 0) continue;
-    const { channels } = await readStoredCatalog(core);
+    const { tree, channels } = await readStoredCatalog(core);
+    // It may have been returned to the trash, restored and edited since.
+    const isInUse = (note: DocumentId): boolean =>
+      tree.get(note) !== undefined && !tree.is("trashed", note);
     await appendStep(
       core,
       "erase",
-      due.filter((note) => erasedHere.has(note) || !channels.has(note)),
+      due.filter((note) => !isInUse(note) && (erasedHere.has(note) || !channels.has(note))),
     );
   }
   return isDone;

@@ -24,9 +24,20 @@ export class SpaceDeletion {
     );
     this.request = async (notes, options) =>
       (await steps()).requestDeletion(core, catalog, notes, options);
+    // The removal from the catalog can arrive after the step that a demotion voided.
+    const unlisted = derived(
+      [core.rules.deletions.refused, catalog.changed],
+      (refused) =>
+        refused.flatMap(({ notes }) => notes).filter((note) => !catalog.tree.get().get(note))
+          .length,
+    );
     this.#start = () =>
-      runDeletionTask(core, "deleting notes", async () =>
-        (await steps()).completeDeletions(core, catalog, publishing),
+      runDeletionTask(
+        core,
+        "deleting notes",
+        async () => (await steps()).completeDeletions(core, catalog, publishing),
+        // A peer may have missed the same restore as this device.
+        { isInSync: core.catchUp.isInSyncWithRelay, triggers: [unlisted] },
       );
   }
 

@@ -71,6 +71,7 @@ export function statusOf(space: StatusSources, network: Network, peers: PeerFact
       missing === 0 &&
       !space.progress.isIdentifyingAuthors &&
       sessions.some((session) => session.equal),
+    equalsRelay: sessions.some((session) => session.withRelay && session.equal),
     unknownDevices,
     ...space.damage.facts,
     ownLog: space.replica.ownLog,

@@ -25,6 +25,16 @@ export class SyncProgress {
     return [...this.#replica.exchange.sessions].some((session) => session.equal);
   }
 
+  /** A relay holds the same entries, and they are applied here. */
+  get equalsRelay(): boolean {
+    const sessions = [...this.#replica.exchange.sessions];
+    return (
+      sessions.some((each) => each.withRelay && each.equal) &&
+      this.backlog().missing === 0 &&
+      !this.isIdentifyingAuthors
+    );
+  }
+
   /** A new log has no known author until its first entries are verified. */
   get isIdentifyingAuthors(): boolean {
     return !this.#replica.isAtRest && this.backlog().unknownDevices > 0;

@@ -1,0 +1,28 @@
+/**
+ * Returns notes to the trash if a demotion or revocation voided their deletion after they were unlisted. Completing
+ * the deletion instead would let a former owner have any note erased.
+ */
+import type { SpaceCatalog } from "../catalog/catalog.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import { readStoredCatalog } from "./stored-catalog.ts";
+
+export async function relistNotes(core: SpaceCore, catalog: SpaceCatalog): Promise<void> {
+  const { refused, byNote } = core.rules.deletions;
+  const unlisted = refused
+    .get()
+    .flatMap(({ notes }) => notes)
+    .filter((note) => !byNote.get().has(note) && catalog.tree.get().get(note) === undefined);
+  if (unlisted.length === 0) return;
+  const { channels } = await readStoredCatalog(core);
+  const { readCatalog } = await import("../catalog/catalog-engine.ts");
+  const { catalog: stored } = await readCatalog(core);
+  const notes = stored.lastStatesOf(new Set(unlisted.filter((note) => !channels.has(note))));
+  stored.close();
+  const ids = new Set(notes.map(({ id }) => id));
+  await catalog.createNotes(
+    notes.map((note) => ({
+      ...note,
+      trashed: note.trashed || note.parent === undefined || !ids.has(note.parent),
+    })),
+  );
+}
