@@ -1,10 +1,18 @@
 /** Sharing one note with people outside its space. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import * as Y from "yjs";
+import type { NotePlace } from "@skein/client/runtime/api/note-sharing.ts";
+import { readComments } from "@skein/client/runtime/export/comments.ts";
+import { commentMarks, type CommentPlace } from "@skein/shared/note/comment-places.ts";
+import { commentsOn } from "@skein/shared/note/comments-channel.ts";
+import { noteContent } from "@skein/shared/note/note-schema.ts";
+import { limits } from "@skein/shared/protocol/limits.ts";
 import { Element } from "@skein/client/model/content/content.ts";
 import { guestNoteId } from "@skein/client/model/note/derived-ids.ts";
 import { syncGuestCopy } from "@skein/client/runtime/audiences/guest-copy.ts";
 import { countMerge } from "@skein/client/runtime/audiences/merge-counts.ts";
 import { withNote } from "@skein/client/runtime/audiences/note-pair.ts";
+import { readRecords } from "@skein/client/runtime/audiences/records.ts";
 import {
   another,
   arrive,
@@ -93,10 +101,10 @@ it("a guest edits with the members through any of the host's devices, until a me
   await untilOut(gus);
   await expect
     .poll(() => phone.space.inner.all.get().map(({ name }) => name.get()), eventually)
-    .toEqual(["Only me"]);
+    .toEqual([]);
   await expect.poll(() => sharing.closingLinks.get(), eventually).toEqual([]);
   expect([await linesOf(ana, plan), await linesOf(gus, gus.copy)]).toEqual([
-    ["Sow", "Secret"],
+    ["Sow", "Secret", "Late"],
     ["Sow", "Late"],
   ]);
   expect(await ana.tab.app.join(link)).toMatchObject({ reason: "unknown or revoked" });
@@ -178,7 +186,151 @@ async function hosting() {
   return { ana, ben, gus, plan, link };
 }
 
-it("edits that a revocation overtakes become a private note of the host", async () => {
+const inDoc = <T>({ tab }: Person, { space, note }: NotePlace, read: (doc: Y.Doc) => T) =>
+  withNote({ space: spaceOf(tab, space), note }, ({ doc }) => read(doc));
+
+async function comment(
+  person: Person,
+  at: NotePlace,
+  [first = "", ...replies]: string[],
+  place?: CommentPlace,
+) {
+  const comments = await spaceOf(person.tab, at.space).openComments(at.note);
+  await comments.add(first, place);
+  const thread = await vi.waitUntil(
+    () =>
+      comments.threads
+        .get()
+        .find(({ messages: [head] }) => head?.text === first && comments.channel.nameOf(head.key)),
+    eventually,
+  );
+  for (const reply of replies) await comments.answer(thread, reply);
+  return { comments, thread };
+}
+
+async function threadsAt({ tab }: Person, { space, note }: NotePlace): Promise<string[][]> {
+  const threads = await readComments(spaceOf(tab, space).core, note, new Map());
+  return threads.map(({ messages }) => messages.map(({ text }) => text));
+}
+
+const via = (name: string, text: string): string => `**${name}** (via guest link)\n${text}`;
+
+async function untilClosed({ space }: Person): Promise<void> {
+  await expect
+    .poll(async () => (await readRecords(space.core)).links, eventually)
+    .toMatchObject([{ isClosed: true }]);
+}
+
+it("revocation keeps the guests' threads with the note, and a guest's unsent text with the guest", async () => {
+  const { ana, ben, gus, plan } = await hosting();
+  await comment(ana, plan, ["Between ourselves"]);
+  await append(gus, gus.copy, "Dig again");
+  const place = await inDoc(gus, gus.copy, (doc) => {
+    const text = (noteContent(doc).get(1) as Y.XmlElement).get(0);
+    const at = (index: number, side: number) =>
+      Y.encodeRelativePosition(Y.createRelativePositionFromTypeIndex(text, index, side));
+    return { from: at(0, 0), to: at(3, -1), quote: "Dig", exact: true } as const;
+  });
+  const { comments, thread } = await comment(gus, gus.copy, ["Twice?"], place);
+  comments.resolve(thread, true);
+  const longest = "🌱".repeat(limits.postBytesMax / 4);
+  await comment(gus, gus.copy, [longest]);
+  await idle(ana, ben, gus);
+  await (await spaceOf(ben.tab, gus.space.tag).openComments(gus.copy.note)).answer(thread, "Yes");
+  await idle(ben, gus);
+  await gus.tab.app.setOffline(true);
+  await append(gus, gus.copy, "Unsent");
+  await (await sharingOf(ana, plan)).revokeLink(gus.space.tag);
+  await edit(ana, plan, (now) => [paragraph("Dig in secret"), ...now]);
+  await untilClosed(ana);
+
+  const [own, twice, long, ...more] = await threadsAt(ana, plan);
+  expect([own, twice, more]).toEqual([
+    ["Between ourselves"],
+    [via("Gus", "Twice?"), via("Ben", "Yes")],
+    [],
+  ]);
+  expect(long?.map((part) => part.slice(via("Gus", "").length)).join("")).toBe(longest);
+  const marks = await inDoc(ana, plan, (doc) =>
+    Array.from(commentMarks(doc).values(), ({ place: kept, isResolved }) => {
+      const [from, to] = [kept?.from, kept?.to].map(
+        (at) =>
+          at && Y.createAbsolutePositionFromRelativePosition(Y.decodeRelativePosition(at), doc),
+      );
+      return [String(from?.type.toJSON()), from?.index, to?.index, isResolved];
+    }),
+  );
+  expect(marks).toEqual([["Dig again", 0, 3, true]]);
+
+  await gus.tab.app.setOffline(false);
+  await untilOut(gus);
+  gus.tab.close();
+  const back = await another(gus);
+  await untilReads(back, gus.copy, "Dig", "Dig again", "Unsent");
+  await expect.poll(() => back.space.outbox.get(), eventually).toMatchObject([{ kind: "note" }]);
+  expect(await threadsAt(back, gus.copy)).toEqual([["Twice?", "Yes"], [longest]]);
+});
+
+it("what a guest sends while being removed reaches the note of a host who leaves", async () => {
+  const { ana, ben, gus, plan } = await hosting();
+  const { core } = spaceOf(ben.tab, gus.space.tag);
+  const appendMembership = core.appendMembership.bind(core);
+  vi.spyOn(core, "appendMembership").mockImplementation(async (operation, more) => {
+    if (operation.kind !== "remove" || operation.member === core.me)
+      return appendMembership(operation, more);
+    await ben.tab.app.setOffline(true);
+    await append(gus, gus.copy, "Sow");
+    await comment(gus, gus.copy, ["Done"]);
+    await idle(gus);
+    const written = await appendMembership(operation, more);
+    await core.untilApplied(written.head.to);
+    await ben.tab.app.setOffline(false);
+    return written;
+  });
+  await ben.tab.app.leave(plan.space);
+  await untilClosed(ana);
+  expect(await linesOf(ana, plan)).toEqual(["Dig", "Sow"]);
+  expect(await threadsAt(ana, plan)).toEqual([[via("Gus", "Done")]]);
+});
+
+it.each(["returns", "is lost"])(
+  "comments reach a trashed note once if one of two devices stops halfway and %s",
+  async (fate) => {
+    const { ana, ben, gus, plan } = await hosting();
+    const phone = await alsoOn(world, ben);
+    await untilHas(phone.tab, gus.space);
+    await comment(gus, gus.copy, ["Why?", "And when?"]);
+    await idle(ben, phone, gus);
+    const replicaOf = ({ tab }: Person) => spaceOf(tab, gus.space.tag).core.replica;
+    // The device that stops would lose an election.
+    const [other, stopping] = replicaOf(ben) < replicaOf(phone) ? [ben, phone] : [phone, ben];
+    other.tab.close();
+    const { core } = stopping.space;
+    const write = core.append.bind(core);
+    let hasStopped = false;
+    vi.spyOn(core, "append").mockImplementation(async (document, ...rest) => {
+      if (document !== commentsOn(core.device.suite, plan.note)) return write(document, ...rest);
+      await stopping.tab.app.setOffline(true);
+      await write(document, ...rest);
+      stopping.tab.die();
+      hasStopped = true;
+      throw new Error("stopped");
+    });
+    await ana.space.trashNote(plan.note, true);
+    await vi.waitUntil(() => hasStopped, eventually);
+    if (fate === "is lost") world.aheadMs = 25 * 3_600_000;
+    await idle(ana, await another(other));
+    if (fate === "returns") {
+      const back = await another(stopping);
+      await back.tab.app.setOffline(false);
+      await idle(ana, back);
+    }
+    await untilClosed(ana);
+    expect(await threadsAt(ana, plan)).toEqual([[via("Gus", "Why?"), via("Gus", "And when?")]]);
+  },
+);
+
+it("a host who can no longer edit gets the guests' edits and comments as a private note", async () => {
   const { ana, ben, gus, plan, link } = await hosting();
   const hal = await visit(link, "Hal");
   await ben.tab.app.setOffline(true);
@@ -187,8 +339,9 @@ it("edits that a revocation overtakes become a private note of the host", async 
   await append(hal, hal.copy, "Reap");
   const seeds = await attach(hal, hal.copy, "Seeds");
   await expect.poll(() => fileText(gus, gus.copy, seeds), eventually).toBe("Seeds");
-  await (await sharingOf(ben, plan)).revokeLink(gus.space.tag);
-  await idle(gus, hal);
+  await comment(hal, hal.copy, ["Done"]);
+  await ana.space.removeMember(ben.space.core.me);
+  await idle(ana, gus, hal);
   await ben.tab.app.setOffline(false);
   const { kind, space } = await vi.waitUntil(() => ben.space.audiences.get()[1], eventually);
   const { id, title } = await vi.waitUntil(() => space.notes.get()[0], eventually);
@@ -196,13 +349,18 @@ it("edits that a revocation overtakes become a private note of the host", async 
   expect([kind, title]).toEqual(["me", "Plan (guest edits)"]);
   await untilReads(ben, kept, "Dig", "Sow", "Reap");
   expect(await fileText(ben, kept, seeds)).toBe("Seeds");
+  await expect.poll(() => threadsAt(ben, kept), eventually).toEqual([[via("Hal", "Done")]]);
   expect(await linesOf(ana, plan)).toEqual(["Dig"]);
 });
 
 it("a host who leaves merges the last edits, and has no link after rejoining", async () => {
   const { ana, ben, gus, plan } = await hosting();
+  await comment(gus, gus.copy, ["Why?"]);
+  await idle(ben, gus);
   await ben.tab.app.setOffline(true);
   await append(ben, gus.copy, "Sow");
+  const { sync } = spaceOf(ben.tab, gus.space.tag);
+  await expect.poll(() => sync.get().network.kind, eventually).not.toBe("connected");
   await ben.tab.app.leave(ben.space.tag);
   await ben.tab.app.setOffline(false);
   await untilReads(ana, plan, "Dig", "Sow");
@@ -210,6 +368,7 @@ it("a host who leaves merges the last edits, and has no link after rejoining", a
     .poll(() => [ben.tab.app.space(plan.space), ana.space.members.get().length], eventually)
     .toEqual([undefined, 1]);
   await idle(ana, ben);
+  expect(await threadsAt(ana, plan)).toEqual([[via("Gus", "Why?")]]);
   await joined(ben.tab, await inviteFrom(ana.space));
   await expect.poll(() => ana.space.members.get().length, eventually).toBe(2);
   const { links, closingLinks } = await sharingOf(ana, plan);

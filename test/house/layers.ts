@@ -14,8 +14,8 @@ const order: readonly string[] = [
   ...within(
     "client/src/runtime",
     `api crypto core messages search catalog backfill invites relays devices members outbox peers files receipts
-     bridge notes comments history mentions tasks unread push chat moderation erasure conversations keys audiences lock backup export
-     import spaces leader compose`,
+     bridge notes comments history mentions tasks unread push chat moderation erasure conversations keys lock backup export
+     import audiences spaces leader compose`,
   ),
   ...within("client/src", "node sdk ui"),
   ...within(

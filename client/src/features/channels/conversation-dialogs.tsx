@@ -2,6 +2,7 @@
 import { useState } from "react";
 import type { MemberId, SpaceTag } from "@skein/shared/id/id.ts";
 import { useSpace, useWays } from "../common/app-context.ts";
+import { OfflineHostWarning } from "../common/offline-host-warning.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { useMaybeObservable, useObservable } from "../../ui/observable.ts";
@@ -139,6 +140,7 @@ export function LeaveDialog({
           </p>
         )}
         {noteCount > 0 && <p>You will also lose its {counted(noteCount, "note")}.</p>}
+        {noteCount > 0 && <OfflineHostWarning />}
         {awaited !== undefined && <p className="field-problem">{awaited}</p>}
         {failed && (
           <p className="field-problem">That could not be saved on this device. Please try again.</p>

@@ -1,6 +1,7 @@
 /** Parting with a space: on this device alone, or on all of this person's, with what each does and cannot do. */
 import { useState } from "react";
 import { useSpace, useWays } from "../common/app-context.ts";
+import { OfflineHostWarning } from "../common/offline-host-warning.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { counted } from "../../model/text/list-words.ts";
@@ -102,6 +103,7 @@ export function LeaveSpaceDialog({ onClose }: { readonly onClose: () => void }) 
               {mustHandOver &&
                 " You are the primary owner. Before you leave, open Members and make another owner the primary owner."}
             </p>
+            <OfflineHostWarning />
           </div>
           <Button
             look="danger"

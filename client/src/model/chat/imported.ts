@@ -2,15 +2,21 @@
 
 export type ChatSource = "Slack" | "Telegram" | "WhatsApp";
 
-export const importedHeader = (author: string, source: ChatSource): string =>
+const boldName = (author: string, fallback: string): string =>
   `**${
     author
       .replaceAll(/[\s*`]+/gu, " ")
       .slice(0, 100)
       .toWellFormed()
-      .trim() || source
-  }** (imported from ${source})`;
+      .trim() || fallback
+  }**`;
+
+export const importedHeader = (author: string, source: ChatSource): string =>
+  `${boldName(author, source)} (imported from ${source})`;
+
+export const guestHeader = (author: string): string =>
+  `${boldName(author, "Guest")} (via guest link)`;
 
 /** Such a message notifies nobody. */
 export const isImported = (text: string): boolean =>
-  /^\*\*[^*\n]+\*\* \(imported from \w+\)(?:\n|$)/u.test(text);
+  /^\*\*[^*\n]+\*\* \((?:imported from \w+|via guest link)\)(?:\n|$)/u.test(text);

@@ -16,12 +16,21 @@ interface JobOptions {
   readonly target: NoteSpace;
   /** Subscribes to all that the task depends on. Returns the functions that unsubscribe. */
   readonly watch: (onChange: () => void) => readonly (() => void)[];
+  /** Whether this device runs the task even if it is not elected. */
+  readonly isClaimed?: () => boolean;
   /** False to be run again later. */
   readonly run: () => Promise<boolean>;
 }
 
 /** Returns a function that stops it. */
-export function startCopyJob({ status, source, target, watch, run }: JobOptions): () => void {
+export function startCopyJob({
+  status,
+  source,
+  target,
+  watch,
+  isClaimed,
+  run,
+}: JobOptions): () => void {
   const { device } = target.core;
   const subject = `copying notes ${target.tag}`;
   let [isDue, isStopped, waitMs] = [true, false, retryMs.first];
@@ -32,7 +41,7 @@ export function startCopyJob({ status, source, target, watch, run }: JobOptions)
     // A removed member never catches up, but still has links to close.
     (source.isRemoved.get() || isCurrent(status.get(), source)) &&
     isCurrent(status.get(), target) &&
-    isElected(status.get(), target);
+    (isClaimed?.() === true || isElected(status.get(), target));
   const task = Soon.serial(runAfterMs, async () => {
     if (!mayRun()) return;
     isDue = false;

@@ -10,19 +10,29 @@ import { NoteFiles } from "../files/note-files.ts";
 import { copyFiles, fileNamesIn } from "./copy-files.ts";
 import { awaitsOtherHalf, countMerge } from "./merge-counts.ts";
 import { copyOrigin, withNote, withPair } from "./note-pair.ts";
-import type { NoteRef, NoteSpace, NoteSpaces } from "./note-ref.ts";
+import { type NoteRef, type NoteSpace, type NoteSpaces, parentOf } from "./note-ref.ts";
+import { readThreads } from "../export/comments.ts";
+import { copyGuestComments } from "./guest-comments.ts";
+import type { LinkRecord } from "./records.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { onlyMe } from "../conversations/only-me.ts";
 
 /** Characters to which guests can grow a note. Beyond it their edits stay in the copy. */
 const sizeMax = 4_000_000;
 
-/** False if it has to run again. The last run waits for no other device. */
+interface SyncOptions {
+  /** The link has ended, so nothing goes to the guests. */
+  readonly isLast?: boolean;
+  /** Waits neither for another device nor for missing files. */
+  readonly isForced?: boolean;
+}
+
+/** False if it has to run again. */
 export async function syncGuestCopy(
   source: NoteRef,
   space: NoteSpace,
   role: GuestRole,
-  { isLast = false } = {},
+  { isLast = false, isForced = false }: SyncOptions = {},
 ): Promise<boolean> {
   const target = { space, note: guestNoteId(space.tag) };
   const redaction = new GuestRedaction(space.core.device.suite, source.note + space.tag);
@@ -32,7 +42,8 @@ export async function syncGuestCopy(
       copy.text.put(redaction.hide(note.text.content), copyOrigin);
       return note.text.content;
     }
-    const mustWait = (): boolean => !isLast && awaitsOtherHalf(space.core, target.note, note, copy);
+    const mustWait = (): boolean =>
+      !isForced && awaitsOtherHalf(space.core, target.note, note, copy);
     if (mustWait()) return undefined;
     const base = copy.base(target.note) ?? copy.createBase(target.note);
     const [before, theirs] = [base.content, copy.text.content];
@@ -51,6 +62,7 @@ export async function syncGuestCopy(
         countMerge(space.core, target.note, copy);
       }
     }
+    if (isLast) return note.text.content;
     const mine = redaction.hide(note.text.content);
     const merged = form.allow(
       merge(base.content, mine, copy.text.content),
@@ -66,6 +78,7 @@ export async function syncGuestCopy(
     return note.text.content;
   });
   if (content === undefined) return false;
+  if (isLast) return (await copyFiles(target, source, content)) || isForced;
   const [row, listed] = [
     source.space.tree.get().get(source.note),
     space.tree.get().get(target.note),
@@ -76,28 +89,57 @@ export async function syncGuestCopy(
 }
 
 /**
- * Saves a copy with unmerged edits among the host's private notes. They stay out of the note itself,
- * because a guest can have made them after the revocation.
+ * Brings the edits and comments of an ended link into its note. What the note cannot take becomes
+ * a private note of the host. False if it has to run again.
  */
-export async function keepGuestEdits(held: NoteSpaces, guests: NoteSpace): Promise<void> {
+export async function keepGuestWork(
+  held: NoteSpaces,
+  space: NoteSpace,
+  guests: NoteSpace,
+  { created }: LinkRecord,
+  isForced: boolean,
+): Promise<boolean> {
+  await space.catalog.catchUp();
+  if (created === undefined || space.deletedNotes.get().has(created.note)) return true;
   const from = { space: guests, note: guestNoteId(guests.tag) };
-  const hasEdits = await withNote(
-    from,
-    (copy) => !isSame(copy.base(from.note)?.content ?? [], copy.text.content),
-  );
-  const space = hasEdits && guests.within && held.space(await onlyMe(held, guests.within));
-  if (!space) return;
+  const source = { space, note: created.note };
+  const isEditable = created.role === "editor";
+  const mayWrite =
+    created.host === space.core.me && space.core.mayWrite && !parentOf(held, space).isRemoved.get();
+  if (mayWrite) {
+    if (isEditable && !(await syncGuestCopy(source, guests, "editor", { isLast: true, isForced })))
+      return false;
+    await copyGuestComments(from, source);
+  }
+  const hasEdits =
+    isEditable &&
+    (await withNote(
+      from,
+      (copy) => !isSame(copy.base(from.note)?.content ?? [], copy.text.content),
+    ));
+  const hasComments = !mayWrite && (await readThreads(guests.core, from.note)).size > 0;
+  const kept = (hasEdits || hasComments) && (await savePrivately(held, from));
+  if (kept && hasComments) await copyGuestComments(from, kept);
+  return true;
+}
+
+async function savePrivately(held: NoteSpaces, from: NoteRef): Promise<NoteRef | undefined> {
+  const guests = from.space;
+  const space = guests.within && held.space(await onlyMe(held, guests.within));
+  if (!space) return undefined;
   // The same on every attempt.
   const to = { space, note: guests.tag.slice(16, 32) as DocumentId };
   await space.core.ready;
   await space.catalog.catchUp();
-  if (space.tree.get().get(to.note) ?? space.deletedNotes.get().has(to.note)) return;
+  if (space.deletedNotes.get().has(to.note)) return undefined;
+  if (space.tree.get().get(to.note)) return to;
   await withPair(from, to, async ({ text: { content } }, kept) => {
     await copyFiles(from, to, content);
     kept.text.put(content, copyOrigin);
     await kept.commit();
     await space.catalog.createNotes([{ id: to.note, title: `${guests.name.get()} (guest edits)` }]);
   });
+  return to;
 }
 
 /** A guest must not obtain another file of the space by putting its name into the note. */

@@ -9,14 +9,20 @@ import { changeMember } from "../keys/key-change.ts";
 import { type NoteRef, type NoteSpace, type NoteSpaces, parentOf } from "./note-ref.ts";
 import {
   type LinkRecord,
+  readCloser,
   readRecords,
   recordClosed,
+  recordCloser,
   recordLink,
   untilReadable,
+  watchDocument,
 } from "./records.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
 
 const connectMsMax = 20_000;
+const closeMsMax = 20_000;
+/** How long a closing link waits for entries and files that may never become readable. */
+const patienceMs = 60_000;
 const nameCharactersMax = 60;
 
 export async function createGuestLink(
@@ -72,8 +78,53 @@ const untilConnected = ({ sync }: NoteSpace): Promise<void> =>
     });
   });
 
-/** Revokes the invites and removes all guests with one key rotation. Does nothing the second time. */
-export async function dismissGuests(space: NoteSpace): Promise<void> {
+const linkOf = async (source: NoteSpace, guests: NoteSpace): Promise<LinkRecord | undefined> =>
+  (await readRecords(source.core)).links.find(({ space }) => space === guests.tag);
+
+/** Takes the next step in ending a link, on a device that is in sync. False if there are more. */
+export async function closeLink(
+  held: NoteSpaces,
+  source: NoteSpace,
+  guests: NoteSpace,
+): Promise<boolean> {
+  const { core } = guests;
+  const closer = await readCloser(core);
+  if (closer === undefined) await recordCloser(core);
+  // Guests can write until the relay has the new keys, so the device has to sync again after that.
+  if ((await dismissGuests(guests)) || closer === undefined) return false;
+  const { ahead, undelivered } = core.record.get();
+  if ((ahead ?? undelivered) !== undefined) return false;
+  const link = await linkOf(source, guests);
+  if (link?.isClosed === false) {
+    const { network, coming } = guests.sync.get();
+    if (!closer.isThisDevice || network.kind !== "connected" || coming > 0) return false;
+    const isOverdue = closer.ageMs > patienceMs;
+    if (!(await acceptLastEntries(guests, isOverdue))) return false;
+    const { keepGuestWork } = await import("./guest-copy.ts");
+    if (!(await keepGuestWork(held, source, guests, link, isOverdue))) return false;
+    // A download can have been cut short.
+    if (guests.sync.get().network.kind !== "connected") return false;
+    await recordClosed(source.core, guests.tag);
+  }
+  await held.part(guests.tag, "leave");
+  return true;
+}
+
+/** Entries that crossed their author's removal were shown as sent, but count only if the host names them. */
+async function acceptLastEntries({ core }: NoteSpace, isOverdue: boolean): Promise<boolean> {
+  const logs = (await core.device.store.heads(core.tag))
+    .filter(({ replica }) => (core.memberOf(replica) ?? core.me) !== core.me)
+    .filter(({ replica, to }) => to > (core.vector.get().get(replica) ?? 0))
+    .map(({ replica, to }) => ({ replica, seq: to }));
+  const { reach } = core.membership.get();
+  if (logs.every(({ replica, seq }) => seq <= (reach.get(replica) ?? seq)))
+    return logs.length === 0 || isOverdue;
+  await core.appendMembership({ kind: "seen", logs });
+  return false;
+}
+
+/** Revokes the invites and removes all guests with one key rotation. False if that was done before. */
+async function dismissGuests(space: NoteSpace): Promise<boolean> {
   const { core } = space;
   const invites = space.invites.get().filter(({ revoked }) => !revoked);
   for (const { id } of invites) {
@@ -84,45 +135,61 @@ export async function dismissGuests(space: NoteSpace): Promise<void> {
   for (const { id } of others) await core.appendMembership({ kind: "remove", member: id, cut: [] });
   await untilReadable(core);
   // Someone can have fetched the keys without joining.
-  if (last !== undefined || invites.length > 0)
-    await changeMember(core, last && { kind: "remove", member: last.id, cut: [] }, true);
+  const hasRotated =
+    (last !== undefined || invites.length > 0) &&
+    (await changeMember(core, last && { kind: "remove", member: last.id, cut: [] }, true));
   await untilReadable(core);
+  return hasRotated;
 }
 
 /** Before the user leaves a space or conversation: nobody could close their links afterwards. */
 export async function dismissGuestsOf(held: NoteSpaces, leaving: SpaceTag): Promise<void> {
   await held.whole;
-  const links = new Map<SpaceTag, { readonly source: NoteSpace; readonly link: LinkRecord }>();
+  const sources = new Map<SpaceTag, NoteSpace>();
   const all = held.all.get();
   if (!all.some(({ core }) => hostsGuests(core))) return;
   for (const source of all) {
     if (hostsGuests(source.core) || (source.tag !== leaving && source.within !== leaving)) continue;
     for (const link of (await readRecords(source.core)).links)
-      if (link.created?.host === source.core.me) links.set(link.space, { source, link });
+      if (link.created?.host === source.core.me) sources.set(link.space, source);
   }
   const hosted = all
     .filter((space) => hostsGuests(space.core) && space.core.record.get().left === undefined)
-    .filter(({ within, tag }) => within === leaving || links.has(tag));
-  for (const space of hosted) {
-    const { source, link } = links.get(space.tag) ?? {};
-    if (source && link) await mergeLastEdits(source, space, link);
-    await dismissGuests(space);
-    if (source) await recordClosed(source.core, space.tag);
-    await held.part(space.tag, "leave");
-  }
+    .filter(({ within, tag }) => within === leaving || sources.has(tag));
+  await Promise.all(hosted.map((guests) => closeNow(held, sources.get(guests.tag), guests)));
 }
 
-async function mergeLastEdits(
-  space: NoteSpace,
+/** Leaves it to `closeLink` if possible. Otherwise it keeps what this device has received. */
+async function closeNow(
+  held: NoteSpaces,
+  source: NoteSpace | undefined,
   guests: NoteSpace,
-  { by, grant }: LinkRecord,
 ): Promise<void> {
-  if (grant?.role !== "editor" || by !== space.core.me || !space.core.mayWrite) return;
-  if (!space.notes.get().some(({ id, trashed }) => id === grant.note && !trashed)) return;
-  const { syncGuestCopy } = await import("./guest-copy.ts");
-  await syncGuestCopy({ space, note: grant.note }, guests, grant.role, { isLast: true }).catch(
-    (error: unknown) => {
+  if (source?.core.mayWrite) {
+    await recordLink(source.core, guests.tag, undefined);
+    if (guests.sync.get().network.kind === "connected") await untilClosed(source, guests);
+    const link = await linkOf(source, guests);
+    if (link?.isClosed !== false) return held.part(guests.tag, "leave");
+    const { keepGuestWork } = await import("./guest-copy.ts");
+    await keepGuestWork(held, source, guests, link, true).catch((error: unknown) => {
       if (!(error instanceof SharingRefused)) throw error;
-    },
-  );
+    });
+  }
+  await dismissGuests(guests);
+  if (source) await recordClosed(source.core, guests.tag);
+  await held.part(guests.tag, "leave");
+}
+
+async function untilClosed(source: NoteSpace, guests: NoteSpace): Promise<void> {
+  const { promise, resolve, reject } = Promise.withResolvers<void>();
+  const check = (): void => {
+    linkOf(source, guests).then((link) => link?.isClosed === true && resolve(), reject);
+  };
+  const timer = setTimeout(resolve, closeMsMax);
+  const stop = watchDocument(source.core, source.core.documents.settings, check);
+  check();
+  await promise.finally(() => {
+    clearTimeout(timer);
+    stop();
+  });
 }

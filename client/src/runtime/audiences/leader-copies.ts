@@ -1,12 +1,12 @@
 /** In the leader tab, keeps a job running for each of the user's guest links and moved notes. */
 import { guestNoteId } from "../../model/note/derived-ids.ts";
-import { derived, type Observable, Soon } from "../../platform/observable.ts";
+import { Cell, derived, type Observable, Soon } from "../../platform/observable.ts";
 import type { Device } from "../core/device.ts";
 import { hostsGuests } from "../core/hidden-spaces.ts";
 import { trackTask } from "../core/pending-work.ts";
 import type { LeaderStatus } from "../core/status.ts";
 import { startCopyJob } from "./copy-job.ts";
-import { dismissGuests } from "./guest-links.ts";
+import { closeLink } from "./guest-links.ts";
 import { forwardLateEdits } from "./late-edits.ts";
 import {
   findOriginal,
@@ -18,8 +18,8 @@ import {
 import {
   type LinkRecord,
   type MoveRecord,
+  readCloser,
   readRecords,
-  recordClosed,
   recordLink,
   type Records,
   watchDocument,
@@ -125,11 +125,24 @@ export class LeaderCopies {
     });
   }
 
-  #serve(space: NoteSpace, target: NoteSpace, { grant, created }: LinkRecord): Stop {
+  #serve(space: NoteSpace, target: NoteSpace, { grant }: LinkRecord): Stop {
     const parent = parentOf(this.#held, space);
+    const isCloser = new Cell(false);
+    const readClaim = (): void => {
+      // The job reports a database that cannot be read.
+      readCloser(target.core).then(
+        (closer) => isCloser.set(closer?.isThisDevice === true),
+        () => {},
+      );
+    };
+    readClaim();
     return startCopyJob({
       ...{ status: this.#status, source: space, target },
+      isClaimed: () => isCloser.get(),
       watch: (onChange) => [
+        watchDocument(target.core, target.core.documents.settings, readClaim),
+        watchDocument(target.core, target.core.documents.membership, onChange),
+        isCloser.subscribe(onChange),
         ...[space, parent, target].map(({ core }) => core.record.subscribe(onChange)),
         ...(grant === undefined
           ? []
@@ -141,7 +154,8 @@ export class LeaderCopies {
       ],
       run: async () => {
         if (target.core.record.get().left !== undefined || !target.core.mayWrite) return true;
-        if (grant === undefined || !space.core.mayWrite) return this.#close(space, target, created);
+        if (grant === undefined || !space.core.mayWrite)
+          return closeLink(this.#held, space, target);
         await space.catalog.catchUp();
         const tree = space.tree.get();
         if (
@@ -160,23 +174,6 @@ export class LeaderCopies {
         return syncGuestCopy({ space, note: grant.note }, target, grant.role);
       },
     });
-  }
-
-  async #close(
-    space: NoteSpace,
-    target: NoteSpace,
-    created: LinkRecord["created"],
-  ): Promise<boolean> {
-    await dismissGuests(target);
-    const { ahead, undelivered } = target.core.record.get();
-    // The record changes when the relay has the new keys, which runs the job again.
-    if ((ahead ?? undelivered) !== undefined) return true;
-    await recordClosed(space.core, target.tag);
-    await space.catalog.catchUp();
-    if (created?.role === "editor" && !space.deletedNotes.get().has(created.note))
-      await (await import("./guest-copy.ts")).keepGuestEdits(this.#held, target);
-    await this.#held.part(target.tag, "leave");
-    return true;
   }
 }
 

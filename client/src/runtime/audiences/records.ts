@@ -35,6 +35,8 @@ export interface Records {
 /** So many fit into a setting. */
 const logsMax = 350;
 const appliedMsMax = 10_000;
+/** After this, a device that has not finished closing a link counts as lost. */
+const claimMsMax = 24 * 3_600_000;
 
 export async function readRecords(core: SpaceCore): Promise<Records> {
   await core.ready;
@@ -86,6 +88,31 @@ export async function recordClosed(core: SpaceCore, space: SpaceTag): Promise<vo
   if (core.mayWrite && link?.created?.host === core.me && !link.isClosed)
     await write(core, `guest/${space}`, "closed");
 }
+
+/** The device that finishes a revoked link: the user's first one with an unexpired claim in the guest space. */
+export async function readCloser(
+  core: SpaceCore,
+): Promise<{ readonly isThisDevice: boolean; readonly ageMs: number } | undefined> {
+  await core.ready;
+  const operations = await core.device.models.operations(core.tag, core.documents.settings);
+  for (const operation of operations.toSorted(compareStamps)) {
+    const [setting, { replica }] = [understandSetting(operation), operation.id];
+    if (
+      setting.kind !== "known" ||
+      setting.op.key !== "closer" ||
+      core.memberOf(replica) !== core.me
+    )
+      continue;
+    const ageMs = Math.abs(
+      core.device.env.clock.now() - Number(new TextDecoder().decode(setting.op.value)),
+    );
+    if (ageMs < claimMsMax) return { isThisDevice: core.signerOf(replica) === core.replica, ageMs };
+  }
+  return undefined;
+}
+
+export const recordCloser = (core: SpaceCore): Promise<void> =>
+  write(core, "closer", String(core.device.env.clock.now()));
 
 async function write(core: SpaceCore, key: string, text: string): Promise<void> {
   const value = new TextEncoder().encode(text);

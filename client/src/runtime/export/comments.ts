@@ -22,6 +22,22 @@ export async function readComments(
   note: DocumentId,
   marks: ReadonlyMap<string, CommentMark>,
 ): Promise<readonly SavedComment[]> {
+  const threads = await readThreads(core, note);
+  return [...threads].map(([name, messages]) => {
+    const { place, isResolved = false } = marks.get(name) ?? {};
+    return {
+      ...(place && { about: place.quote }),
+      ...(isResolved && { resolved: true }),
+      messages,
+    };
+  });
+}
+
+/** The same messages, by the name of their thread. */
+export async function readThreads(
+  core: SpaceCore,
+  note: DocumentId,
+): Promise<ReadonlyMap<string, readonly SavedMessage[]>> {
   const { device, tag } = core;
   const channel = commentsOn(device.suite, note);
   const pages: (readonly AmendedMessage[])[] = [];
@@ -53,14 +69,7 @@ export async function readComments(
     });
     threads.set(beginning, thread);
   }
-  return [...threads].map(([name, messages]) => {
-    const { place, isResolved = false } = marks.get(name) ?? {};
-    return {
-      ...(place && { about: place.quote }),
-      ...(isResolved && { resolved: true }),
-      messages,
-    };
-  });
+  return threads;
 }
 
 /** @param names whom `@` may mention. */

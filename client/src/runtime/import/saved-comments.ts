@@ -6,7 +6,6 @@ import * as Y from "yjs";
 import { encodeAmendment } from "@skein/shared/chat/amendment.ts";
 import { draftPost } from "@skein/shared/chat/post.ts";
 import type { RawOperation, Stamp } from "@skein/shared/crdt/crdt.ts";
-import type { WrittenEntry } from "@skein/shared/device/writer.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import {
   type CommentPlace,
@@ -27,6 +26,8 @@ export interface CommentsToSay {
   readonly notes: ReadonlyMap<string, DocumentId>;
   /** Writes before others' words who said them. */
   readonly namesAuthors: boolean;
+  /** Finds a comment that an interrupted attempt wrote, so that it is not written again. */
+  readonly findWritten?: (timeMs: number, text: string) => Stamp | undefined;
 }
 
 /** What the text of the note is to know of a comment. */
@@ -40,30 +41,35 @@ export interface SaidComment {
 export async function sayComments(
   core: SpaceCore,
   note: DocumentId,
-  { comments, notes, namesAuthors }: CommentsToSay,
+  { comments, notes, namesAuthors, findWritten }: CommentsToSay,
 ): Promise<readonly SaidComment[]> {
   const channel = commentsOn(core.device.suite, note);
   const mine = core.nameOf(core.me);
   const say = async (
     { at, author, text }: SavedMessage,
     answered?: Stamp,
-  ): Promise<WrittenEntry | undefined> => {
+  ): Promise<Stamp | undefined> => {
     const said = movedNotes(text, notes);
     const isForeign = namesAuthors && author !== "" && author !== mine;
     const timeMs = timeOf(at);
+    const found = findWritten?.(timeMs, said);
+    if (found !== undefined) return found;
     const post = postOf(isForeign ? `${author}: ${said}` : said, timeMs) ?? postOf(said, timeMs);
     if (post === undefined) return undefined;
     const answer = answered && encodeAmendment({ kind: "answer", message: answered });
-    return core.append(channel, () => (answer ? [post, answer] : [post]), { shares: true });
+    const { head, index, lamport } = await core.append(
+      channel,
+      () => (answer ? [post, answer] : [post]),
+      { shares: true },
+    );
+    return { id: { replica: core.signerOf(head.replica), seq: head.to, index }, lamport };
   };
   const threads = await Promise.all(
     comments.map(async ({ about, resolved, messages: [first, ...answers] }) => {
       const written = first && (await say(first));
       if (written === undefined) return [];
-      const { head, index, lamport } = written;
-      const id = { replica: core.signerOf(head.replica), seq: head.to, index };
-      await Promise.all(answers.map((answer) => say(answer, { id, lamport })));
-      return [{ name: nameOfStamp({ id, lamport }), about, isResolved: resolved === true }];
+      await Promise.all(answers.map((answer) => say(answer, written)));
+      return [{ name: nameOfStamp(written), about, isResolved: resolved === true }];
     }),
   );
   return threads.flat();
@@ -104,14 +110,14 @@ function placeOf(content: Y.XmlFragment, quote: string): CommentPlace {
   return { from: start, to: start, quote };
 }
 
-function* textsIn(type: Y.XmlFragment): Generator<Y.XmlText> {
+export function* textsIn(type: Y.XmlFragment): Generator<Y.XmlText> {
   for (const child of type.toArray() as unknown[]) {
     if (child instanceof Y.XmlText) yield child;
     else if (child instanceof Y.XmlElement) yield* textsIn(child as Y.XmlFragment);
   }
 }
 
-const wordsOf = (text: Y.XmlText): string =>
+export const wordsOf = (text: Y.XmlText): string =>
   (text.toDelta() as readonly { readonly insert: unknown }[])
     .map(({ insert }) => (typeof insert === "string" ? insert : "\uFFFC"))
     .join("");

@@ -35,7 +35,7 @@ export function GuestLinks({ sharing }: { readonly sharing: NoteSharing }): Reac
       <h3 className="panel-heading">Guests</h3>
       <p className="field-hint">
         {mayCreate
-          ? "Anyone with a link sees your name and this note’s title, text and files, now and as they change. They see no earlier history, comments, other notes, member list or chat. Changes sync while one of your devices is online."
+          ? "Anyone with a link sees your name and this note’s title, text and files, now and as they change. They see no earlier history, comments, other notes, member list or chat. Changes sync while one of your devices is online. Their comments are added to this note when the link ends."
           : "Only members who can invite to this space can create guest links."}
       </p>
       {links.map((link) => (
@@ -78,9 +78,10 @@ function LinkRow({
   const held = app.space(link.space);
   const own = held?.within === undefined ? undefined : held;
   const url = useMaybeObservable(own?.invites)?.find((invite) => invite.url)?.url;
-  const guests = useMaybeObservable(own?.members)?.flatMap(({ name, isMe }) =>
-    isMe ? [] : [name],
-  );
+  const members = useMaybeObservable(own?.members) ?? [];
+  // The list includes the host once it has loaded.
+  const guests =
+    members.length === 0 ? undefined : members.flatMap(({ name, isMe }) => (isMe ? [] : [name]));
   const label = `Link to ${verbs[link.role]}`;
   const hint =
     guests && (guests.length === 0 ? "No guests yet." : `Used by ${namesInWords(guests, 10)}.`);
@@ -88,7 +89,7 @@ function LinkRow({
     sharing.revokeLink(link.space).then(
       () =>
         tell(
-          `The link stops working when ${own ? "this device" : link.creator} is online. Guests keep what they have received.${link.role === "editor" ? ` Edits that have not reached the note go to ${own ? "your" : `${link.creator}’s`} private notes.` : ""}`,
+          `The link stops working when ${own ? "this device" : link.creator} is online. Guests keep what they have received.${link.role === "editor" ? " The edits and comments they send until then are added to this note." : ""}`,
         ),
       (error: unknown) => tell(problemOf(error)),
     );

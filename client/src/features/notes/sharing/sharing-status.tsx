@@ -41,6 +41,23 @@ export function AudienceButton({ note }: NoteProps): ReactNode {
   );
 }
 
+function LinkEnded({ note }: NoteProps): ReactNode {
+  const { show } = useWays();
+  const hasUnsent = useObservable(useSpace().outbox).length > 0;
+  return (
+    <div className="note-news">
+      <span>
+        {hasUnsent
+          ? "This link ended before your last changes were sent. They are only in this copy."
+          : "This link has ended. You can still read and save this copy."}
+      </span>
+      <Button size="small" onPress={() => show({ kind: "save note", note, isShown: true })}>
+        Save or copy
+      </Button>
+    </div>
+  );
+}
+
 export function MoveNews({ note }: NoteProps): ReactNode {
   const { go } = useWays();
   const { within, isRemoved } = useSpace();
@@ -52,12 +69,12 @@ export function MoveNews({ note }: NoteProps): ReactNode {
     sharing?.settle(answer).catch((error: unknown) => tell(problemOf(error)));
   };
   if (useIsGuestSpace()) {
-    if (isRevoked) return null;
+    if (isRevoked) return <LinkEnded note={note} />;
     return (
       <p className="note-news">
         {within === undefined
-          ? "You are a guest. This copy syncs with the original while the person who shared it has Skein open."
-          : "This is the copy that guests see. They can read its comments."}
+          ? "You are a guest. This copy syncs with the original while the person who shared it has Skein open. Comments are added to the original when the link ends."
+          : "This is the copy that guests see. They can read its comments, which are added to the original when the link ends."}
       </p>
     );
   }

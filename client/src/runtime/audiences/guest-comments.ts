@@ -1,0 +1,52 @@
+/** Copies the comments on a guest copy to a note of its host. Nothing goes the other way. */
+import { commentMarks, placeComment, resolveComment } from "@skein/shared/note/comment-places.ts";
+import { commentsOn } from "@skein/shared/note/comments-channel.ts";
+import { limits } from "@skein/shared/protocol/limits.ts";
+import { guestHeader } from "../../model/chat/imported.ts";
+import type { SavedMessage } from "../../model/export/space-file.ts";
+import { readThreads } from "../export/comments.ts";
+import { earlierMessages } from "../import/earlier-messages.ts";
+import { sayComments } from "../import/saved-comments.ts";
+import { anchorMapper } from "./map-anchors.ts";
+import { withPair } from "./note-pair.ts";
+import type { NoteRef } from "./note-ref.ts";
+
+/** A repeated call writes only what is missing. */
+export async function copyGuestComments(from: NoteRef, to: NoteRef): Promise<void> {
+  const threads = await readThreads(from.space.core, from.note);
+  if (threads.size === 0) return;
+  const { core } = to.space;
+  await withPair(to, from, async (note, copy) => {
+    const channel = commentsOn(core.device.suite, to.note);
+    const earlier = await earlierMessages(core, channel, new AbortController().signal);
+    const written = Map.groupBy(
+      earlier.filter(({ isOwn }) => isOwn),
+      ({ timeMs, text }) => `${timeMs} ${text}`,
+    );
+    const [marks, kept] = [commentMarks(copy.doc), commentMarks(note.doc)];
+    const marked = [];
+    for (const [name, messages] of threads) {
+      const [said] = await sayComments(core, to.note, {
+        comments: [{ messages: messages.flatMap(attributed) }],
+        notes: new Map(),
+        namesAuthors: false,
+        findWritten: (timeMs, text) => written.get(`${timeMs} ${text}`)?.shift()?.stamp,
+      });
+      if (said && !kept.has(said.name)) marked.push({ name: said.name, ...marks.get(name) });
+    }
+    const mapAnchor = anchorMapper(copy.doc, note.doc);
+    for (const { name, place, isResolved } of marked) {
+      if (place) placeComment(note.doc, name, mapAnchor(place));
+      if (isResolved) resolveComment(note.doc, name, true);
+    }
+    await note.commit();
+  });
+}
+
+/** Text that no longer fits below the header continues in a reply. */
+function attributed(message: SavedMessage): SavedMessage[] {
+  const text = `${guestHeader(message.author)}\n${message.text}`;
+  const { read } = new TextEncoder().encodeInto(text, new Uint8Array(limits.postBytesMax));
+  const rest = read < text.length ? attributed({ ...message, text: text.slice(read) }) : [];
+  return [{ ...message, text: text.slice(0, read) }, ...rest];
+}
