@@ -1,4 +1,5 @@
 /** Notes for one person, a private channel, the whole space and a guest. */
+import { readFile } from "node:fs/promises";
 import { expect } from "@playwright/test";
 import { untilIdle } from "../support/idle.ts";
 import { createEditLink, moveNote, openAudience } from "./harness/audiences.ts";
@@ -39,6 +40,12 @@ const databaseOf = ({ page }: DeviceTab) =>
   });
 
 const openSpaceOf = ({ page }: DeviceTab): string => new URL(page.url()).hash.split("/")[2] ?? "";
+
+async function toggleOffline({ page, syncPill }: DeviceTab): Promise<void> {
+  await syncPill.click();
+  await page.getByRole("switch", { name: "Work offline" }).press("Space");
+  await syncPill.click();
+}
 
 test("only a note's audience holds its title, its text and its keys", async ({
   browser,
@@ -144,10 +151,31 @@ test("only a note's audience holds its title, its text and its keys", async ({
   }
   await expect(guest.members).not.toContainText("Cleopatra");
 
+  await guest.editor.press("Control+End");
+  await guest.page.keyboard.press("Control+Shift+ArrowLeft");
+  await guest.page.keyboard.press("Control+Alt+m");
+  await guest.page.getByRole("textbox", { name: "Comment on this text" }).fill("Quote me");
+  await guest.page.keyboard.press("Enter");
+  await expect(guest.page.getByRole("button", { name: "Resolve" })).toBeVisible();
+  await untilIdle(ben, guest);
+  await toggleOffline(guest);
+  await expect(guest.syncPill).toContainText(/offline/i);
+  await guest.type(" twice");
+  await expect(guest.page.getByTestId("note-level")).toHaveText("Saved on this device");
   await openAudience(ben);
   await dialog.getByRole("button", { name: "Revoke" }).click();
+  await expect(cleo.page.getByRole("complementary")).toContainText(
+    /Show in the text: Gus.*Gus \(via guest link\)\s*Quote me/,
+  );
+  await toggleOffline(guest);
   await expect(guest.page.getByText(/removed you from “Grievances”/).first()).toBeVisible();
   await expect(guest.editor).toHaveAttribute("contenteditable", "false");
+  await expect(guest.page.getByText("before your last changes were sent")).toBeVisible();
+  await expect(guest.editor).toContainText("says Gus twice");
+  await guest.page.getByRole("button", { name: "Save or copy" }).click();
+  const saving = guest.page.waitForEvent("download");
+  await guest.page.getByRole("button", { name: "Plain text" }).click();
+  expect(await readFile(await (await saving).path(), "utf8")).toContain("says Gus twice");
 });
 
 test("a narrowed note names its original, and stays private through export and import", async ({
