@@ -106,10 +106,11 @@ export function LeaveDialog({
 }: Closes & { readonly conversation: SpaceTag }) {
   const { app, go } = useWays();
   const space = useSpace();
+  const listed = useObservable(space.conversations).find((each) => each.space === conversation);
   // As it is called now: it is gone from the list before the dialog is.
-  const [row] = useState(() =>
-    space.conversations.get().find((each) => each.space === conversation),
-  );
+  const [opened] = useState(listed);
+  const row = listed ?? opened;
+  const isLoading = useMaybeObservable(app.space(conversation)?.isLoaded) === false;
   const name = row?.name ?? "this conversation";
   const noteCount = (row?.parts ?? [{ space: conversation }]).flatMap(
     (part) => app.space(part.space)?.notes.get() ?? [],
@@ -127,7 +128,9 @@ export function LeaveDialog({
       onClose={onClose}
     >
       <div className="dialog-content">
-        {row?.others.length === 0 ? (
+        {isLoading ? (
+          <p>Loading the members…</p>
+        ) : row?.others.length === 0 ? (
           <p>
             You are the only member. All messages will be permanently deleted from all your devices.
             To keep them, choose Export in its menu first.
@@ -147,7 +150,7 @@ export function LeaveDialog({
         )}
         <div className="dialog-actions">
           <Button onPress={onClose}>Cancel</Button>
-          <Button look="danger" isBusy={busy} onPress={run}>
+          <Button look="danger" isBusy={busy} isDisabled={isLoading} onPress={run}>
             Leave
           </Button>
         </div>

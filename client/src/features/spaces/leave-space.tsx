@@ -6,7 +6,7 @@ import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { counted } from "../../model/text/list-words.ts";
 import { tell } from "../../ui/notices.tsx";
-import { useObservable } from "../../ui/observable.ts";
+import { useMaybeObservable, useObservable } from "../../ui/observable.ts";
 import { awaitedWords } from "../channels/awaited-words.ts";
 import { unsendable } from "./unsendable.ts";
 import { FormError } from "../../ui/form.tsx";
@@ -19,6 +19,7 @@ export function LeaveSpaceDialog({ onClose }: { readonly onClose: () => void }) 
   // As it is called now: it is gone from the list before the dialog is.
   const [name] = useState(() => space.name.get());
   const members = useObservable(space.members);
+  const isLoading = useMaybeObservable(space.isLoaded) === false;
   const role = useObservable(space.myRole);
   const awaited = awaitedWords(useObservable(space.conversations), members);
   const hasPrivate = useObservable(noteAudiences(space)).length > 1;
@@ -30,6 +31,8 @@ export function LeaveSpaceDialog({ onClose }: { readonly onClose: () => void }) 
   const [busy, setBusy] = useState<"here" | "everywhere">();
   const [failed, setFailed] = useState(false);
   const others = members.filter(({ isMe }) => !isMe);
+  // The list is empty while it loads, and after joining until the first sync.
+  const isAlone = members.length > 0 && others.length === 0;
   const { primary, managesOwners } = useObservable(space.ownership);
   const mustHandOver = primary !== undefined && managesOwners && others.length > 0;
   const isLastOwner = role === "owner" && others.every((each) => each.role !== "owner");
@@ -92,9 +95,11 @@ export function LeaveSpaceDialog({ onClose }: { readonly onClose: () => void }) 
           <div>
             <h3>Leave the space</h3>
             <p className="parting-words">
-              {others.length === 0
-                ? "You are the only member, so no one will be able to open this space again. It will be deleted from all your devices. The relay keeps only unreadable encrypted data."
-                : "The space and its private conversations will be deleted from all your devices. Others will see that you left and keep what you wrote. Changes the relay rejects and unsent changes on your other devices will be lost. You will need an invite to rejoin."}
+              {isLoading
+                ? "Loading the members…"
+                : isAlone
+                  ? "You are the only member, so no one will be able to open this space again. It will be deleted from all your devices. The relay keeps only unreadable encrypted data."
+                  : "The space and its private conversations will be deleted from all your devices. Others will see that you left and keep what you wrote. Changes the relay rejects and unsent changes on your other devices will be lost. You will need an invite to rejoin."}
               {hasPrivate && " Your private notes will be deleted too."}
               {others.length > 0 &&
                 isLastOwner &&
@@ -108,7 +113,7 @@ export function LeaveSpaceDialog({ onClose }: { readonly onClose: () => void }) 
           <Button
             look="danger"
             isBusy={busy === "everywhere"}
-            isDisabled={busy !== undefined || mustHandOver}
+            isDisabled={busy !== undefined || isLoading || mustHandOver}
             onPress={() => part("everywhere")}
           >
             Leave
