@@ -312,6 +312,7 @@ it.each(["returns", "is lost"])(
       if (document !== commentsOn(core.device.suite, plan.note)) return write(document, ...rest);
       await stopping.tab.app.setOffline(true);
       await write(document, ...rest);
+      await core.untilApplied(core.head.get());
       stopping.tab.die();
       hasStopped = true;
       throw new Error("stopped");
