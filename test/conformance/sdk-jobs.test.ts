@@ -92,6 +92,41 @@ it("jobs share one log in a conversation that is newer than their credential", a
   expect(logs.flat()).toHaveLength(2);
 });
 
+it("a job that dies while it enters a conversation leaves the keys for the next", async () => {
+  const world = await sdkPair();
+  const { ana, store, bot, botDevice, open } = world;
+  const records = await spaceRecords(runtimeOf(bot).space.core.device.kv).all();
+  const personal = records.find(({ value }) => value.kind === "personal")?.key;
+  const credential = await botDevice.credential();
+  const job = await jobsOf(world);
+  await ana.createChannel("builds", { members: ["Bot"] });
+  const { app, space } = runtimeOf(ana);
+  await untilIdle({ apps: [app] });
+
+  // The job dies before the relay has stored anything of it in the personal space.
+  const append = store.append.bind(store);
+  const death = Promise.withResolvers<never>();
+  const stalled = vi
+    .spyOn(store, "append")
+    .mockImplementation((tag, runs) => (tag === personal ? death.promise : append(tag, runs)));
+  const first = await open("first", { name: undefined, credential });
+  const dying = runtimeOf(first.space());
+  const { core } = await vi.waitUntil(() => dying.space.inner.all.get()[0], patience);
+  await core.ready;
+  await vi.waitUntil(
+    () => core.catchUp.isInSync.get() && core.sent.get().storedTo >= core.head.get(),
+    patience,
+  );
+  await dying.app.setOffline(true);
+  await first.close();
+  death.reject(new Error("killed"));
+  await untilIdle({ apps: [app] });
+  stalled.mockRestore();
+
+  await job("second", "builds");
+  await expect.poll(() => sortedTexts(ana, "builds"), patience).toEqual(["second"]);
+});
+
 it("a job with an old credential does not write to the personal log, which would fork it", async () => {
   const world = await sdkPair();
   const { kv, env } = runtimeOf(world.bot).space.core.device;

@@ -65,7 +65,8 @@ export async function importCredential(kv: Kv, text: string): Promise<void> {
 
 function withoutLog(record: SpaceRecord): SpaceRecord {
   const { admission } = record;
-  if ("isDone" in admission) return { ...record, links: [] };
+  if ("isDone" in admission)
+    return { ...record, admission: { ...admission, isDone: true }, links: [] };
   const inviteSeed = admission.kind === "joiner" ? admission.inviteSeed : new Uint8Array(32);
   return { ...record, admission: { kind: "joiner", inviteSeed, isDone: true }, links: [] };
 }

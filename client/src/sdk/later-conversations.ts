@@ -7,8 +7,11 @@ import { CopyTurns } from "../node/copy-turns.ts";
 import { bytesOfValue, valueOfBytes } from "../node/value-bytes.ts";
 import type { LiveApp } from "../runtime/compose/app.ts";
 import type { Device, Platform } from "../runtime/core/device.ts";
+import { PersonalSettings } from "../runtime/core/settings.ts";
 import type { SpaceCore } from "../runtime/core/space-core.ts";
 import type { OwnReplica } from "../runtime/core/space-records.ts";
+import { isListed } from "../runtime/devices/own-spaces.ts";
+import { SkeinError } from "./errors.ts";
 
 const waitMsMax = 10_000;
 const pollMs = 20;
@@ -17,7 +20,7 @@ const enteringWork = new Set(["conversation keys", "listing own spaces"]);
 const byDevice = new WeakMap<Device, LaterConversations>();
 
 export class LaterConversations {
-  #personal: SpaceCore | undefined;
+  #personal: PersonalSettings | undefined;
   #listed: Promise<void> | undefined;
 
   /** Undefined unless the device was opened with a credential. */
@@ -28,7 +31,27 @@ export class LaterConversations {
   /** Call it for every space that starts syncing. */
   follow(core: SpaceCore): void {
     byDevice.set(core.device, this);
-    if (core.record.get().kind === "personal") this.#personal = core;
+    if (core.record.get().kind !== "personal") return;
+    this.#personal?.close();
+    this.#personal = new PersonalSettings(core);
+    this.#personal.ready.catch(core.device.onBug);
+  }
+
+  /** Whether the next job would find this conversation's keys. */
+  hasStoredKeys({ tag, record }: SpaceCore): boolean {
+    if (this.#personal === undefined) return false;
+    const { sent, head } = this.#personal.core;
+    return isListed(this.#personal, tag, record.get()) && sent.get().storedTo >= head.get();
+  }
+
+  /** Rejects if a write would have to wait for long. */
+  async untilWritable(core: SpaceCore): Promise<void> {
+    await until(() => mayIntroduce(core));
+    if (!mayIntroduce(core))
+      throw new SkeinError(
+        "unreachable",
+        "The relay has not stored this conversation's keys for later jobs. Try again.",
+      );
   }
 
   /** Waits, once, until the conversations of earlier jobs are listed. */
@@ -40,18 +63,19 @@ export class LaterConversations {
   untilSettled(app: LiveApp): Promise<void> {
     const isSettled = (): boolean =>
       this.#personal !== undefined &&
-      isCurrent(this.#personal) &&
+      isCurrent(this.#personal.core) &&
       !app.workReport().pending.some((name) => enteringWork.has(name)) &&
       app.spaces
         .get()
         .flatMap(({ tag }) => app.space(tag)?.inner.all.get() ?? [])
-        .every(({ core }) => core.catchUp.isInSync.get() || !core.mayWrite);
+        .every(({ core }) => (core.catchUp.isInSync.get() && !isEntering(core)) || !core.mayWrite);
     return until(() => app.network.get().kind !== "connected" || isSettled());
   }
 }
 
 export const staleCopy: NonNullable<Platform["staleCopy"]> = {
   untilCurrent: (core) => until(() => isCurrent(core)),
+  mayIntroduce,
   shareReplica(personal, tag, record) {
     const { device, identity } = personal.core;
     // An offer and the list of spaces can lead here at the same time.
@@ -61,13 +85,26 @@ export const staleCopy: NonNullable<Platform["staleCopy"]> = {
       const earlier = record.isAnew === true ? undefined : personal.bytesOf(key);
       if (earlier === undefined) {
         await personal.set(key, bytesOfValue(record.replica));
-        return record;
+        return { ...record, admission: { kind: "named", isDone: false } as const };
       }
       const replica = valueOfBytes(earlier) as OwnReplica;
       return { ...record, replica, admission: { kind: "named", isDone: true } as const };
     });
   },
 };
+
+/** Members stop offering the keys once they see this device's first entry. */
+function mayIntroduce(core: SpaceCore): boolean {
+  const { within, admission, left } = core.record.get();
+  if (core.isIntroduced || !within || admission.kind !== "named" || left !== undefined) return true;
+  return LaterConversations.of(core)?.hasStoredKeys(core) === true;
+}
+
+/** Whether this job is the first in a conversation, and the relay lacks its first entry. */
+function isEntering({ record, sent }: SpaceCore): boolean {
+  const { admission } = record.get();
+  return admission.kind === "named" && admission.isDone === false && sent.get().storedTo === 0;
+}
 
 /** Also true if waiting cannot help. */
 function isCurrent(core: SpaceCore): boolean {

@@ -6,6 +6,7 @@ import type { LiveSpace } from "../runtime/compose/space.ts";
 import type { Lifetime } from "./lifetime.ts";
 import { checkWritable } from "./channels.ts";
 import { SkeinError } from "./errors.ts";
+import { LaterConversations } from "./later-conversations.ts";
 
 const pollMs = 10;
 
@@ -21,6 +22,7 @@ export async function inTurn<Result>(
   write: () => Promise<Result>,
 ): Promise<Result> {
   try {
+    await LaterConversations.of(space.core)?.untilWritable(space.core);
     const hasTurn = await untilTurn(space, life);
     const { mayWrite, isIntroduced, record } = space.core;
     const { admission } = record.get();

@@ -51,6 +51,8 @@ export interface Platform {
   readonly staleCopy?: {
     /** Gives the space time to catch up, so that a write does not fork its log. */
     untilCurrent(core: SpaceCore): Promise<void>;
+    /** False while the first entry of the log has to wait. */
+    mayIntroduce?(core: SpaceCore): boolean;
     /** Lets all copies continue one log in a conversation. Returns the record to store. */
     shareReplica(
       personal: PersonalSettings,

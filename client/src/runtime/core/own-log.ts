@@ -19,6 +19,7 @@ import type { SentMarks } from "./status.ts";
 
 /** After the database failed: nothing is lost meanwhile, it waits in memory. */
 const tryAgainMs = 3_000;
+const introducePollMs = 20;
 
 export class OwnLog {
   readonly #core: SpaceCore;
@@ -119,6 +120,10 @@ export class OwnLog {
 
   async introduce(): Promise<void> {
     await this.#core.ready;
+    while (this.#core.device.platform.staleCopy?.mayIntroduce?.(this.#core) === false) {
+      await new Promise((done) => setTimeout(done, introducePollMs));
+      if (this.#closed) return;
+    }
     if (this.#core.isIntroduced) return;
     this.#introduction ??= this.#untilDone(() => this.#introduce());
     await this.#introduction;
