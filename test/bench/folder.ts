@@ -40,6 +40,16 @@ type Row = readonly [figure: string, value: number, unit: string, goal: string];
 const noteText = (at: number, count: number): string =>
   `---\ntags: [topic${at % 20}]\n---\n\n## Log ${at}\n\n${`Some **text** about item ${at}. `.repeat(25)}\n\n* [ ] Read [[Note ${(at + 1) % count}]]\n* [x] Read [[Note ${(at * 7) % count}]]\n`;
 
+function isEdited(path: string): boolean {
+  try {
+    return readFileSync(path, "utf8").includes("Edited");
+  } catch (error) {
+    // The sync is replacing it.
+    if ((error as NodeJS.ErrnoException).code === "ENOENT") return false;
+    throw error;
+  }
+}
+
 const proc = ({ child }: UserCommand, file: string): string =>
   readFileSync(`/proc/${child.pid}/${file}`, "utf8");
 const cpuMs = (command: UserCommand): number =>
@@ -95,7 +105,7 @@ async function measure(count: number, say: (words: string) => void): Promise<Row
     for (let at = 0; at < edits; at++) {
       const [startMs, before] = [performance.now(), allCpuMs()];
       appendFileSync(join(home, `up/Note ${at}.md`), "\nEdited\n");
-      while (!readFileSync(join(home, `down/Note ${at}.md`), "utf8").includes("Edited")) {
+      while (!isEdited(join(home, `down/Note ${at}.md`))) {
         if (performance.now() - startMs > 120_000) throw new Error("An edit did not arrive");
         await pause(5);
       }

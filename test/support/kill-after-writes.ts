@@ -1,4 +1,4 @@
-/** Preloaded with `--import`. Kills the process after KILL_AFTER_WRITES durable commits and renames. */
+/** Preloaded with `--import`. Kills the process after KILL_AFTER_WRITES durable commits, renames and links. */
 import fs from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
 import { DatabaseSync } from "node:sqlite";
@@ -6,11 +6,13 @@ import { DatabaseSync } from "node:sqlite";
 let left = Number(process.env["KILL_AFTER_WRITES"]);
 const count = () => --left === 0 && process.kill(process.pid, "SIGKILL");
 
-const { renameSync } = fs;
-fs.renameSync = (from, to) => {
-  renameSync(from, to);
-  count();
-};
+for (const name of ["renameSync", "linkSync"] as const) {
+  const original = fs[name];
+  fs[name] = (from, to) => {
+    original(from, to);
+    count();
+  };
+}
 syncBuiltinESMExports();
 
 const exec = Reflect.get(DatabaseSync.prototype, "exec");

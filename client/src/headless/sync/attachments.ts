@@ -134,7 +134,7 @@ export async function download(
       const free = disk.info(path) ? newPath(context, name) : path;
       attachments.update(id, { path: free, hash });
       await commit(context);
-      if (!disk.replace(staged, free, undefined)) return false;
+      if (!disk.place(staged, free)) return false;
       context.onChange("download", free);
       const info = disk.info(free);
       if (info) listing.files.set(free, info);

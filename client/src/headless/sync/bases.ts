@@ -11,7 +11,11 @@ import { hunksOf } from "../../model/content/hunks.ts";
 import { placesOf } from "../../model/content/places.ts";
 import { type Word, wordsOf } from "../../model/content/words.ts";
 import { comparable } from "./align.ts";
-import type { Base } from "./records.ts";
+import type { Base, Earlier } from "./records.ts";
+
+const earlierMax = { versions: 16, characters: 1_000_000 };
+/** Two people rarely type this many words in a row alike. */
+const phraseWords = 4;
 
 /** For a file and a note that were never synced: everything of both, and what they share once. */
 export function union(mine: Content, theirs: Content): Content {
@@ -52,21 +56,55 @@ function both(mine: Piece, theirs: Piece): Content {
   return hunks.every(({ at, until }) => at === until) ? [mine] : [theirs, mine];
 }
 
+/** Over the limit, drops the version in the older half that the file had most briefly. The last save stays. */
+export function withEarlier(earlier: readonly Earlier[], newest: Earlier): Earlier[] {
+  const all = [newest, ...earlier];
+  const fitting = Math.max(3, earlierMax.characters / newest.base.text.length);
+  if (all.length <= Math.min(earlierMax.versions, fitting)) return all;
+  const half = Math.floor(all.length / 2);
+  const spans = all.slice(half, -1).map(({ atMs }, at) => atMs - (all[half + at + 1]?.atMs ?? 0));
+  return all.toSpliced(half + spans.indexOf(Math.min(...spans)), 1);
+}
+
 /**
- * An editor may save over a change that it has not loaded yet. Its text is then closer to an older version.
- * @param replaced versions that the sync overwrote moments before the save, newest first.
+ * The version that a save was probably edited from (docs/design/folder-sync.md#outdated-saves).
+ * @param earlier newest first.
  */
-export function closestBase(text: string, base: Base, replaced: readonly Base[]): Base {
-  const distanceTo = (other: Base): number =>
-    hunksOf(wordsOf(other.text), wordsOf(text)).reduce(
-      (sum, { from, to, at, until }) => sum + to - from + until - at,
-      0,
-    );
+export function closestBase(text: string, base: Base, earlier: readonly Base[]): Base {
   // Going back to exactly an older version is an undo.
-  if (replaced.some((other) => other.text === text)) return base;
-  return replaced.reduce(
-    (best, other) => (distanceTo(other) < distanceTo(best) ? other : best),
-    base,
+  if (earlier.length === 0 || [base, ...earlier].some((other) => other.text === text)) return base;
+  const [words, own] = [wordsOf(text), phrasesOf(text)];
+  const shared = [...phrasesOf(base.text)].filter((phrase) => own.has(phrase));
+  const possible = earlier.filter((other) => {
+    const phrases = phrasesOf(other.text);
+    return shared.every((phrase) => phrases.has(phrase));
+  });
+  if (possible.length === 0) return base;
+  const distances = [base, ...possible].map((other) => {
+    const old = wordsOf(other.text);
+    const changed = hunksOf(old, words).flatMap(({ from, to, at, until }) => [
+      ...old.slice(from, to),
+      ...words.slice(at, until),
+    ]);
+    // Spaces and punctuation match by chance, so they only break ties.
+    return changed.filter(isWord).length + changed.length / (changed.length + 1);
+  });
+  return possible[distances.indexOf(Math.min(...distances)) - 1] ?? base;
+}
+
+const isWord = ({ key }: Word): boolean => /[\p{L}\p{N}]/u.test(key);
+
+/** Every run of `phraseWords` words in a line, and shorter lines whole. */
+function phrasesOf(text: string): Set<string> {
+  return new Set(
+    text.split("\n").flatMap((line) => {
+      const words = wordsOf(line)
+        .filter(isWord)
+        .map(({ key }) => key);
+      return words
+        .slice(0, Math.max(1, words.length - phraseWords + 1))
+        .map((_, at) => words.slice(at, at + phraseWords).join(" "));
+    }),
   );
 }
 

@@ -1,6 +1,7 @@
 /** `skein sync FOLDER` (docs/folder-sync.md). */
 import { existsSync, mkdirSync, realpathSync, statSync } from "node:fs";
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from "node:path";
+import { setTimeout as pause } from "node:timers/promises";
 import { Command } from "commander";
 import { noteAudiences } from "../../runtime/api/audiences.ts";
 import type { LiveSpace } from "../../runtime/compose/space.ts";
@@ -21,7 +22,7 @@ import {
   warn,
 } from "../session.ts";
 import type { SyncOptions } from "./context.ts";
-import { Disk, privateDirectory } from "./disk.ts";
+import { Disk, privateDirectory, savingMs } from "./disk.ts";
 import { FolderSync } from "./folder-sync.ts";
 import { fold, freePath, within } from "./paths.ts";
 import { openState } from "./state.ts";
@@ -123,6 +124,7 @@ async function syncSpaces(
     };
     const finish = async (): Promise<void> => {
       if (watches) await watchFolder(sync, options, () => print(`Watching ${options.disk.root}`));
+      if (sync.hasDisplaced) await pause(savingMs).then(() => sync.syncSome([], []));
       const isOnline = space.sync.get().network.kind === "connected";
       if (!flags.dryRun && (!watches || isOnline)) await confirm(untilSent(), "sent");
     };

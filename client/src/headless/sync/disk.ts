@@ -28,6 +28,9 @@ const ownerPath = ".skein/owner";
 
 export const isHidden = (path: string): boolean => /(?:^|\/)\./u.test(path);
 
+/** Where `replace` leaves the file that `staged` replaces. */
+export const asideOf = (staged: string): string => staged.replace(/tmp$/u, "old");
+
 export class Disk {
   readonly root: string;
   readonly #touched = new Set<string>();
@@ -51,7 +54,7 @@ export class Disk {
       [".skein/.gitignore", "*\n"],
       [ownerPath, owner],
     ] as const)
-      this.replace(await this.stage(Buffer.from(text), path), path, this.info(path));
+      this.#rename(await this.stage(Buffer.from(text), path), path);
     this.flush();
   }
 
@@ -141,28 +144,66 @@ export class Disk {
     return staged;
   }
 
-  /** False if `path` is no longer as expected. Synchronous, to leave an editor the least time in between. */
-  replace(source: string, path: string, expected: FileInfo | undefined): boolean {
-    const [from, to] = [this.#prepare(source), this.#prepare(path)];
-    const stats = statOf(to);
-    if ((stats && infoOf(stats).stamp) !== expected?.stamp) return false;
-    fs.renameSync(from, to);
-    return true;
+  /** Gives a file in `.skein` its name. False if the name is taken. */
+  place(source: string, path: string): boolean {
+    return renameIfFree(this.#prepare(source), this.#prepare(path));
+  }
+
+  /**
+   * False if `path` is no longer as expected. A rename over it would destroy a save made after the check, so it
+   * moves to `asideOf(staged)`. Synchronous, because the path is empty between the two steps.
+   */
+  replace(staged: string, path: string, expected: FileInfo): boolean {
+    const [from, to] = [this.#prepare(staged), this.#prepare(path)];
+    if (this.info(path)?.stamp !== expected.stamp) return false;
+    fs.renameSync(to, asideOf(from));
+    return renameIfFree(from, to);
   }
 
   /** Never overwrites. Removes the directories that it leaves empty. */
   move(from: string, to: string): boolean {
+    const info = this.info(from);
+    if (info === undefined) return false;
     // Where case is ignored, the new name already shows the same file.
-    const itself = fold(from) === fold(to) && this.info(to) ? this.info(from) : undefined;
-    if (!this.info(from) || !this.replace(from, to, itself)) return false;
-    for (const directory of stepsTo(folderOf(from)).reverse())
-      if (fs.readdirSync(this.resolve(directory)).length === 0)
-        fs.rmdirSync(this.resolve(directory));
+    const isItself = fold(from) === fold(to) && this.info(to)?.stamp === info.stamp;
+    const outcome = isItself ? "unsupported" : link(this.#prepare(from), this.#prepare(to));
+    if (outcome === "taken") return false;
+    if (outcome === "unsupported") this.#rename(from, to);
+    else {
+      // Unlinking the old name would destroy a save that has just been renamed to it.
+      const aside = `.skein/${randomUUID()}.old`;
+      this.#rename(from, aside);
+      if (this.hasOtherName(aside)) this.remove(aside);
+      else if (this.info(aside)?.identity !== info.identity) this.#rename(aside, to);
+    }
+    this.#prune(from);
     return true;
   }
 
-  trash(path: string): boolean {
-    return this.move(path, this.trashPath(path));
+  /** False if the file is no longer as expected. */
+  trash(path: string, expected: FileInfo | undefined): boolean {
+    if (expected === undefined || this.info(path)?.stamp !== expected.stamp) return false;
+    const target = this.trashPath(path);
+    this.#rename(path, target);
+    const moved = this.info(target);
+    const isSame = moved?.size === expected.size && moved.modifiedMs === expected.modifiedMs;
+    if (isSame) this.#prune(path);
+    else this.move(target, path);
+    return isSame;
+  }
+
+  remove(path: string): void {
+    fs.unlinkSync(this.#prepare(path));
+  }
+
+  hasOtherName(path: string): boolean {
+    return (statOf(this.resolve(path))?.nlink ?? 0) > 1;
+  }
+
+  listAside(): string[] {
+    return fs
+      .readdirSync(this.resolve(".skein"))
+      .flatMap((name) => (name.endsWith(".old") ? [`.skein/${name}`] : []));
   }
 
   /** An unused path in the trash. */
@@ -194,6 +235,16 @@ export class Disk {
     this.#touched.clear();
   }
 
+  #rename(from: string, to: string): void {
+    fs.renameSync(this.#prepare(from), this.#prepare(to));
+  }
+
+  #prune(path: string): void {
+    for (const directory of stepsTo(folderOf(path)).reverse())
+      if (fs.readdirSync(this.resolve(directory)).length === 0)
+        fs.rmdirSync(this.resolve(directory));
+  }
+
   /** Creates the directories above it, but never the root. */
   #prepare(path: string): string {
     const resolved = this.resolve(path);
@@ -205,6 +256,25 @@ export class Disk {
     }
     return resolved;
   }
+}
+
+/** Unlike a rename, a hard link fails if the name is taken. */
+function link(from: string, to: string): "linked" | "taken" | "unsupported" {
+  try {
+    fs.linkSync(from, to);
+    return "linked";
+  } catch (error) {
+    // File systems without hard links differ in their error codes. Any other cause also fails the rename.
+    if ((error as NodeJS.ErrnoException).syscall !== "link") throw error;
+    return statOf(to) ? "taken" : "unsupported";
+  }
+}
+
+function renameIfFree(from: string, to: string): boolean {
+  const outcome = link(from, to);
+  if (outcome === "linked") fs.unlinkSync(from);
+  if (outcome === "unsupported") fs.renameSync(from, to);
+  return outcome !== "taken";
 }
 
 function statOf(path: string): fs.BigIntStats | undefined {

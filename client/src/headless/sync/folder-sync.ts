@@ -4,6 +4,7 @@ import type { Kv } from "@skein/shared/device/kv.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { SkeinError } from "../../sdk/errors.ts";
 import { commit, type Context, type SyncOptions } from "./context.ts";
+import { keepUnrecorded, recoverWrite } from "./displaced.ts";
 import { versionOf } from "./note-store.ts";
 import { observe, vanished } from "./observe.ts";
 import { plan, type Step } from "./plan.ts";
@@ -50,21 +51,19 @@ export class FolderSync {
     }
     await space.core.untilApplied(space.core.head.get());
     await space.catalog.untilCurrent();
-    for (const { id, incoming, moving, gone, identity, path } of records.all()) {
+    for (const record of records.all()) {
+      const { id, moving, gone, identity, path } = record;
       // Another device has synced the folder since, so these records are out of date.
-      if (owner !== undefined && owner !== this.#owner) records.delete(id);
-      if (incoming) {
-        const isWritten =
-          owner === undefined
-            ? disk.info(path)?.identity === incoming.identity
-            : !disk.info(incoming.staged);
-        records.update(id, {
-          incoming: undefined,
-          ...(isWritten && { base: incoming.base, identity: incoming.identity }),
-        });
+      if (owner !== undefined && owner !== this.#owner) {
+        records.delete(id);
+        continue;
       }
+      await recoverWrite(this.#context, record);
       if (moving) {
         const [from, to] = [listing.files.get(path), listing.files.get(moving.path)];
+        // The move ended when the file had both names.
+        if (to && from?.stamp === to.stamp && disk.hasOtherName(path) && !isDryRun)
+          disk.remove(path);
         const isMoved = to !== undefined && (from === undefined || to.identity === identity);
         records.update(id, { moving: undefined, ...(isMoved && moving) });
       }
@@ -81,6 +80,7 @@ export class FolderSync {
     const { records, space, disk } = context;
     await space.catalog.catchUp();
     await this.#text.recover();
+    await this.#text.rescue();
     let texts: ReadonlyMap<string, string> | undefined;
     for (let round = 0; round < roundsMax; round++) {
       const observed = await observe(context, restores);
@@ -108,7 +108,9 @@ export class FolderSync {
       if (!isSame || changed.has(id) || this.#text.hasStaleLinks(record)) due.push(id);
     }
     await this.#syncTexts(due);
-    if (!context.isDryRun) disk.clearStaged();
+    if (context.isDryRun) return;
+    disk.clearStaged();
+    await keepUnrecorded(context);
   }
 
   /** Costs the same in a folder of any size, unless files have appeared, moved or gone. */
@@ -132,7 +134,7 @@ export class FolderSync {
     // Two replaced files may have swapped names.
     if (!isSimple || replaced > 1 || [...due].some((id) => records.get(id)?.gone))
       return this.syncAll(false, due);
-    await this.#syncTexts([...due]);
+    await this.#syncTexts([...new Set([...due, ...(await this.#text.rescue())])]);
   }
 
   /** Whether the next pass can learn that an edit has left this device. */
@@ -140,10 +142,17 @@ export class FolderSync {
     return this.#unsent.size > 0;
   }
 
+  /** Whether a pass after `savingMs` has replaced files to check and delete. */
+  get hasDisplaced(): boolean {
+    return this.#text.hasDisplaced;
+  }
+
   async #syncTexts(ids: readonly DocumentId[]): Promise<void> {
     const { records, space } = this.#context;
     await this.#text.sync(ids);
-    for (const id of ids) if (records.get(id)?.unsent) this.#unsent.add(id);
+    const rescued = await this.#text.rescue();
+    await this.#text.sync(rescued);
+    for (const id of [...ids, ...rescued]) if (records.get(id)?.unsent) this.#unsent.add(id);
     const [{ equal, missing, coming }, { storedTo }] = [space.sync.get(), space.core.sent.get()];
     if (this.hasUnsent && equal && missing + coming === 0) {
       await space.catalog.catchUp();

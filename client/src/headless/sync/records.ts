@@ -21,6 +21,17 @@ export interface Base {
   readonly aliases: readonly string[];
 }
 
+/** A version of a file, and when the sync replaced it. */
+export interface Earlier {
+  readonly base: Base;
+  readonly atMs: number;
+}
+
+/** The replaced file itself. */
+export interface Displaced extends Earlier {
+  readonly aside: string;
+}
+
 /** An edit on its way into the log. */
 export interface Outgoing {
   readonly snapshot: Uint8Array;
@@ -44,8 +55,9 @@ export interface NoteRecord {
   /** The note's place when the file got its path. The path stays until the place changes. */
   readonly place: Place;
   readonly base?: Base | undefined;
-  /** The file's text before the changes written since its last save. An editor may still show it. */
-  readonly saved?: string | undefined;
+  /** Versions that an editor may still show, from the newest back to the file's last save. */
+  readonly earlier?: readonly Earlier[] | undefined;
+  readonly displaced?: readonly Displaced[] | undefined;
   readonly lastEdit?: LastEdit | undefined;
   /** See `FileInfo`. */
   readonly identity?: string | undefined;
@@ -58,7 +70,7 @@ export interface NoteRecord {
   /** `deleted` in the folder, or `trashed` in the space. */
   readonly gone?: "deleting" | "deleted" | "trashed" | undefined;
   readonly outgoing?: Outgoing | undefined;
-  /** The file has this base once `staged` no longer exists. */
+  /** The file has this base once `staged` is in place. */
   readonly incoming?:
     | { readonly staged: string; readonly base: Base; readonly identity: string }
     | undefined;

@@ -70,7 +70,13 @@ export class StepRunner {
     if (step.kind === "pair" && (records.at(path) ?? record) !== record && records.at(path)?.base)
       return false;
     if (step.kind === "pair")
-      records.put({ id, path, place: step.place, outgoing: record?.outgoing });
+      records.put({
+        id,
+        path,
+        place: step.place,
+        outgoing: record?.outgoing,
+        displaced: record?.displaced,
+      });
     else if (step.kind === "forget" || record === undefined) records.delete(id);
     else if (step.kind === "restore note") await write(() => space.catalog.trashNote(id, false));
     else if (step.kind === "move note") await this.#moveNote(record, path);
@@ -184,8 +190,7 @@ export class StepRunner {
       records.update(id, { path });
       await this.#text.sync([id]);
     }
-    if (hasFile && (disk.info(path)?.stamp !== listing.files.get(path)?.stamp || !disk.trash(path)))
-      return false;
+    if (hasFile && !disk.trash(path, listing.files.get(path))) return false;
     records.update(id, { gone: "trashed", unsent: undefined });
     // Before another note's file takes the path.
     await commit(this.#context);

@@ -14,19 +14,18 @@ import { editedNote, isEmptyLine, parseNote } from "../../sdk/note-text.ts";
 import { download, upload } from "./attachments.ts";
 import { closestBase, removesReceived, union } from "./bases.ts";
 import { attempt, batchesOf, commit, type Context } from "./context.ts";
-import type { TextFile } from "./disk.ts";
+import { asideOf, type TextFile } from "./disk.ts";
+import { checkDisplaced, readRival, recoverWrite, written } from "./displaced.ts";
 import { encodeLike } from "./encoding.ts";
 import { FolderLinks, foundIn } from "./links.ts";
 import { type Draft, draftEdit, draftRest, readNote, versionOf } from "./note-store.ts";
 import { patchText } from "./patch-text.ts";
 import { isNotePath } from "./paths.ts";
-import type { Base, Links, NoteRecord } from "./records.ts";
+import type { Base, Displaced, Links, NoteRecord } from "./records.ts";
 
 const batchSize = 64;
 /** Some file systems give two writes within this time the same timestamp. */
 const timestampMs = 2_000;
-/** Nobody has read and reverted a change within this time. */
-const unseenMs = 2_000;
 
 interface Pushed {
   readonly id: DocumentId;
@@ -36,11 +35,14 @@ interface Pushed {
   readonly merged?: Content | undefined;
 }
 
+type Finish = () => void | Promise<void>;
+
 export class TextSync {
   readonly #context: Context;
   #links: FolderLinks;
   #bring = bringer();
-  #replaced: { readonly id: DocumentId; readonly base: Base; readonly atMs: number }[] = [];
+  /** Notes with displaced files. */
+  readonly #displaced = new Set<DocumentId>();
 
   constructor(context: Context) {
     this.#context = context;
@@ -83,6 +85,26 @@ export class TextSync {
       records.update(id, { outgoing: rest.draft?.outgoing, ...this.#appended() });
       await this.#append([rest]);
     }
+    for (const { id, displaced } of isDryRun ? [] : records.all())
+      if (displaced?.length) this.#displaced.add(id);
+  }
+
+  get hasDisplaced(): boolean {
+    return this.#displaced.size > 0;
+  }
+
+  /** Merges saves that went into displaced files, and returns their notes. */
+  async rescue(): Promise<DocumentId[]> {
+    const rescued = new Set<DocumentId>();
+    for (const id of this.#displaced) {
+      await checkDisplaced(this.#context, id, async (displaced, text) => {
+        const isMerged = await this.#pushDisplaced(id, displaced, text);
+        if (isMerged) rescued.add(id);
+        return isMerged;
+      });
+      if (!this.#context.records.get(id)?.displaced?.length) this.#displaced.delete(id);
+    }
+    return [...rescued];
   }
 
   async sync(ids: readonly DocumentId[]): Promise<void> {
@@ -96,7 +118,7 @@ export class TextSync {
         if (result) pushed.push(result);
       }
       await this.#append(pushed);
-      const finishes: (readonly [NoteRecord, () => void])[] = [];
+      const finishes: (readonly [NoteRecord, Finish])[] = [];
       for (const each of pushed) {
         const record = records.get(each.id);
         const finish =
@@ -105,8 +127,10 @@ export class TextSync {
       }
       await commit(context);
       for (const [{ id, path }, finish] of finishes) {
-        records.update(id, { incoming: undefined });
         await attempt(context, path, finish);
+        // A write that failed halfway must not look like a deleted file.
+        const record = records.get(id);
+        if (record) await recoverWrite(context, record);
       }
       await commit(context);
       if (!context.isDryRun) disk.clearStaged();
@@ -133,11 +157,11 @@ export class TextSync {
     return { unsent: head.get(), lastEdit: { replica: log, seq: head.get(), atMs: Date.now() } };
   }
 
-  /** A save from an outdated editor looks the same as a deliberate deletion, so it applies and leaves a copy. */
+  /** What looks like a deliberate deletion can still come from an outdated editor, so it leaves a copy. */
   async #keepOverwritten(path: string, text: string): Promise<void> {
     const { disk, isDryRun, onChange } = this.#context;
     const copy = disk.trashPath(`overwritten/${path}`);
-    if (!isDryRun && !disk.replace(await disk.stage(Buffer.from(text), path), copy, undefined))
+    if (!isDryRun && !disk.place(await disk.stage(Buffer.from(text), path), copy))
       throw new SkeinError("storage", `${copy} could not be written.`);
     onChange("keep overwritten text", copy);
   }
@@ -158,17 +182,46 @@ export class TextSync {
         records.update(id, { identity, stamp });
       return { id, file };
     }
-    const recent = this.#replaced.filter(
-      (each) => each.id === id && Math.abs(file.modifiedMs - each.atMs) < unseenMs,
-    );
-    const base =
-      record.base &&
-      closestBase(
-        text,
-        record.base,
-        recent.map((each) => each.base),
-      );
-    const links = await this.#resolve(record, text);
+    const { base, draft, merged } = await this.#draft(record, text);
+    records.update(id, {
+      base,
+      earlier: text === record.base?.text ? record.earlier : undefined,
+      identity,
+      stamp,
+      version: undefined,
+      outgoing: draft?.outgoing,
+    });
+    return { id, file, draft, merged: isDryRun ? merged : undefined };
+  }
+
+  async #pushDisplaced(id: DocumentId, from: Displaced, text: string): Promise<boolean> {
+    const { records, space } = this.#context;
+    const record = records.get(id);
+    if (!record || record.gone || record.outgoing || space.deletedNotes.get().has(id)) return false;
+    const earlier = record.earlier?.filter(({ atMs }) => atMs < from.atMs);
+    const { base, draft } = await this.#draft({ ...record, base: from.base, earlier }, text);
+    const saved = { base, atMs: Date.now() };
+    records.update(id, {
+      displaced: record.displaced?.map((each) => (each === from ? { ...from, ...saved } : each)),
+      earlier: [...(record.earlier ?? []), saved],
+      version: undefined,
+      outgoing: draft?.outgoing,
+    });
+    await this.#append([{ id, file: undefined, draft }]);
+    return true;
+  }
+
+  /** Prepares the note's edit for a saved text, which becomes the returned base. */
+  async #draft(
+    record: NoteRecord,
+    text: string,
+  ): Promise<Pick<Pushed, "draft" | "merged"> & { readonly base: Base }> {
+    const context = this.#context;
+    const { space, isDryRun } = context;
+    const { id, path } = record;
+    const earlier = record.earlier?.map((each) => each.base) ?? [];
+    const base = record.base && closestBase(text, record.base, earlier);
+    const links = await this.#resolve({ ...record, base }, text);
     const given = this.#links.parse(text, (key) => foundIn(links, key));
     if (!finishedNodes(documentOf(nodesOf(given)), headOf("", ""), { find: () => undefined }))
       throw new SkeinError("invalid-input", "It is nested too deeply for a note.");
@@ -186,21 +239,13 @@ export class TextSync {
       }));
     });
     if (draft) checkWritable(space);
-    const { saved } = record;
+    if (base !== record.base) context.onChange("keep changes that the save lacked", path);
+    const saved = earlier.at(-1)?.text;
     if (draft && base && saved !== undefined && removesReceived(saved, base.text, text))
       await this.#keepOverwritten(path, base.text);
     if (draft && base && !isDryRun) await this.#retag(id, base.text, text);
     if (draft && !isFirstText) context.onChange("update note", path);
-    this.#replaced = this.#replaced.filter((each) => each.id !== id);
-    records.update(id, {
-      base: baseOf(text, links),
-      saved: text === record.base?.text ? saved : undefined,
-      identity,
-      stamp,
-      version: undefined,
-      outgoing: draft?.outgoing,
-    });
-    return { id, file, draft, merged: isDryRun ? merged : undefined };
+    return { base: baseOf(text, links), draft, merged };
   }
 
   /** A link to a note keeps its target, whatever has been renamed since. */
@@ -240,7 +285,7 @@ export class TextSync {
   }
 
   /** Stages the file's next text, and returns a function that puts it in place. */
-  async #pull(record: NoteRecord, { file, merged }: Pushed): Promise<(() => void) | undefined> {
+  async #pull(record: NoteRecord, { file, merged }: Pushed): Promise<Finish | undefined> {
     const context = this.#context;
     const { records, space, disk } = context;
     const { id, path } = record;
@@ -260,14 +305,25 @@ export class TextSync {
     if (context.isDryRun) return () => context.onChange(action, path);
     const staged = await disk.stage(encodeLike(file?.bytes ?? new Uint8Array(), base.text), path);
     const identity = disk.info(staged)?.identity ?? "";
-    records.update(id, { incoming: { staged, base, identity }, saved: record.saved ?? file?.text });
-    return () => {
-      if (!disk.replace(staged, path, file)) return;
-      records.update(id, { ...synced, identity, stamp: undefined });
-      const atMs = Date.now();
-      this.#replaced = this.#replaced.filter((each) => atMs - each.atMs < 2 * unseenMs);
-      if (record.base) this.#replaced.unshift({ id, base: record.base, atMs });
-      context.onChange(action, path);
+    const [incoming, aside] = [{ staged, base, identity }, asideOf(staged)];
+    const displace = (): void => {
+      if (!file || !record.base) return;
+      const old = { aside, base: record.base, atMs: Date.now() };
+      records.update(id, { displaced: [...(record.displaced ?? []), old] });
+      this.#displaced.add(id);
+    };
+    records.update(id, { incoming });
+    displace();
+    return async () => {
+      // Again, since the rest of the batch has taken time.
+      displace();
+      if (file ? disk.replace(staged, path, file) : disk.place(staged, path)) {
+        records.update(id, { ...synced, ...written({ ...record, incoming }) });
+        const info = disk.info(path);
+        if (info?.identity === identity) context.listing.files.set(path, info);
+        context.onChange(action, path);
+      } else if (disk.info(aside)) await readRival(context, record);
+      records.update(id, { incoming: undefined });
     };
   }
 

@@ -4,7 +4,7 @@ import { relative, sep } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { SyncOptions } from "./context.ts";
-import { isHidden, settleMs } from "./disk.ts";
+import { isHidden, savingMs, settleMs } from "./disk.ts";
 import type { FolderSync } from "./folder-sync.ts";
 
 /** Retries what failed, and finds changes that the system did not report. */
@@ -51,6 +51,7 @@ export async function watchFolder(
     onProblem(".", `Changes may take a minute to be noticed: ${String(error)}`),
   );
   const timer = setInterval(rescan, rescanMs);
+  const displacedTimer = setInterval(() => sync.hasDisplaced && wake(), savingMs);
   const stops = [
     core.onApplied.on((entries) => entries.forEach(({ document }) => document && onNote(document))),
     core.onFilled.on(onNote),
@@ -72,6 +73,7 @@ export async function watchFolder(
     }
   } finally {
     clearInterval(timer);
+    clearInterval(displacedTimer);
     for (const stop of stops) stop();
     await watcher.close();
   }

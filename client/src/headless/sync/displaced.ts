@@ -1,0 +1,99 @@
+/** Files that the sync has moved aside to write their next version. A save can still end up in one. */
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import { likeness } from "../../model/content/places.ts";
+import { wordSet } from "./align.ts";
+import { withEarlier } from "./bases.ts";
+import { attempt, type Context } from "./context.ts";
+import { asideOf, savingMs } from "./disk.ts";
+import type { Displaced, NoteRecord } from "./records.ts";
+
+const likenessMin = 0.5;
+
+/** What changes in a record once the file has its incoming text. */
+export const written = ({ incoming, base, earlier }: NoteRecord): Partial<NoteRecord> => ({
+  base: incoming?.base,
+  identity: incoming?.identity,
+  stamp: undefined,
+  earlier: base && withEarlier(earlier ?? [], { base, atMs: Date.now() }),
+});
+
+/** Completes a write that a crash interrupted, or finds out what became of it. */
+export async function recoverWrite(context: Context, record: NoteRecord): Promise<void> {
+  const { disk, records, isDryRun } = context;
+  const { id, path, incoming, base } = record;
+  if (incoming === undefined) return;
+  const { staged, identity } = incoming;
+  let isWritten =
+    disk.owner === undefined
+      ? disk.info(path)?.identity === identity
+      : !disk.info(staged) || disk.hasOtherName(staged);
+  if (!isWritten && disk.info(asideOf(staged))) {
+    isWritten =
+      !isDryRun && (await attempt(context, path, () => disk.place(staged, path))) === true;
+    // A save has taken the path, before or after the new file was there. `closestBase` decides which.
+    isWritten ||= ((await readRival(context, record)) ?? base?.text) !== base?.text;
+  }
+  records.update(id, { incoming: undefined, ...(isWritten && written(record)) });
+}
+
+/**
+ * Reads what was saved while the path was empty. Undefined unless it is a version of the old file: `>>` would
+ * have started a new one. The base is then dropped, so that file and note are combined.
+ */
+export async function readRival(
+  context: Context,
+  { id, path, base }: NoteRecord,
+): Promise<string | undefined> {
+  const file = await attempt(context, path, () => context.disk.read(path, base?.text));
+  if (file && likeness(wordSet(file.text), wordSet(base?.text ?? "")) >= likenessMin)
+    return file.text;
+  context.records.update(id, { base: undefined, earlier: undefined, version: undefined });
+  return undefined;
+}
+
+/**
+ * Merges the saves in a note's displaced files, and deletes those that have stayed unchanged.
+ * @param merge resolves to true once the text is in the note.
+ */
+export async function checkDisplaced(
+  context: Context,
+  id: DocumentId,
+  merge: (displaced: Displaced, text: string) => Promise<boolean>,
+): Promise<void> {
+  const { disk, records } = context;
+  const { path = "", displaced = [] } = records.get(id) ?? {};
+  for (const each of displaced) {
+    const { aside, base, atMs } = each;
+    const outcome = await attempt(context, path, async () => {
+      const file = await disk.read(aside, base.text);
+      if (file === undefined) return "gone";
+      if (file.text !== base.text) return (await merge(each, file.text)) ? "kept" : undefined;
+      if (Math.abs(Date.now() - atMs) < savingMs) return "kept";
+      disk.remove(aside);
+      return "gone";
+    });
+    if (outcome === "kept") continue;
+    if (outcome === undefined) await keep(context, aside, path);
+    records.update(id, {
+      displaced: records.get(id)?.displaced?.filter((one) => one.aside !== aside),
+    });
+  }
+}
+
+/** A displaced file without a record cannot be compared with anything, so it goes to the trash. */
+export async function keepUnrecorded(context: Context): Promise<void> {
+  const { disk, records } = context;
+  const known = new Set(
+    records.all().flatMap(({ displaced = [] }) => displaced.map(({ aside }) => aside)),
+  );
+  for (const aside of disk.listAside().filter((each) => !known.has(each))) {
+    if (disk.hasOtherName(aside)) disk.remove(aside);
+    else await keep(context, aside, "Recovered.md");
+  }
+}
+
+const keep = (context: Context, aside: string, path: string): Promise<void> =>
+  attempt(context, path, () => {
+    const copy = context.disk.trashPath(`overwritten/${path}`);
+    if (context.disk.place(aside, copy)) context.onChange("keep overwritten text", copy);
+  });
