@@ -39,6 +39,8 @@ async function story() {
   write("sub/A.md", newText());
   write("sub/B.md", newText());
   await world.sync();
+  const ids = (await space.notes()).map(({ id }) => id as DocumentId);
+  const names = await Promise.all(ids.map(async (id) => wordsIn(await space.readNote(id))[0]));
   const editBoth = async () => {
     for (const path of paths()) {
       if (below(3) > 0) write(path, edit(read(path), true));
@@ -51,6 +53,40 @@ async function story() {
     if (notes === 5 || below(3) > 0) return;
     if (notes++ % 2 === 0) write(`new/File ${++next}.md`, newText());
     else await space.createNote(`Note: ${++next}`, newText());
+  };
+  /**
+   * Adds words to the first two notes on both sides. The result replaces some after the crash, because
+   * repeating or misjudging a step shows only if its text has changed since, or the file has not.
+   */
+  const addThenReplace = async () => {
+    const added = ids.map((id, index) => ({
+      id,
+      name: names[index] ?? "",
+      mine: word(),
+      theirs: word(),
+    }));
+    const inFile = (name: string, change: (text: string) => string) => {
+      const path = paths().find((each) => read(each).includes(name));
+      if (path !== undefined) write(path, change(read(path)));
+      return path !== undefined;
+    };
+    const replace = (old: string) => (text: string) =>
+      text.replace(old, () => {
+        words.delete(old);
+        typedInNotes.add(`w${next + 1}x`);
+        return word();
+      });
+    for (const { id, name, mine, theirs } of added) {
+      typedInNotes.add(theirs);
+      if (!inFile(name, (text) => text.replace("some", `some ${mine}`))) words.delete(mine);
+      await space.updateNote(id, (text) => text.replace("more", `more ${theirs}`));
+    }
+    return async () => {
+      for (const [index, { id, name, mine, theirs }] of added.entries()) {
+        if (index === 0) inFile(name, replace(mine));
+        await space.updateNote(id, replace(index === 0 ? theirs : mine));
+      }
+    };
   };
   const check = async (run: () => Promise<{ length: number }>) => {
     await run();
@@ -72,40 +108,52 @@ async function story() {
     expect(await run()).toHaveLength(0);
     expect(await state()).toEqual(before);
   };
-  return { ...world, below, editBoth, check };
+  return { ...world, ids, below, editBoth, addThenReplace, check };
+}
+
+const crash = new KvFailure("failed", "crash");
+
+/** Odd points are before a write of the records, and even ones after it. */
+function crashingAt(point: number): (kv: Kv) => Kv {
+  let left = point;
+  return (kv) => ({
+    read: (stores, body) => kv.read(stores, body),
+    close: () => {},
+    async write(stores, durability, body) {
+      if (--left <= 0) throw crash;
+      const result = await kv.write(stores, durability, body);
+      if (--left <= 0) throw crash;
+      return result;
+    },
+  });
 }
 
 it("loses and doubles no text when the command is killed at random moments", async () => {
-  const { command, below, editBoth, check } = await story();
+  const { command, below, editBoth, addThenReplace, check } = await story();
   const NODE_OPTIONS = `--import ${new URL("../support/kill-after-writes.ts", import.meta.url).href}`;
-  for (let kills = 0; kills < 5;) {
-    await editBoth();
+  // Most writes come early in a run, so each kind gets a kill of its own.
+  const kinds = ["sync.db", "linkSync", "peer.db", "renameSync", ""];
+  for (let kills = 0; kills < kinds.length;) {
+    const kind = kinds[kills];
+    if (kills > 1) await editBoth();
+    const replace = await addThenReplace();
     const run = await command(["notes", "--once"], {
       NODE_OPTIONS,
-      KILL_AFTER_WRITES: String(1 + below(10)),
+      KILL_COUNTS: kind,
+      KILL_AFTER_WRITES: String(1 + below(kind ? 2 : 10)),
     });
     if ((await run.closed) === "SIGKILL") kills++;
     expect(run.stderr).toBe("");
+    await replace();
   }
   await check(async () => (await command(["notes", "--once"])).output());
 }, 300_000);
 
 it("loses and doubles no text when a run ends just before or after storing its records", async () => {
   const { sync, below, editBoth, check } = await story();
-  const crash = new KvFailure("failed", "crash");
   for (let round = 0; round < 16; round++) {
     await editBoth();
-    let left = 1 + below(9);
-    const wrap = (kv: Kv): Kv => ({
-      read: (stores, body) => kv.read(stores, body),
-      close: () => {},
-      async write(stores, durability, body) {
-        if (--left <= 0) throw crash;
-        const result = await kv.write(stores, durability, body);
-        if (--left <= 0) throw crash;
-        return result;
-      },
-    });
+    const wrap = crashingAt(1 + below(9));
     expect(
       await sync({ wrap }).then(
         () => crash,
@@ -114,6 +162,23 @@ it("loses and doubles no text when a run ends just before or after storing its r
     ).toBe(crash);
   }
   await check(sync);
+}, 300_000);
+
+it("loses and doubles no text that changes again after a crash, at every write of the records", async () => {
+  const { sync, live, ids, addThenReplace, check } = await story();
+  let point = 0;
+  for (let hasEnded = false; !hasEnded;) {
+    const wrap = crashingAt(++point);
+    const replace = await addThenReplace();
+    for (const id of ids.slice(1)) await live.renameNote(id, `Note: ${point}`);
+    await sync({ wrap, isConfirmed: false }).then(
+      () => (hasEnded = true),
+      (error: unknown) => expect(error).toBe(crash),
+    );
+    await replace();
+    await check(() => sync({ isConfirmed: false }));
+  }
+  expect(point).toBeGreaterThan(6);
 }, 300_000);
 
 it("completes a long edit of which only the first entry was stored", async () => {
