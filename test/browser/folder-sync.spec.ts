@@ -1,4 +1,5 @@
-import { mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { readFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect } from "@playwright/test";
@@ -27,7 +28,8 @@ test("a file edit arrives while someone types in the same note", async ({ browse
   await ana.introduce("Ana");
   await ana.createSpace("Workshop");
   const at = (name: string) => join(home, "notes", name);
-  const read = () => readFileSync(at("Plan.md"), "utf8");
+  // The file is absent for an instant while it is replaced, and a poll does not survive an error.
+  const read = () => readFile(at("Plan.md"), "utf8").catch(String);
   const text = (wood: string, typed: string) =>
     `\uFEFFBuy _${wood}_ {{soon}}\r\n\r\nAna:${typed}\r\n\r\n![[sketch.png]]\r\n`;
   mkdirSync(at(""));

@@ -50,9 +50,9 @@ async function withNote(text = "_one_ two\n\nthree four\n") {
       renameSync(at(".editor"), at("A.md"));
     },
   };
-  const expectBoth = async (wanted: string, label?: string) => {
-    expect(read("A.md"), label).toBe(wanted);
-    expect(await space.readNote("A"), label).toBe(wanted.replaceAll("_", "*"));
+  const expectBoth = async (wanted: string) => {
+    expect(read("A.md")).toBe(wanted);
+    expect(await space.readNote("A")).toBe(wanted.replaceAll("_", "*"));
   };
   const arrive = (word: string) =>
     space.updateNote("A", (each) => each.replace("two", `two ${word}`));
@@ -81,7 +81,7 @@ it.for(["in place", "by rename"] as const)(
         restore();
         expect(failure).toBe(crashAt === undefined ? undefined : crash);
         await sync();
-        await expectBoth(mine.replace("two", `two ${name}`), name);
+        await expectBoth(mine.replace("two", `two ${name}`));
       }
     }
     expect(await sync()).toEqual([]);

@@ -100,7 +100,7 @@ it("a job that dies while it enters a conversation leaves the keys for the next"
   const credential = await botDevice.credential();
   const job = await jobsOf(world);
   await ana.createChannel("builds", { members: ["Bot"] });
-  const { app, space } = runtimeOf(ana);
+  const { app } = runtimeOf(ana);
   await untilIdle({ apps: [app] });
 
   // The job dies before the relay has stored anything of it in the personal space.
