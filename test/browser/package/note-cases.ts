@@ -1,4 +1,5 @@
-import { readFileSync, writeFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
+import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect } from "@playwright/test";
 import { test } from "../harness/test.ts";
@@ -51,7 +52,7 @@ export function noteCases(installed: Installed): void {
     const sync = installed.skein(20, "sync", "markdown", "--data", "notes-ben");
     await sync.printed(/Watching/);
     await expect
-      .poll(() => readFileSync(at("markdown/Price.md"), "utf8"))
+      .poll(() => readFile(at("markdown/Price.md"), "utf8").catch(String))
       .toMatch(/^Total: (200 105|105 200)\n$/);
     writeFileSync(at("markdown/cuts.txt"), "cuts");
     writeFileSync(at("markdown/Front.md"), `${front}\n[[cuts.txt]]\n`);
