@@ -96,6 +96,7 @@ test("only a note's audience holds its title, its text and its keys", async ({
   await cleo.openNote("Grievances");
   await cleo.type(" again");
   await cleo.page.keyboard.press("Shift+Home");
+  await expect(cleo.page.locator(".selection-tools")).toBeVisible();
   await cleo.page.keyboard.press("Control+Alt+m");
   await cleo.page.getByRole("complementary").getByRole("textbox").fill("Between ourselves");
   await cleo.page.keyboard.press("Enter");
@@ -153,6 +154,7 @@ test("only a note's audience holds its title, its text and its keys", async ({
 
   await guest.editor.press("Control+End");
   await guest.page.keyboard.press("Control+Shift+ArrowLeft");
+  await expect(guest.page.locator(".selection-tools")).toBeVisible();
   await guest.page.keyboard.press("Control+Alt+m");
   await guest.page.getByRole("textbox", { name: "Comment on this text" }).fill("Quote me");
   await guest.page.keyboard.press("Enter");

@@ -101,10 +101,10 @@ it("a guest edits with the members through any of the host's devices, until a me
   await untilOut(gus);
   await expect
     .poll(() => phone.space.inner.all.get().map(({ name }) => name.get()), eventually)
-    .toEqual([]);
+    .toEqual(["Only me"]);
   await expect.poll(() => sharing.closingLinks.get(), eventually).toEqual([]);
   expect([await linesOf(ana, plan), await linesOf(gus, gus.copy)]).toEqual([
-    ["Sow", "Secret", "Late"],
+    ["Sow", "Secret"],
     ["Sow", "Late"],
   ]);
   expect(await ana.tab.app.join(link)).toMatchObject({ reason: "unknown or revoked" });
@@ -331,26 +331,47 @@ it.each(["returns", "is lost"])(
   },
 );
 
-it("a host who can no longer edit gets the guests' edits and comments as a private note", async () => {
-  const { ana, ben, gus, plan, link } = await hosting();
-  const hal = await visit(link, "Hal");
+it.each(["a revocation", "the host's removal"])(
+  "edits that %s overtakes become a private note of the host",
+  async (cause) => {
+    const { ana, ben, gus, plan, link } = await hosting();
+    const hal = await visit(link, "Hal");
+    await ben.tab.app.setOffline(true);
+    await append(gus, gus.copy, "Sow");
+    await untilReads(hal, hal.copy, "Dig", "Sow");
+    await append(hal, hal.copy, "Reap");
+    const seeds = await attach(hal, hal.copy, "Seeds");
+    await expect.poll(() => fileText(gus, gus.copy, seeds), eventually).toBe("Seeds");
+    await comment(hal, hal.copy, ["Done"]);
+    const isRevoked = cause === "a revocation";
+    if (isRevoked) await (await sharingOf(ben, plan)).revokeLink(gus.space.tag);
+    else await ana.space.removeMember(ben.space.core.me);
+    await idle(ana, gus, hal);
+    await ben.tab.app.setOffline(false);
+    const { kind, space } = await vi.waitUntil(() => ben.space.audiences.get()[1], eventually);
+    const { id, title } = await vi.waitUntil(() => space.notes.get()[0], eventually);
+    const kept = { space: space.tag, note: id };
+    expect([kind, title]).toEqual(["me", "Plan (guest edits)"]);
+    await untilReads(ben, kept, "Dig", "Sow", "Reap");
+    expect(await fileText(ben, kept, seeds)).toBe("Seeds");
+    await expect
+      .poll(() => threadsAt(ben, isRevoked ? plan : kept), eventually)
+      .toEqual([[via("Hal", "Done")]]);
+    if (isRevoked) await untilClosed(ana);
+    expect(await linesOf(ana, plan)).toEqual(["Dig"]);
+  },
+);
+
+it("a host who leaves merges nothing from a link that was revoked", async () => {
+  const { ana, ben, gus, plan } = await hosting();
   await ben.tab.app.setOffline(true);
-  await append(gus, gus.copy, "Sow");
-  await untilReads(hal, hal.copy, "Dig", "Sow");
-  await append(hal, hal.copy, "Reap");
-  const seeds = await attach(hal, hal.copy, "Seeds");
-  await expect.poll(() => fileText(gus, gus.copy, seeds), eventually).toBe("Seeds");
-  await comment(hal, hal.copy, ["Done"]);
-  await ana.space.removeMember(ben.space.core.me);
-  await idle(ana, gus, hal);
+  const { sync } = spaceOf(ben.tab, gus.space.tag);
+  await expect.poll(() => sync.get().network.kind, eventually).not.toBe("connected");
+  await (await sharingOf(ben, plan)).revokeLink(gus.space.tag);
+  await append(ben, gus.copy, "Sow");
+  await ben.tab.app.leave(ben.space.tag);
   await ben.tab.app.setOffline(false);
-  const { kind, space } = await vi.waitUntil(() => ben.space.audiences.get()[1], eventually);
-  const { id, title } = await vi.waitUntil(() => space.notes.get()[0], eventually);
-  const kept = { space: space.tag, note: id };
-  expect([kind, title]).toEqual(["me", "Plan (guest edits)"]);
-  await untilReads(ben, kept, "Dig", "Sow", "Reap");
-  expect(await fileText(ben, kept, seeds)).toBe("Seeds");
-  await expect.poll(() => threadsAt(ben, kept), eventually).toEqual([[via("Hal", "Done")]]);
+  await untilClosed(ana);
   expect(await linesOf(ana, plan)).toEqual(["Dig"]);
 });
 

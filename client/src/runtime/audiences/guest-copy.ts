@@ -89,14 +89,15 @@ export async function syncGuestCopy(
 }
 
 /**
- * Brings the edits and comments of an ended link into its note. What the note cannot take becomes
- * a private note of the host. False if it has to run again.
+ * Brings the comments of an ended link into its note. Unmerged edits follow only if the host is
+ * leaving, because a guest can have made them after a revocation. The rest becomes a private note
+ * of the host. False if it has to run again.
  */
 export async function keepGuestWork(
   held: NoteSpaces,
   space: NoteSpace,
   guests: NoteSpace,
-  { created }: LinkRecord,
+  { created, isHostLeaving }: LinkRecord,
   isForced: boolean,
 ): Promise<boolean> {
   await space.catalog.catchUp();
@@ -107,7 +108,11 @@ export async function keepGuestWork(
   const mayWrite =
     created.host === space.core.me && space.core.mayWrite && !parentOf(held, space).isRemoved.get();
   if (mayWrite) {
-    if (isEditable && !(await syncGuestCopy(source, guests, "editor", { isLast: true, isForced })))
+    if (
+      isEditable &&
+      isHostLeaving &&
+      !(await syncGuestCopy(source, guests, "editor", { isLast: true, isForced }))
+    )
       return false;
     await copyGuestComments(from, source);
   }

@@ -13,6 +13,7 @@ import {
   readRecords,
   recordClosed,
   recordCloser,
+  recordHostLeaving,
   recordLink,
   untilReadable,
   watchDocument,
@@ -166,7 +167,7 @@ async function closeNow(
   guests: NoteSpace,
 ): Promise<void> {
   if (source?.core.mayWrite) {
-    await recordLink(source.core, guests.tag, undefined);
+    await recordHostLeaving(source.core, guests.tag);
     if (guests.sync.get().network.kind === "connected") await untilClosed(source, guests);
     const link = await linkOf(source, guests);
     if (link?.isClosed !== false) return held.part(guests.tag, "leave");

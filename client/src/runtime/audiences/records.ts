@@ -23,6 +23,8 @@ export interface LinkRecord {
   readonly created:
     | { readonly note: DocumentId; readonly role: GuestRole; readonly host: MemberId }
     | undefined;
+  /** The link has ended only because its host leaves. Nobody has revoked it. */
+  readonly isHostLeaving: boolean;
   /** The host has confirmed that the link no longer opens. */
   readonly isClosed: boolean;
 }
@@ -57,7 +59,9 @@ export async function readRecords(core: SpaceCore): Promise<Records> {
       if (before?.isClosed) continue;
       const created = before?.created ?? (grant && { ...grant, host: by });
       const isClosed = version === "closed" && by === created?.host;
-      links.set(id, { space: id as SpaceTag, by, grant, created, isClosed });
+      const wasInUse = before?.grant !== undefined || before?.isHostLeaving === true;
+      const isHostLeaving = version === "leaving" && by === created?.host && wasInUse;
+      links.set(id, { space: id as SpaceTag, by, grant, created, isHostLeaving, isClosed });
     } else if (kind === "moved" && version === "1") {
       const copied = new Map(
         rest.map((log) => [log.slice(0, 32) as ReplicaId, Number(log.slice(33))]),
@@ -82,6 +86,9 @@ export const recordLink = (
   grant: LinkRecord["grant"],
 ): Promise<void> =>
   write(core, `guest/${space}`, grant === undefined ? "" : `1 ${grant.note} ${grant.role}`);
+
+export const recordHostLeaving = (core: SpaceCore, space: SpaceTag): Promise<void> =>
+  write(core, `guest/${space}`, "leaving");
 
 export async function recordClosed(core: SpaceCore, space: SpaceTag): Promise<void> {
   const link = (await readRecords(core)).links.find((each) => each.space === space);

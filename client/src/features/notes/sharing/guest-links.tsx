@@ -89,7 +89,7 @@ function LinkRow({
     sharing.revokeLink(link.space).then(
       () =>
         tell(
-          `The link stops working when ${own ? "this device" : link.creator} is online. Guests keep what they have received.${link.role === "editor" ? " The edits and comments they send until then are added to this note." : ""}`,
+          `The link stops working when ${own ? "this device" : link.creator} is online. Guests keep what they have received.${link.role === "editor" ? ` Edits that have not reached the note go to ${own ? "your" : `${link.creator}’s`} private notes.` : ""}`,
         ),
       (error: unknown) => tell(problemOf(error)),
     );
