@@ -3,6 +3,8 @@ import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import * as Y from "yjs";
 import type { NotePlace } from "@skein/client/runtime/api/note-sharing.ts";
 import { readComments } from "@skein/client/runtime/export/comments.ts";
+import { draftPost } from "@skein/shared/chat/post.ts";
+import type { VerifiedRun } from "@skein/shared/log/store.ts";
 import { commentMarks, type CommentPlace } from "@skein/shared/note/comment-places.ts";
 import { commentsOn } from "@skein/shared/note/comments-channel.ts";
 import { noteContent } from "@skein/shared/note/note-schema.ts";
@@ -362,12 +364,38 @@ it.each(["a revocation", "the host's removal"])(
   },
 );
 
-it("a host who leaves merges nothing from a link that was revoked", async () => {
+it("closing a read link adds no comment that a relay accepted from its guest", async () => {
+  const [ana] = await together(world, "Ana");
+  const plan = await written(ana, ana.space, "Plan", "Dig");
+  const sharing = await sharingOf(ana, plan);
+  const gus = await visit(await sharing.createLink("reader"));
+  await idle(ana, gus);
+  const { core } = gus.space;
+  const runs: VerifiedRun[] = [];
+  core.onWritten.on(({ run }) => runs.push(run as VerifiedRun));
+  vi.spyOn(core, "mayWrite", "get").mockReturnValue(true);
+  const post = draftPost("Forged", 1);
+  if (post.kind !== "ready") throw new Error(post.kind);
+  await core.append(commentsOn(core.device.suite, gus.copy.note), () => [post.operation]);
+  gus.browser.closeAll();
+  relay.stop();
+  await relay.store.append(core.tag, runs);
+  relay.start();
+  await expect
+    .poll(() => ana.space.core.device.store.heads(core.tag), eventually)
+    .toContainEqual(expect.objectContaining({ replica: core.replica }));
+  await sharing.revokeLink(core.tag);
+  await untilClosed(ana);
+  expect(await threadsAt(ana, plan)).toEqual([]);
+});
+
+it.each(["revoking", "trashing"])("a host who leaves merges nothing after %s", async (how) => {
   const { ana, ben, gus, plan } = await hosting();
   await ben.tab.app.setOffline(true);
   const { sync } = spaceOf(ben.tab, gus.space.tag);
   await expect.poll(() => sync.get().network.kind, eventually).not.toBe("connected");
-  await (await sharingOf(ben, plan)).revokeLink(gus.space.tag);
+  if (how === "revoking") await (await sharingOf(ben, plan)).revokeLink(gus.space.tag);
+  else await ben.space.trashNote(plan.note, true);
   await append(ben, gus.copy, "Sow");
   await ben.tab.app.leave(ben.space.tag);
   await ben.tab.app.setOffline(false);

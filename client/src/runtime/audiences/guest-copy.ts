@@ -111,6 +111,7 @@ export async function keepGuestWork(
     if (
       isEditable &&
       isHostLeaving &&
+      !space.tree.get().is("trashed", created.note) &&
       !(await syncGuestCopy(source, guests, "editor", { isLast: true, isForced }))
     )
       return false;

@@ -100,7 +100,9 @@ export async function closeLink(
     const { network, coming } = guests.sync.get();
     if (!closer.isThisDevice || network.kind !== "connected" || coming > 0) return false;
     const isOverdue = closer.ageMs > patienceMs;
-    if (!(await acceptLastEntries(guests, isOverdue))) return false;
+    // A relay may have stored entries of readers, which must never count.
+    if (link.created?.role === "editor" && !(await acceptLastEntries(guests, isOverdue)))
+      return false;
     const { keepGuestWork } = await import("./guest-copy.ts");
     if (!(await keepGuestWork(held, source, guests, link, isOverdue))) return false;
     // A download can have been cut short.

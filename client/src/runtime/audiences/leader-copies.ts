@@ -145,7 +145,14 @@ export class LeaderCopies {
         isCloser.subscribe(onChange),
         ...[space, parent, target].map(({ core }) => core.record.subscribe(onChange)),
         ...(grant === undefined
-          ? []
+          ? [
+              // Closing waits for these, and a retry can come too late for a host who is leaving.
+              target.core.vector.subscribe(onChange),
+              derived(
+                [target.sync],
+                ({ network, coming }) => network.kind === "connected" && coming === 0,
+              ).subscribe(onChange),
+            ]
           : [
               watchDocument(space.core, grant.note, onChange),
               watchDocument(target.core, guestNoteId(target.tag), onChange),
