@@ -1,5 +1,8 @@
 /** Programs that come and go while keys change, conversations begin and the relay prunes. */
+import { syncBuiltinESMExports } from "node:module";
+import timers from "node:timers/promises";
 import { spaceRecords } from "@skein/client/runtime/core/space-records.ts";
+import { listedChannels } from "@skein/client/sdk/channels.ts";
 import type { MemberSpace } from "@skein/client/sdk/index.ts";
 import { runtimeOf } from "@skein/client/sdk/space.ts";
 import { snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
@@ -10,7 +13,10 @@ import { untilIdle } from "../support/idle.ts";
 import { collect, patience, sdkPair } from "../support/sdk-world.ts";
 
 vi.setConfig({ testTimeout: 120_000 });
-afterEach(() => void vi.restoreAllMocks());
+afterEach(() => {
+  vi.restoreAllMocks();
+  syncBuiltinESMExports();
+});
 
 type World = Awaited<ReturnType<typeof sdkPair>>;
 
@@ -106,6 +112,7 @@ it("a job that dies while it enters a conversation leaves the keys for the next"
   // The job dies before the relay has stored anything of it in the personal space.
   const append = store.append.bind(store);
   const death = Promise.withResolvers<never>();
+  death.promise.catch(() => {});
   const stalled = vi
     .spyOn(store, "append")
     .mockImplementation((tag, runs) => (tag === personal ? death.promise : append(tag, runs)));
@@ -117,6 +124,21 @@ it("a job that dies while it enters a conversation leaves the keys for the next"
     () => core.catchUp.isInSync.get() && core.sent.get().storedTo >= core.head.get(),
     patience,
   );
+  await vi.waitUntil(
+    () => listedChannels(dying.app, dying.space).some(({ name }) => name === "builds"),
+    patience,
+  );
+  // Shortens the wait for the relay, which counts its pauses.
+  const pause = timers.setTimeout;
+  const hurried = vi
+    .spyOn(timers, "setTimeout")
+    .mockImplementation((_, ...rest) => pause(0, ...rest));
+  syncBuiltinESMExports();
+  await expect(first.space().send("builds", "first")).rejects.toThrow(
+    "has not stored this conversation's keys",
+  );
+  hurried.mockRestore();
+  syncBuiltinESMExports();
   await dying.app.setOffline(true);
   await first.close();
   death.reject(new Error("killed"));
@@ -125,6 +147,21 @@ it("a job that dies while it enters a conversation leaves the keys for the next"
 
   await job("second", "builds");
   await expect.poll(() => sortedTexts(ana, "builds"), patience).toEqual(["second"]);
+});
+
+it("a program without a credential writes to a new conversation while offline", async () => {
+  const { ana, bot } = await sdkPair();
+  await ana.createChannel("builds", { members: ["Bot"] });
+  await vi.waitUntil(
+    async () => (await bot.channels()).some(({ name }) => name === "builds"),
+    patience,
+  );
+  const { app } = runtimeOf(bot);
+  await untilIdle({ apps: [app] });
+  await app.setOffline(true);
+  await bot.send("builds", "offline");
+  await app.setOffline(false);
+  await expect.poll(() => sortedTexts(ana, "builds"), patience).toEqual(["offline"]);
 });
 
 it("a job with an old credential does not write to the personal log, which would fork it", async () => {
