@@ -22,18 +22,14 @@ async function story() {
   const wordsIn = (text: string): string[] => text.match(/w\d+x/g) ?? [];
   const newText = () =>
     `# ${word()}\n\nsome ${word()} text\n\n* item ${word()}\n* more ${word()}\n`;
-  const typedInNotes = new Set<string>();
-  const edit = (text: string, isFile: boolean) => {
-    if (!isFile) typedInNotes.add(`w${next + 1}x`);
+  const edit = (text: string) => {
     const found = wordsIn(text).slice(1);
     const [target, kind] = [found[below(found.length)], below(5)];
     if (target === undefined || kind === 0) return `${text}\nline ${word()}\n`;
     if (kind === 1)
       return text.replace(/^([*-]) .*$/m, (line, mark: string) => `${line}\n${mark} ${word()}`);
-    // A file that replaces all that has just arrived looks like an outdated save, which keeps both words.
-    const replaces = kind === 2 && !(isFile && typedInNotes.has(target));
-    if (replaces) words.delete(target);
-    return text.replace(target, replaces ? word() : `${target} ${word()}`);
+    if (kind === 2) words.delete(target);
+    return text.replace(target, kind === 2 ? word() : `${target} ${word()}`);
   };
   let notes = 2;
   write("sub/A.md", newText());
@@ -43,11 +39,11 @@ async function story() {
   const names = await Promise.all(ids.map(async (id) => wordsIn(await space.readNote(id))[0]));
   const editBoth = async () => {
     for (const path of paths()) {
-      if (below(3) > 0) write(path, edit(read(path), true));
+      if (below(3) > 0) write(path, edit(read(path)));
       if (below(10) === 0) renameSync(at(path), at(`File ${++next}.md`));
     }
     for (const { id } of await space.notes()) {
-      if (below(3) > 0) await space.updateNote(id, (text) => edit(text, false));
+      if (below(3) > 0) await space.updateNote(id, edit);
       if (below(10) === 0) await live.renameNote(id as DocumentId, `Note: ${++next}`);
     }
     if (notes === 5 || below(3) > 0) return;
@@ -73,11 +69,9 @@ async function story() {
     const replace = (old: string) => (text: string) =>
       text.replace(old, () => {
         words.delete(old);
-        typedInNotes.add(`w${next + 1}x`);
         return word();
       });
     for (const { id, name, mine, theirs } of added) {
-      typedInNotes.add(theirs);
       if (!inFile(name, (text) => text.replace("some", `some ${mine}`))) words.delete(mine);
       await space.updateNote(id, (text) => text.replace("more", `more ${theirs}`));
     }

@@ -187,6 +187,23 @@ it("writes and moves files where there are no hard links", async () => {
   expect(files()).toEqual({ "B.md": "two theirs\n" });
 });
 
+it.for([
+  ["EXDEV", /\.old$/, "B.md"],
+  ["EACCES", /./, "A.md"],
+] as const)("makes no second note when a move meets %s", async ([code, refused, path]) => {
+  const { sync, space, files } = await withNote("a");
+  vi.spyOn(fs, "renameSync").mockImplementation((from, to) => {
+    if (refused.test(String(to))) throw Object.assign(new Error(code), { code, syscall: "rename" });
+    renameSync(from, to);
+  });
+  syncBuiltinESMExports();
+  await space.renameNote("A", "B");
+  await sync();
+  await sync();
+  expect(await space.notes()).toHaveLength(1);
+  expect(files()).toEqual({ [path]: "a" });
+});
+
 it("merges outdated saves against their own version, and deletes on a save that does nothing else", async () => {
   const { sync, write, read, arrive, expectBoth } = await withNote();
   await arrive("seen");
@@ -207,10 +224,37 @@ it("merges outdated saves against their own version, and deletes on a save that 
   await expectBoth(buffer);
 });
 
+it("replaces a word that has just arrived, unless the save came too soon to have seen it", async () => {
+  const { sync, at, write, read, arrive, expectBoth } = await withNote();
+  await arrive("galss");
+  await sync();
+  const buffer = read("A.md").replace("galss", "glass");
+  write("A.md", buffer);
+  await sync();
+  await expectBoth(buffer);
+
+  await arrive("theirs");
+  const instant = new Date();
+  const now = vi.spyOn(Date, "now").mockReturnValue(instant.getTime());
+  await sync();
+  now.mockRestore();
+  write("A.md", buffer.replace("two", "two mine"));
+  fs.utimesSync(at("A.md"), instant, instant);
+  await sync();
+  expect(read("A.md")).toMatch(/two (mine theirs|theirs mine) glass/);
+});
+
 const version = (text: string) => ({ text, links: new Map(), aliases: [] });
 
 it.for([
-  ["both add a task", "a", "a\n- [ ] theirs", "a\n- [ ] mine", true],
+  ["both add a task", "a", "a\n- [ ] call Ben", "a\n- [ ] buy oak", true],
+  ["a one-word task is corrected", "a", "a\n- [ ] galss", "a\n- [ ] glass", false],
+  ["a long task is where a word was added", "a", "a\n- glue", "a\n- ask Ben for oak", true],
+  ["an added word is replaced", "buy wood", "buy ash wood", "buy old elm wood", false],
+  ["two added words are replaced", "meet", "meet on Monday", "meet next week", false],
+  ["the word beside an added one is replaced", "buy oak", "buy oak today", "buy elm", true],
+  ["a line is added below an added word", "a\n", "a theirs\n", "a\n\nmine\n", true],
+  ["one added word differs and one is missing", "a\nb", "a c\nb d", "a mine\nb", true],
   ["a deleted line is back", "a\nb\nc", "a\nc", "a\nb\nc mine", true],
   ["a tick is missing", "- [ ] a\nb", "- [x] a\nb", "- [ ] a\nb mine", true],
   ["a new word is replaced", "buy oak", "buy ash", "buy elm", false],

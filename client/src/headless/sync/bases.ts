@@ -7,7 +7,7 @@ import {
   plainText,
   Text,
 } from "../../model/content/content.ts";
-import { hunksOf } from "../../model/content/hunks.ts";
+import { type Hunk, hunksOf } from "../../model/content/hunks.ts";
 import { placesOf } from "../../model/content/places.ts";
 import { type Word, wordsOf } from "../../model/content/words.ts";
 import { comparable } from "./align.ts";
@@ -69,8 +69,14 @@ export function withEarlier(earlier: readonly Earlier[], newest: Earlier): Earli
 /**
  * The version that a save was probably edited from (docs/design/folder-sync.md#outdated-saves).
  * @param earlier newest first.
+ * @param isUnseen whether the save came too soon after `base` to be a correction of it.
  */
-export function closestBase(text: string, base: Base, earlier: readonly Base[]): Base {
+export function closestBase(
+  text: string,
+  base: Base,
+  earlier: readonly Base[],
+  isUnseen = false,
+): Base {
   // Going back to exactly an older version is an undo.
   if (earlier.length === 0 || [base, ...earlier].some((other) => other.text === text)) return base;
   const [words, own] = [wordsOf(text), phrasesOf(text)];
@@ -82,17 +88,41 @@ export function closestBase(text: string, base: Base, earlier: readonly Base[]):
   if (possible.length === 0) return base;
   const distances = [base, ...possible].map((other) => {
     const old = wordsOf(other.text);
-    const changed = hunksOf(old, words).flatMap(({ from, to, at, until }) => [
-      ...old.slice(from, to),
-      ...words.slice(at, until),
-    ]);
+    const changed = hunksOf(old, words).flatMap((hunk) => {
+      const [removed, added] = [old.slice(hunk.from, hunk.to), words.slice(hunk.at, hunk.until)];
+      if (isUnseen || !isCorrection(old, hunk, added)) return [...removed, ...added];
+      // Counting both sides would always favour the version from before the corrected words.
+      return countWords(removed) > countWords(added) ? removed : added;
+    });
     // Spaces and punctuation match by chance, so they only break ties.
-    return changed.filter(isWord).length + changed.length / (changed.length + 1);
+    return countWords(changed) + changed.length / (changed.length + 1);
   });
   return possible[distances.indexOf(Math.min(...distances)) - 1] ?? base;
 }
 
 const isWord = ({ key }: Word): boolean => /[\p{L}\p{N}]/u.test(key);
+const isBreak = ({ key }: Word): boolean => key.includes("\n");
+const countWords = (words: readonly Word[]): number => words.filter(isWord).length;
+
+/** Whether a few words were replaced in their line. Two different lines at one place are more likely both new. */
+function isCorrection(old: readonly Word[], { from, to }: Hunk, added: readonly Word[]): boolean {
+  const removed = old.slice(from, to);
+  const [before, after] = [countWords(removed), wordsInLine(added, 0, 1)];
+  if (removed.some(isBreak) || before >= phraseWords || after === 0) return false;
+  const isWholeLine = wordsInLine(old, from - 1, -1) + wordsInLine(old, to, 1) === 0;
+  return !isWholeLine || (before === 1 && after < phraseWords);
+}
+
+/** Counts from `start` towards one end of the line, up to `phraseWords`. */
+function wordsInLine(words: readonly Word[], start: number, step: 1 | -1): number {
+  let count = 0;
+  for (let at = start; count < phraseWords; at += step) {
+    const word = words[at];
+    if (word === undefined || isBreak(word)) break;
+    if (isWord(word)) count++;
+  }
+  return count;
+}
 
 /** Every run of `phraseWords` words in a line, and shorter lines whole. */
 function phrasesOf(text: string): Set<string> {

@@ -172,9 +172,17 @@ export class Disk {
     else {
       // Unlinking the old name would destroy a save that has just been renamed to it.
       const aside = `.skein/${randomUUID()}.old`;
-      this.#rename(from, aside);
+      try {
+        this.#rename(from, aside);
+      } catch (error) {
+        if ((error as NodeJS.ErrnoException).syscall !== "rename") throw error;
+        // The file is locked, or on another file system. Its second name would become a second note.
+        if (this.hasOtherName(to)) this.remove(to);
+        this.#rename(from, to);
+      }
+      const moved = this.info(aside);
       if (this.hasOtherName(aside)) this.remove(aside);
-      else if (this.info(aside)?.identity !== info.identity) this.#rename(aside, to);
+      else if (moved && moved.identity !== info.identity) this.#rename(aside, to);
     }
     this.#prune(from);
     return true;

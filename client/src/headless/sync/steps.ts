@@ -191,7 +191,7 @@ export class StepRunner {
       await this.#text.sync([id]);
     }
     if (hasFile && !disk.trash(path, listing.files.get(path))) return false;
-    records.update(id, { gone: "trashed", unsent: undefined });
+    records.update(id, { gone: "trashed", unsent: undefined, earlier: undefined });
     // Before another note's file takes the path.
     await commit(this.#context);
     return true;

@@ -26,6 +26,8 @@ import type { Base, Displaced, Links, NoteRecord } from "./records.ts";
 const batchSize = 64;
 /** Some file systems give two writes within this time the same timestamp. */
 const timestampMs = 2_000;
+/** Nobody has read and corrected a change within this time. */
+const unseenMs = 1_000;
 
 interface Pushed {
   readonly id: DocumentId;
@@ -182,7 +184,10 @@ export class TextSync {
         records.update(id, { identity, stamp });
       return { id, file };
     }
-    const { base, draft, merged } = await this.#draft(record, text);
+    const isUnseen = record.earlier?.some(
+      ({ atMs }) => Math.abs(file.modifiedMs - atMs) < unseenMs,
+    );
+    const { base, draft, merged } = await this.#draft(record, text, isUnseen);
     records.update(id, {
       base,
       earlier: text === record.base?.text ? record.earlier : undefined,
@@ -215,12 +220,13 @@ export class TextSync {
   async #draft(
     record: NoteRecord,
     text: string,
+    isUnseen = false,
   ): Promise<Pick<Pushed, "draft" | "merged"> & { readonly base: Base }> {
     const context = this.#context;
     const { space, isDryRun } = context;
     const { id, path } = record;
     const earlier = record.earlier?.map((each) => each.base) ?? [];
-    const base = record.base && closestBase(text, record.base, earlier);
+    const base = record.base && closestBase(text, record.base, earlier, isUnseen);
     const links = await this.#resolve({ ...record, base }, text);
     const given = this.#links.parse(text, (key) => foundIn(links, key));
     if (!finishedNodes(documentOf(nodesOf(given)), headOf("", ""), { find: () => undefined }))
