@@ -84,7 +84,14 @@ for (const release of releases) {
   const fixture = (name: string) => unzip(join(fixtures, release, `${name}.zip`));
   // Every run takes place an hour after the data was written, so no retention period ever ends.
   const createdMs = Date.parse(readFileSync(join(fixtures, release, "created.txt"), "utf8").trim());
-  const setClock = `{ const now = Date.now; Date.now = () => now() + ${createdMs + 3_600_000 - Date.now()}; }`;
+  const setClock = `{
+    const now = Date.now;
+    Date.now = () => now() + ${createdMs + 3_600_000 - Date.now()};
+    globalThis.Date = new Proxy(Date, {
+      construct: (target, args, newTarget) =>
+        Reflect.construct(target, args.length > 0 ? args : [Date.now()], newTarget),
+    });
+  }`;
 
   const skein = (args: string[], environment = {}) => {
     const clock = `--import=data:text/javascript,${encodeURIComponent(setClock)}`;
