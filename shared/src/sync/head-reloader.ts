@@ -10,7 +10,7 @@ export class HeadReloader {
   readonly #exchange: Exchange;
   readonly #intake: Intake;
   readonly #options: ExchangeOptions;
-  /** Signers whose heads are read from the store anew, and whether something was told meanwhile. */
+  /** Signers whose heads are being reloaded, and whether another reload is due. */
   readonly #rereading = new SparseMap<ReplicaId, "once" | "again">();
 
   constructor(exchange: Exchange, intake: Intake, options: ExchangeOptions) {

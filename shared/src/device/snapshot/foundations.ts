@@ -56,7 +56,7 @@ export class Foundations {
   }
 
   /**
-   * What a device begins with that came in by a snapshot and has to apply everything anew: its own newest
+   * The starting state for a device that joined from a snapshot and must reapply everything: its own newest
    * checkpoint, if that is from before the branch, or a snapshot of others that names it. Undefined until
    * its parts were read; then logs are compared once more.
    */

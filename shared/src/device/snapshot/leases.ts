@@ -50,8 +50,8 @@ export class Leases {
   }
 
   /**
-   * The snapshots by which somebody would come in, whoever made them: an author may stay away for longer than a lease,
-   * while the relay has let go of the entries. Their pieces need not be here. False if the relay did not answer.
+   * Renews the snapshots that a newcomer would use, whoever made them: an author may be away for longer than a lease,
+   * after the relay has pruned the entries. Their pieces need not be on this device. False if the relay did not answer.
    */
   async renewOffered(relay: Session): Promise<boolean> {
     let left = renewedOffersMax;
