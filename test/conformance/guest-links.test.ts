@@ -14,7 +14,7 @@ import { guestNoteId } from "@skein/client/model/note/derived-ids.ts";
 import { syncGuestCopy } from "@skein/client/runtime/audiences/guest-copy.ts";
 import { countMerge } from "@skein/client/runtime/audiences/merge-counts.ts";
 import { withNote } from "@skein/client/runtime/audiences/note-pair.ts";
-import { readRecords } from "@skein/client/runtime/audiences/records.ts";
+import { readRecords, recordCloser } from "@skein/client/runtime/audiences/records.ts";
 import {
   another,
   arrive,
@@ -273,27 +273,39 @@ it("revocation keeps the guests' threads with the note, and a guest's unsent tex
   expect(await threadsAt(back, gus.copy)).toEqual([["Twice?", "Yes"], [longest]]);
 });
 
-it("what a guest sends while being removed reaches the note of a host who leaves", async () => {
-  const { ana, ben, gus, plan } = await hosting();
-  const { core } = spaceOf(ben.tab, gus.space.tag);
-  const appendMembership = core.appendMembership.bind(core);
-  vi.spyOn(core, "appendMembership").mockImplementation(async (operation, more) => {
-    if (operation.kind !== "remove" || operation.member === core.me)
-      return appendMembership(operation, more);
-    await ben.tab.app.setOffline(true);
-    await append(gus, gus.copy, "Sow");
-    await comment(gus, gus.copy, ["Done"]);
-    await idle(gus);
-    const written = await appendMembership(operation, more);
-    await core.untilApplied(written.head.to);
-    await ben.tab.app.setOffline(false);
-    return written;
-  });
-  await ben.tab.app.leave(plan.space);
-  await untilClosed(ana);
-  expect(await linesOf(ana, plan)).toEqual(["Dig", "Sow"]);
-  expect(await threadsAt(ana, plan)).toEqual([[via("Gus", "Done")]]);
-});
+it.each(["at once", "after waiting for a lost device"])(
+  "what a guest sends while being removed reaches the note of a host who leaves %s",
+  async (when) => {
+    const { ana, ben, gus, plan } = await hosting();
+    if (when !== "at once") {
+      const phone = await alsoOn(world, ben);
+      await untilHas(phone.tab, gus.space);
+      await idle(ben, phone, gus);
+      await recordCloser(spaceOf(phone.tab, gus.space.tag).core);
+      await idle(ben, phone, gus);
+      phone.tab.close();
+    }
+    const { core } = spaceOf(ben.tab, gus.space.tag);
+    const appendMembership = core.appendMembership.bind(core);
+    vi.spyOn(core, "appendMembership").mockImplementation(async (operation, more) => {
+      if (operation.kind !== "remove" || operation.member === core.me)
+        return appendMembership(operation, more);
+      await ben.tab.app.setOffline(true);
+      await append(gus, gus.copy, "Sow");
+      await comment(gus, gus.copy, ["Done"]);
+      await idle(gus);
+      const written = await appendMembership(operation, more);
+      await core.untilApplied(written.head.to);
+      await ben.tab.app.setOffline(false);
+      return written;
+    });
+    await ben.tab.app.leave(plan.space);
+    await untilClosed(ana);
+    expect(await linesOf(ana, plan)).toEqual(["Dig", "Sow"]);
+    expect(await threadsAt(ana, plan)).toEqual([[via("Gus", "Done")]]);
+  },
+  120_000,
+);
 
 it.each(["returns", "is lost"])(
   "comments reach a trashed note once if one of two devices stops halfway and %s",

@@ -98,11 +98,13 @@ export async function closeLink(
   const link = await linkOf(source, guests);
   if (link?.isClosed === false) {
     const { network, coming } = guests.sync.get();
-    if (!closer.isThisDevice || network.kind !== "connected" || coming > 0) return false;
+    if (network.kind !== "connected" || coming > 0) return false;
     const isOverdue = closer.ageMs > patienceMs;
     // A relay may have stored entries of readers, which must never count.
     if (link.created?.role === "editor" && !(await acceptLastEntries(guests, isOverdue)))
       return false;
+    // Only now, because a device that leaves copies those entries even without the claim.
+    if (!closer.isThisDevice) return false;
     const { keepGuestWork } = await import("./guest-copy.ts");
     if (!(await keepGuestWork(held, source, guests, link, isOverdue))) return false;
     // A download can have been cut short.
