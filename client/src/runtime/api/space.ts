@@ -41,6 +41,7 @@ import type { LiveAuthors, NoteHistory } from "./history.ts";
 import type { SpaceRelay } from "./relay.ts";
 import type { Moderation } from "./moderation.ts";
 import type { ConversationRequests } from "./conversations.ts";
+import type { KindOfSpace } from "./space-kind.ts";
 import type { NoteAudience } from "./audiences.ts";
 
 export interface SpaceEnding {
@@ -66,6 +67,7 @@ export interface Space {
   readonly news: Observable<readonly ChannelNews[]>;
   /** What some members have among themselves, this person among them. */
   readonly conversations: Observable<readonly ConversationRow[]>;
+  readonly kind: Observable<KindOfSpace>;
   /** See `noteAudiences`. */
   readonly audiences?: Observable<readonly NoteAudience[]>;
   /** Set in the space behind a guest link, which holds only this note. */

@@ -4,7 +4,7 @@ import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { guestNoteId } from "../../model/note/derived-ids.ts";
 import { until } from "../../platform/observable.ts";
 import { type GuestRole, SharingRefused } from "../api/note-sharing.ts";
-import { hostsGuests } from "../core/hidden-spaces.ts";
+import { hostsGuests } from "../core/space-kind.ts";
 import { changeMember } from "../keys/key-change.ts";
 import { type NoteRef, type NoteSpace, type NoteSpaces, parentOf } from "./note-ref.ts";
 import {

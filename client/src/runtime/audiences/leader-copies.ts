@@ -2,7 +2,7 @@
 import { guestNoteId } from "../../model/note/derived-ids.ts";
 import { Cell, derived, type Observable, Soon } from "../../platform/observable.ts";
 import type { Device } from "../core/device.ts";
-import { hostsGuests } from "../core/hidden-spaces.ts";
+import { hostsGuests } from "../core/space-kind.ts";
 import { trackTask } from "../core/pending-work.ts";
 import type { LeaderStatus } from "../core/status.ts";
 import { startCopyJob } from "./copy-job.ts";

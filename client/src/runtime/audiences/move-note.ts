@@ -6,7 +6,7 @@ import { NoteForm } from "../../model/content/note-form.ts";
 import { withoutTitles } from "../../model/content/redact.ts";
 import { lineageOf } from "../../model/note/derived-ids.ts";
 import { SharingRefused } from "../api/note-sharing.ts";
-import { isOnlyMe } from "../core/hidden-spaces.ts";
+import { kindOf } from "../core/space-kind.ts";
 import { copyFiles } from "./copy-files.ts";
 import { editsOf } from "./late-edits.ts";
 import { awaitsOtherHalf, countMerge } from "./merge-counts.ts";
@@ -147,7 +147,7 @@ function storedLabels({ doc }: PairedNote, move: DocumentId): readonly string[] 
 }
 
 function redacted(held: NoteSpaces, audience: NoteSpace, content: Content): Content {
-  if (isOnlyMe(audience.core)) return content;
+  if (kindOf(audience.core) === "private notes") return content;
   const readable = [audience, parentOf(held, audience)];
   return withoutTitles(content, (id) => {
     const note = id as DocumentId;

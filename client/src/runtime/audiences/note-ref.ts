@@ -1,7 +1,7 @@
 /** Notes together with the spaces that hold them. */
 import type { DocumentId, MemberId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { SpaceCatalog } from "../catalog/catalog.ts";
-import { hostsGuests } from "../core/hidden-spaces.ts";
+import { hostsGuests } from "../core/space-kind.ts";
 import type { OpenSpace } from "../core/open-space.ts";
 import type { SpaceDirectory } from "../core/space-directory.ts";
 import type { OpenNotes } from "../notes/open-notes.ts";

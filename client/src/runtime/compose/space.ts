@@ -67,6 +67,8 @@ import { SpaceServices } from "./space-services.ts";
 import type { Moderation } from "../api/moderation.ts";
 import type { ConversationRequests } from "../api/conversations.ts";
 import { conversationRequests } from "../conversations/requests.ts";
+import type { KindOfSpace } from "../api/space-kind.ts";
+import { kindOf } from "../core/space-kind.ts";
 import type { NoteAudience } from "../api/audiences.ts";
 import type { OpenNotes } from "../notes/open-notes.ts";
 import { audiencesOf, guestNoteOf } from "../conversations/note-audiences.ts";
@@ -88,6 +90,7 @@ export class LiveSpace implements Space {
   /** Set by the space that it belongs to, while another one has. */
   readonly numberedName: Cell<string | undefined>;
   readonly merged: Cell<Partial<ConversationRow> | undefined>;
+  readonly kind: Observable<KindOfSpace>;
   readonly within: SpaceTag | undefined;
   readonly inner: Conversations;
   readonly audiences: Observable<readonly NoteAudience[]>;
@@ -134,6 +137,7 @@ export class LiveSpace implements Space {
     const { tag, device } = core;
     this.core = core;
     this.tag = tag;
+    this.kind = derived([core.record, core.membership], () => kindOf(core));
     this.within = core.record.get().within;
     const services = new SpaceServices({
       core,

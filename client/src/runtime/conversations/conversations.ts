@@ -16,7 +16,7 @@ import { toldApart } from "../api/members.ts";
 import { isDeserted } from "../receipts/deserted.ts";
 import { isBlockedConversation } from "../../model/settings/blocking.ts";
 import { mergeDuplicates } from "./duplicates.ts";
-import { hostsGuests, isOnlyMe } from "../core/hidden-spaces.ts";
+import { hostsGuests, kindOf } from "../core/space-kind.ts";
 
 /** What lists show of a conversation that is not open. */
 export interface ListedConversation {
@@ -132,7 +132,7 @@ export class Conversations {
         const { here, gone } = othersIn(core);
         const { left, removed } = core.record.get();
         const isIn = left === undefined && removed === undefined && !core.hasLeft;
-        const isWhole = isIn && gone.length === 0 && !isOnlyMe(core);
+        const isWhole = isIn && gone.length === 0 && kindOf(core) !== "private notes";
         return isWhole && here.toSorted().join() === wanted;
       })
       .map(({ tag }) => tag)
@@ -202,7 +202,9 @@ export class Conversations {
           open.find(({ tag }) => tag === space),
         ),
       ),
-      ...open.filter(({ core }) => isOnlyMe(core)).map((space) => find(space.tag, space)),
+      ...open
+        .filter(({ core }) => kindOf(core) === "private notes")
+        .map((space) => find(space.tag, space)),
     ];
     const [first, ...found] = await Promise.all([own, ...inner]);
     if (first === undefined || found.length === 0) return first;
@@ -244,7 +246,7 @@ export function conversationOf(
     [core.record, core.membership, core.registersVersion, channel, own, hasWords, verified],
     ({ kind, left, admission, isAskedFor }, membership, _registers, its, mine, isBegun, known) => {
       if ((kind !== "private" && kind !== "direct") || left !== undefined) return undefined;
-      if (isOnlyMe(core)) return undefined;
+      if (kindOf(core) === "private notes") return undefined;
       // Until then it is an empty page that somebody else has opened. Where messages disappear none may be left.
       const isUsed = isBegun || its.stays !== undefined;
       const isWanted = isUsed || admission.kind === "founder" || isAskedFor === true;
@@ -361,7 +363,10 @@ const compareRows = (a: ConversationRow, b: ConversationRow): number =>
 /** Undefined where this person has nothing to do with it: what others handed over, and is no conversation yet. */
 const syncOf = ({ sync, conversation, core }: OpenSpace): Observable<SyncState | undefined> =>
   derived([sync, conversation, core.record, core.membership], (state, row, { left }) =>
-    row === undefined && left === undefined && !isOnlyMe(core) && !hostsGuests(core)
+    row === undefined &&
+    left === undefined &&
+    kindOf(core) !== "private notes" &&
+    !hostsGuests(core)
       ? undefined
       : state,
   );

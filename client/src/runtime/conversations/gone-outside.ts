@@ -1,7 +1,7 @@
 /** Who is not in a space any more has no part in its conversations, but for those with one other person. */
 import type { MemberId } from "@skein/shared/id/id.ts";
 import type { SpaceCore } from "../core/space-core.ts";
-import { hostsGuests } from "../core/hidden-spaces.ts";
+import { hostsGuests } from "../core/space-kind.ts";
 
 /** Who leaves a space leaves its conversations by themselves, once their files have gone out there. */
 const leavesWithinMs = 10 * 60_000;

@@ -32,7 +32,7 @@ import { pendingReadmissions, readmissionId } from "./readmissions.ts";
 import { WaitingOffers } from "./waiting-offers.ts";
 import { loggedEpochs } from "../devices/personal-keys.ts";
 import { outdatedDevices } from "../core/features.ts";
-import { hostsGuests } from "../core/hidden-spaces.ts";
+import { hostsGuests } from "../core/space-kind.ts";
 
 export interface HandingOverHost {
   readonly device: Device;

@@ -1,7 +1,7 @@
 /** Lists the audiences whose notes a user can read in a space. */
 import { derived, each, type Observable } from "../../platform/observable.ts";
 import type { NoteAudience } from "../api/audiences.ts";
-import { isGuestSpace, isOnlyMe, onlyMeName } from "../core/hidden-spaces.ts";
+import { kindOf, onlyMeName } from "../core/space-kind.ts";
 import type { OpenSpace } from "../core/open-space.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { guestNoteId } from "../../model/note/derived-ids.ts";
@@ -16,15 +16,15 @@ export const audiencesOf = (
     ...others.filter((other) => other !== undefined).sort(compare),
   ]);
 
-export const guestNoteOf = ({ core, tag }: OpenSpace): Observable<DocumentId | undefined> =>
-  derived([core.membership], () => (isGuestSpace(core) ? guestNoteId(tag) : undefined));
+export const guestNoteOf = ({ kind, tag }: OpenSpace): Observable<DocumentId | undefined> =>
+  derived([kind], (now) => (now === "guest copy" ? guestNoteId(tag) : undefined));
 
 const audienceOf = (space: OpenSpace): Observable<NoteAudience | undefined> =>
   derived(
     [space.tree, space.conversation, space.core.record, space.core.membership],
     ({ notes }, row, { left }): NoteAudience | undefined => {
       if (notes.length === 0 || left !== undefined) return undefined;
-      if (isOnlyMe(space.core)) return { kind: "me", name: onlyMeName, space };
+      if (kindOf(space.core) === "private notes") return { kind: "me", name: onlyMeName, space };
       return row && { kind: row.kind, name: row.name, space };
     },
     (a, b) => a?.kind === b?.kind && a?.name === b?.name,

@@ -1,6 +1,6 @@
 /** Finds or creates the space that holds a user's private notes. */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
-import { isOnlyMe, onlyMeName } from "../core/hidden-spaces.ts";
+import { kindOf, onlyMeName } from "../core/space-kind.ts";
 import type { SpaceDirectory } from "../core/space-directory.ts";
 
 export async function onlyMe(held: SpaceDirectory, within: SpaceTag): Promise<SpaceTag> {
@@ -16,7 +16,9 @@ export async function onlyMe(held: SpaceDirectory, within: SpaceTag): Promise<Sp
     const inner = held.all.get().filter((space) => space.within === within);
     await Promise.all(inner.map(({ core }) => core.ready));
     const [known] = inner
-      .filter(({ core }) => isOnlyMe(core) && core.mayWrite && !core.record.get().left)
+      .filter(
+        ({ core }) => kindOf(core) === "private notes" && core.mayWrite && !core.record.get().left,
+      )
       .map(({ tag }) => tag)
       .sort();
     const more = { within, relays: record.get().relays };

@@ -13,7 +13,7 @@ import {
   grantsPerEpochMax,
 } from "@skein/shared/space/epoch-operation.ts";
 import type { SpaceCore } from "./space-core.ts";
-import { hostsGuests } from "./hidden-spaces.ts";
+import { hostsGuests } from "./space-kind.ts";
 
 export async function admissionOperations(core: SpaceCore): Promise<readonly RawOperation[]> {
   const { device, tag: space, replica } = core;

@@ -9,7 +9,7 @@ import { Events } from "../../platform/observable.ts";
 import { foundingOf } from "./founding.ts";
 import type { SpaceCore } from "./space-core.ts";
 import { hasTrait } from "./programs.ts";
-import { hostsGuests } from "./hidden-spaces.ts";
+import { hostsGuests } from "./space-kind.ts";
 
 export class SpaceMembers {
   readonly rules: MembershipGate;

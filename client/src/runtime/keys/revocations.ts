@@ -11,7 +11,7 @@ import { recentActs } from "./device-acts.ts";
 import { changeMember } from "./key-change.ts";
 import { RevocationWatch } from "./revocation-state.ts";
 import { olderDevices } from "./revocation-plan.ts";
-import { hostsGuests, isOnlyMe } from "../core/hidden-spaces.ts";
+import { hostsGuests, kindOf } from "../core/space-kind.ts";
 
 interface Directory extends SpaceDirectory {
   readonly idle: IdleConversations | undefined;
@@ -113,7 +113,7 @@ export class LiveRevocations implements Revocations {
 function nameOf(core: SpaceCore): string {
   const { kind, name } = core.record.get();
   const { spaceName = name, members } = core.membership.get();
-  if (isOnlyMe(core)) return "Private notes";
+  if (kindOf(core) === "private notes") return "Private notes";
   if (hostsGuests(core)) return `Guest link to ${spaceName}`;
   if (kind !== "direct") return spaceName || "A private channel";
   const others = [...members.keys()].filter((id) => id !== core.me).map((id) => core.nameOf(id));

@@ -7,7 +7,7 @@ import type { Replica, ReplicaBase } from "@skein/shared/replica.ts";
 import { advertiseFeatures } from "../core/features.ts";
 import { deviceTopics, type SpaceCore } from "../core/space-core.ts";
 import { isAddressed } from "@skein/shared/log/addressed.ts";
-import { hostsGuests } from "../core/hidden-spaces.ts";
+import { hostsGuests } from "../core/space-kind.ts";
 
 export class OwnRegisters {
   readonly desk: RegisterDesk;

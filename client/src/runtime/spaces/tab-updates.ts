@@ -7,7 +7,7 @@ import type { SpaceDirectory } from "../core/space-directory.ts";
 import type { LeaderStatus } from "../core/status.ts";
 import { applyRebase, noteCopiedPosts } from "../core/rebased.ts";
 import { tellTroubles } from "./space-troubles.ts";
-import { isOnlyMe } from "../core/hidden-spaces.ts";
+import { kindOf } from "../core/space-kind.ts";
 
 /** Returns the functions that unsubscribe. */
 export function followTabs(
@@ -68,7 +68,9 @@ export function applyStatus(
     }
     const { within } = core.record.get();
     const isSeen =
-      within === undefined || isOnlyMe(core) || !!held.space(core.tag)?.conversation.get();
+      within === undefined ||
+      kindOf(core) === "private notes" ||
+      !!held.space(core.tag)?.conversation.get();
     tellTroubles(core, status, isSeen, isRevoked);
   }
 }

@@ -1,0 +1,38 @@
+/** Determines the kind of a space from its record and its members. */
+import type { KindOfSpace } from "../api/space-kind.ts";
+import type { SpaceCore } from "./space-core.ts";
+
+/** In the genesis of a user's private notes. */
+export const onlyMeName = "Only me";
+
+/** Can change when the membership is first read: until then, a guest's copy counts as a workspace. */
+export function kindOf(core: SpaceCore): KindOfSpace {
+  const { kind, within } = core.record.get();
+  switch (kind) {
+    case "personal":
+      return "personal";
+    case "private":
+      return "conversation";
+    case "direct":
+      return isOnlyMe(core) ? "private notes" : "conversation";
+    case "shared":
+      // Invites lead to no other space whose genesis has the kind `private`.
+      return within !== undefined || core.membership.get().founding?.spaceKind === "private"
+        ? "guest copy"
+        : "workspace";
+  }
+}
+
+/** Whether it is a guest copy that this user created. */
+export const hostsGuests = (core: SpaceCore): boolean =>
+  core.record.get().within !== undefined && kindOf(core) === "guest copy";
+
+/** The name alone proves nothing, because any member can hand over a conversation with that name. */
+function isOnlyMe(core: SpaceCore): boolean {
+  const { name, admission } = core.record.get();
+  if (name !== onlyMeName) return false;
+  const { founding, members } = core.membership.get();
+  return founding === undefined
+    ? admission.kind === "founder" && admission.others === undefined
+    : founding.founder === core.me && members.size === 1;
+}
