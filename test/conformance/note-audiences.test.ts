@@ -1,5 +1,6 @@
 /** Private notes, notes of conversations, and moves between audiences. */
 import { afterEach, beforeEach, expect, it } from "vitest";
+import { progressRows } from "@skein/client/features/devices/revocation-words.ts";
 import { Element, keyOf, plainText } from "@skein/client/model/content/content.ts";
 import { linkTarget } from "@skein/client/runtime/api/audiences.ts";
 import { exportWithPrivate } from "@skein/client/runtime/api/export-private.ts";
@@ -28,7 +29,7 @@ import {
   untilReads,
   written,
 } from "../support/note-places.ts";
-import { revoke, untilProgress } from "../support/revoking.ts";
+import { deviceOf, revoke, untilProgress } from "../support/revoking.ts";
 import { alsoOn } from "../support/second-device.ts";
 
 let world: AppWorld;
@@ -128,6 +129,12 @@ it("revoking a device rotates the keys of private notes and guest links", async 
     "Private notes": "done",
     "Guest link to Diary": "done",
   });
+  const rows = (await ana.tab.app.revocations()).progress(deviceOf(phone)).get();
+  expect(progressRows(rows).map(({ name }) => name)).toEqual([
+    "Garden",
+    "Private notes",
+    "1 guest link",
+  ]);
   expect((await onlyMe(ana)).core.record.get().contentKeys.length).toBeGreaterThan(1);
 });
 

@@ -41,6 +41,9 @@ const ArchiveView = later(
 const TrashView = later(
   async () => (await import("../features/notes/tree/trash-view.tsx")).TrashView,
 );
+const BlockedConversation = later(
+  async () => (await import("../features/presence/blocked-conversation.tsx")).BlockedConversation,
+);
 const SavedView = later(async () => (await import("../features/chat/saved-view.tsx")).SavedView);
 const TasksView = later(async () => (await import("../features/tasks/tasks-view.tsx")).TasksView);
 const UnreadView = later(
@@ -112,6 +115,17 @@ function useFocusOf(space: Space, place: Place): void {
 }
 
 function Content({ open, place }: Pick<SpaceViewProps, "open" | "place">) {
+  if (useObservable(open.description).isBlocked) {
+    return (
+      <Failure key={open.tag} what="This page">
+        <Meanwhile>
+          <SpaceContext value={open}>
+            <BlockedConversation />
+          </SpaceContext>
+        </Meanwhile>
+      </Failure>
+    );
+  }
   switch (place.kind) {
     case "note":
       return (

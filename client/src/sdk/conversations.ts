@@ -41,12 +41,11 @@ export function conversationsFacade(app: LiveApp, space: LiveSpace, life: Lifeti
       space.tag,
       name === undefined ? { kind: "direct", others } : { kind: "private", name, others },
     );
-    const rows = await when(
-      space.conversations,
-      (all) => all.some((row) => row.space === tag),
-      life.signal,
-    );
-    return describe(rows.find((row) => row.space === tag)?.channel ?? tag);
+    const isStarted = (one: { readonly space: string }): boolean => one.space === tag;
+    const inner = await when(space.innerSpaces, (all) => all.some(isStarted), life.signal);
+    if (inner.find(isStarted)?.isBlocked === true)
+      throw new SkeinError("invalid-input", "You blocked one of `members`. Unblock them first.");
+    return describe(space.conversations.get().find(isStarted)?.channel ?? tag);
   }
 
   return {

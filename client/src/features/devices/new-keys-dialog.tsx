@@ -4,7 +4,7 @@
  */
 import { useState } from "react";
 import type { Space } from "../../runtime/api/space.ts";
-import { noteAudiences } from "../../runtime/api/audiences.ts";
+import { allAudiences } from "../../runtime/api/audiences.ts";
 import { useWays } from "../common/app-context.ts";
 import { Button } from "../../ui/button.tsx";
 import { copyText } from "../../ui/clipboard.ts";
@@ -93,7 +93,7 @@ function Way({ space }: { readonly space: Space }) {
   const name = useObservable(space.name);
   useObservable(space.removers);
   useObservable(space.members);
-  const hasPrivate = useObservable(noteAudiences(space)).length > 1;
+  const hasPrivate = useObservable(allAudiences(space)).length > 1;
   const way = wayOutOf(space);
   const exportIt = () => {
     go({ kind: "space", space: space.tag, list: undefined });

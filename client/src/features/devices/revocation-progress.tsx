@@ -1,13 +1,12 @@
 /** For one of the user's devices: its recent changes before it is revoked, and the progress afterwards. */
 import { type ReactNode, useEffect, useMemo, useState } from "react";
 import type { DeviceId } from "@skein/shared/id/id.ts";
-import { counted } from "../../model/text/list-words.ts";
 import type { DeviceAct } from "../../runtime/api/revocation.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Switch } from "../../ui/field.tsx";
 import { useMaybeObservable, useNow } from "../../ui/observable.ts";
 import { agoWords } from "../../ui/time-words.ts";
-import { actWords, waitWords } from "./revocation-words.ts";
+import { actWords, progressRows, waitWords } from "./revocation-words.ts";
 import { useRevocations } from "./use-revocations.ts";
 import "./revocation-progress.css";
 
@@ -55,10 +54,9 @@ export function RevocationProgress({ device }: { readonly device: DeviceId }): R
   const source = useMemo(() => revocations?.progress(device), [revocations, device]);
   const rows = useMaybeObservable(source) ?? [];
   if (rows.length === 0) return null;
-  const listed = rows.filter(({ isConversation, state }) => !isConversation || state !== "done");
   return (
     <ul className="revocation-rows revocation-progress" aria-label="Revocation progress">
-      {listed.map((row) => (
+      {progressRows(rows).map((row) => (
         <li key={row.space} className="revocation-row">
           <bdi>{row.name}</bdi>
           <span className="text-aside">
@@ -67,12 +65,6 @@ export function RevocationProgress({ device }: { readonly device: DeviceId }): R
           </span>
         </li>
       ))}
-      {listed.length < rows.length && (
-        <li className="revocation-row">
-          {counted(rows.length - listed.length, "conversation")}
-          <span className="text-aside">{waitWords({ state: "done", waitsFor: [] })}</span>
-        </li>
-      )}
     </ul>
   );
 }

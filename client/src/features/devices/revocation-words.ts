@@ -1,5 +1,33 @@
-import { namesInWords } from "../../model/text/list-words.ts";
-import type { DeviceAct, RevocationState } from "../../runtime/api/revocation.ts";
+import { counted, namesInWords } from "../../model/text/list-words.ts";
+import type { DeviceAct, RevocationRow, RevocationState } from "../../runtime/api/revocation.ts";
+
+/** Finished spaces inside workspaces share one row for each kind. */
+export function progressRows(rows: readonly RevocationRow[]): RevocationRow[] {
+  const isSeparate = ({ kind, state }: RevocationRow) => kind === "workspace" || state !== "done";
+  const groups = Map.groupBy(
+    rows.filter((row) => !isSeparate(row)),
+    ({ kind }) => kind,
+  );
+  return [
+    ...rows.filter(isSeparate),
+    ...[...groups.values()].flatMap(([first, ...more]) =>
+      first ? { ...first, name: groupName(first, more.length + 1) } : [],
+    ),
+  ];
+}
+
+function groupName({ kind, name }: RevocationRow, count: number): string {
+  switch (kind) {
+    case "conversation":
+      return counted(count, "conversation");
+    case "guest copy":
+      return counted(count, "guest link");
+    case "private notes":
+    case "workspace":
+    case "personal":
+      return name;
+  }
+}
 
 export function waitWords({ state, waitsFor }: RevocationState): string {
   const names = namesInWords(

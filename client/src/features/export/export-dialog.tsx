@@ -40,8 +40,8 @@ export function ExportDialog({ conversation, afterwards, onClose }: ExportDialog
   const app = useApp();
   const shown = useSpace();
   const [space] = useState(() => (conversation && app.space(conversation)) ?? shown);
-  const spaceName = useObservable(space.name);
-  const name = useObservable(space.conversation)?.name ?? spaceName;
+  const { name } = useObservable(space.description);
+  const inner = useObservable(space.innerSpaces);
   const isConversation = space.within !== undefined;
   const [withPrivate, setWithPrivate] = useState(false);
   const write = (to: ExportTarget, options: ExportOptions): Promise<ExportedWithPrivate> => {
@@ -101,6 +101,12 @@ export function ExportDialog({ conversation, afterwards, onClose }: ExportDialog
           <Switch isOn={withPrivate} onChange={setWithPrivate}>
             Include my private channels, direct conversations and private notes
           </Switch>
+        )}
+        {state.kind === "asking" && withPrivate && inner.some(({ isBlocked }) => isBlocked) && (
+          <p className="field-hint">Conversations hidden by blocking are included.</p>
+        )}
+        {state.kind === "asking" && inner.some(({ kind }) => kind === "guest copy") && (
+          <p className="field-hint">Guests’ comments are not included until their link ends.</p>
         )}
         {state.kind === "writing" && (
           <output className="field-hint">

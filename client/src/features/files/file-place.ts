@@ -6,6 +6,6 @@ export function placeOfFile(space: Space, { channel, message }: ListedFile): str
   if (message === "") {
     return space.notes.get().find(({ id }) => id === channel)?.title || "Untitled";
   }
-  const name = space.channels.get().find(({ id }) => id === channel)?.name;
-  return space.within === undefined ? `#${name ?? "channel"}` : (name ?? "a conversation");
+  if (space.within !== undefined) return space.description.get().name;
+  return `#${space.channels.get().find(({ id }) => id === channel)?.name ?? "channel"}`;
 }

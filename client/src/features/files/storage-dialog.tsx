@@ -14,7 +14,6 @@ import { useObservable } from "../../ui/observable.ts";
 import { plainName } from "../../model/files/file-words.ts";
 import { type SpaceFiles, type ListedFile, roomOf } from "../../runtime/api/files.ts";
 import { placeOfFile } from "./file-place.ts";
-import { hiddenSpacesOf } from "../../runtime/api/audiences.ts";
 import "./storage-dialog.css";
 
 /** The largest: who wants room begins there. */
@@ -31,8 +30,7 @@ export function StorageDialog({ onClose }: { readonly onClose: () => void }) {
   const app = useApp();
   const space = useSpace();
   const name = useObservable(space.name);
-  useObservable(space.conversations);
-  const tags = hiddenSpacesOf(space)
+  const tags = useObservable(space.innerSpaces)
     .map((row) => row.space)
     .join(" ");
   const lists = useMemo(() => {

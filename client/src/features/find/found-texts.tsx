@@ -7,6 +7,7 @@ import { marked } from "../../model/text/words.ts";
 import { useSpace } from "../common/app-context.ts";
 import { useObservable } from "../../ui/observable.ts";
 import { namesInWords } from "../../model/text/list-words.ts";
+import { useBlocked } from "../common/moderating.tsx";
 import { noteAudiences } from "../../runtime/api/audiences.ts";
 
 /** Whoever types fast is asked for once. */
@@ -74,6 +75,7 @@ export function SearchLimits({ found }: { readonly found: FoundTexts | undefined
   const channels = useObservable(space.channels);
   const notes = useObservable(space.notes);
   const conversations = useObservable(space.conversations);
+  const blocked = useBlocked(space);
   if (found === undefined) {
     return <span>Search is unavailable right now. Keep typing to try again.</span>;
   }
@@ -105,6 +107,9 @@ export function SearchLimits({ found }: { readonly found: FoundTexts | undefined
         <span>
           <bdi>{namesInWords(failed)}</bdi> cannot be searched right now. Keep typing to try again.
         </span>
+      )}
+      {blocked.size > 0 && space.authors().some(({ id }) => blocked.has(id)) && (
+        <span>Messages and conversations hidden by blocking are not searched.</span>
       )}
       {names.length > 0 && (
         <span>

@@ -10,7 +10,6 @@ import { useMaybeObservable, useObservable } from "../../ui/observable.ts";
 import { awaitedWords } from "../channels/awaited-words.ts";
 import { unsendable } from "./unsendable.ts";
 import { FormError } from "../../ui/form.tsx";
-import { noteAudiences } from "../../runtime/api/audiences.ts";
 import "./leave-space.css";
 
 export function LeaveSpaceDialog({ onClose }: { readonly onClose: () => void }) {
@@ -22,7 +21,9 @@ export function LeaveSpaceDialog({ onClose }: { readonly onClose: () => void }) 
   const isLoading = useMaybeObservable(space.isLoaded) === false;
   const role = useObservable(space.myRole);
   const awaited = awaitedWords(useObservable(space.conversations), members);
-  const hasPrivate = useObservable(noteAudiences(space)).length > 1;
+  const inner = useObservable(space.innerSpaces);
+  const hasPrivate = inner.some(({ kind }) => kind === "private notes");
+  const blocked = inner.filter(({ isBlocked }) => isBlocked).length;
   const ending = useObservable(space.ending);
   const { mayOnlyRead } = useObservable(space.sync);
   const isReader = role === "reader" || mayOnlyRead;
@@ -101,6 +102,8 @@ export function LeaveSpaceDialog({ onClose }: { readonly onClose: () => void }) 
                   ? "You are the only member, so no one will be able to open this space again. It will be deleted from all your devices. The relay keeps only unreadable encrypted data."
                   : "The space and its private conversations will be deleted from all your devices. Others will see that you left and keep what you wrote. Changes the relay rejects and unsent changes on your other devices will be lost. You will need an invite to rejoin."}
               {hasPrivate && " Your private notes will be deleted too."}
+              {blocked > 0 &&
+                ` You will also lose ${counted(blocked, "conversation")} hidden by blocking.`}
               {others.length > 0 &&
                 isLastOwner &&
                 !mustHandOver &&

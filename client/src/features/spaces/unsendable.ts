@@ -1,11 +1,12 @@
 /** What a reader loses by deleting a space from the device. */
 import type { App } from "../../runtime/api/app.ts";
 import type { Space } from "../../runtime/api/space.ts";
-import { hiddenSpacesOf } from "../../runtime/api/audiences.ts";
 
 /** How many changes. Those in conversations count as waiting, too, but there a reader may write: they are sent. */
 export const unsendable = (app: Pick<App, "space">, space: Space): number =>
-  hiddenSpacesOf(space).reduce(
-    (left, row) => left - (app.space(row.space)?.sync.get().waiting ?? 0),
-    space.sync.get().waiting,
-  );
+  space.innerSpaces
+    .get()
+    .reduce(
+      (left, row) => left - (app.space(row.space)?.sync.get().waiting ?? 0),
+      space.sync.get().waiting,
+    );

@@ -3,13 +3,10 @@ import { useEffect, useState } from "react";
 import type { Standstill } from "@skein/shared/device/file-transfers.ts";
 import { useApp, useSpace } from "../common/app-context.ts";
 import { useShown } from "../../ui/observable.ts";
-import { hiddenSpacesOf } from "../../runtime/api/audiences.ts";
 
 export function useStandingFiles(stands: Standstill): readonly string[] {
   const [app, space] = [useApp(), useSpace()];
-  const conversations = useShown(space.conversations, () =>
-    hiddenSpacesOf(space).map((row) => row.space),
-  );
+  const conversations = useShown(space.innerSpaces, (all) => all.map((row) => row.space));
   const [names, setNames] = useState<readonly string[]>([]);
   useEffect(() => {
     const spaces = [space, ...conversations.flatMap((tag) => app.space(tag) ?? [])];

@@ -2,7 +2,7 @@
 import { Fragment, type ReactNode, useCallback, useMemo, useState } from "react";
 import { ListChecks } from "lucide-react";
 import { Cell } from "../../platform/observable.ts";
-import { noteAudiences } from "../../runtime/api/audiences.ts";
+import { allAudiences, noteAudiences } from "../../runtime/api/audiences.ts";
 import type { TaskChange } from "../../runtime/api/tasks.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
@@ -41,6 +41,7 @@ async function save({ audience, note, task }: TaskRow, change: TaskChange): Prom
 
 export function TasksView(): ReactNode {
   const audiences = useObservable(noteAudiences(useSpace()));
+  const hasBlocked = useObservable(allAudiences(useSpace())).some(({ isBlocked }) => isBlocked);
   const opening = useOpen(
     useCallback(() => taskRows(audiences), [audiences]),
     leaveOpen,
@@ -90,6 +91,9 @@ export function TasksView(): ReactNode {
       </header>
       <div className="tasks" data-state={state}>
         <output className="text-caption">{isLate && stateWords[state]}</output>
+        {hasBlocked && (
+          <p className="text-caption">Tasks in conversations hidden by blocking are not listed.</p>
+        )}
         {rows.length === 0 && state === "current" && (
           <p className="panel-quiet">
             {onlyMine ? "No open tasks are assigned to you." : "No open tasks."} In a note, type [ ]

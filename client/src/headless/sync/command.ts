@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, realpathSync, statSync } from "node:fs";
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { Command } from "commander";
-import { noteAudiences } from "../../runtime/api/audiences.ts";
+import { allAudiences, noteAudiences } from "../../runtime/api/audiences.ts";
 import type { LiveSpace } from "../../runtime/compose/space.ts";
 import { SkeinError } from "../../sdk/errors.ts";
 import { when } from "../../sdk/lifetime.ts";
@@ -135,6 +135,8 @@ async function syncSpaces(
     await start(main, "");
     const audiences = noteAudiences(main);
     if (flags.private) await when(app.isWhole, Boolean, stop.signal);
+    for (const { name, isBlocked } of flags.private ? allAudiences(main).get() : [])
+      if (isBlocked) print(`Skipped the notes of “${name}”, which blocking hides.`);
     while (flags.private && !stop.signal.aborted) {
       const all = audiences.get();
       const next = all.find(({ space }) => !running.has(space.tag));

@@ -23,7 +23,7 @@ import type {
 import type { WorkJournal } from "./work.ts";
 import type { MessagePlace } from "../../model/settings/bookmarks.ts";
 import type { Revocations } from "./revocation.ts";
-import type { NoteSharing } from "./note-sharing.ts";
+import type { DeletionPlan, NoteSharing } from "./note-sharing.ts";
 
 /** The tab's whole app. Made once, before the first paint, from what IndexedDB holds. */
 export interface App {
@@ -92,6 +92,8 @@ export interface App {
   onlyMe?(within: SpaceTag): Promise<SpaceTag>;
   /** @param space the audience that holds the note. */
   openSharing?(space: SpaceTag, note: DocumentId): Promise<NoteSharing>;
+  /** @param notes are in the trash of that audience. Notes inside a folder must be listed too. */
+  planDeletion(space: SpaceTag, notes: readonly DocumentId[]): Promise<DeletionPlan>;
   /**
    * A space with its conversations, or one conversation, on all devices of this person. What this device holds of it
    * is taken away as soon as the others can know.

@@ -12,6 +12,7 @@ export interface NoteAudience {
   readonly name: string;
   /** Holds the audience's notes. */
   readonly space: Space;
+  readonly isBlocked?: boolean;
 }
 
 const none = new Cell<readonly NoteAudience[]>([]);
@@ -23,24 +24,18 @@ const none = new Cell<readonly NoteAudience[]>([]);
 export const noteAudiences = (space: Space): Observable<readonly NoteAudience[]> =>
   space.audiences ?? none;
 
-/** The audience that has this note or folder, or whose note has this channel of comments. */
+/** Also those that a block hides. */
+export const allAudiences = (space: Space): Observable<readonly NoteAudience[]> =>
+  space.allAudiences ?? noteAudiences(space);
+
+/** The audience that has this note or folder, or whose note has this channel of comments. It may be blocked. */
 export const audienceWith = (space: Space, id: DocumentId): NoteAudience | undefined => {
-  const all = noteAudiences(space).get();
+  const all = allAudiences(space).get();
   return (
     all.find((one) => one.space.tree.get().get(id)) ??
     all.find((one) => one.space.noteCommentedIn(id))
   );
 };
-
-/** The user's conversations and private notes. */
-export const hiddenSpacesOf = (
-  space: Space,
-): readonly { readonly space: SpaceTag; readonly name: string }[] => [
-  ...space.conversations.get(),
-  ...noteAudiences(space)
-    .get()
-    .flatMap((one) => (one.kind === "me" ? [{ ...one, space: one.space.tag }] : [])),
-];
 
 /** Where a link leads for this user. A note that has moved is found in its new audience. */
 export function linkTarget(

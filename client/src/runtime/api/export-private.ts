@@ -6,15 +6,23 @@ import { until } from "../../platform/observable.ts";
 import type { App } from "./app.ts";
 import type { Space } from "./space.ts";
 import { type Exported, type ExportOptions, ExportRefused, type ExportTarget } from "./transfer.ts";
-import type { ConversationRow } from "./chat.ts";
-import { hiddenSpacesOf } from "./audiences.ts";
+import type { KindOfSpace, SpaceDescription } from "./space-kind.ts";
 
 export interface ExportedWithPrivate extends Exported {
   /** The names of conversations that have not finished syncing, and were left out. */
   readonly skipped?: readonly string[];
 }
 
-/** The space, and the conversations and private notes that this member has in it. */
+const isExported: Readonly<Record<KindOfSpace, boolean>> = {
+  workspace: true,
+  conversation: true,
+  "private notes": true,
+  // The note itself is exported from its own audience.
+  "guest copy": false,
+  personal: false,
+};
+
+/** The space, and the conversations and private notes that this member has in it, even if a block hides them. */
 export async function exportWithPrivate(
   app: App,
   space: Space,
@@ -26,7 +34,8 @@ export async function exportWithPrivate(
   if (space.tree.get().notes.every(({ kind }) => kind === "folder"))
     await target.write("notes/.keep", "");
   await until(app.isWhole, () => app.isWhole.get());
-  const rest = await exportEach(app, hiddenSpacesOf(space), `${privateFolder}/`, target, options);
+  const inner = space.innerSpaces.get().filter(({ kind }) => isExported[kind]);
+  const rest = await exportEach(app, inner, `${privateFolder}/`, target, options);
   return {
     ...rest,
     name: own.name,
@@ -50,7 +59,7 @@ export async function exportParts(
 
 async function exportEach(
   app: App,
-  rows: readonly Pick<ConversationRow, "space" | "name">[],
+  rows: readonly Pick<SpaceDescription, "space" | "name">[],
   prefix: string,
   target: ExportTarget,
   options: ExportOptions,

@@ -1,6 +1,7 @@
 /** Moving a note to another audience, and sharing it with guests. */
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { Observable } from "../../platform/observable.ts";
+import type { SpaceDescription } from "./space-kind.ts";
 
 export type GuestRole = "reader" | "editor";
 
@@ -14,6 +15,22 @@ export interface GuestLink {
 export interface NotePlace {
   readonly space: SpaceTag;
   readonly note: DocumentId;
+}
+
+/** A note that one of the notes to delete was moved from. */
+export interface PlannedOriginal {
+  readonly title: string;
+  readonly audience: SpaceDescription;
+  /** It remains if it is out of the trash again, or if the user cannot delete notes in its audience. */
+  readonly fate: "deleted" | "restored" | "not allowed";
+}
+
+export interface DeletionPlan {
+  readonly originals: readonly PlannedOriginal[];
+  /** False if an original may remain in an audience that this device does not have. */
+  readonly isComplete: boolean;
+  /** Deletes the notes as `Space.deleteNotes` does, and the originals whose fate that is. */
+  run(): Promise<void>;
 }
 
 /** Nothing was moved or shared. The message is written for the user. */

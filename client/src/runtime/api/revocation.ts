@@ -2,6 +2,7 @@
 import type { DeviceId, MemberId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { Observable } from "../../platform/observable.ts";
 import type { Role } from "./members.ts";
+import type { KindOfSpace } from "./space-kind.ts";
 
 export interface Revocations {
   /** The recent membership changes made on one of the user's devices, newest first in each space. */
@@ -46,6 +47,7 @@ export interface RevocationState {
 export interface RevocationRow extends RevocationState {
   readonly space: SpaceTag;
   readonly name: string;
+  readonly kind: KindOfSpace;
   readonly isConversation: boolean;
 }
 

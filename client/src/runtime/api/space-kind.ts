@@ -1,4 +1,7 @@
-/** What a space is used for (docs/design/audiences.md). The kind in its genesis does not tell. */
+/** What a space is used for and who can read it (docs/design/audiences.md). */
+import type { MemberId, SpaceTag } from "@skein/shared/id/id.ts";
+
+/** The kind in a space's genesis does not tell these apart. */
 export type KindOfSpace =
   | "workspace"
   /** A private channel or direct conversation. */
@@ -8,3 +11,25 @@ export type KindOfSpace =
   | "guest copy"
   /** The user's settings and devices. */
   | "personal";
+
+export interface SpaceReader {
+  readonly id: MemberId;
+  readonly name: string;
+  /** The name, told apart from that of a namesake in the workspace. */
+  readonly called: string;
+}
+
+/** Derived from the space's own membership, so it is also correct for a space that no list shows. */
+export interface SpaceDescription {
+  readonly space: SpaceTag;
+  readonly kind: KindOfSpace;
+  /** A direct conversation is named after its members, and a guest copy after its note. */
+  readonly name: string;
+  readonly isDirect: boolean;
+  /** The other members of a conversation. Empty for other kinds. */
+  readonly others: readonly SpaceReader[];
+  /** Names of those who left a conversation. They can read on until its keys change. */
+  readonly former: readonly string[];
+  /** A conversation that lists omit because the user blocked a member. Its members still read it. */
+  readonly isBlocked: boolean;
+}

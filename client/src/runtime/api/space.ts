@@ -41,7 +41,7 @@ import type { LiveAuthors, NoteHistory } from "./history.ts";
 import type { SpaceRelay } from "./relay.ts";
 import type { Moderation } from "./moderation.ts";
 import type { ConversationRequests } from "./conversations.ts";
-import type { KindOfSpace } from "./space-kind.ts";
+import type { KindOfSpace, SpaceDescription } from "./space-kind.ts";
 import type { NoteAudience } from "./audiences.ts";
 
 export interface SpaceEnding {
@@ -68,8 +68,17 @@ export interface Space {
   /** What some members have among themselves, this person among them. */
   readonly conversations: Observable<readonly ConversationRow[]>;
   readonly kind: Observable<KindOfSpace>;
+  /** The source of every label that names its readers. */
+  readonly description: Observable<SpaceDescription>;
+  /**
+   * The user's conversations, private notes and guest copies in this workspace, including those that a block hides.
+   * Complete once `App.isWhole`.
+   */
+  readonly innerSpaces: Observable<readonly SpaceDescription[]>;
   /** See `noteAudiences`. */
   readonly audiences?: Observable<readonly NoteAudience[]>;
+  /** The same, with those that a block hides. */
+  readonly allAudiences?: Observable<readonly NoteAudience[]>;
   /** Set in the space behind a guest link, which holds only this note. */
   readonly guestNote?: Observable<DocumentId | undefined>;
   readonly requests?: ConversationRequests;

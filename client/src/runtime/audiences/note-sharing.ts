@@ -17,16 +17,10 @@ import {
 } from "../api/note-sharing.ts";
 import { outdatedDevices } from "../core/features.ts";
 import { trackTask } from "../core/pending-work.ts";
-import {
-  canEdit,
-  findOriginal,
-  isUnambiguous,
-  type NoteRef,
-  type NoteSpaces,
-  parentOf,
-} from "./note-ref.ts";
+import { canEdit, type NoteRef, type NoteSpaces, parentOf } from "./note-ref.ts";
 import {
   type LinkRecord,
+  type MoveRecord,
   readRecords,
   recordClosed,
   recordLink,
@@ -155,9 +149,10 @@ export class LiveNoteSharing implements NoteSharing {
     const { core } = this.#ref.space;
     if (this.#isClosed) return;
     try {
-      this.#links.set((await readRecords(core)).links);
+      const { links, moves } = await readRecords(core);
+      this.#links.set(links);
       await this.#confirmClosed();
-      await this.#findEdited();
+      await this.#findEdited(moves);
       core.device.troubles.storage("note sharing", undefined);
     } catch (error) {
       if (!this.#isClosed && !(error instanceof SharingRefused))
@@ -175,33 +170,23 @@ export class LiveNoteSharing implements NoteSharing {
     }
   }
 
-  /** Follows the note back through all its moves. */
-  async #findEdited(): Promise<void> {
-    const visited = new Set<DocumentId>();
-    const originals: NotePlace[] = [];
-    let edited: { readonly from: NoteRef; readonly move: DocumentId } | undefined;
-    let isRestored = false;
-    for (let at = this.#ref; !visited.has(at.note);) {
-      const { space, note } = at;
-      visited.add(note);
-      const move = (await readRecords(space.core)).moves.find((record) => record.note === note);
-      if (move === undefined) break;
-      this.#watch("trees", (onChange) =>
-        each(this.#held.all, ({ catalog }) => catalog.changed).subscribe(onChange),
-      );
-      const from = findOriginal(this.#held, space, move.original);
-      if (from === undefined || !isUnambiguous(this.#held, at)) break;
-      this.#watch(from.note, (onChange) => watchDocument(from.space.core, from.note, onChange));
-      const maySettle = from.space.core.mayWrite && this.#ref.space.core.mayWrite;
-      const isEdited = await (await loadMoves()).hasLateEdits(from, note);
-      // Any editor can write a record, so the original has to confirm it.
-      if (isEdited === undefined) break;
-      originals.push({ space: from.space.tag, note: from.note });
-      isRestored ||= !from.space.tree.get().is("trashed", from.note);
-      if (maySettle && isEdited && !isRestored) edited ??= { from, move: note };
-      at = from;
-    }
-    this.originals.set(originals);
-    this.#edited.set(edited);
+  async #findEdited(moves: readonly MoveRecord[]): Promise<void> {
+    if (!moves.some(({ note }) => note === this.#ref.note)) return;
+    this.#watch("trees", (onChange) =>
+      each(this.#held.all, ({ catalog }) => catalog.changed).subscribe(onChange),
+    );
+    const { traceOriginals } = await import("./originals.ts");
+    const { originals } = await traceOriginals(this.#held, this.#ref, {
+      onCandidate: ({ space, note }) =>
+        this.#watch(note, (onChange) => watchDocument(space.core, note, onChange)),
+    });
+    const end = originals.findIndex(
+      ({ space, note, isAfterGap }) => isAfterGap || !space.tree.get().is("trashed", note),
+    );
+    const from = originals
+      .slice(0, end < 0 ? undefined : end)
+      .find(({ space, isEdited }) => isEdited && space.core.mayWrite);
+    this.originals.set(originals.map(({ space, note }) => ({ space: space.tag, note })));
+    this.#edited.set(from && this.#ref.space.core.mayWrite ? { from, move: from.move } : undefined);
   }
 }

@@ -53,7 +53,7 @@ import type { LiveSpace } from "./space.ts";
 import { type WorkReport, workReportOf } from "../core/pending-work.ts";
 import { bookmarksIn, type MessagePlace } from "../../model/settings/bookmarks.ts";
 import type { Admit } from "../spaces/space-entry.ts";
-import type { NoteSharing } from "../api/note-sharing.ts";
+import type { DeletionPlan, NoteSharing } from "../api/note-sharing.ts";
 
 const writtenWithinMs = 3_000;
 
@@ -275,6 +275,11 @@ export class LiveApp implements App {
   async openSharing(space: SpaceTag, note: DocumentId): Promise<NoteSharing> {
     const { LiveNoteSharing } = await import("../audiences/note-sharing.ts");
     return LiveNoteSharing.open(this.#services.held, space, note);
+  }
+
+  async planDeletion(space: SpaceTag, notes: readonly DocumentId[]): Promise<DeletionPlan> {
+    const { planDeletion } = await import("../audiences/deletion-plan.ts");
+    return planDeletion(this.#services.held, space, notes);
   }
 
   async leave(space: SpaceTag): Promise<void> {

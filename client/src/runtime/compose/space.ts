@@ -67,7 +67,8 @@ import { SpaceServices } from "./space-services.ts";
 import type { Moderation } from "../api/moderation.ts";
 import type { ConversationRequests } from "../api/conversations.ts";
 import { conversationRequests } from "../conversations/requests.ts";
-import type { KindOfSpace } from "../api/space-kind.ts";
+import type { KindOfSpace, SpaceDescription } from "../api/space-kind.ts";
+import { descriptionOf, innerSpacesOf } from "../conversations/describe-space.ts";
 import { kindOf } from "../core/space-kind.ts";
 import type { NoteAudience } from "../api/audiences.ts";
 import type { OpenNotes } from "../notes/open-notes.ts";
@@ -91,9 +92,12 @@ export class LiveSpace implements Space {
   readonly numberedName: Cell<string | undefined>;
   readonly merged: Cell<Partial<ConversationRow> | undefined>;
   readonly kind: Observable<KindOfSpace>;
+  readonly description: Observable<SpaceDescription>;
+  readonly innerSpaces: Observable<readonly SpaceDescription[]>;
   readonly within: SpaceTag | undefined;
   readonly inner: Conversations;
   readonly audiences: Observable<readonly NoteAudience[]>;
+  readonly allAudiences: Observable<readonly NoteAudience[]>;
   readonly guestNote: Observable<DocumentId | undefined>;
   readonly openNotes: OpenNotes;
   readonly requests: ConversationRequests;
@@ -167,7 +171,13 @@ export class LiveSpace implements Space {
     this.connections = services.network.connections;
     this.comparison = services.network.comparison;
     this.ending = services.ending.state;
-    this.audiences = audiencesOf(this, this.inner.all);
+    this.description = derived(
+      [descriptionOf(core, settingsByKey), this.numberedName],
+      (description, name) => (name === undefined ? description : { ...description, name }),
+    );
+    this.innerSpaces = innerSpacesOf(this, this.inner.all);
+    this.allAudiences = audiencesOf(this, this.inner.all);
+    this.audiences = derived([this.allAudiences], (all) => all.filter((one) => !one.isBlocked));
     this.guestNote = guestNoteOf(this);
     this.openNotes = services.notes;
     this.requests = conversationRequests(core);

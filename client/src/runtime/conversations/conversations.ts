@@ -9,12 +9,10 @@ import type { FoundTexts } from "../api/space.ts";
 import type { OutboxItem, SyncState } from "../api/sync.ts";
 import { numberedNames } from "../../model/chat/channel-names.ts";
 import { Cell, derived, each, type Observable, sameValue } from "../../platform/observable.ts";
-import { isVerified, namesakesIn } from "../members/safety.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { OpenSpace } from "../core/open-space.ts";
-import { toldApart } from "../api/members.ts";
 import { isDeserted } from "../receipts/deserted.ts";
-import { isBlockedConversation } from "../../model/settings/blocking.ts";
+import { descriptionOf, isParticipant, othersIn } from "./describe-space.ts";
 import { mergeDuplicates } from "./duplicates.ts";
 import { hostsGuests, kindOf } from "../core/space-kind.ts";
 
@@ -237,65 +235,32 @@ export function conversationOf(
   hasWords: Observable<boolean>,
   settings: Observable<ReadonlyMap<string, string> | undefined>,
 ): Observable<ConversationRow | undefined> {
-  const verified = derived(
-    [core.membership, settings],
-    ({ members }, set) => [...members.keys()].filter((id) => isVerified(set, id)),
-    sameValue,
-  );
+  const description = descriptionOf(core, settings);
   return derived(
-    [core.record, core.membership, core.registersVersion, channel, own, hasWords, verified],
-    ({ kind, left, admission, isAskedFor }, membership, _registers, its, mine, isBegun, known) => {
-      if ((kind !== "private" && kind !== "direct") || left !== undefined) return undefined;
-      if (kindOf(core) === "private notes") return undefined;
+    [description, core.record, core.membership, channel, own, hasWords, core.registersVersion],
+    ({ kind, name, isDirect, others, isBlocked }, record, { members }, its, mine, isBegun) => {
+      if (kind !== "conversation" || isBlocked || !isParticipant(core)) return undefined;
+      const isFounder = record.admission.kind === "founder";
       // Until then it is an empty page that somebody else has opened. Where messages disappear none may be left.
       const isUsed = isBegun || its.stays !== undefined;
-      const isWanted = isUsed || admission.kind === "founder" || isAskedFor === true;
-      if (kind === "direct" && !isWanted) return undefined;
-      // Whoever founds it knows already what the log is about to say. Nobody else reads along without being
-      // seen by the others: those who were handed the keys and not named are in no conversation.
-      const me = membership.members.get(core.me);
-      // Who was removed keeps what they have.
-      const isOver = me?.hasLeft === true && me.removedBy === undefined;
-      const isIn = me === undefined ? admission.kind === "founder" : !isOver;
-      if (!isIn) return undefined;
-      const { here, gone } = othersIn(core);
-      const participation = {
-        tag: core.tag,
-        isDirect: kind === "direct",
-        others: [...here, ...gone],
-        addedBy: me?.namedBy,
-      };
-      if (isBlockedConversation(core.device.privacy.blocks.get(), participation)) return undefined;
-      const alike = namesakesIn(core);
-      const others = here.map((id) => {
-        const name = core.nameOf(id);
-        const called = toldApart({ name, namesake: alike.get(id), isVerified: known.includes(id) });
-        return { id, name, called };
-      });
+      if (isDirect && !isUsed && !isFounder && record.isAskedFor !== true) return undefined;
+      const { here, gone, left } = othersIn(core);
       const isAwaited = (id: MemberId): boolean => {
-        const { replicas = [], namedBy } = membership.members.get(id) ?? {};
-        return replicas.length === 0 && (admission.kind === "founder" || namedBy === core.me);
+        const { replicas = [], namedBy } = members.get(id) ?? {};
+        return replicas.length === 0 && (isFounder || namedBy === core.me);
       };
-      const named = [
-        ...others.map(({ called }) => called),
-        // They still have the keys.
-        ...gone.map((id) => `${core.nameOf(id)} (left)`),
-      ].join(", ");
       return {
         space: core.tag,
         channel: core.documents.general,
-        kind,
-        name:
-          kind === "private"
-            ? (membership.spaceName ?? core.record.get().name)
-            : named || "Only you",
+        kind: isDirect ? "direct" : "private",
+        name,
         topic: its.topic,
         others,
-        gone: gone.filter((id) => membership.members.get(id)?.removedBy === undefined),
+        gone: left,
         awaited: isBegun ? here.filter(isAwaited) : [],
         stays: its.stays,
         isDeserted: isDeserted(core),
-        ...(kind === "direct" && {
+        ...(isDirect && {
           audience: [here.toSorted(), gone.toSorted(), core.hasLeft].join(" "),
         }),
         ...mine,
@@ -303,23 +268,6 @@ export function conversationOf(
     },
     sameValue,
   );
-}
-
-interface Others {
-  readonly here: readonly MemberId[];
-  readonly gone: readonly MemberId[];
-}
-
-function othersIn(core: SpaceCore): Others {
-  const { founding, members } = core.membership.get();
-  const { admission } = core.record.get();
-  if (founding === undefined) {
-    return { here: admission.kind === "founder" ? (admission.others ?? []) : [], gone: [] };
-  }
-  const others = [...members.values()].filter(({ id }) => id !== core.me);
-  const idsOf = (hasLeft: boolean) =>
-    others.flatMap((other) => (other.hasLeft === hasLeft ? [other.id] : []));
-  return { here: idsOf(false), gone: idsOf(true) };
 }
 
 function adjustmentsAmong(
@@ -361,14 +309,13 @@ const compareRows = (a: ConversationRow, b: ConversationRow): number =>
   (a.space < b.space ? -1 : 1);
 
 /** Undefined where this person has nothing to do with it: what others handed over, and is no conversation yet. */
-const syncOf = ({ sync, conversation, core }: OpenSpace): Observable<SyncState | undefined> =>
-  derived([sync, conversation, core.record, core.membership], (state, row, { left }) =>
-    row === undefined &&
-    left === undefined &&
-    kindOf(core) !== "private notes" &&
-    !hostsGuests(core)
-      ? undefined
-      : state,
+const syncOf = (space: OpenSpace): Observable<SyncState | undefined> =>
+  derived(
+    [space.sync, space.conversation, space.description, space.core.record],
+    (state, row, { kind, isBlocked }, { left }) =>
+      kind === "conversation" && row === undefined && !isBlocked && left === undefined
+        ? undefined
+        : state,
   );
 
 const tagged = (

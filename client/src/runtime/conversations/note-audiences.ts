@@ -1,12 +1,12 @@
 /** Lists the audiences whose notes a user can read in a space. */
 import { derived, each, type Observable } from "../../platform/observable.ts";
 import type { NoteAudience } from "../api/audiences.ts";
-import { kindOf, onlyMeName } from "../core/space-kind.ts";
 import type { OpenSpace } from "../core/open-space.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { guestNoteId } from "../../model/note/derived-ids.ts";
+import { isParticipant } from "./describe-space.ts";
 
-/** Conversations with notes are never idle, so `inner` has them all. */
+/** Includes those that a block hides. Conversations with notes are never idle, so `inner` has them all. */
 export const audiencesOf = (
   space: OpenSpace,
   inner: Observable<readonly OpenSpace[]>,
@@ -21,13 +21,21 @@ export const guestNoteOf = ({ kind, tag }: OpenSpace): Observable<DocumentId | u
 
 const audienceOf = (space: OpenSpace): Observable<NoteAudience | undefined> =>
   derived(
-    [space.tree, space.conversation, space.core.record, space.core.membership],
-    ({ notes }, row, { left }): NoteAudience | undefined => {
-      if (notes.length === 0 || left !== undefined) return undefined;
-      if (kindOf(space.core) === "private notes") return { kind: "me", name: onlyMeName, space };
-      return row && { kind: row.kind, name: row.name, space };
+    [space.tree, space.description, space.core.record, space.core.membership],
+    ({ notes }, { kind, name, isDirect, isBlocked }): NoteAudience | undefined => {
+      if (notes.length === 0 || !isParticipant(space.core)) return undefined;
+      switch (kind) {
+        case "private notes":
+          return { kind: "me", name, space };
+        case "conversation":
+          return { kind: isDirect ? "direct" : "private", name, space, isBlocked };
+        case "guest copy":
+        case "workspace":
+        case "personal":
+          return undefined;
+      }
     },
-    (a, b) => a?.kind === b?.kind && a?.name === b?.name,
+    (a, b) => a?.kind === b?.kind && a?.name === b?.name && a?.isBlocked === b?.isBlocked,
   );
 
 const compare = (a: NoteAudience, b: NoteAudience): number =>

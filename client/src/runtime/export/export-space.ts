@@ -68,7 +68,7 @@ export async function exportSpace(
   await core.untilApplied(head, appliedWithinMs);
   const lacksOwn = (core.vector.get().get(core.log) ?? 0) < head;
   await catalog.untilCurrent();
-  const name = space.conversation.get()?.name ?? space.name.get();
+  const { name } = space.description.get();
   const coming = await core.device.models.pending(space.tag);
   if (coming.length > 0 || space.waitingForFirst.get()) {
     throw new ExportRefused(

@@ -11,7 +11,8 @@ import { recentActs } from "./device-acts.ts";
 import { changeMember } from "./key-change.ts";
 import { RevocationWatch } from "./revocation-state.ts";
 import { olderDevices } from "./revocation-plan.ts";
-import { hostsGuests, kindOf } from "../core/space-kind.ts";
+import { spaceTitle } from "../api/space-words.ts";
+import { describeSpace } from "../conversations/describe-space.ts";
 
 interface Directory extends SpaceDirectory {
   readonly idle: IdleConversations | undefined;
@@ -43,7 +44,7 @@ export class LiveRevocations implements Revocations {
     const bySpace = this.#cores.get().map(async (core) =>
       (await recentActs(core, device)).map((act) => ({
         ...act,
-        where: nameOf(core),
+        where: spaceTitle(describeSpace(core)),
         isUndone: disowned.has(act.id),
       })),
     );
@@ -59,8 +60,10 @@ export class LiveRevocations implements Revocations {
     const rowsOf = (core: SpaceCore): readonly RevocationRow[] => {
       const watch = RevocationWatch.of(core);
       if (!watch.isActive || !own.concerning(core).some((one) => one.device === device)) return [];
-      const isConversation = core.record.get().within !== undefined;
-      return [{ space: core.tag, name: nameOf(core), isConversation, ...watch.ofOwn(device) }];
+      const description = describeSpace(core);
+      const { space, kind } = description;
+      const [name, isConversation] = [spaceTitle(description), kind === "conversation"];
+      return [{ space, name, kind, isConversation, ...watch.ofOwn(device) }];
     };
     const held = each(this.#cores, (core) =>
       derived([RevocationWatch.of(core).changed, own.changed], () => rowsOf(core), sameValue),
@@ -76,6 +79,7 @@ export class LiveRevocations implements Revocations {
           .map(({ tag: space, name }): RevocationRow => ({
             space,
             name,
+            kind: "workspace",
             isConversation: false,
             state: "away",
             waitsFor: [],
@@ -108,14 +112,4 @@ export class LiveRevocations implements Revocations {
       await changeMember(core, undefined, false, members);
     }
   }
-}
-
-function nameOf(core: SpaceCore): string {
-  const { kind, name } = core.record.get();
-  const { spaceName = name, members } = core.membership.get();
-  if (kindOf(core) === "private notes") return "Private notes";
-  if (hostsGuests(core)) return `Guest link to ${spaceName}`;
-  if (kind !== "direct") return spaceName || "A private channel";
-  const others = [...members.keys()].filter((id) => id !== core.me).map((id) => core.nameOf(id));
-  return others.length === 0 ? "A conversation" : `Conversation with ${others.join(", ")}`;
 }

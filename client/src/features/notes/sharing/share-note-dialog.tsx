@@ -3,6 +3,8 @@ import { type ReactNode, useState } from "react";
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import { namesInWords } from "../../../model/text/list-words.ts";
 import { spaceOfNotes } from "../../../runtime/api/note-links.ts";
+import type { SpaceDescription } from "../../../runtime/api/space-kind.ts";
+import { readersInWords, spaceTitle } from "../../../runtime/api/space-words.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
 import { Choice } from "../../../ui/field.tsx";
@@ -10,8 +12,9 @@ import { FormError } from "../../../ui/form.tsx";
 import { useMaybeObservable, useObservable } from "../../../ui/observable.ts";
 import { useSpace, useWays } from "../../common/app-context.ts";
 import { useMayWrite } from "../../common/may-write.ts";
+import { visibleTo } from "./audience-words.ts";
 import { GuestLinks } from "./guest-links.tsx";
-import { problemOf, useSharing } from "./use-sharing.ts";
+import { problemOf, useOutsiders, useSharing } from "./use-sharing.ts";
 
 interface Audience {
   readonly value: SpaceTag | "me";
@@ -33,17 +36,19 @@ export function ShareNoteDialog({ note, onClose }: ShareNoteProps): ReactNode {
   const sharing = useSharing(note);
   const mayWrite = useMayWrite();
   const title = useObservable(space.tree).get(note)?.title.trim() || "Untitled";
-  const audiences = useAudiences();
-  const current = audiences.find(({ value }) => value === space.tag) ?? onlyMe;
+  const description = useObservable(space.description);
+  const audiences = useAudiences(description);
+  const current = audienceOf(description);
+  const outsiders = useOutsiders(note, sharing);
   const originals = useMaybeObservable(sharing?.originals) ?? [];
-  const earlier = audiences.filter(
-    ({ value }) =>
-      space.within && value !== space.tag && originals.some((original) => original.space === value),
-  );
+  const earlier = [...new Set(originals.map((original) => original.space))]
+    .flatMap((tag) => app.space(tag)?.description.get() ?? [])
+    .filter(({ space: tag, kind }) => space.within && tag !== space.tag && kind !== "private notes")
+    .map(audienceOf);
   const [choice, setChoice] = useState(current.value);
   const [isBusy, setBusy] = useState(false);
   const [problem, setProblem] = useState<string>();
-  const chosen = audiences.find(({ value }) => value === choice) ?? current;
+  const chosen = audiences.find(({ value }) => value === choice && value !== space.tag) ?? current;
   const outdated = chosen.value === "me" ? [] : (sharing?.outdatedIn(chosen.value) ?? []);
   const move = async (): Promise<void> => {
     setBusy(true);
@@ -67,7 +72,7 @@ export function ShareNoteDialog({ note, onClose }: ShareNoteProps): ReactNode {
           <Choice label="Audience" value={chosen.value} options={audiences} onChange={setChoice} />
         )}
         {chosen === current ? (
-          <p>Visible to {current.readers}.</p>
+          <p>Visible to {visibleTo(description, outsiders)}.</p>
         ) : (
           <>
             <p>
@@ -76,7 +81,7 @@ export function ShareNoteDialog({ note, onClose }: ShareNoteProps): ReactNode {
             <p>
               History and comments are not carried over. They stay with the original, which goes to
               the trash
-              {current === onlyMe
+              {description.kind === "private notes"
                 ? ""
                 : ` and remains visible to ${current.readers}, until ${space.within ? "one of you" : "an owner"} deletes it permanently`}
               . Edits made offline can still be added.
@@ -118,31 +123,40 @@ export function ShareNoteDialog({ note, onClose }: ShareNoteProps): ReactNode {
   );
 }
 
-function useAudiences(): readonly Audience[] {
-  const space = useSpace();
-  const outer = spaceOfNotes(useWays().app, space);
-  const name = useObservable(outer.name);
-  const conversations = useObservable(outer.conversations).filter((row) =>
-    row.parts?.some((part) => part.space === space.tag)
-      ? row.space === space.tag
-      : !row.isDuplicate,
-  );
-  return [
-    onlyMe,
-    ...conversations.map((row): Audience => {
-      const names = namesInWords(["you", ...row.others.map(({ called }) => called)], 20);
-      return row.kind === "direct"
-        ? { value: row.space, label: `Conversation with ${row.name}`, readers: names }
-        : {
-            value: row.space,
-            label: `Private channel ${row.name}`,
-            readers: `${names}, and anyone added to ${row.name} later`,
-          };
-    }),
-    {
-      value: outer.tag,
-      label: `Everyone in ${name}`,
-      readers: `all current and future members of ${name}`,
-    },
-  ];
+/** The note's own audience is always among them, whatever the lists show. */
+function useAudiences(current: SpaceDescription): readonly Audience[] {
+  const outer = spaceOfNotes(useWays().app, useSpace());
+  const workspace = useObservable(outer.description);
+  const inner = useObservable(outer.innerSpaces);
+  const offered = useObservable(outer.conversations)
+    .filter(({ isDuplicate, parts }) => !isDuplicate && !parts?.some(isIn(current)))
+    .flatMap((row) => inner.filter(isIn(row)));
+  const all = [...offered, workspace];
+  if (!all.some(isIn(current))) all.unshift(current);
+  return [...(current.kind === "private notes" ? [] : [onlyMe]), ...all.map(audienceOf)];
+}
+
+const isIn =
+  ({ space }: { readonly space: SpaceTag }) =>
+  (other: { readonly space: SpaceTag }): boolean =>
+    other.space === space;
+
+const audienceOf = (description: SpaceDescription): Audience => ({
+  value: description.space,
+  label: labelOf(description),
+  readers: readersInWords(description),
+});
+
+function labelOf(description: SpaceDescription): string {
+  switch (description.kind) {
+    case "workspace":
+      return `Everyone in ${description.name}`;
+    case "conversation":
+      return description.isDirect ? spaceTitle(description) : `Private channel ${description.name}`;
+    case "private notes":
+      return onlyMe.label;
+    case "guest copy":
+    case "personal":
+      return spaceTitle(description);
+  }
 }

@@ -9,7 +9,8 @@ import { useMaybeObservable, useObservable } from "../../../ui/observable.ts";
 import { useSpace, useWays } from "../../common/app-context.ts";
 import { useIsGuestSpace } from "../../common/is-guest-space.ts";
 import { useLinkTarget } from "../../common/use-link-target.ts";
-import { problemOf, useSharing } from "./use-sharing.ts";
+import { audienceLabel } from "./audience-words.ts";
+import { problemOf, useOutsiders, useSharing } from "./use-sharing.ts";
 
 interface NoteProps {
   readonly note: DocumentId;
@@ -19,16 +20,13 @@ export function AudienceButton({ note }: NoteProps): ReactNode {
   const space = useSpace();
   const { show } = useWays();
   const phone = usePhone();
-  const conversation = useObservable(space.conversation);
-  const sharing = useSharing(note);
-  const links = useMaybeObservable(sharing?.links) ?? [];
-  const closing = useMaybeObservable(sharing?.closingLinks) ?? [];
-  const hasGuests = links.length + closing.length > 0;
-  if (useIsGuestSpace()) return null;
-  const isPrivate = space.within !== undefined;
-  const audience = !isPrivate ? "Everyone" : conversation ? "Private" : "Only me";
-  const text = hasGuests ? `${audience} + guests` : audience;
-  const icon = isPrivate && !hasGuests ? <Lock aria-hidden /> : <Share2 aria-hidden />;
+  const kind = useObservable(space.kind);
+  const outsiders = useOutsiders(note, useSharing(note));
+  const { hasGuests, isPublished } = outsiders;
+  if (kind === "guest copy") return null;
+  const text = audienceLabel(kind, outsiders);
+  const isLocked = kind !== "workspace" && !hasGuests && !isPublished;
+  const icon = isLocked ? <Lock aria-hidden /> : <Share2 aria-hidden />;
   const props = {
     label: `Who can see it: ${text}`,
     onPress: () => show({ kind: "share note", note }),

@@ -1,8 +1,10 @@
 import { useCallback } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { type NoteSharing, SharingRefused } from "../../../runtime/api/note-sharing.ts";
+import { useMaybeObservable, useShown } from "../../../ui/observable.ts";
 import { useOpen } from "../../../ui/use-open.ts";
 import { useApp, useSpace } from "../../common/app-context.ts";
+import type { Outsiders } from "./audience-words.ts";
 
 const close = (sharing: NoteSharing | undefined): void => sharing?.close();
 
@@ -14,6 +16,13 @@ export function useSharing(note: DocumentId): NoteSharing | undefined {
     close,
   );
   return opening.kind === "open" ? opening.value : undefined;
+}
+
+export function useOutsiders(note: DocumentId, sharing: NoteSharing | undefined): Outsiders {
+  const links = useMaybeObservable(sharing?.links) ?? [];
+  const closing = useMaybeObservable(sharing?.closingLinks) ?? [];
+  const isPublished = useShown(useSpace().tree, (tree) => tree.get(note)?.published !== undefined);
+  return { hasGuests: links.length + closing.length > 0, isPublished };
 }
 
 export const problemOf = (error: unknown): string =>

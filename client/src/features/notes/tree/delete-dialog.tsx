@@ -1,13 +1,20 @@
 /** Confirms the permanent deletion of notes in the trash. */
-import type { ReactNode } from "react";
+import { type ReactNode, useCallback } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import { counted } from "../../../model/text/list-words.ts";
+import { linkTarget } from "../../../runtime/api/audiences.ts";
+import { spaceOfNotes } from "../../../runtime/api/note-links.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
 import { FormError } from "../../../ui/form.tsx";
 import { tell } from "../../../ui/notices.tsx";
 import { useObservable } from "../../../ui/observable.ts";
 import { useAction } from "../../../ui/use-action.ts";
-import { useSpace } from "../../common/app-context.ts";
+import { useOpen } from "../../../ui/use-open.ts";
+import { useSpace, useWays } from "../../common/app-context.ts";
+import { originalsWords } from "./originals-words.ts";
+
+const leaveOpen = (): void => {};
 
 /** Fixed when the dialog opens, so that it never includes what others move to the trash meanwhile. */
 export interface Deletion {
@@ -25,8 +32,22 @@ export function DeleteDialog({
   const isDelayed = useObservable(space.delaysErasure);
   const trashed = notes.filter((note) => tree.is("trashed", note));
   const count = trashed.filter((note) => tree.get(note)?.kind === "page").length;
+  const { app } = useWays();
+  const kind = useObservable(space.kind);
+  const ids = trashed.join();
+  const planning = useOpen(
+    useCallback(
+      () => app.planDeletion(space.tag, ids === "" ? [] : (ids.split(",") as DocumentId[])),
+      [app, space, ids],
+    ),
+    leaveOpen,
+  );
+  const plan = planning.kind === "open" ? planning.value : undefined;
+  const hasMoved = trashed.some(
+    (note) => linkTarget(spaceOfNotes(app, space), note)?.row.trashed === false,
+  );
   const { busy, failed, run } = useAction(async () => {
-    await space.deleteNotes(trashed, { recursive: false });
+    await plan?.run();
     // Replaces an offer to undo the move to the trash.
     tell("Permanently deleted.");
     onClose();
@@ -36,9 +57,11 @@ export function DeleteDialog({
       <div className="dialog-content">
         <p>
           {count > 0 &&
-            `This erases the text, history, comments and files of ${count === 1 ? "1 note" : `${count} notes`} for everyone, as their devices sync. `}
+            `This erases the text, history, comments and files of ${counted(count, "note")} ${kind === "private notes" ? "from all your devices, as they" : "for everyone, as their devices"} sync. `}
           You cannot undo this.
         </p>
+        {plan && originalsWords(plan).map((words) => <p key={words}>{words}</p>)}
+        {hasMoved && <p>A note that was moved to another audience stays there.</p>}
         {isDelayed && (
           <p>
             A member’s device has an older version of Skein. Notes are hidden now, but erased only
@@ -50,12 +73,14 @@ export function DeleteDialog({
           but stay in the space’s encrypted records. A note that someone restores before this device
           syncs is kept.
         </p>
-        {failed && <FormError>That could not be deleted. Please try again.</FormError>}
+        {(failed || planning.kind === "failed") && (
+          <FormError>That could not be deleted. Please try again.</FormError>
+        )}
         <div className="dialog-actions">
           <Button startsFocused onPress={onClose}>
             Cancel
           </Button>
-          <Button look="danger" isBusy={busy} onPress={run}>
+          <Button look="danger" isBusy={busy} isDisabled={plan === undefined} onPress={run}>
             Delete permanently
           </Button>
         </div>

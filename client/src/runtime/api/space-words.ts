@@ -1,0 +1,40 @@
+/** Names a space and its readers. */
+import { namesInWords } from "../../model/text/list-words.ts";
+import type { SpaceDescription } from "./space-kind.ts";
+
+const readersMax = 20;
+
+/** For a list that has spaces of several kinds. */
+export function spaceTitle({ kind, name, isDirect }: SpaceDescription): string {
+  switch (kind) {
+    case "workspace":
+      return name;
+    case "conversation":
+      return isDirect ? `Conversation with ${name}` : name || "A private channel";
+    case "private notes":
+      return "Private notes";
+    case "guest copy":
+      return `Guest link to ${name}`;
+    case "personal":
+      return "Your settings";
+  }
+}
+
+/** Completes "visible to …". */
+export function readersInWords({ kind, name, isDirect, others, former }: SpaceDescription): string {
+  switch (kind) {
+    case "workspace":
+      return `all current and future members of ${name}`;
+    case "conversation":
+      return [
+        namesInWords(["you", ...others.map(({ called }) => called)], readersMax),
+        ...(former.length > 0 ? [`possibly ${namesInWords(former, readersMax)} (left)`] : []),
+        ...(isDirect ? [] : [`anyone added to ${name} later`]),
+      ].join(", and ");
+    case "guest copy":
+      return "anyone with its guest link";
+    case "private notes":
+    case "personal":
+      return "only you";
+  }
+}

@@ -1,0 +1,78 @@
+/** Plans the permanent deletion of notes together with the originals that they were moved from. */
+import { getOrInsert } from "@skein/shared/bytes/maps.ts";
+import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
+import { type DeletionPlan, type PlannedOriginal, SharingRefused } from "../api/note-sharing.ts";
+import type { IdleConversations } from "../conversations/idle-conversations.ts";
+import { type NoteRef, type NoteSpace, type NoteSpaces, siblingsOf } from "./note-ref.ts";
+import { type Trace, traceOriginals } from "./originals.ts";
+import { type MoveRecord, readRecords } from "./records.ts";
+
+type Directory = NoteSpaces & { readonly idle: IdleConversations | undefined };
+
+export async function planDeletion(
+  held: Directory,
+  tag: SpaceTag,
+  notes: readonly DocumentId[],
+): Promise<DeletionPlan> {
+  await held.whole;
+  const space = held.space(tag);
+  if (space === undefined) throw new Error(`no space ${tag}`);
+  let traces = await traceAll(held, space, notes);
+  if (!traces.every(({ isComplete }) => isComplete)) {
+    // A conversation whose notes are all deleted can be idle, and still has their move records.
+    held.idle?.wakeWithin(space.within ?? tag);
+    await space.core.ready;
+    traces = await traceAll(held, space, notes);
+  }
+  const found = new Map(
+    traces.flatMap(({ originals }) => originals.toReversed()).map((one) => [one.note, one]),
+  );
+  const originals = [...found.values()].filter(
+    (one) => one.space !== space || !notes.includes(one.note),
+  );
+  const due = originals.filter((one) => fateOf(one) === "deleted");
+  return {
+    originals: originals.map((one) => ({
+      title: one.space.tree.get().get(one.note)?.title ?? "",
+      audience: one.space.description.get(),
+      fate: fateOf(one),
+    })),
+    isComplete: traces.every(({ isComplete }) => isComplete),
+    async run() {
+      // The originals go first: after an interruption, the note still leads to those that are left.
+      const trashed = due.filter((one) => fateOf(one) === "deleted");
+      for (const [audience, refs] of Map.groupBy(trashed, (one) => one.space)) {
+        const ids = refs.map(({ note }) => note);
+        await audience.deleteNotes(ids, { recursive: false });
+      }
+      await space.deleteNotes(notes, { recursive: false });
+    },
+  };
+}
+
+function fateOf({ space, note }: NoteRef): PlannedOriginal["fate"] {
+  if (!space.tree.get().is("trashed", note)) return "restored";
+  return space.mayDeleteNotes.get() ? "deleted" : "not allowed";
+}
+
+async function traceAll(
+  held: NoteSpaces,
+  space: NoteSpace,
+  notes: readonly DocumentId[],
+): Promise<Trace[]> {
+  await Promise.all(siblingsOf(held, space).map(({ core }) => core.ready));
+  const moves = new Map<NoteSpace, Promise<readonly MoveRecord[]>>();
+  const movesOf = (audience: NoteSpace): Promise<readonly MoveRecord[]> =>
+    getOrInsert(moves, audience, async () => (await readRecords(audience.core)).moves);
+  const traces: Trace[] = [];
+  for (const note of notes) {
+    try {
+      traces.push(await traceOriginals(held, { space, note }, { movesOf }));
+    } catch (error) {
+      // A newer version edited an original, so this one cannot confirm the move.
+      if (!(error instanceof SharingRefused)) throw error;
+      traces.push({ originals: [], isComplete: false });
+    }
+  }
+  return traces;
+}

@@ -1,0 +1,136 @@
+/** Derives the name and readers of a space from its membership. */
+import type { MemberId } from "@skein/shared/id/id.ts";
+import { isBlockedConversation } from "../../model/settings/blocking.ts";
+import { derived, each, type Observable, sameValue } from "../../platform/observable.ts";
+import type { ConversationRow } from "../api/chat.ts";
+import { toldApart } from "../api/members.ts";
+import type { SpaceDescription } from "../api/space-kind.ts";
+import type { OpenSpace } from "../core/open-space.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import { kindOf } from "../core/space-kind.ts";
+import { isVerified, namesakesIn } from "../members/safety.ts";
+
+type Settings = ReadonlyMap<string, string> | undefined;
+
+export function describeSpace(core: SpaceCore, settings?: Settings): SpaceDescription {
+  const [kind, record, membership] = [kindOf(core), core.record.get(), core.membership.get()];
+  const common = { space: core.tag, kind, name: membership.spaceName ?? record.name };
+  if (kind !== "conversation")
+    return { ...common, isDirect: false, others: [], former: [], isBlocked: false };
+  const isDirect = record.kind === "direct";
+  const { here, gone, left } = othersIn(core);
+  const alike = namesakesIn(core);
+  const others = here.map((id) => {
+    const name = core.nameOf(id);
+    const called = toldApart({
+      name,
+      namesake: alike.get(id),
+      isVerified: isVerified(settings, id),
+    });
+    return { id, name, called };
+  });
+  const names = [
+    ...others.map(({ called }) => called),
+    ...gone.map((id) => `${core.nameOf(id)} (left)`),
+  ];
+  return {
+    ...common,
+    ...(isDirect && { name: names.join(", ") || "Only you" }),
+    isDirect,
+    others,
+    former: left.map((id) => core.nameOf(id)),
+    isBlocked: isBlockedConversation(core.device.privacy.blocks.get(), {
+      tag: core.tag,
+      isDirect,
+      others: [...here, ...gone],
+      addedBy: membership.members.get(core.me)?.namedBy,
+    }),
+  };
+}
+
+export const descriptionOf = (
+  core: SpaceCore,
+  settings: Observable<Settings>,
+): Observable<SpaceDescription> =>
+  derived(
+    [settings, core.record, core.membership, core.registersVersion, core.device.privacy.blocks],
+    (set) => describeSpace(core, set),
+    sameValue,
+  );
+
+/** Implements `Space.innerSpaces`. A listed conversation is described by its row, because it may be idle. */
+export const innerSpacesOf = (
+  { core, conversations }: OpenSpace,
+  open: Observable<readonly OpenSpace[]>,
+): Observable<readonly SpaceDescription[]> =>
+  derived(
+    [conversations, each(open, unlisted), core.registersVersion],
+    (rows, rest) => [
+      ...rows.map((row) => describeRow(core, row)),
+      ...rest.filter((one) => one !== undefined),
+    ],
+    sameValue,
+  );
+
+const describeRow = (outer: SpaceCore, row: ConversationRow): SpaceDescription => ({
+  space: row.space,
+  kind: "conversation",
+  name: row.name,
+  isDirect: row.kind === "direct",
+  others: row.others,
+  former: row.gone.map((id) => outer.nameOf(id)),
+  isBlocked: false,
+});
+
+const unlisted = ({
+  core,
+  description,
+  tree,
+}: OpenSpace): Observable<SpaceDescription | undefined> =>
+  derived([description, tree, core.record, core.membership], (its, { notes }) => {
+    if (!isParticipant(core)) return undefined;
+    switch (its.kind) {
+      case "conversation":
+        return its.isBlocked ? its : undefined;
+      case "private notes":
+        return notes.length > 0 ? its : undefined;
+      case "guest copy":
+        return its;
+      case "workspace":
+      case "personal":
+        return undefined;
+    }
+  });
+
+/** A removed member keeps what they have. Someone who got the keys but was never added takes no part. */
+export function isParticipant(core: SpaceCore): boolean {
+  const { left, admission } = core.record.get();
+  const me = core.membership.get().members.get(core.me);
+  if (left !== undefined) return false;
+  return me === undefined
+    ? admission.kind === "founder"
+    : !me.hasLeft || me.removedBy !== undefined;
+}
+
+interface Others {
+  readonly here: readonly MemberId[];
+  /** Those who left or were removed. */
+  readonly gone: readonly MemberId[];
+  /** Those who left by themselves. */
+  readonly left: readonly MemberId[];
+}
+
+export function othersIn(core: SpaceCore): Others {
+  const { founding, members } = core.membership.get();
+  const { admission } = core.record.get();
+  if (founding === undefined) {
+    const here = admission.kind === "founder" ? (admission.others ?? []) : [];
+    return { here, gone: [], left: [] };
+  }
+  const others = [...members.values()].filter(({ id }) => id !== core.me);
+  const idsOf = (hasLeft: boolean) =>
+    others.flatMap((other) => (other.hasLeft === hasLeft ? [other.id] : []));
+  const gone = idsOf(true);
+  const left = gone.filter((id) => members.get(id)?.removedBy === undefined);
+  return { here: idsOf(false), gone, left };
+}
