@@ -10,6 +10,7 @@ import react from "@vitejs/plugin-react";
 import { defineConfig, type Plugin } from "vite";
 import { VitePWA } from "vite-plugin-pwa";
 import { classicFirstLoad } from "./classic-first-load.ts";
+import manifest from "./package.json" with { type: "json" };
 import { katexWithinPolicy, mermaidPage } from "./renderers.ts";
 
 const icon = (size: number, purpose: "any" | "maskable" = "any") => ({
@@ -76,6 +77,7 @@ function withIntegrity<Entry extends { readonly url: string }>(entry: Entry): En
 
 export default defineConfig({
   root: import.meta.dirname,
+  define: { "import.meta.env.SKEIN_VERSION": JSON.stringify(manifest.version) },
   build: {
     // The first versions with `light-dark()`, Ed25519 in the browser's own cryptography soon after.
     target: ["chrome123", "firefox128", "safari17.5"],

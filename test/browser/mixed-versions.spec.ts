@@ -1,6 +1,6 @@
 /**
- * Devices of the last release and of this tree share a space, on a relay of either version. To cover
- * a new feature, add it to `features`.
+ * Devices of a release and of this tree share a space, on a relay of either version. To cover a new
+ * feature, add it to `features`.
  */
 import { join } from "node:path";
 import { expect } from "@playwright/test";
@@ -17,9 +17,8 @@ import { postPoll, prepareForward } from "./harness/group-chat.ts";
 import { directList, startDirect } from "./harness/conversations.ts";
 import { createEditLink, moveNote } from "./harness/audiences.ts";
 
-const lastRelease = "cf74387b";
-const versions = ["released", "current"] as const;
-type Version = (typeof versions)[number];
+const commits = { "0.2.0": "cf74387b", "0.3.0": "960c3210" };
+type Version = keyof typeof commits | "current";
 
 interface Feature {
   /** Runs on one device of each version. */
@@ -52,7 +51,7 @@ const features: Record<string, Feature> = {
     },
     async check(tab, writer, reader) {
       const { page } = tab;
-      if (reader === "current") {
+      if (reader !== "0.2.0") {
         await page.getByRole("link", { name: "Tasks", exact: true }).click();
         await page.getByRole("button", { name: "Everyone’s" }).click();
         await expect(page.getByRole("list", { name: "Overdue" })).toContainText(
@@ -66,21 +65,23 @@ const features: Record<string, Feature> = {
   "polls and forwarding": {
     async write(tab, writer) {
       await tab.openChannel();
-      if (writer === "released") return;
-      await postPoll(tab, "Which day?", ["Friday", "Sunday"]);
-      await tab.message("Which day?").getByRole("button", { name: "Sunday" }).click();
-      await tab.say("Bring gloves");
-      await (await prepareForward(tab.message("Bring gloves"), "#general")).click();
+      if (writer === "0.2.0") return;
+      await postPoll(tab, `Which day, ${writer}?`, ["Friday", "Sunday"]);
+      await tab.message(`Which day, ${writer}?`).getByRole("button", { name: "Sunday" }).click();
+      await tab.say(`Gloves for ${writer}`);
+      await (await prepareForward(tab.message(`Gloves for ${writer}`), "#general")).click();
       await expect(tab.page.getByRole("dialog")).toBeHidden();
     },
     async check(tab, writer, reader) {
-      if (writer === "released") return;
+      if (writer === "0.2.0") return;
       await tab.openChannel();
-      const poll = tab.message("Which day?");
+      const poll = tab.message(`Which day, ${writer}?`);
       await expect(poll).toContainText(/Friday.*Sunday/s);
-      const name = reader === "released" ? /2️⃣\s*1/ : "Sunday, 1 vote";
+      const name = reader === "0.2.0" ? /2️⃣\s*1/ : "Sunday, 1 vote";
       await expect(poll.getByRole("button", { name })).toBeVisible();
-      await expect(tab.message("Forwarded from")).toContainText("Bring gloves");
+      await expect(
+        tab.message("Forwarded from").filter({ hasText: `Gloves for ${writer}` }),
+      ).toBeVisible();
     },
   },
   mentions: {
@@ -119,7 +120,9 @@ const features: Record<string, Feature> = {
       await page.getByRole("menuitem", { name: "Move to trash" }).click();
       await page.getByRole("link", { name: "Trash" }).click();
       await page.getByRole("button", { name: "Empty trash" }).click();
-      await expect(page.getByRole("dialog")).toContainText("older version");
+      if (test.info().title.includes("0.2.0"))
+        await expect(page.getByRole("dialog")).toContainText("older version");
+      else await expect(page.getByRole("dialog")).not.toContainText("older version");
       await page.getByRole("button", { name: "Delete permanently" }).click();
       await expect(page.getByRole("dialog")).toBeHidden();
       await tab.newNote("Afterwards");
@@ -154,23 +157,28 @@ const features: Record<string, Feature> = {
 // The tests share one build.
 test.describe.configure({ mode: "default" });
 
-const checkouts = { current: join(import.meta.dirname, "../.."), released: "" };
+const checkouts = { current: join(import.meta.dirname, "../.."), "0.2.0": "", "0.3.0": "" };
+const releases = ["0.2.0", "0.3.0"] as const;
 test.beforeAll(async () => {
-  checkouts.released = await buildRelease(checkouts.current, lastRelease);
+  for (const release of releases)
+    checkouts[release] = await buildRelease(checkouts.current, commits[release]);
 });
 
-const otherThan = (version: Version): Version => (version === "current" ? "released" : "current");
+// The owner gives the relay its orders, so their versions differ.
+const pairings = releases.flatMap((release) => [
+  { release, relayVersion: release, ownerVersion: "current" } as const,
+  { release, relayVersion: "current", ownerVersion: release } as const,
+]);
 
-for (const relayVersion of versions) {
-  // The owner gives the relay its orders, so their versions differ.
-  const ownerVersion = otherThan(relayVersion);
+for (const { release, relayVersion, ownerVersion } of pairings) {
+  const versions = [release, "current"] as const;
 
-  test(`receipts among four devices of both versions on a ${relayVersion} relay`, async () => {
+  test(`receipts among ${release} and current devices on a ${relayVersion} relay`, async () => {
     await using relay = await startRelayOf(checkouts[relayVersion]);
     const words = [
       process.execPath,
       "test/upgrade/mixed-receipts.ts",
-      checkouts.released,
+      checkouts[release],
       relay.origin,
     ];
     expect(await new UserCommand(checkouts.current, words).output()).toContain("current: read");
@@ -238,10 +246,10 @@ for (const relayVersion of versions) {
   });
 }
 
-test("a released device writes in both parts of a merged conversation", async ({ browser }) => {
-  await using relay = await startRelayOf(checkouts.released);
+test("a 0.2.0 device writes in both parts of a merged conversation", async ({ browser }) => {
+  await using relay = await startRelayOf(checkouts["0.2.0"]);
   const ana = await openDeviceOf(checkouts.current, browser, relay, "Ana");
-  const ben = await openDeviceOf(checkouts.released, browser, relay, "Ben");
+  const ben = await openDeviceOf(checkouts["0.2.0"], browser, relay, "Ben");
   await ana.createSpace("Garden");
   await ben.join(await ana.invite());
   await exchange(ana, ben, "Hello");
@@ -263,12 +271,12 @@ test("a released device writes in both parts of a merged conversation", async ({
   await Promise.all([ana.page.close(), ben.page.close()]);
 });
 
-test("a newcomer gets disappearing messages from a released relay that has pruned", async ({
+test("a newcomer gets disappearing messages from a 0.2.0 relay that has pruned", async ({
   browser,
 }) => {
-  await using relay = await startRelayOf(checkouts.released);
+  await using relay = await startRelayOf(checkouts["0.2.0"]);
   const owner = await openDeviceOf(checkouts.current, browser, relay, "Ana");
-  const member = await openDeviceOf(checkouts.released, browser, relay, "Ben");
+  const member = await openDeviceOf(checkouts["0.2.0"], browser, relay, "Ben");
   await owner.createSpace("Garden");
   await member.join(await owner.invite());
   await exchange(owner, member, "Permanent");
@@ -295,16 +303,14 @@ test("a newcomer gets disappearing messages from a released relay that has prune
   await expect(newcomer.message("Temporary")).toHaveCount(2);
 });
 
-test("a person's released device links, follows a revocation and signs out", async ({
-  browser,
-}) => {
-  await using relay = await startRelayOf(checkouts.released);
-  const old = await openDeviceOf(checkouts.released, browser, relay, "Ana");
+test("a person's 0.2.0 device links, follows a revocation and signs out", async ({ browser }) => {
+  await using relay = await startRelayOf(checkouts["0.2.0"]);
+  const old = await openDeviceOf(checkouts["0.2.0"], browser, relay, "Ana");
   await old.createSpace("Garden");
   const laptop = await openDeviceOf(checkouts.current, browser, relay);
   await linkInto(old, laptop);
   await laptop.openChannel();
-  const phone = await openDeviceOf(checkouts.released, browser, relay);
+  const phone = await openDeviceOf(checkouts["0.2.0"], browser, relay);
   await linkInto(laptop, phone);
   await exchange(laptop, phone, "Linked");
   await laptop.openSettings("Devices and recovery");
@@ -322,13 +328,13 @@ test("a person's released device links, follows a revocation and signs out", asy
   });
 });
 
-test("a revocation is pending until a released device is excluded, which returns after its update", async ({
+test("a revocation is pending until a 0.2.0 device is excluded, which returns after its update", async ({
   browser,
 }) => {
-  await using relay = await startRelayOf(checkouts.released);
+  await using relay = await startRelayOf(checkouts["0.2.0"]);
   const ana = await openDeviceOf(checkouts.current, browser, relay, "Ana");
   const phone = await openDeviceOf(checkouts.current, browser, relay);
-  const ben = await openDeviceOf(checkouts.released, browser, relay, "Ben");
+  const ben = await openDeviceOf(checkouts["0.2.0"], browser, relay, "Ben");
   await ana.createSpace("Garden");
   await linkInto(ana, phone);
   await exchange(ana, phone, "Linked");
@@ -369,12 +375,12 @@ test("a revocation is pending until a released device is excluded, which returns
   await expect(phone.message("After")).toHaveCount(0);
 });
 
-test("a released member's offline edit follows a moved note, and a released guest edits it", async ({
+test("a 0.2.0 member's offline edit follows a moved note, and a 0.2.0 guest edits it", async ({
   browser,
 }) => {
-  await using relay = await startRelayOf(checkouts.released);
+  await using relay = await startRelayOf(checkouts["0.2.0"]);
   const host = await openDeviceOf(checkouts.current, browser, relay, "Ana");
-  const member = await openDeviceOf(checkouts.released, browser, relay, "Ben");
+  const member = await openDeviceOf(checkouts["0.2.0"], browser, relay, "Ben");
   await host.createSpace("Garden");
   await host.newNote("Plan");
   await host.type("Dig");
@@ -392,7 +398,7 @@ test("a released member's offline edit follows a moved note, and a released gues
   await run("Work online");
   await host.page.getByRole("button", { name: "Add the changes" }).click();
 
-  const guest = await openDeviceOf(checkouts.released, browser, relay, "Gus");
+  const guest = await openDeviceOf(checkouts["0.2.0"], browser, relay, "Gus");
   await guest.join(await createEditLink(host));
   await guest.openNote("Plan");
   await expect(guest.editor).toContainText("Dig deep");
@@ -410,12 +416,12 @@ async function exchange(first: DeviceTab, second: DeviceTab, text: string): Prom
   await expect(first.message(`${text}!`)).toBeVisible();
 }
 
-test("a released device keeps syncing and confirms snapshots after moderation", async ({
+test("a 0.2.0 device keeps syncing and confirms snapshots after moderation", async ({
   browser,
 }) => {
   await using relay = await startRelayOf(checkouts.current);
   const owner = await openDeviceOf(checkouts.current, browser, relay, "Ana");
-  const member = await openDeviceOf(checkouts.released, browser, relay, "Ben");
+  const member = await openDeviceOf(checkouts["0.2.0"], browser, relay, "Ben");
   await owner.createSpace("Garden");
   await member.join(await owner.invite());
   await exchange(owner, member, "Free cruise");
@@ -433,7 +439,7 @@ test("a released device keeps syncing and confirms snapshots after moderation", 
   await expect(owner.message("Refused")).toHaveCount(0);
 });
 
-test("a released newcomer joins after an owner's erasure", async ({ browser }) => {
+test("a 0.2.0 newcomer joins after an owner's erasure", async ({ browser }) => {
   await using relay = await startRelayOf(checkouts.current);
   const owner = await openDeviceOf(checkouts.current, browser, relay, "Ana");
   const member = await openDeviceOf(checkouts.current, browser, relay, "Ben");
@@ -448,7 +454,7 @@ test("a released newcomer joins after an owner's erasure", async ({ browser }) =
   await member.page.close();
   await prune(relay.data);
 
-  const newcomer = await openDeviceOf(checkouts.released, browser, relay, "Cleo");
+  const newcomer = await openDeviceOf(checkouts["0.2.0"], browser, relay, "Cleo");
   await newcomer.join(await owner.invite());
   await exchange(owner, newcomer, "Welcome");
   await expect

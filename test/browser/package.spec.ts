@@ -240,16 +240,21 @@ test("on each Node, the relay's own entry point says that it ignores .env", asyn
   }
 });
 
-test("the SDK's types accept every program written for 0.2.0", async () => {
-  writeFileSync(join(folder, "old.d.ts"), readFileSync(join(root, "test/upgrade/sdk-0.2.0.txt")));
-  const program = `
+for (const version of ["0.2.0", "0.3.0"]) {
+  test(`the SDK's types accept every program written for ${version}`, async () => {
+    writeFileSync(
+      join(folder, "old.d.ts"),
+      readFileSync(join(root, `test/upgrade/sdk-${version}.txt`)),
+    );
+    const program = `
     import * as sdk from "skein";
     import type * as Old from "./old.js";
     export const current: typeof Old = sdk;`;
-  writeFileSync(join(folder, "types.ts"), program);
-  const options = ["--noEmit", "--strict", "--module", "nodenext"];
-  expect(await run(24, "node", toolPath("tsc"), ...options, "types.ts").output()).toBe("");
-});
+    writeFileSync(join(folder, "types.ts"), program);
+    const options = ["--noEmit", "--strict", "--module", "nodenext"];
+    expect(await run(24, "node", toolPath("tsc"), ...options, "types.ts").output()).toBe("");
+  });
+}
 
 for (const node of [20, 24] as const) {
   test(`Node ${node}: two browsers, a peer and the bot in docs/sdk.md share a space`, async ({

@@ -8,8 +8,10 @@ import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { mock } from "node:test";
 import { type Browser, expect } from "@playwright/test";
+import manifest from "../../package.json" with { type: "json" };
 import { chromiumLaunchOptions } from "../../scripts/chromium.ts";
 import { UserCommand } from "../support/command.ts";
+import { untilIdle } from "../support/idle.ts";
 import { findProgram } from "../support/local-server.ts";
 import { PostgresServer } from "../support/postgres.ts";
 import { PushService } from "../support/push-service.ts";
@@ -24,13 +26,14 @@ import {
   port,
   readFiles,
   releases,
+  typedNote,
   unzip,
   writeFiles,
 } from "../upgrade/fixture.ts";
 import { query, type Store } from "../upgrade/query.ts";
 import { frequentSweeps, prune } from "../upgrade/snapshots.ts";
 import { type DeviceTab, keepToRelays, openTab } from "./harness/device.ts";
-import { protectWords, readWords, recoverWith, revokeOther } from "./harness/own-devices.ts";
+import { press, protectWords, readWords, recoverWith, revokeOther } from "./harness/own-devices.ts";
 import { pushWorker, subscribingTo } from "./harness/push.ts";
 import { test } from "./harness/test.ts";
 
@@ -275,6 +278,65 @@ for (const release of releases) {
       const clock = mock.method(Date, "now", () => createdMs + 7_200_000);
       await deliver(await payload(0).finally(() => clock.mock.restore()));
       await expect.poll(shown).toMatchObject([{ title: "Ana in #general", body: "Not sent yet" }]);
+    });
+
+    // 0.2.0 had none of these features.
+    if (release === "cf74387b") return;
+
+    test("a private note, a poll, a revoked device and a guest link", async ({ browser }) => {
+      writeFiles(join(folder, "data"), await fixture("audiences-sqlite"));
+      await serve();
+      const ana = await open(browser, "audiences-device");
+      await ana.page.getByRole("region", { name: "Notes for Only me" }).getByText("Diary").click();
+      await expect(ana.editor).toHaveText("Quinces in October");
+      await ana.openChannel();
+      const poll = ana.message("Which day?");
+      await expect(poll.getByRole("button", { name: /Sunday.*1 vote/ })).toBeVisible();
+      await ana.openSettings("Devices and recovery");
+      const former = ana.page.getByRole("region", { name: "Former devices" });
+      await expect(former).toContainText("The keys have changed");
+      await expect(ana.page.getByText(`Skein ${manifest.version}`)).toBeVisible();
+      await press(ana, "Close");
+      const phone = await open(browser, "audiences-revoked");
+      await expect(phone.page.getByText("This device was revoked")).toBeVisible();
+
+      const guest = await open(browser, "audiences-guest");
+      await expect(guest.editor).toHaveText("Ana waters on Monday, Gus on Friday");
+      await guest.type(" at six");
+      await ana.openNote("Rota");
+      await expect.poll(() => ana.lines()).toEqual(["Ana waters on Monday, Gus on Friday at six"]);
+      const newcomer = await open(browser);
+      await newcomer.introduce("Hana");
+      await newcomer.join(readFileSync(join(fixtures, release, "guest-link.txt"), "utf8").trim());
+      await expect(newcomer.editor).toContainText("Gus on Friday at six");
+    });
+
+    test("a synced folder, which takes an edit from each side", async ({ browser }) => {
+      writeFiles(join(folder, "data"), await fixture("audiences-sqlite"));
+      const laptop = await fixture("audiences-folder");
+      writeFiles(folder, laptop);
+      await serve();
+      const ana = await open(browser, "audiences-device");
+      await ana.openNote("Rota");
+      await ana.type(" only");
+      await untilIdle(ana);
+      const edited = typedNote.replace("Spade", "Fork");
+      writeFiles(folder, { "notes/Shed/Tools.md": Buffer.from(edited) });
+      await skein(["sync", "notes", "--once"]).output();
+      const files = Object.entries(readFiles(join(folder, "notes")));
+      expect(Object.fromEntries(files.map(([path, bytes]) => [path, String(bytes)]))).toEqual({
+        "Rota.md": "Ana waters on Monday, Gus on Friday only\n",
+        "Shed/Tools.md": edited,
+        "Welcome.md": String(laptop["notes/Welcome.md"]),
+      });
+      await ana.page.getByRole("button", { name: "Find", exact: true }).click();
+      await ana.page.getByRole("dialog").getByRole("combobox").fill("Tools");
+      await ana.page.getByRole("option", { name: /Tools/ }).first().click();
+      await expect(ana.editor.locator("p")).toHaveText([
+        "Oil the shears [due:: 2031-05-04]",
+        "Fork",
+        "Rake {{< icon >}}",
+      ]);
     });
   });
 }

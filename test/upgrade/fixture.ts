@@ -12,6 +12,8 @@ export const firstRelease = "c4390acb";
 export const port = 9_787;
 export const origin = `http://localhost:${port}`;
 export const passphrase = "plums ladder basket moon";
+/** The file in the synced folder, in a spelling that Skein does not print. */
+export const typedNote = "Oil the _shears_ [due:: 2031-05-04]\n\n* Spade\n* Rake {{< icon >}}\n";
 
 export type Files = Record<string, Buffer>;
 
@@ -31,8 +33,8 @@ export async function unzip(path: string): Promise<Files> {
   return files;
 }
 
-export function readFiles(folder: string): Files {
-  const paths = globSync("**", { cwd: folder }).filter((path) =>
+export function readFiles(folder: string, patterns = ["**"]): Files {
+  const paths = globSync(patterns, { cwd: folder }).filter((path) =>
     statSync(join(folder, path)).isFile(),
   );
   return Object.fromEntries(paths.map((path) => [path, readFileSync(join(folder, path))]));

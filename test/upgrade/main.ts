@@ -12,9 +12,13 @@ import { type BrowserContextOptions, chromium, expect as baseExpect } from "@pla
 import type * as Postgres from "@skein/server/store/postgres.ts";
 import type * as Sqlite from "@skein/server/store/sqlite.ts";
 import { chromiumLaunchOptions } from "../../scripts/chromium.ts";
+import { createEditLink, moveNote } from "../browser/harness/audiences.ts";
 import { type DeviceTab, keepToRelays, openTab } from "../browser/harness/device.ts";
+import { postPoll } from "../browser/harness/group-chat.ts";
+import { linkInto, press, revokeOther } from "../browser/harness/own-devices.ts";
 import { subscribeToPush } from "../browser/harness/push.ts";
 import { UserCommand } from "../support/command.ts";
+import { untilIdle } from "../support/idle.ts";
 import { findProgram } from "../support/local-server.ts";
 import { PostgresServer } from "../support/postgres.ts";
 import { PushService } from "../support/push-service.ts";
@@ -27,6 +31,8 @@ import {
   passphrase,
   port,
   readFiles,
+  typedNote,
+  writeFiles,
   zip,
 } from "./fixture.ts";
 import { query, type Store } from "./query.ts";
@@ -48,6 +54,7 @@ try {
   mkdirSync(target, { recursive: true });
   await withSqlite();
   await withPostgres();
+  await withAudiences();
   writeFileSync(join(target, "created.txt"), `${new Date().toISOString()}\n`);
 } finally {
   await Promise.all([browser.close(), ...started.map((each) => each.stop())]);
@@ -132,6 +139,55 @@ async function withPostgres(): Promise<void> {
     join(checkout, "server/src/store/postgres.ts")
   )) as typeof Postgres;
   await saveFacts("postgres", url, await PostgresStore.open({ url, clock: Date }));
+}
+
+/** A private note, a guest link, a poll, a revoked device and a synced folder, in a space of their own. */
+async function withAudiences(): Promise<void> {
+  const relay = await startRelay({ SKEIN_DATA: "audiences" });
+  const [ana, phone, guest] = [await arrive("Ana"), await arrive(), await arrive("Gus")];
+  await ana.createSpace("Garden");
+  await ana.openChannel();
+  await postPoll(ana, "Which day?", ["Friday", "Sunday"]);
+  await ana.message("Which day?").getByRole("button", { name: "Sunday" }).click();
+  await linkInto(ana, phone);
+  await phone.openChannel();
+  await expect(phone.message("Which day?")).toBeVisible();
+  await ana.openSettings("Devices and recovery");
+  await revokeOther(ana);
+  await expect(ana.page.getByText("The keys have changed")).toBeVisible();
+  await press(ana, "Close");
+  await expect(phone.page.getByText("This device was revoked")).toBeVisible();
+  await saveDevice("audiences-revoked", phone);
+
+  await ana.newNote("Diary");
+  await moveNote(ana, "Only me", /remains visible/);
+  await ana.type("Quinces in October");
+  await ana.newNote("Rota");
+  await ana.type("Ana waters on Monday");
+  const link = await createEditLink(ana);
+  await guest.join(link);
+  await expect(guest.editor).toContainText("Monday");
+  await guest.type(", Gus on Friday");
+  await expect(ana.editor).toContainText("Gus on Friday");
+  writeFileSync(join(target, "guest-link.txt"), `${link}\n`);
+
+  const laptop = join(scratch, "laptop");
+  writeFiles(join(laptop, "notes"), { "Shed/Tools.md": Buffer.from(typedNote) });
+  const sync = ["sync", join(laptop, "notes"), "--once", `--data=${join(laptop, "peer")}`];
+  await start("scripts/cli/main.ts", [
+    ...sync,
+    "--name=Laptop",
+    "--link",
+    await ana.invite(),
+  ]).output();
+  await save("audiences-folder", readFiles(laptop, ["**", "notes/.skein/**", "notes/.skein/.*"]));
+
+  await untilIdle(ana, guest);
+  await saveDevice("audiences-guest", guest);
+  await saveDevice("audiences-device", ana);
+  await Promise.all([ana, phone, guest].map(({ page }) => page.close()));
+  await relay.stop();
+  await save("audiences-sqlite", readFiles(join(scratch, "audiences")));
 }
 
 /** The order to prune is not due yet, so the store has both the snapshot and the entries. */
@@ -231,13 +287,13 @@ async function writeNote(tab: DeviceTab): Promise<void> {
   await expect(tab.page.getByRole("list", { name: "Open comments" })).toContainText("rains");
 }
 
-async function arrive(name: string, options?: BrowserContextOptions): Promise<DeviceTab> {
+async function arrive(name?: string, options?: BrowserContextOptions): Promise<DeviceTab> {
   const context = await browser.newContext({ serviceWorkers: "block", ...options });
   await exposeSnapshotPolicy(context, checkout);
   await keepToRelays(context);
   await makeKeysExtractable(context);
   const tab = await openTab(context, origin);
-  await tab.introduce(name);
+  if (name !== undefined) await tab.introduce(name);
   return tab;
 }
 

@@ -50,6 +50,7 @@ export function SettingsDialog({ section = "profile", onClose, onShortcuts }: Se
           </TabPanel>
         ))}
         <div className="dialog-actions">
+          <p className="field-hint settings-version">Skein {import.meta.env["SKEIN_VERSION"]}</p>
           <InstallButton />
           <Button look="quiet" onPress={onShortcuts}>
             Keyboard shortcuts
