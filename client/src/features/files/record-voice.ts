@@ -18,11 +18,13 @@ export async function recordVoice(
   stop: AbortSignal,
   onSecond: (seconds: number) => void,
 ): Promise<File | undefined> {
-  const stream = await navigator.mediaDevices.getUserMedia({ audio: true });
-  let timer: ReturnType<typeof setInterval> | undefined;
-  // A phone may stop recording when its screen locks.
+  // A phone may stop recording when its screen locks. Safari grants the wake lock only within five
+  // seconds of a tap, and the microphone prompt can take longer.
   const releaseScreen = keepScreenOn();
+  let stream: MediaStream | undefined;
+  let timer: ReturnType<typeof setInterval> | undefined;
   try {
+    stream = await navigator.mediaDevices.getUserMedia({ audio: true });
     if (stop.aborted) return undefined;
     const mimeType = formats.find((type) => MediaRecorder.isTypeSupported(type)) ?? "";
     const recorder = new MediaRecorder(stream, { mimeType, audioBitsPerSecond: 96_000 });
@@ -44,6 +46,6 @@ export async function recordVoice(
   } finally {
     releaseScreen();
     clearInterval(timer);
-    for (const track of stream.getTracks()) track.stop();
+    for (const track of stream?.getTracks() ?? []) track.stop();
   }
 }
