@@ -47,11 +47,15 @@ export function TaskItem({ row, roster, isDone, onTick, onDate }: TaskItemProps)
       </label>
       <div className="task-body">
         <p id={textId} className="task-text" dir="auto">
-          {task.parts.map((part, at) => (
-            <Part key={at} part={part} roster={roster} />
-          ))}
+          {task.parts.map((part, at) => {
+            const shown = <Part key={at} part={part} roster={roster} />;
+            return part.isStruck ? <s key={at}>{shown}</s> : shown;
+          })}
           {task.parts.length === 0 && "Untitled task"}
         </p>
+        {task.hasUnknownRule && (
+          <p className="text-aside">Will not repeat: the rule or date is not understood.</p>
+        )}
         <a
           className="task-note"
           href={`#${pathOf({ kind: "note", space: space.tag, note })}`}

@@ -1,6 +1,7 @@
 /** The page of open tasks from all notes that this user can read. */
 import { Fragment, type ReactNode, useCallback, useMemo, useState } from "react";
 import { ListChecks } from "lucide-react";
+import { unknownRuleWarning } from "../../model/tasks/task.ts";
 import { Cell } from "../../platform/observable.ts";
 import { allAudiences, noteAudiences } from "../../runtime/api/audiences.ts";
 import type { TaskChange } from "../../runtime/api/tasks.ts";
@@ -70,6 +71,7 @@ export function TasksView(): ReactNode {
     const others = (all: readonly TaskRow[]): TaskRow[] => all.filter(({ key }) => key !== row.key);
     setTicked((all) => [...others(all), row]);
     if (!(await save(row, { isDone }))) setTicked(others);
+    else if (isDone && row.task.hasUnknownRule) tell(unknownRuleWarning);
   };
   const groups = Map.groupBy(rows.slice(0, countMax), ({ task }) => headingOf(task.due, nowMs));
   return (

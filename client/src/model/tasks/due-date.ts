@@ -1,11 +1,21 @@
 /** A due date is part of a task's text, so every app version and every export keeps it. */
 
-export interface DueDate {
-  /** The range of the date and its marker. */
+export interface TaskDate {
+  /** The range of the date with its marker, brackets, time and repeater. */
   readonly from: number;
   readonly to: number;
   /** `YYYY-MM-DD`. Undefined if the date is ambiguous or does not exist. */
   readonly day: string | undefined;
+  /** The text of the range before and after the date, without the brackets of a link. */
+  readonly before: string;
+  readonly after: string;
+}
+
+/** Replaces a range of a task's text. */
+export interface TextEdit {
+  readonly from: number;
+  readonly to: number;
+  readonly text: string;
 }
 
 export const dueText = (day: string): string => `📅 ${day}`;
@@ -18,27 +28,103 @@ const date = [
   String.raw`${dayNumber}[\s\-]${monthName},?[\s\-]\d{4}`,
   String.raw`${monthName}\s${dayNumber},?\s\d{4}`,
 ].join("|");
-const marker = String.raw`[📅📆🗓]\uFE0F?|(?<!\p{L})(?:due|deadline):{0,2}`;
-const marked = new RegExp(String.raw`([\[(]?)(?:${marker})\s{0,4}(<|\[\[)?(${date})(?!\d)`, "giu");
-/** Logseq puts a weekday, time and repetition before the `>`. */
+const markedBy = (marker: string): RegExp =>
+  new RegExp(
+    String.raw`([\[(]?)((?:${marker})\s{0,4})(<|\[\[)?(${date})(T\d[\d:+Z\-]*)?(?!\d)`,
+    "giu",
+  );
+const markers = {
+  due: markedBy(String.raw`[📅📆🗓]\uFE0F?|(?<!\p{L})(?:due|deadline):{0,2}`),
+  scheduled: markedBy(String.raw`[⏳⌛]\uFE0F?|(?<!\p{L})scheduled::?`),
+  start: markedBy(String.raw`🛫\uFE0F?|(?<!\p{L})start::`),
+} as const;
+/** Logseq puts a weekday, time and repeater before the `>`. */
 const closers: Readonly<Record<string, RegExp>> = {
-  "<": /^[^<>]{0,30}>/u,
+  "<": /^[^<>]{0,40}>/u,
   "[[": /^\]\]/u,
-  "[": /^\]/u,
+  "[": /^(?: \d\d?:\d\d)?\]/u,
   "(": /^\)/u,
 };
 
 /** Reads Skein's form, and those of Obsidian Tasks, Dataview, Logseq and imported Evernote tasks. */
-export function dueDatesIn(text: string): DueDate[] {
-  return Array.from(text.matchAll(marked), (match) => {
-    const [whole, outer = "", inner = "", written = ""] = match;
-    const closing = (opener: string, at: number): number =>
-      closers[opener]?.exec(text.slice(at))?.[0].length ?? 0;
-    let to = match.index + whole.length;
-    to += closing(inner, to);
-    const closed = closing(outer, to);
-    return { from: match.index + outer.length - closed, to: to + closed, day: dayOf(written) };
+export function datesIn(text: string, kind: keyof typeof markers): TaskDate[] {
+  return Array.from(text.matchAll(markers[kind]), (match) => {
+    const [whole, outer = "", marker = "", inner = "", written = "", time = ""] = match;
+    const closer = (opener: string, at: number): string =>
+      closers[opener]?.exec(text.slice(at))?.[0] ?? "";
+    const end = match.index + whole.length;
+    const innerEnd = closer(inner, end);
+    const outerEnd = closer(outer, end + innerEnd.length);
+    const isLink = inner === "[[" && innerEnd !== "";
+    return {
+      from: match.index + (outerEnd ? 0 : outer.length),
+      to: end + innerEnd.length + outerEnd.length,
+      day: dayOf(written),
+      before: (outerEnd && outer) + marker + (isLink ? "" : inner),
+      after: time + (isLink ? "" : innerEnd) + outerEnd,
+    };
   });
+}
+
+/** Part of a sentence, as in "Rent is due 2027-01-05". Other dates are fields. */
+export const isInSentence = ({ before }: TaskDate): boolean => /^\w+\s+$/u.test(before);
+
+/**
+ * The date that counts: the last field, or else the first date in a sentence. Concurrent changes
+ * leave several in a row, so this returns them all, earliest first. Valid dates take precedence.
+ */
+export function countingDates(text: string, kind: keyof typeof markers = "due"): TaskDate[] {
+  const all = datesIn(text, kind);
+  const valid = all.filter(({ day }) => day);
+  const dates = valid.length > 0 ? valid : all;
+  const chosen = dates.findLast((each) => !isInSentence(each)) ?? dates[0];
+  const rows: TaskDate[][] = [];
+  for (const [at, each] of dates.entries()) {
+    const last = dates[at - 1];
+    const follows = last?.before === each.before && text.slice(last.to, each.from).trim() === "";
+    if (follows) rows.at(-1)?.push(each);
+    else rows.push([each]);
+  }
+  const row = rows.find((each) => chosen && each.includes(chosen)) ?? [];
+  return row.sort((a, b) => (a.day ?? "").localeCompare(b.day ?? ""));
+}
+
+/** Also removes the space before the range. */
+export const removal = (text: string, { from, to }: Omit<TextEdit, "text">): TextEdit => ({
+  from: text[from - 1] === " " ? from - 1 : from,
+  to,
+  text: "",
+});
+
+/** Replaces a date whole. Merging the digits of two concurrent changes would give a day that nobody chose. */
+export function redated(text: string, row: readonly TaskDate[], day: string): TextEdit[] {
+  const [first, ...rest] = row.toSorted((a, b) => a.from - b.from);
+  if (first === undefined) return [];
+  const weekday = new Date(day).toUTCString().slice(0, 3);
+  const after = first.after.replace(/^ \p{L}+\.?/u, ` ${weekday}`);
+  return [
+    { from: first.from, to: first.to, text: first.before + day + after },
+    ...rest.map((each) => removal(text, each)),
+  ];
+}
+
+/** Obsidian reads fields only at the end of the first line, and a block id only after them. */
+export function dueInsertion(text: string, day: string): TextEdit {
+  const [line = ""] = text.split("\n", 1);
+  const at = /(?<=^| )\^[\w-]+ *$/u.exec(line)?.index ?? line.length;
+  const space = /\S/u.test(line[at - 1] ?? "") ? " " : "";
+  return { from: at, to: at, text: space + dueText(day) + (at < line.length ? " " : "") };
+}
+
+/** Sets or removes the due date. */
+export function dueEdits(text: string, day: string | undefined): TextEdit[] {
+  const row = countingDates(text);
+  if (day !== undefined)
+    return row.length > 0 ? redated(text, row, day) : [dueInsertion(text, day)];
+  // Another field would become the due date.
+  return datesIn(text, "due")
+    .filter((each) => !isInSentence(each) || row.some(({ from }) => from === each.from))
+    .map((each) => removal(text, each));
 }
 
 /** Numbers alone must start with the year: 01/02/2027 is a different day in different countries. */

@@ -1,10 +1,12 @@
 import { expect, it } from "vitest";
 import * as Y from "yjs";
+import { setAttribute } from "@skein/shared/note/elements.ts";
 import { defineNote, noteContent, schemaOf } from "@skein/shared/note/note-schema.ts";
 import { LiveContent } from "../content/live-content.ts";
 import { noteMarkdown } from "../export/note-markdown.ts";
 import { readMarkdown } from "../export/read-markdown.ts";
 import { contentOf, type SavedNode } from "../export/space-file.ts";
+import { updateOccurrences } from "./occurrences.ts";
 import { openTasksIn, setDueDate, taskElements } from "./task-elements.ts";
 import { taskText } from "./task.ts";
 
@@ -30,6 +32,14 @@ function note(source: string | Y.Doc) {
       ]),
     setDue: (day?: string) =>
       doc.transact((transaction) => setDueDate(transaction, taskElements(content)[0]!, day)),
+    /** On Thursday, 7 January 2027, by default. */
+    tick: (at = 0, checked = true, today = "2027-01-07") =>
+      doc.transact((transaction) => {
+        const task = taskElements(content)[at]!;
+        setAttribute(task, "checked", checked);
+        updateOccurrences(transaction, content, task, today);
+      }),
+    hasUnknownRule: () => openTasksIn(content)[0]?.hasUnknownRule,
     markdown: () => noteMarkdown("", live.content, { note: String, file: String }).trim(),
   };
 }
@@ -76,7 +86,7 @@ it("lists open tasks at any depth, each with its own date", () => {
 it.each([
   ["**Sow**", "2027-04-01", "**Sow** 📅 2027-04-01"],
   ["Sow 📅 *2027-03-05* early", "2027-04-01", "Sow 📅 2027-04-01 early"],
-  ["Sow [due:: 1/2/27]", "2027-04-01", "Sow 📅 2027-04-01"],
+  ["Sow [due:: 1/2/27]", "2027-04-01", "Sow \\[due:: 2027-04-01\\]"],
   ["Sow 📅 2027-03-05 early 📅 2027-03-06", undefined, "Sow early"],
 ])("sets the date of %j to %s in the first note schema", (before, day, after) => {
   const { doc, setDue, markdown } = note(`- [ ] ${before}`);
@@ -94,4 +104,143 @@ it("uses the earlier of two dates that were set concurrently", () => {
   expect(ana.tasks()).toEqual([["Sow", "2027-03-16"]]);
   ana.setDue("2027-04-01");
   expect(ana.markdown()).toBe("- [ ] Sow 📅 2027-04-01");
+});
+
+const unescaped = (markdown: string) => markdown.replaceAll("\\", "");
+
+it.each([
+  [
+    "Pay invoice due 2027-01-10 before the grant deadline 2027-02-01",
+    "Pay invoice due 2027-04-01 before the grant deadline 2027-02-01",
+  ],
+  ["Rent DEADLINE: <2027-01-05 Tue 09:30 .+1m>", "Rent DEADLINE: <2027-04-01 Thu 09:30 .+1m>"],
+  ["Rent [due:: 2027-03-05T14:00]", "Rent [due:: 2027-04-01T14:00]"],
+  ["Rent (due 2027-03-05 14:00 UTC, flagged)", "Rent (due 2027-04-01 14:00 UTC, flagged)"],
+  ["Rent 🔁 every month ^rent", "Rent 🔁 every month 📅 2027-04-01 ^rent"],
+  ["Rent ^rent\n  by transfer", "Rent 📅 2027-04-01 ^rent\n  by transfer"],
+  ["Rent ⏳ 2027-01-01 📅 2027-01-05 ^rent", "Rent ⏳ 2027-01-01 📅 2027-04-01 ^rent"],
+  ["It was due 2026-12-20 📅 2027-01-20", "It was due 2026-12-20 📅 2027-04-01"],
+  ["Seed ~~📅 2026-11-01~~", "Seed ~~📅 2026-11-01~~ 📅 2027-04-01"],
+])("changes only the date that counts in %j", (before, after) => {
+  const { setDue, markdown, tasks } = note(`- [ ] ${before}`);
+  setDue("2027-04-01");
+  expect(unescaped(markdown())).toBe(`- [ ] ${after}`);
+  expect(tasks()[0]?.[1]).toBe("2027-04-01");
+});
+
+it.each([
+  ["Order seed ~~due 2026-11-01~~ 📅 2027-03-01", "Order seed due 2026-11-01", "2027-03-01"],
+  ["Order seed ~~due 2026-11-01~~", "Order seed due 2026-11-01", undefined],
+  ["It was due 2026-12-20, send it 📅 2027-01-20", "It was due 2026-12-20, send it", "2027-01-20"],
+  ["Form 📅 2026-12-20 (message) 📅 2027-01-20", "Form 📅 2026-12-20 (message)", "2027-01-20"],
+  ["Rent DEADLINE: <2027-01-05 09:30 +1m>", "Rent DEADLINE: <2027-01-05 09:30 +1m>", "2027-01-05"],
+])("lists %j as %j, due on %s", (source, text, due) => {
+  expect(note(`- [ ] ${source}`).tasks()).toEqual([[text, due]]);
+});
+
+it.each(["due 2027-03-15", "[due:: 2027-03-15T14:00]", "DEADLINE: <2027-03-15 Mon 09:30 +1m>"])(
+  "merges concurrent changes of %j",
+  (form) => {
+    const ana = note(`- [ ] Sow ${form} early`);
+    const ben = note(ana.doc);
+    ana.setDue("2027-03-25");
+    ben.setDue("2027-03-16");
+    Y.applyUpdate(ana.doc, Y.encodeStateAsUpdate(ben.doc));
+    expect(ana.tasks()[0]?.[1]).toBe("2027-03-16");
+    ana.setDue("2027-03-15");
+    expect(unescaped(ana.markdown())).toBe(`- [ ] Sow ${form} early`);
+  },
+);
+
+it("omits the subtasks of a cancelled task", () => {
+  const { tasks } = note("- [-] Trip\n  - [ ] Ferry\n    - Deck\n      - [ ] Cabin\n- [ ] Sow");
+  expect(tasks()).toEqual([["Sow", undefined]]);
+});
+
+it.each([
+  ["every day", "2026-12-31", "2027-01-01"],
+  ["every 10 days", "2026-12-30", "2027-01-09"],
+  ["every week", "2026-12-30", "2027-01-06"],
+  ["Every other week", "2026-12-30", "2027-01-13"],
+  ["every month", "2027-01-31", "2027-02-28"],
+  ["every 3 months", "2027-11-30", "2028-02-29"],
+  ["every year", "2028-02-29", "2029-02-28"],
+  ["every weekday", "2027-01-01", "2027-01-04"],
+  ["every Sunday", "2027-01-03", "2027-01-10"],
+  ["every Mon and Thu", "2027-01-04", "2027-01-07"],
+  ["every week on Tuesday, Friday", "2027-01-01", "2027-01-05"],
+  ["every 3 weeks on Friday", "2027-01-01", "2027-01-22"],
+  ["every 2 weeks on Monday, Sunday", "2027-01-04", "2027-01-10"],
+  ["every month on the last", "2027-02-28", "2027-03-31"],
+  ["every month on the 31st", "2027-01-31", "2027-03-31"],
+  ["every month on the last Friday", "2027-01-29", "2027-02-26"],
+  ["every 6 months on the 2nd Wednesday", "2027-01-13", "2027-07-14"],
+  ["every week when done", "2026-02-06", "2027-01-14"],
+])("repeats a task %s from %s on %s", (rule, due, next) => {
+  const { tick, markdown } = note(`- [ ] Bins 🔁 ${rule} 📅 ${due}`);
+  tick();
+  expect(markdown()).toBe(`- [x] Bins 🔁 ${rule} 📅 ${due}\n- [ ] Bins 🔁 ${rule} 📅 ${next}`);
+});
+
+it.each([
+  ["DEADLINE: <2026-11-05 Thu 09:30 +1m -3d>", "DEADLINE: <2026-12-05 Sat 09:30 +1m -3d>"],
+  ["DEADLINE: <2026-11-04 Wed ++1w>", "DEADLINE: <2027-01-13 Wed ++1w>"],
+  ["DEADLINE: <2026-10-31 Sat ++1m>", "DEADLINE: <2027-01-31 Sun ++1m>"],
+  ["SCHEDULED: <2026-11-05 Thu .+2d>", "SCHEDULED: <2027-01-09 Sat .+2d>"],
+  ["[repeat:: every year] [due:: 2027-01-05]", "[repeat:: every year] [due:: 2028-01-05]"],
+  ["🔁 every week ⏳ 2027-01-03 📅 2027-01-05", "🔁 every week ⏳ 2027-01-10 📅 2027-01-12"],
+  ["🔁 every day 🆔 a1 ➕ 2026-01-01 🛫 2027-01-05 ^rent", "🔁 every day 🛫 2027-01-06"],
+  ["**now** 🔁 every 2 days", "**now** 🔁 every 2 days 📅 2027-01-09"],
+])("follows %j with %j, and takes it back with the tick", (first, next) => {
+  const { tick, markdown } = note(`- [ ] Rent ${first}\n  - [ ] Ask\n- [ ] Sow`);
+  const before = markdown();
+  for (let times = 0; times < 2; times++) {
+    tick();
+    tick();
+    expect(unescaped(markdown())).toBe(
+      `- [x] Rent ${first}\n  - [ ] Ask\n- [ ] Rent ${next}\n- [ ] Sow`,
+    );
+    tick(0, false, "2027-01-20");
+    expect(markdown()).toBe(before);
+  }
+});
+
+it.each([
+  "🔁 every full moon 📅 2027-01-05",
+  "🔁 jede Woche",
+  "🔁 every 0 days",
+  "🔁 every week until March",
+  "🔁 every month on the 32nd",
+  "🔁 every week 📅 2027-02-30",
+  "🔁 every year 📅 9999-01-05",
+  "DEADLINE: <2027-01-05 Tue +2h>",
+])("flags %j, and does not repeat it", (rule) => {
+  const { tick, markdown, hasUnknownRule } = note(`- [ ] Bins ${rule}`);
+  expect(hasUnknownRule()).toBe(true);
+  tick();
+  expect(unescaped(markdown())).toBe(`- [x] Bins ${rule}`);
+});
+
+it("keeps a next occurrence that is done or was changed when the tick is taken back", () => {
+  const line = "Bins 🔁 every day 📅 2027-01-0";
+  for (const next of [`- [x] ${line}2`, `- [ ] ${line}5`, `- [ ] ${line}2\n  - [ ] Glass`]) {
+    const { tick, markdown } = note(`- [x] ${line}1\n${next}`);
+    tick(0, false);
+    expect(markdown()).toBe(`- [ ] ${line}1\n${next}`);
+  }
+});
+
+it("continues as one series after two members tick at once", () => {
+  const line = "Bins 🔁 every day 📅 2027-01-0";
+  const ana = note(`- [ ] ${line}1`);
+  const ben = note(ana.doc);
+  ana.tick();
+  ben.tick();
+  Y.applyUpdate(ana.doc, Y.encodeStateAsUpdate(ben.doc));
+  expect(ana.tasks()).toEqual([["Bins 🔁 every day", "2027-01-02"]]);
+  const undone = note(ana.doc);
+  undone.tick(0, false);
+  expect(undone.markdown()).toBe(`- [ ] ${line}1`);
+  ana.tick(1);
+  expect(ana.markdown()).toBe(`- [x] ${line}1\n- [x] ${line}2\n- [ ] ${line}3`);
 });

@@ -9,6 +9,7 @@ export interface TaskPart {
   readonly href?: string;
   /** Code or a link, in which `@Name` mentions nobody. */
   readonly isLiteral?: true;
+  readonly isStruck?: true;
 }
 
 export interface Task {
@@ -21,7 +22,12 @@ export interface Task {
   readonly due?: string;
   /** Its only date is ambiguous or does not exist. */
   readonly hasInvalidDate?: true;
+  /** It has a repeat rule that Skein cannot follow. */
+  readonly hasUnknownRule?: true;
 }
+
+export const unknownRuleWarning =
+  "This task will not repeat, because Skein does not understand its rule or date. Use a rule such as “🔁 every 2 weeks”.";
 
 export const taskText = ({ parts }: Pick<Task, "parts">): string =>
   parts
@@ -30,7 +36,7 @@ export const taskText = ({ parts }: Pick<Task, "parts">): string =>
     .trim();
 
 /** Member ids. An unbound `@Name`, as older apps and scripts write it, means everyone with that name. */
-export const assigneesOf = ({ parts }: Task, roster: Roster): string[] =>
+export const assigneesOf = ({ parts }: Pick<Task, "parts">, roster: Roster): string[] =>
   parts.flatMap(({ text, member, isLiteral }) => {
     if (member !== undefined) return member;
     const names = isLiteral ? [] : namesAfterAt(text, roster.names);

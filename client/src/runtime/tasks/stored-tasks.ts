@@ -8,7 +8,7 @@ import type { Task } from "../../model/tasks/task.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
 /** Raise it when tasks are read differently. The row is then rebuilt. */
-const format = 1;
+const format = 2;
 
 export type IndexedNote = readonly [lastUpdate: number, tasks: readonly Task[]];
 

@@ -2,6 +2,8 @@
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { setAttribute } from "@skein/shared/note/elements.ts";
 import { type Content, Element, type Piece } from "../../model/content/content.ts";
+import { localDay } from "../../model/tasks/due-date.ts";
+import { removeCopies, updateOccurrences } from "../../model/tasks/occurrences.ts";
 import { findTask, setDueDate } from "../../model/tasks/task-elements.ts";
 import type { Task } from "../../model/tasks/task.ts";
 import type { TaskChange, TaskResult } from "../api/tasks.ts";
@@ -15,15 +17,22 @@ export async function changeTask(
   note: DocumentId,
   task: Task,
   change: TaskChange,
+  nowMs: number,
 ): Promise<TaskResult> {
   const { doc, fragment, readOnly, close } = await notes.carry(note);
   try {
     if (readOnly.get()) return "refused";
-    const element = findTask(doc.getXmlFragment(fragment), task);
+    const content = doc.getXmlFragment(fragment);
+    const element = findTask(content, task);
     if (element === undefined) return "gone";
     doc.transact((transaction) => {
-      if ("due" in change) setDueDate(transaction, element, change.due);
-      else setAttribute(element, "checked", change.isDone);
+      if ("due" in change) {
+        removeCopies(content, element);
+        setDueDate(transaction, element, change.due);
+      } else {
+        setAttribute(element, "checked", change.isDone);
+        updateOccurrences(transaction, content, element, localDay(nowMs));
+      }
     }, origin);
     return "saved";
   } finally {

@@ -98,7 +98,8 @@ export class TaskIndex implements SpaceTasks {
 
   async change(note: DocumentId, task: Task, change: TaskChange): Promise<TaskResult> {
     const { changeTask } = await import("./task-edits.ts");
-    return this.#edit(note, () => changeTask(this.#open, note, task, change));
+    const nowMs = this.#core.device.env.clock.now();
+    return this.#edit(note, () => changeTask(this.#open, note, task, change, nowMs));
   }
 
   async add(note: DocumentId, line: Content): Promise<TaskResult> {

@@ -23,6 +23,7 @@ import { LinkTools } from "./link-tools.tsx";
 import { beginComment, markComments } from "./comment-marks.ts";
 import { paintMentions } from "./mention-colours.ts";
 import { moveBlocks } from "./move-blocks.ts";
+import { repeatTasks } from "./repeat-tasks.ts";
 import { SelectionTools } from "./selection-tools.tsx";
 import { giveTags, showTags } from "./tags-in-text.ts";
 import { addWritingKeys } from "./writing-keys.ts";
@@ -67,6 +68,7 @@ export function Aids({ editor, note, readOnly, onLink, onUp, isFinding, onFindin
   useColouredCode(editor);
   useSource(editor, space, note.id);
   useEffect(() => markComments(editor, note), [editor, note]);
+  useEffect(() => repeatTasks(editor, note.doc.getXmlFragment(note.fragment)), [editor, note]);
   const showsAuthors = useObservable(authorsShownIn) === note.id;
   const hasMouse = matchMedia("(pointer: fine)").matches;
   const islands = <Islands {...{ editor, attached: note.files, readOnly }} />;

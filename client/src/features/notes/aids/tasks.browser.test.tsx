@@ -1,3 +1,4 @@
+import { yUndoPluginKey } from "@tiptap/y-tiptap";
 import { createRoot } from "react-dom/client";
 import { expect, it, onTestFinished } from "vitest";
 import { page, userEvent } from "vitest/browser";
@@ -7,11 +8,13 @@ import { defineNote, noteContent } from "@skein/shared/note/note-schema.ts";
 import type { OpenNote } from "../../../runtime/api/notes.ts";
 import { noteEditor } from "../editor/note-editor.ts";
 import { DueAtCaret } from "./due-at-caret.tsx";
+import { repeatTasks } from "./repeat-tasks.ts";
+import { addWritingKeys } from "./writing-keys.ts";
 
 const nothing = () => {};
 const element = () => document.body.appendChild(document.createElement("div"));
 
-it("returns the caret to the end of the task before another key can arrive", async () => {
+function withTask(text: string) {
   const doc = new Y.Doc();
   defineNote(doc);
   const awareness = new Awareness(doc);
@@ -31,8 +34,42 @@ it("returns the caret to the end of the task before another key can arrive", asy
     awareness.destroy();
     document.body.replaceChildren();
   });
-  editor.chain().insertContent("Sow").toggleList("taskList", "taskItem").run();
+  editor.chain().insertContent(text).toggleList("taskList", "taskItem").run();
   editor.view.focus();
+  return { editor, doc, root };
+}
+
+it("adds the next occurrence on a click or a key, and takes it back on another or on undo", async () => {
+  const { editor, doc } = withTask("Bins 🔁 every week 📅 2026-12-30");
+  repeatTasks(editor, noteContent(doc));
+  const tasks = () =>
+    editor.state.doc.firstChild?.children.map(({ attrs, textContent }) => [
+      attrs["checked"],
+      textContent.slice(-10),
+    ]);
+  const open = [[false, "2026-12-30"]];
+  const ticked = [
+    [true, "2026-12-30"],
+    [false, "2027-01-06"],
+  ];
+  const click = () => page.getByRole("checkbox").first().click();
+  await click();
+  expect(tasks()).toEqual(ticked);
+  await click();
+  expect(tasks()).toEqual(open);
+  yUndoPluginKey.getState(editor.state).undoManager.stopCapturing();
+  addWritingKeys(editor, nothing);
+  editor.commands.setTextSelection(4);
+  await userEvent.keyboard("{Control>}{Enter}{/Control}");
+  expect(tasks()).toEqual(ticked);
+  editor.commands.undo();
+  expect(tasks()).toEqual(open);
+  editor.commands.redo();
+  expect(tasks()).toEqual(ticked);
+});
+
+it("returns the caret to the end of the task before another key can arrive", async () => {
+  const { editor, doc, root } = withTask("Sow");
   root.render(
     <DueAtCaret editor={editor} content={noteContent(doc)} onClose={() => root.render(null)} />,
   );
