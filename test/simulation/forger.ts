@@ -69,13 +69,17 @@ export class Forger {
   }
 
   /** A change of keys as it would stand in the log, for some of those who are there, or for nobody. */
-  async epoch(held: HeldKeys, membership: Membership): Promise<RawOperation> {
+  async epoch(
+    held: HeldKeys,
+    membership: Membership,
+  ): Promise<{ readonly operation: RawOperation; readonly contentKey: Uint8Array }> {
     const { certificates, keys } = await this.#change(held);
     const share = this.dice.pick([0, 0.5, 1]);
     const recipients = staying(membership).filter(() => this.dice.chance(share));
     const grants = await sealGrants(this.#suite, this.#space, keys, recipients);
     const certificate = certificates.at(-1) ?? new Uint8Array();
-    return { kind: membershipKinds.epoch, payload: encodeEpoch(certificate, grants) };
+    const operation = { kind: membershipKinds.epoch, payload: encodeEpoch(certificate, grants) };
+    return { operation, contentKey: keys.contentKey };
   }
 
   /** One for everybody, after a certificate that nobody knows: so no signature can be found wrong. */

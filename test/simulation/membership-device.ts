@@ -373,7 +373,9 @@ export class Device {
       const past = forger.dice.chance(0.5) ? { lamport } : {};
       await this.#append(document, [forger.word(members, membership)], past);
     } else if (what < 0.8) {
-      await this.#append(document, [await forger.epoch(held, membership)]);
+      const { operation, contentKey } = await forger.epoch(held, membership);
+      if (held.contentKeys.includes(contentKey)) this.#world.stage.passedOn.add(operation.payload);
+      await this.#append(document, [operation]);
     } else if (!(await relay.isNewest(held))) {
       // Whoever has an owner's newest keys can shut out everybody (docs/security.md).
       for (const order of await forger.order(held, membership)) await this.keys.order(order);

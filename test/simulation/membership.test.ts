@@ -86,6 +86,17 @@ it("applies no late entry for the sake of one whose forged time keeps it from be
   expect(await runMembership(901421, fault)).toBeUndefined();
 });
 
+it.each([
+  [2033323418, "the attacker grants a key that it holds to a removed member"],
+  [2033323586, "an owner who has not read a removal grants the next key to its target"],
+])(
+  "keeps later writes from a removed member in seed %i, where %s",
+  async (seed) => {
+    expect(await runMembership(seed, { ranks: true, steals: true, forges: true })).toBeUndefined();
+  },
+  180_000,
+);
+
 it.each([101107, 101221, 101903, 101941, 107791, 109151, 109275, 109471, 109725])(
   "passes seed %i, which has forged times, with and without ranks",
   async (seed) => {

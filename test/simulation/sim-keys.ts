@@ -48,9 +48,10 @@ import {
 } from "@skein/shared/space/membership-operation.ts";
 import type { Membership } from "@skein/shared/space/membership.ts";
 import { contentKeyOf, openGrants } from "@skein/shared/space/rotation.ts";
-import { joinedKeys } from "@skein/shared/space/writing-key.ts";
+import { allJoinedKeys, joinedKeys } from "@skein/shared/space/writing-key.ts";
 
 const origin = "https://relay.example";
+const utf8 = new TextEncoder();
 
 export type HeldKeys = Pick<SpaceRecord, "certificates" | "contentKeys" | "seeds"> &
   Partial<Pick<SpaceRecord, "ahead">>;
@@ -65,8 +66,12 @@ export class KeyStage {
   nowMs = 1_000_000;
   /** Whether anything happens here at all. */
   hasKeys = false;
+  /** The features that every device sees the others advertise. */
+  features: readonly string[] = ["revocation", "ancestor-keys"];
   /** Whose words about keys may be invented. */
   cheats: (log: ReplicaId) => boolean = () => false;
+  /** The payloads of forged `epoch` operations that grant an existing content key, which the attacker holds. */
+  readonly passedOn = new Set<Uint8Array>();
   /** Are told when it is so. */
   readonly inPeace: (() => void)[] = [];
   #soon: (() => void)[] = [];
@@ -192,27 +197,47 @@ export class SimKeys {
     );
   }
 
-  /** All content keys that it can come by, in hexadecimal, if somebody tells it what stands in all these entries. */
+  /**
+   * All content keys that it can come by, in hexadecimal, if somebody tells it what stands in all these entries.
+   * A key does not count if it has it only because an attacker who held it passed it on.
+   */
   async allWithin(entries: readonly OpenedEntry[]): Promise<ReadonlySet<string>> {
     const { suite, space } = this.#stage;
     const { device } = this.holder;
     const { contentKeys } = this.record.get();
     const [firstKey = new Uint8Array()] = contentKeys;
     const own = { device: deviceIdOf(suite, publicKeysOf(device)), agreement: device.agreement };
-    const epochs = new Epochs(suite);
+    const [epochs, passing] = [new Epochs(suite), new Epochs(suite)];
     for (const { replica, seq, plain } of entries) {
       if (plain?.document !== this.holder.membershipDocument) continue;
       for (const [index, { kind, payload }] of plain.operations.entries()) {
-        const id = { replica, seq, index };
-        if (kind === membershipKinds.epoch) epochs.take({ id, lamport: plain.lamport }, payload);
+        if (kind !== membershipKinds.epoch) continue;
+        const stamp = { id: { replica, seq, index }, lamport: plain.lamport };
+        (this.#stage.passedOn.has(payload) ? passing : epochs).take(stamp, payload);
       }
     }
-    const keys = [...contentKeys];
-    for (const { certificate, grants } of epochs.all) {
-      const given = await openGrants(suite, space, { ...own, firstKey }, certificate, grants);
-      if (typeof given !== "string") keys.push(given.contentKey);
-    }
-    return new Set([...keys, ...joinedKeys(suite, epochs.all, keys, 12)].map(toHex));
+    const opened = async ({ all }: Epochs): Promise<Uint8Array[]> => {
+      const keys: Uint8Array[] = [];
+      for (const { certificate, grants } of all) {
+        const given = await openGrants(suite, space, { ...own, firstKey }, certificate, grants);
+        if (typeof given !== "string") keys.push(given.contentKey);
+      }
+      return keys;
+    };
+    const all = [...epochs.all, ...passing.all].toSorted((a, b) => a.n - b.n);
+    const derived = (keys: readonly Uint8Array[]): string[] =>
+      [...keys, ...joinedKeys(suite, all, keys, 12), ...allJoinedKeys(suite, all, keys)].map(toHex);
+    const [granted, passed] = [await opened(epochs), await opened(passing)];
+    if (passed.length === 0) return new Set(derived([...contentKeys, ...granted]));
+    // Its app stores a key that was passed on, and the combinations with it, beside its own.
+    const others = contentKeys
+      .slice(1)
+      .filter((key) => !passed.some((each) => equalBytes(each, key)));
+    const isRotation = (key: Uint8Array): boolean =>
+      all.some(({ certificate }) => contentKeyOf(suite, certificate, [key]) !== undefined);
+    const parts = [firstKey, ...others.filter(isRotation), ...granted];
+    const fromPassed = new Set(derived([...parts, ...passed]));
+    return new Set([...derived(parts), ...others.map(toHex).filter((key) => !fromPassed.has(key))]);
   }
 
   /** The content key under which this device writes, in hexadecimal. */
@@ -402,7 +427,9 @@ export class SimKeys {
       membership,
       onApplied: this.#applied,
       handed: this.#handed,
-      board: { features: { get: () => ({ items: [new TextEncoder().encode("revocation")] }) } },
+      board: {
+        features: { get: () => ({ items: this.#stage.features.map((name) => utf8.encode(name)) }) },
+      },
       onNewKeys: new Events<void>(),
       announceKeys: () => {},
       onMissed: new Events<void>(),

@@ -10,7 +10,7 @@ import { type Epoch, Epochs } from "./epochs.ts";
 import { invite, member, replica, Story } from "./membership-story.contract.ts";
 import { newSpace, type NewSpace } from "./new-space.ts";
 import { newKeys, type NewKeys, saltOf } from "./rotation.ts";
-import { isSplit, joinedKeys, writingKey } from "./writing-key.ts";
+import { allJoinedKeys, isSplit, joinedKeys, writingKey } from "./writing-key.ts";
 import { isExposed } from "./denials.ts";
 
 let next = 1;
@@ -326,4 +326,28 @@ it("trusts no denial by the revoked device or a non-owner, and no revocation of 
   expect(exposed).toEqual([false, true, true]);
   const bens = membership.members.get(people.b)?.replicas[0]?.device;
   expect(isExposed(withRevoked(bens), undefined)).toBe(false);
+});
+
+it("keeps a key beside a descendant that an unaware owner granted to a removed member", async () => {
+  const removal = remove("a", people.d);
+  const one = await change(first(), "abc");
+  saidBy("a", one, removal);
+  const two = await change(one, "abcd");
+  const all = [space, one, two].map(({ contentKey }) => contentKey);
+  const combined = writingKey(suite, story.membership, epochs.all, all, true);
+  expect([combined]).toEqual(allJoinedKeys(suite, epochs.all, all));
+  // Older devices derive no such combination.
+  expect(writes(one, two)).toEqual(two.contentKey);
+  const three = await change(two, "abc");
+  const later = writingKey(suite, story.membership, epochs.all, [...all, three.contentKey], true);
+  expect(later).toEqual(three.contentKey);
+});
+
+it("keeps a key that denies a revoked device beside a descendant that does not", async () => {
+  const one = await change(first(), "abc");
+  denied("a", one);
+  const two = await change(one, "abc");
+  const all = [space, one, two].map(({ contentKey }) => contentKey);
+  const combined = writingKey(suite, withRevoked(), epochs.all, all, true);
+  expect([combined]).toEqual(allJoinedKeys(suite, epochs.all, all));
 });

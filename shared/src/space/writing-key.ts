@@ -20,12 +20,19 @@ const joinedLabel = "skein/joined-content-keys";
 /** Changes apart from each other that are joined: more at a time than ever happen. */
 const joinedMax = 4;
 
-/** @param contentKeys all that this device has, `K_0` first. */
+/** How many of the newest keys `allJoinedKeys` combines: 781 hashes. */
+const combinedMax = 12;
+
+/**
+ * @param contentKeys all that this device has, `K_0` first.
+ * @param joinsAncestors whether every reader can derive a combination of a key and its descendant.
+ */
 export function writingKey(
   suite: VerifyingSuite,
   membership: Membership,
   epochs: readonly Epoch[],
   contentKeys: readonly Uint8Array[],
+  joinsAncestors = false,
 ): Uint8Array | undefined {
   const all = withKeys(suite, epochs, contentKeys);
   // The first one everybody knows who ever came, also where somebody was handed it later, or calls it a new one.
@@ -52,12 +59,47 @@ export function writingKey(
     ...againstWhoKnows(membership, known, newest),
     ...againstRevoked(membership, known, newest),
   ];
-  const ends = endsOf([...new Set([...against, ...newest])], epochs);
+  const candidates = [...new Set([...against, ...newest])];
+  const ends = endsOf(candidates, epochs);
+  const ancestors = joinsAncestors ? neededAncestors(membership, candidates, ends) : [];
   // Whom they are against may know all others, however many of these are newer.
   const joined = ends.toSorted((a, b) => +against.includes(b) - +against.includes(a));
-  const keys = joined.slice(0, joinedMax).map(({ key }) => key);
+  const keys = [...ancestors, ...joined].slice(0, joinedMax).map(({ key }) => key);
   return keys.length > 1 ? join(suite, keys) : (keys[0] ?? contentKeys[0]);
 }
+
+/**
+ * The candidates that exclude a removed member or a revoked device when none of `ends` does. A descendant does not
+ * always replace its ancestor: an owner can get a key from a relay, and rotate before reading whom it excludes.
+ */
+function neededAncestors(
+  membership: Membership,
+  candidates: readonly Held[],
+  ends: readonly Held[],
+): readonly Held[] {
+  const requirements = [
+    ...standingRemovals(membership).map(
+      (removal) => (epoch: Epoch) =>
+        isAfter(membership, epoch, removal) &&
+        !holdingOf(membership, epoch).gone.includes(removal.member),
+    ),
+    (epoch: Epoch) => !isExposed(membership, epoch),
+  ];
+  const chosen = [...ends];
+  for (const isMetBy of requirements) {
+    if (chosen.some(({ epoch }) => isMetBy(epoch))) continue;
+    // The first of a rotation's two certificates has no grants, so it does not show who holds its key.
+    const ancestor = candidates.find(
+      ({ epoch, key }) =>
+        epoch.held.size > 0 && isMetBy(epoch) && !chosen.some((each) => equalBytes(each.key, key)),
+    );
+    if (ancestor !== undefined) chosen.push(ancestor);
+  }
+  return chosen.slice(ends.length);
+}
+
+const standingRemovals = ({ events, members }: Membership): readonly MembershipEvent[] =>
+  events.filter(({ kind, member }) => kind === "removed" && members.get(member)?.hasLeft === true);
 
 /**
  * Those that came with the removal of somebody who knows all of `others`. Whoever made them may be no owner any more,
@@ -69,13 +111,10 @@ function againstWhoKnows(
   others: readonly Held[],
 ): readonly Held[] {
   const gone = others.map(({ epoch }) => ({ epoch, ids: holdingOf(membership, epoch).gone }));
-  const removals = membership.events.filter(
-    (event) =>
-      event.kind === "removed" &&
-      membership.members.get(event.member)?.hasLeft === true &&
-      gone.every(
-        ({ epoch, ids }) => ids.includes(event.member) || !isAfter(membership, epoch, event),
-      ),
+  const removals = standingRemovals(membership).filter((event) =>
+    gone.every(
+      ({ epoch, ids }) => ids.includes(event.member) || !isAfter(membership, epoch, event),
+    ),
   );
   const entries = new Set(removals.map(entryOf));
   const against = known.filter(({ epoch }) => entries.has(entryOf(epoch.since)));
@@ -127,12 +166,7 @@ function endsOf(known: readonly Held[], epochs: readonly Epoch[]): readonly Held
 const isAfterRemovals = (membership: Membership, epoch: Epoch): boolean =>
   // An owner may have named the last time that there is: then nobody writes a later one, however often.
   epoch.since.lamport === lamportMax ||
-  membership.events.every(
-    (event) =>
-      event.kind !== "removed" ||
-      membership.members.get(event.member)?.hasLeft !== true ||
-      isAfter(membership, epoch, event),
-  );
+  standingRemovals(membership).every((removal) => isAfter(membership, epoch, removal));
 
 /**
  * Mostly a later time will do: who had not heard of the removal has handed the keys to that member, for all to read.
@@ -217,10 +251,29 @@ export function joinedKeys(
   const isApart = apartFrom(known);
   const rank = ({ epoch }: Held) => Number(!membership || isVouchedFor(membership, epoch, epochs));
   const apart = known.filter((each) => isApart(each)).toSorted((a, b) => rank(a) - rank(b));
+  return combinations(suite, apart.slice(-countMax), isApart);
+}
+
+/** The combinations of the newest keys, including those of a key with its descendants. */
+export function allJoinedKeys(
+  suite: VerifyingSuite,
+  epochs: readonly Epoch[],
+  contentKeys: readonly Uint8Array[],
+): readonly Uint8Array[] {
+  const rotations = withKeys(suite, epochs, contentKeys).filter(({ epoch }) => epoch.n > 0);
+  const distinct = new Map(rotations.map((each) => [each.epoch.salt, each]));
+  return combinations(suite, [...distinct.values()].slice(-combinedMax), () => true);
+}
+
+function combinations(
+  suite: VerifyingSuite,
+  parts: readonly Held[],
+  fits: (one: Held, other: Held) => boolean,
+): readonly Uint8Array[] {
   let sets: (readonly Held[])[] = [[]];
-  for (const each of apart.slice(-countMax)) {
+  for (const each of parts) {
     const fitting = sets.filter(
-      (set) => set.length < joinedMax && set.every((other) => isApart(each, other)),
+      (set) => set.length < joinedMax && set.every((other) => fits(each, other)),
     );
     sets = [...sets, ...fitting.map((set) => [...set, each])];
   }

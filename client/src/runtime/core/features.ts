@@ -13,6 +13,7 @@ const ownFeatures = [
   "mentions",
   "note-deletion",
   "inbox",
+  "ancestor-keys",
 ] as const;
 
 type Feature = (typeof ownFeatures)[number];

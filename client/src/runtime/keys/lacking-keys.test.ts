@@ -21,6 +21,7 @@ import {
 } from "@skein/shared/space/membership-operation.ts";
 import { newSpace, type NewSpace } from "@skein/shared/space/new-space.ts";
 import { newKeys, openGrants, sealGrants } from "@skein/shared/space/rotation.ts";
+import { allJoinedKeys } from "@skein/shared/space/writing-key.ts";
 import { HandedKeys } from "../core/handed-keys.ts";
 import { LackingKeys } from "./lacking-keys.ts";
 import type { SpaceCore } from "../core/space-core.ts";
@@ -245,4 +246,38 @@ it("opens what an owner hands out, however much somebody else invents", async ()
     openGrants(suite, space.tag, own, each.certificate, each.grants),
   );
   expect(await opened).toEqual([keys.contentKey]);
+});
+
+it("derives a key that a writer combined with its descendant, without asking anyone", async () => {
+  const one = await changed();
+  const two = await newKeys(
+    suite,
+    dice,
+    { certificate: newest(one), admin: one.seeds.admin },
+    false,
+  );
+  const epochs = new Epochs(suite);
+  for (const [at, keys] of [one, two].entries()) {
+    const stamp = { id: { replica: ana, seq: at + 1, index: 0 }, lamport: at + 1 };
+    epochs.take(stamp, encodeEpoch(newest(keys), []));
+  }
+  const contentKeys = [space, one, two].map(({ contentKey }) => contentKey);
+  const [combined = new Uint8Array()] = allJoinedKeys(suite, epochs.all, contentKeys);
+  let record = { contentKeys } as unknown as SpaceRecord;
+  let nowMs = 0;
+  const core = {
+    device: { suite, env: { clock: { now: () => nowMs } } },
+    membership: { get: () => undefined },
+    record: { get: () => record },
+    changeRecord: (change: (before: SpaceRecord) => SpaceRecord) => (record = change(record)),
+  } as unknown as SpaceCore;
+  const lacking = new LackingKeys({
+    core,
+    locked: () => new Map([[dan, epochIdOf(suite, combined)]]),
+    whisper: () => expect.unreachable(),
+    isLevel: () => true,
+    othersHere: () => 1,
+  });
+  for (nowMs of [0, 2_000]) await lacking.tick(epochs);
+  expect(record.contentKeys).toEqual([space.contentKey, one.contentKey, combined, two.contentKey]);
 });

@@ -14,7 +14,7 @@ import type { KeyContent, LackOfKeys } from "@skein/shared/gossip/whisper-conten
 import { bytesOfId, type EpochId, type MemberId, type ReplicaId } from "@skein/shared/id/id.ts";
 import type { Epoch, Epochs } from "@skein/shared/space/epochs.ts";
 import { contentKeyOf, openGrants } from "@skein/shared/space/rotation.ts";
-import { isVouchedFor, joinedKeys } from "@skein/shared/space/writing-key.ts";
+import { allJoinedKeys, isVouchedFor, joinedKeys } from "@skein/shared/space/writing-key.ts";
 import { hashOf, withKeysToRead } from "../core/key-record.ts";
 import { keysAside } from "../core/keys-aside.ts";
 import type { SpaceCore } from "../core/space-core.ts";
@@ -99,7 +99,7 @@ export class LackingKeys {
     }
     if (this.#now < this.#askAtMs) return;
     this.#attempts++;
-    if (epochs !== undefined && (await this.#keep(this.#all(epochs)))) return;
+    if (epochs !== undefined && (await this.#keep(this.#derivable(epochs)))) return;
     if (await this.#keep(await this.#handed())) return;
     this.#askAtMs = this.#now + Math.min(firstAskMs * 2 ** this.#attempts, askMsMax);
     // In turn: anybody may bring so many that nobody opens.
@@ -165,6 +165,13 @@ export class LackingKeys {
     return handed.open(({ certificate, grants }) =>
       openGrants(device.suite, tag, own, certificate, grants),
     );
+  }
+
+  /** The writer may have seen other removals than this device, and so combined other keys. */
+  #derivable(epochs: Epochs): readonly Uint8Array[] {
+    const { device, record } = this.#options.core;
+    const joined = allJoinedKeys(device.suite, epochs.all, record.get().contentKeys);
+    return [...this.#all(epochs), ...joined];
   }
 
   /** Those that this device has, and what follows from them. */
