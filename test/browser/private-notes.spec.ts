@@ -3,7 +3,9 @@ import { readFile } from "node:fs/promises";
 import { expect } from "@playwright/test";
 import { untilIdle } from "../support/idle.ts";
 import { createEditLink, moveNote, openAudience } from "./harness/audiences.ts";
+import { startDirect } from "./harness/conversations.ts";
 import type { DeviceTab } from "./harness/device.ts";
+import { holdReads } from "./harness/hold-reads.ts";
 import { arrive, pairUp } from "./harness/people.ts";
 import { test } from "./harness/test.ts";
 
@@ -46,6 +48,81 @@ async function toggleOffline({ page, syncPill }: DeviceTab): Promise<void> {
   await page.getByRole("switch", { name: "Work offline" }).press("Space");
   await syncPill.click();
 }
+
+const paste = (tab: DeviceTab, text: string): Promise<void> =>
+  tab.editor.evaluate((editor, plain) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData("text/plain", plain);
+    editor.dispatchEvent(new ClipboardEvent("paste", { clipboardData, cancelable: true }));
+  }, text);
+
+async function addPictureAndFile({ page }: DeviceTab): Promise<void> {
+  const choosing = page.waitForEvent("filechooser");
+  await page.getByRole("button", { name: "Image or file" }).click();
+  const picture = await page.screenshot({ clip: { x: 0, y: 0, width: 64, height: 48 } });
+  await (
+    await choosing
+  ).setFiles([
+    { name: "red.png", mimeType: "image/png", buffer: picture },
+    { name: "quote.txt", mimeType: "text/plain", buffer: Buffer.from("slow to read") },
+  ]);
+}
+
+async function expectPictureAndFile({ editor }: DeviceTab): Promise<void> {
+  const picture = editor.getByRole("button", { name: "Image: red.png" }).locator("img");
+  await expect(picture).toHaveJSProperty("naturalWidth", 64);
+  await expect(editor.getByRole("button", { name: /quote\.txt/ }).first()).toBeVisible();
+  await expect(editor.locator(".note-file-missing")).toHaveCount(0);
+}
+
+test("two people chat, and share files pasted from a private note", async ({ browser, relay }) => {
+  const pair = await pairUp(browser, relay);
+  const [ana, ben] = [pair.ana.tab, pair.ben.tab];
+  const { page } = ana;
+  const carry = async (key: "x" | "c", open: () => Promise<void>): Promise<void> => {
+    await ana.type("");
+    await page.keyboard.press("Control+a");
+    await page.keyboard.press(`Control+${key}`);
+    await open();
+    await page.keyboard.press("Control+v");
+    await expectPictureAndFile(ana);
+  };
+
+  await ana.newNote("Plots");
+  await ana.newNote("Draft", "New private note");
+  await paste(ana, "See [[Plots]]\n\n> [!warning] Water is off\n\nPhotos");
+  await expect(ana.editor.getByRole("link", { name: "Plots" })).toBeVisible();
+  await expect(ana.editor.getByRole("note", { name: "Warning" })).toHaveText("Water is off");
+  const release = await holdReads(page);
+  await addPictureAndFile(ana);
+  await ana.openChannel();
+  await release();
+  await ana.openNote("Draft");
+  await expectPictureAndFile(ana);
+
+  await carry("x", async () => {
+    await startDirect(ana, "Ben");
+    await ana.say("Here is the quote");
+    await page.locator("header").getByRole("button", { name: "Options for Ben" }).click();
+    await page.getByRole("menuitem", { name: "New note for these members" }).click();
+    await page.getByRole("textbox", { name: "Title of the note" }).fill("Quote");
+    await page.keyboard.press("Enter");
+    await expect(ana.editor).toBeFocused();
+  });
+  await ben.openChannel("Ana");
+  await expect(ben.message("Here is the quote")).toBeVisible();
+  await ben.openNote("Quote");
+  await expectPictureAndFile(ben);
+
+  await ben.openNote("Plots");
+  await carry("c", async () => {
+    await ana.openNote("Plots");
+    await ana.type("");
+  });
+  await expectPictureAndFile(ben);
+  await untilIdle(ana, ben);
+  await expect(page.locator(".trouble-words")).toHaveCount(0);
+});
 
 test("only a note's audience holds its title, its text and its keys", async ({
   browser,

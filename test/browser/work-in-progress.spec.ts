@@ -1,24 +1,11 @@
 /** Pastes, files, recordings and imports through navigation, locking and closing. */
 import { expect, type Page } from "@playwright/test";
 import { type DeviceTab, openTab } from "./harness/device.ts";
+import { holdReads } from "./harness/hold-reads.ts";
 import { arrive } from "./harness/people.ts";
 import { test } from "./harness/test.ts";
 
 const passphrase = "quince ladder orbit velvet";
-
-/** Until the result is called, the page cannot read files whose content starts with "slow". */
-async function holdReads(page: Page): Promise<() => Promise<void>> {
-  const gate = await page.evaluateHandle(() => {
-    const held = Promise.withResolvers<void>();
-    Blob.prototype.arrayBuffer = async function read(this: Blob) {
-      const bytes = await new Response(this).arrayBuffer();
-      if (new TextDecoder().decode(bytes.slice(0, 4)) === "slow") await held.promise;
-      return bytes;
-    };
-    return held;
-  });
-  return () => gate.evaluate((held) => held.resolve());
-}
 
 /** Each file's content is its name. */
 async function choose(page: Page, button: string, ...names: string[]): Promise<void> {

@@ -198,8 +198,8 @@ export class DeviceTab {
   }
 
   /** Makes a note and leaves the caret in its title. */
-  async newNote(title: string): Promise<void> {
-    await this.page.getByRole("button", { name: "New note" }).first().click();
+  async newNote(title: string, button = "New note"): Promise<void> {
+    await this.page.getByRole("button", { name: button }).first().click();
     const field = this.page.getByRole("textbox", { name: "Title of the note" });
     await expect(field).toBeFocused();
     await field.fill(title);

@@ -23,7 +23,8 @@ import type {
 import type { WorkJournal } from "./work.ts";
 import type { MessagePlace } from "../../model/settings/bookmarks.ts";
 import type { Revocations } from "./revocation.ts";
-import type { DeletionPlan, NoteSharing } from "./note-sharing.ts";
+import type { DeletionPlan, NotePlace, NoteSharing } from "./note-sharing.ts";
+import type { FileCopyProblems } from "./files.ts";
 
 /** The tab's whole app. Made once, before the first paint, from what IndexedDB holds. */
 export interface App {
@@ -94,6 +95,11 @@ export interface App {
   openSharing?(space: SpaceTag, note: DocumentId): Promise<NoteSharing>;
   /** @param notes are in the trash of that audience. Notes inside a folder must be listed too. */
   planDeletion(space: SpaceTag, notes: readonly DocumentId[]): Promise<DeletionPlan>;
+  /**
+   * Attaches files of one note to a note in another audience or space. Call it before the text names them.
+   * Only the space of `from` is searched, so a name that someone wrote there cannot draw a file out of another.
+   */
+  copyFiles?(from: NotePlace, to: NotePlace, names: readonly string[]): Promise<FileCopyProblems>;
   /**
    * A space with its conversations, or one conversation, on all devices of this person. What this device holds of it
    * is taken away as soon as the others can know.

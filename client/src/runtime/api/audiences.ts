@@ -1,5 +1,6 @@
 /** Who can read a note. Each audience is a space with its own keys, catalog and search index. */
 import { Cell, derived, each, type Observable } from "../../platform/observable.ts";
+import type { App } from "./app.ts";
 import type { Space } from "./space.ts";
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import { NoteTree } from "@skein/shared/space/note-tree.ts";
@@ -27,6 +28,15 @@ export const noteAudiences = (space: Space): Observable<readonly NoteAudience[]>
 /** Also those that a block hides. */
 export const allAudiences = (space: Space): Observable<readonly NoteAudience[]> =>
   space.allAudiences ?? noteAudiences(space);
+
+/** False once the user has left the space or the workspace around it. `App.spaces` lists no hidden spaces. */
+export function isOnDevice(app: App, space: Space): Observable<boolean> {
+  const outer = (space.within && app.space(space.within)) ?? space;
+  return derived(
+    [app.spaces, allAudiences(outer)],
+    (spaces) => spaces.some(({ tag }) => tag === outer.tag) && app.space(space.tag) === space,
+  );
+}
 
 /** The audience that has this note or folder, or whose note has this channel of comments. It may be blocked. */
 export const audienceWith = (space: Space, id: DocumentId): NoteAudience | undefined => {

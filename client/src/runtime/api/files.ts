@@ -108,5 +108,11 @@ export interface NoteFiles {
   find(name: string): Promise<AttachedFile | undefined>;
 }
 
+/**
+ * The files that were not copied, by their names in the text. `unknown`: the source has no such file, or is not on
+ * this device. `unavailable`: it could not be downloaded now.
+ */
+export type FileCopyProblems = ReadonlyMap<string, "unknown" | "unavailable">;
+
 /** What can be read in parts: a `File`, or bytes in a test. */
 export type Readable = Pick<Blob, "size" | "slice">;

@@ -6,9 +6,11 @@ import { FileShelf, partPieces } from "@skein/shared/device/file-shelf.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import { type Content, Element } from "../../model/content/content.ts";
 import { bringer } from "../api/bring-file.ts";
+import type { FileCopyProblems } from "../api/files.ts";
+import type { NotePlace } from "../api/note-sharing.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { NoteFiles } from "../files/note-files.ts";
-import type { NoteRef } from "./note-ref.ts";
+import type { NoteRef, NoteSpaces } from "./note-ref.ts";
 import { untilReadable } from "./records.ts";
 
 const downloadPatienceMs = 3_000;
@@ -21,9 +23,38 @@ export const fileNamesIn = (content: Content): string[] =>
 
 /** Copies those that `to` lacks. False if some cannot be downloaded now. */
 export async function copyFiles(from: NoteRef, to: NoteRef, content: Content): Promise<boolean> {
+  const problems = await copyNamed(from, to, fileNamesIn(content));
+  return ![...problems.values()].includes("unavailable");
+}
+
+/** Implements `App.copyFiles`. */
+export async function copyPastedFiles(
+  held: NoteSpaces,
+  from: NotePlace,
+  to: NotePlace,
+  names: readonly string[],
+): Promise<FileCopyProblems> {
+  await held.whole;
+  const [source, target] = [held.space(from.space), held.space(to.space)];
+  if (target?.core.mayWrite !== true) throw new Error("the note is read-only");
+  if (source === undefined) {
+    const known = new NoteFiles(target.core, to.note);
+    const found = await Promise.all(names.map((name) => known.find(name)));
+    return new Map(names.filter((_, at) => !found[at]).map((name) => [name, "unknown"]));
+  }
+  await untilReadable(source.core);
+  return copyNamed({ ...from, space: source }, { ...to, space: target }, names);
+}
+
+async function copyNamed(
+  from: NoteRef,
+  to: NoteRef,
+  names: readonly string[],
+): Promise<FileCopyProblems> {
   const { core } = to.space;
-  const wanted = new Set(fileNamesIn(content));
-  if (wanted.size === 0) return true;
+  const wanted = new Set(names);
+  const problems = new Map<string, "unknown" | "unavailable">();
+  if (wanted.size === 0) return problems;
   const attached = await core.device.kv.read([stores.files], (tx) =>
     filesBefore(tx, core.tag, to.note, undefined, Number.MAX_SAFE_INTEGER),
   );
@@ -31,18 +62,20 @@ export async function copyFiles(from: NoteRef, to: NoteRef, content: Content): P
   const [source, target] = await Promise.all([from.space.files(), to.space.files()]);
   const known = new NoteFiles(from.space.core, from.note);
   const bring = bringer(downloadPatienceMs);
-  let isComplete = true;
   for (const name of wanted) {
     const file = await known.find(name);
-    if (file === undefined) continue;
+    if (file === undefined) {
+      problems.set(name, "unknown");
+      continue;
+    }
     for (const object of objectsOf(file)) {
       if (await bring(source, object)) await copyPieces(from.space.core, core, object);
     }
-    if ((await target.say([file])).length > 0) isComplete = false;
+    if ((await target.say([file])).length > 0) problems.set(name, "unavailable");
     else await new NoteFiles(core, to.note).attach([file]);
   }
   await untilReadable(core);
-  return isComplete;
+  return problems;
 }
 
 async function copyPieces(from: SpaceCore, to: SpaceCore, object: ObjectRef): Promise<void> {

@@ -53,7 +53,8 @@ import type { LiveSpace } from "./space.ts";
 import { type WorkReport, workReportOf } from "../core/pending-work.ts";
 import { bookmarksIn, type MessagePlace } from "../../model/settings/bookmarks.ts";
 import type { Admit } from "../spaces/space-entry.ts";
-import type { DeletionPlan, NoteSharing } from "../api/note-sharing.ts";
+import type { DeletionPlan, NotePlace, NoteSharing } from "../api/note-sharing.ts";
+import type { FileCopyProblems } from "../api/files.ts";
 
 const writtenWithinMs = 3_000;
 
@@ -280,6 +281,15 @@ export class LiveApp implements App {
   async planDeletion(space: SpaceTag, notes: readonly DocumentId[]): Promise<DeletionPlan> {
     const { planDeletion } = await import("../audiences/deletion-plan.ts");
     return planDeletion(this.#services.held, space, notes);
+  }
+
+  async copyFiles(
+    from: NotePlace,
+    to: NotePlace,
+    names: readonly string[],
+  ): Promise<FileCopyProblems> {
+    const { copyPastedFiles } = await import("../audiences/copy-files.ts");
+    return copyPastedFiles(this.#services.held, from, to, names);
   }
 
   async leave(space: SpaceTag): Promise<void> {

@@ -44,7 +44,7 @@ export interface NoteFileProps {
 export function NoteFile({ editor, island, attached, readOnly }: NoteFileProps) {
   const attributes = useObservable(island.node).attrs as FileAttributes;
   const files = useSpaceFiles(useSpace());
-  const found = useAttached(attached, attributes.file);
+  const found = useAttached(files, attached, attributes.file);
   const file = typeof found === "string" ? undefined : found;
   const [isDescribing, setDescribing] = useState(false);
   /** While somebody draws at its edge; the note hears of it once they let go. */
@@ -209,22 +209,28 @@ function PictureEdge({ name, preview, width, onDraw, onWidth }: PictureEdgeProps
 
 type Found = AttachedFile | keyof typeof lacks;
 
-/** Undefined while it is looked for. */
-function useAttached(attached: NoteFiles, name: string): Found | undefined {
+/** Undefined while it is looked for. A missing file is looked for again, because its key can arrive after the text. */
+function useAttached(files: SpaceFiles, attached: NoteFiles, name: string): Found | undefined {
   const [found, setFound] = useState<{ readonly name: string; readonly file: Found }>();
   useEffect(() => {
-    let isLeft = false;
+    let isOver = false;
+    const stop = (): void => {
+      isOver = true;
+      unsubscribe();
+    };
     const done = (file: Found = "missing") => {
-      if (!isLeft) setFound({ name, file });
+      if (!isOver) setFound({ name, file });
+      if (typeof file !== "string") stop();
     };
-    attached.find(name).then(done, (error: unknown) => {
-      reportError(error);
-      done("unread");
-    });
-    return () => {
-      isLeft = true;
-    };
-  }, [attached, name]);
+    const look = (): void =>
+      void attached.find(name).then(done, (error: unknown) => {
+        reportError(error);
+        done("unread");
+      });
+    const unsubscribe = files.changes.subscribe(look);
+    look();
+    return stop;
+  }, [files, attached, name]);
   return found?.name === name ? found.file : undefined;
 }
 

@@ -8,6 +8,8 @@ import { parseUrl } from "../../../platform/parse-url.ts";
 import { counted } from "../../../model/text/list-words.ts";
 import { isLinkAddress } from "../../../model/note/links.ts";
 import type { FileAttributes } from "../../../model/note/note-file.ts";
+import { attributeOf } from "./html-attribute.ts";
+import { copyPastedFiles } from "./paste-files.ts";
 import { keepFile, type PuttingFiles } from "./put-files.ts";
 
 /** A line of HTML that nobody would read. */
@@ -26,9 +28,9 @@ const blockEnd = /<\/(?:p|h\d|[uo]l|div|table|blockquote|pre)>$/iu;
 /** Ends where another one begins: of thousands that are never closed each would be sought to the end of the text. */
 const pictureTag = /<img\s(?:[^<>"']|"[^"]*"|'[^']*')*>/giu;
 
-/** Answers the same HTML as a note takes it. */
+/** Resolves with the HTML to insert, once its pictures and files are attached to the note. */
 export async function keepPictures(putting: PuttingFiles, html: string): Promise<string> {
-  const { onWords } = putting;
+  const problems = await copyPastedFiles(putting, html);
   const parts: string[] = [];
   let [done, lost] = [0, 0];
   let [isInLink, isInLine] = [false, false];
@@ -60,12 +62,13 @@ export async function keepPictures(putting: PuttingFiles, html: string): Promise
       }
     }
   }
-  onWords(
-    lost === 0
-      ? undefined
-      : `${counted(lost, "image")} could not be pasted. Copy each image separately or add it as a file.`,
-  );
-  return (parts.join("") + html.slice(done)).replace(besideFiles, "$1");
+  if (lost > 0) {
+    problems.push(
+      `${counted(lost, "image")} could not be pasted. Copy each image separately or add it as a file.`,
+    );
+  }
+  putting.onWords(problems.join(" ") || undefined);
+  return done === 0 ? html : (parts.join("") + html.slice(done)).replace(besideFiles, "$1");
 }
 
 /** Whether such an element is open behind `html`. */
@@ -106,18 +109,6 @@ const placeOf = (attributes: Partial<FileAttributes>): string =>
   `<div ${Object.entries(attributes)
     .map(([name, value]) => `data-${name.toLowerCase()}="${escaped(String(value))}"`)
     .join(" ")}></div>`;
-
-function attributeOf(tag: string, name: string): string {
-  const found = new RegExp(`\\s${name}\\s*=\\s*(?:"([^"]*)"|'([^']*)'|([^\\s>"']+))`, "iu").exec(
-    tag,
-  );
-  return (found?.[1] ?? found?.[2] ?? found?.[3] ?? "")
-    .replaceAll("&quot;", '"')
-    .replaceAll("&#39;", "'")
-    .replaceAll("&lt;", "<")
-    .replaceAll("&gt;", ">")
-    .replaceAll("&amp;", "&");
-}
 
 const escaped = (text: string): string =>
   text

@@ -6,6 +6,8 @@ import type { Editor } from "@tiptap/core";
 import { namesInWords } from "../../../model/text/list-words.ts";
 import { Cell, derived, type Observable, until } from "../../../platform/observable.ts";
 import type { App } from "../../../runtime/api/app.ts";
+import { isOnDevice, linkableNotes } from "../../../runtime/api/audiences.ts";
+import { spaceOfNotes } from "../../../runtime/api/note-links.ts";
 import type { OpenNote } from "../../../runtime/api/notes.ts";
 import type { Space } from "../../../runtime/api/space.ts";
 import type { PuttingFiles } from "../aids/put-files.ts";
@@ -54,13 +56,14 @@ export class EditorSession {
     this.#subject = subject;
     this.#view = view;
     this.#mayWrite = derived(
-      [space.myRole, note.readOnly, app.spaces],
-      (role, readOnly, spaces) =>
-        role !== "reader" && !readOnly && spaces.some(({ tag }) => tag === space.tag),
+      [space.myRole, note.readOnly, isOnDevice(app, space)],
+      (role, readOnly, isHere) => role !== "reader" && !readOnly && isHere,
     );
+    const linkable = linkableNotes(space, spaceOfNotes(app, space));
     this.#made = noteEditor({
       ...view,
       note,
+      pasteTarget: { space: space.tag, note: note.id, linkable },
       onStranger: () => {
         this.#hasStranger = true;
         this.#view?.onStranger();

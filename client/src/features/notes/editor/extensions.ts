@@ -25,6 +25,7 @@ export interface NoteParts {
   readonly onFiles: PasteOptions["onFiles"];
   readonly onPictures: PasteOptions["onPictures"];
   readonly onLatePaste?: PasteOptions["onLatePaste"];
+  readonly pasteTarget?: PasteOptions["target"];
   readonly onLink: () => void;
 }
 
@@ -36,6 +37,7 @@ export function noteExtensions({
   onFiles,
   onPictures,
   onLatePaste,
+  pasteTarget: target,
   onLink,
 }: NoteParts): Extensions {
   return [
@@ -49,7 +51,7 @@ export function noteExtensions({
     StrangerMark,
     Enter,
     LinkKeys.configure({ onLink }),
-    LargePastes.configure({ onNews: onPaste, onFiles, onPictures, onLatePaste }),
+    LargePastes.configure({ onNews: onPaste, onFiles, onPictures, onLatePaste, target }),
     Collaboration.configure({ fragment }),
     Carets.configure({ awareness, user }),
     QuietBinding,

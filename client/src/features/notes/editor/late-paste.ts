@@ -39,7 +39,7 @@ export async function putPasted(
   editor: Editor,
   meant: Meant,
   pasted: Pasted,
-  { onNews, onPictures }: PasteOptions,
+  { onNews, onPictures, target }: PasteOptions,
 ): Promise<void> {
   if (editor.isDestroyed) return;
   const { schema, view } = editor;
@@ -48,7 +48,7 @@ export async function putPasted(
       if (await insertInParts(editor, parts, onNews)) onNews(done);
     });
   if ("blocks" in pasted) return putParts(partsOf(pasted.blocks), { kind: "done", plain: false });
-  if ("markdown" in pasted) return putMarkdown(editor, meant, pasted.markdown, onNews);
+  if ("markdown" in pasted) return putMarkdown(editor, meant, pasted.markdown, { onNews, target });
   const { text, html, hasPictures, isDropped } = pasted;
   const rest = hasPictures ? await onPictures?.(html) : undefined;
   // What looked like a picture may have been none.
@@ -76,11 +76,11 @@ async function putMarkdown(
   editor: Editor,
   meant: Meant,
   text: string,
-  onNews: PasteOptions["onNews"],
+  { onNews, target }: Pick<PasteOptions, "onNews" | "target">,
 ): Promise<void> {
   const { schema, view } = editor;
-  const { readPastedMarkdown } = await import("../../../model/export/pasted-markdown.ts");
-  const json = readPastedMarkdown(text);
+  const { readPastedText } = await import("./pasted-text.ts");
+  const json = readPastedText(text, target?.linkable);
   return inPlaceOf(editor, meant, async () => {
     if (json === undefined) return void view.pasteText(text);
     const read = new Slice(schema.nodeFromJSON(json).content, 0, 0);

@@ -27,6 +27,7 @@ export interface NoteEditorOptions {
   readonly onFiles: PasteOptions["onFiles"];
   readonly onPictures?: PasteOptions["onPictures"];
   readonly onLatePaste?: PasteOptions["onLatePaste"];
+  readonly pasteTarget?: PasteOptions["target"];
   /** The shortcut for links was pressed. */
   readonly onLink: () => void;
   /** This person changed something. */
@@ -68,6 +69,7 @@ export function noteEditor(options: NoteEditorOptions): NoteEditor | undefined {
       onFiles: options.onFiles,
       onPictures: options.onPictures,
       onLatePaste: options.onLatePaste,
+      pasteTarget: options.pasteTarget,
       onLink: options.onLink,
     }),
     editorProps: {

@@ -6,11 +6,13 @@
 import { type Editor, Extension } from "@tiptap/core";
 import {
   DOMParser,
+  DOMSerializer,
   Fragment,
   Slice,
   type Node,
   type ParseOptions,
   type ResolvedPos,
+  type Schema,
 } from "@tiptap/pm/model";
 import { Plugin, TextSelection } from "@tiptap/pm/state";
 import type { EditorView } from "@tiptap/pm/view";
@@ -28,6 +30,8 @@ import { gapsAmong } from "../../../model/note/table.ts";
 import { carriedStyle, normalizeHtml } from "../../../model/note/normalize-html.ts";
 import { letterOf } from "../../../ui/keys.ts";
 import { sizeLimit } from "./size-limit.ts";
+import type { NotePlace } from "../../../runtime/api/note-sharing.ts";
+import type { Space } from "../../../runtime/api/space.ts";
 
 export type PasteNews =
   | { readonly kind: "pasting"; readonly share: number }
@@ -38,11 +42,18 @@ export type PasteNews =
   | { readonly kind: "full" }
   | { readonly kind: "refused"; readonly chars: number };
 
+/** The note that the editor shows. */
+export interface PasteTarget extends NotePlace {
+  /** The notes that a pasted `[[title]]` can name. */
+  readonly linkable: Pick<Space, "notes" | "tree">;
+}
+
 export interface PasteOptions {
+  readonly target?: PasteTarget | undefined;
   readonly onNews: (news: PasteNews) => void;
   /** Files were pasted, dropped or chosen; `at` is where they were dropped. */
   readonly onFiles: (files: readonly File[], at: number | undefined) => void;
-  /** HTML with pictures was pasted or dropped; answers what to put in for it. Without it they are left out. */
+  /** Stores the pictures and other spaces' files in pasted or dropped HTML, and resolves with the HTML to insert. */
   readonly onPictures?: ((html: string) => Promise<string>) | undefined;
   /** A paste goes on after its event. The editor is needed until it settles, and the listener reports a failure. */
   readonly onLatePaste?: ((pasting: Promise<void>) => void) | undefined;
@@ -81,6 +92,7 @@ export const LargePastes = Extension.create<PasteOptions>({
           transformPastedHTML: carryStyles,
           transformPasted: (slice) => flattened(cleaned(slice)),
           clipboardTextParser: textAsLines,
+          clipboardSerializer: serializerFor(editor.schema, options.target),
           clipboardParser: new StyleBearingParser(
             editor.schema,
             DOMParser.fromSchema(editor.schema).rules,
@@ -123,6 +135,19 @@ export const LargePastes = Extension.create<PasteOptions>({
     ];
   },
 });
+
+/** Copied files name their note, because a paste in another space has to fetch their keys from there. */
+function serializerFor(schema: Schema, target: NotePlace | undefined): DOMSerializer {
+  const plain = DOMSerializer.fromSchema(schema);
+  const toDom = plain.nodes["file"];
+  if (target === undefined || toDom === undefined) return plain;
+  const file = (node: Node): HTMLElement => {
+    const element = DOMSerializer.renderSpec(document, toDom(node)).dom as HTMLElement;
+    element.setAttribute("data-source", `${target.space}/${target.note}`);
+    return element;
+  };
+  return new DOMSerializer({ ...plain.nodes, file }, plain.marks);
+}
 
 /** One paragraph per line. ProseMirror's own parser drops blank lines. */
 function textAsLines(text: string, $at: ResolvedPos): Slice {
@@ -219,7 +244,7 @@ function linesIn(node: Node): Node[] {
 
 /** What only who writes Markdown begins a line with, or has in one. */
 const marks =
-  /^(?:#{1,6} \S|[ \t]*(?:[-*+]|\d+[.)]) \S|```|> \S|\|.+\|[ \t]*$)|\*\*\S.*\*\*|\]\((?:https?:|note:)/mu;
+  /^(?:#{1,6} \S|[ \t]*(?:[-*+]|\d+[.)]) \S|```|> \S|\|.+\|[ \t]*$)|\*\*\S.*\*\*|\]\((?:https?:|note:)|\[\[[^\s[\]][^[\]\n]*\]\]/mu;
 
 /** Text that says by its marks what it is becomes that; what reads it is loaded with the first. */
 function takeMarkdown(editor: Editor, event: ClipboardEvent, options: PasteOptions): boolean {
@@ -261,7 +286,7 @@ function take(
   options: PasteOptions,
   at?: number,
 ): boolean {
-  const { onNews, onFiles, onPictures } = options;
+  const { onNews, onFiles, onPictures, target } = options;
   const { view } = editor;
   if (data === null || !view.editable) return false;
   const text = data.getData("text/plain");
@@ -283,7 +308,9 @@ function take(
   const isGrid = (html.match(/<t[dh][\s>]/giu)?.length ?? 0) > pasteCellsMax;
   const $at = view.state.doc.resolve(at ?? view.state.selection.from);
   const inCode = $at.parent.type.spec.code === true;
-  const hasPictures = onPictures !== undefined && /<img\s/iu.test(html);
+  const hasForeignFiles =
+    html.includes(' data-file="') && !html.includes(` data-source="${target?.space}/`);
+  const hasPictures = onPictures !== undefined && (hasForeignFiles || /<img\s/iu.test(html));
   // Pictures that stand in it are long, and taken out before it is parsed.
   const markup = hasPictures ? html.replaceAll(/"data:[^"<>]*"/gu, "") : html;
   const isLong = markup.length > pasteHtmlCharsMax;

@@ -17,7 +17,10 @@ const changesMax = 5_000;
 const names = (link: string, title: unknown): boolean =>
   typeof title === "string" && `/${link.toLowerCase()}`.endsWith(`/${title.trim().toLowerCase()}`);
 
-function byTitle(space: Pick<Space, "notes" | "tree">, link: string): DocumentId | undefined {
+export function byTitle(
+  space: Pick<Space, "notes" | "tree">,
+  link: string,
+): DocumentId | undefined {
   const tree = space.tree.get();
   const found = space.notes
     .get()

@@ -1,0 +1,48 @@
+/** Attaches the files in pasted HTML that were copied in another audience or space. */
+import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
+import { plainName } from "../../../model/files/file-words.ts";
+import { namesInWords } from "../../../model/text/list-words.ts";
+import { attributeOf } from "./html-attribute.ts";
+import type { PuttingFiles } from "./put-files.ts";
+
+const divTag = /<div\s(?:[^<>"']|"[^"]*"|'[^']*')*>/giu;
+const namesShownMax = 10;
+
+const advice = {
+  unknown: "The original is not on this device, or was deleted.",
+  unavailable: "Connect and paste again.",
+  full: "There is not enough storage on this device.",
+  failed: "Please paste again.",
+};
+
+/** Resolves with a message for each kind of problem. The text is pasted in any case. */
+export async function copyPastedFiles(
+  { app, space, note, onWords }: Omit<PuttingFiles, "editor">,
+  html: string,
+): Promise<string[]> {
+  const tags = (html.match(divTag) ?? []).filter((tag) => attributeOf(tag, "data-file") !== "");
+  const [first] = tags;
+  if (first === undefined) return [];
+  onWords("Copying pasted files");
+  const labels = new Map(
+    tags.map((tag) => [attributeOf(tag, "data-file"), attributeOf(tag, "data-name")]),
+  );
+  // One paste has one source. Versions up to 0.3.0 name none.
+  const [fromSpace = "", fromNote = ""] = attributeOf(first, "data-source").split("/");
+  const from = { space: fromSpace as SpaceTag, note: fromNote as DocumentId };
+  const names = [...labels.keys()];
+  const problems = await app
+    .copyFiles?.(from, { space: space.tag, note: note.id }, names)
+    .catch((error: unknown) => {
+      const isFull = error instanceof Error && "kind" in error && error.kind === "quota";
+      return new Map(names.map((name) => [name, isFull ? "full" : "failed"]));
+    });
+  return Object.entries(advice).flatMap(([problem, text]) => {
+    const lost = [...labels]
+      .filter(([name]) => problems?.get(name) === problem)
+      .map(([, label]) => `“${plainName(label)}”`);
+    return lost.length === 0
+      ? []
+      : `${namesInWords(lost, namesShownMax)} could not be copied. ${text}`;
+  });
+}

@@ -1,0 +1,51 @@
+import { getSchema } from "@tiptap/core";
+import { expect, it } from "vitest";
+import { readMarkdown } from "../../../model/export/read-markdown.ts";
+import { noteKit } from "../../../model/note/note-kit.ts";
+import { Cell } from "../../../platform/observable.ts";
+import { NoteTree } from "@skein/shared/space/note-tree.ts";
+import { readPastedText } from "./pasted-text.ts";
+
+const schema = getSchema(noteKit);
+const plots = { id: "0123456789abcdef", kind: "page", title: "Plots", order: "a", trashed: false };
+const linkable = { notes: new Cell([plots]), tree: new Cell(new NoteTree([plots] as never)) };
+
+function pasted(text: string) {
+  const json = readPastedText(text, linkable as never);
+  const doc = json && schema.nodeFromJSON(json);
+  doc?.check();
+  return doc;
+}
+
+it.each([
+  ["See [[Plots]]", 'doc(paragraph("See ", noteLink))'],
+  ["> [!warning] Water is off", 'doc(callout(paragraph("Water is off")))'],
+  [
+    "> [!faq]- **Why** now?\n> See [[plots#North|the beds]]",
+    'doc(callout(paragraph(bold("Why"), " now?"), paragraph("See ", noteLink)))',
+  ],
+  ["> [!info]\n> Text", 'doc(callout(paragraph("Text")))'],
+  ["> [!info]", "doc(callout(paragraph))"],
+  [
+    "- ![[Garden/Plots.md]]\n- `[[Plots]]`",
+    'doc(bulletList(listItem(paragraph(noteLink)), listItem(paragraph(code("[[Plots]]")))))',
+  ],
+])("reads %j as an import does", (text, shape) => {
+  const imported = readMarkdown(text, {
+    find: () => ({ kind: "note", note: plots.id, title: plots.title }),
+  });
+  expect(pasted(text)?.toString()).toBe(shape);
+  expect(pasted(text)?.toJSON()).toEqual(imported.toJSON());
+});
+
+it("keeps the text around a link as it is", () => {
+  expect(pasted("  C:\\*.txt a*b*c\n\n[[Plots]] [[Nowhere]]")?.toString()).toBe(
+    String.raw`doc(paragraph("  C:\\*.txt a*b*c"), paragraph, paragraph(noteLink, " [[Nowhere]]"))`,
+  );
+  expect(pasted("```\n[[Plots]]\n```")?.toString()).toBe('doc(codeBlock("[[Plots]]"))');
+});
+
+it.each(["x = [[1, 2]]", "if [[ -f Plots ]]; then", "[[Nowhere]]", "[[#Heading]]"])(
+  "leaves %j alone",
+  (text) => expect(pasted(text)).toBeUndefined(),
+);
