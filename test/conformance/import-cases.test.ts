@@ -264,6 +264,13 @@ describe("sources", () => {
     ]);
   });
 
+  it("Google Keep: the Takeout's index is left out in any language", async () => {
+    const { notes, files, remarks } = await imported(zip("keep-takeout"));
+    expect(notes).toMatchObject([{ title: "Shed", files: [{ name: "roof.png" }] }]);
+    expect(remarks).toContain("Archiv_Übersicht.html is the index of the Takeout");
+    expect([...files.values()].join()).not.toContain("gardener@example.org");
+  });
+
   it("Google Keep: attachments follow their note, also when it is deleted", async () => {
     const json = (isTrashed: boolean, filePath: string) =>
       JSON.stringify({

@@ -68,6 +68,12 @@ describe.each(
       [a, "I am giving up my plot"],
     ],
     "telegram.json": [[a, "Sown"]],
+    "telegram-buttons.json": [
+      ["Seed bot", "Your order has shipped\nTrack it (https://example.org/track/41)"],
+      ["Seed bot", "Invoice (https://example.org/invoice/41)"],
+      ["Ana", "(phone call: missed)"],
+      ["Ana", "(phone call: 5 min 10 s)"],
+    ],
     "slack-authors.zip": [
       [a, "Forwarded from Member B:\nI will pay for the bulbs"],
       ["Frost alert", "Minus two tonight"],
@@ -139,6 +145,16 @@ it("removes Slack's access tokens", async () => {
     "a/2024-01-01.json": JSON.stringify([{ ts: "1", files }]),
   });
   expect(rowsOf(result)).toEqual([["", "a: https://example.com/a?id=3"]]);
+});
+
+it("reads the escapes of older Telegram exports, which are not JSON", async () => {
+  const text = String.raw`Page\x0Cone, C:\\x0C, a\u2028${"\x80\xA8"}b\u2029${"\x80\xA9"}c\u2028d`;
+  const json = `{"messages":[{"from":"${a}","date_unixtime":"1715954700","text":"${text}"}]}`;
+  const result = await found({ "result.json": Buffer.from(json, "latin1") });
+  expect([rowsOf(result), result.warnings]).toEqual([
+    [[a, "Page\fone, C:\\x0C, a\u2028b\u2029c\u2028d"]],
+    [],
+  ]);
 });
 
 it("reads a Telegram account with formatting, media, replies, pins and polls", async () => {

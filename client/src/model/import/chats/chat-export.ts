@@ -33,16 +33,20 @@ export interface ChatContext {
   readonly use?: (file: VaultFile) => void;
 }
 
-/** Empty, with a warning, if it cannot be read. */
+/**
+ * Empty, with a warning, if it cannot be read.
+ * @param repair corrects the bytes before they are decoded.
+ */
 export async function chatText(
   file: VaultFile,
   { signal, warn, use: markUsed }: ChatContext,
+  repair = (bytes: Uint8Array): Uint8Array => bytes,
 ): Promise<string> {
   const { path, size, open } = file;
   markUsed?.(file);
   const blob = size > textBytesMax ? undefined : await open(signal).catch(() => undefined);
   signal.throwIfAborted();
-  const read = blob && lenientTextOf(new Uint8Array(await blob.arrayBuffer()));
+  const read = blob && lenientTextOf(repair(new Uint8Array(await blob.arrayBuffer())));
   if (read === undefined)
     warn(`${path} is ${size > textBytesMax ? "over 200 MB" : "damaged"} and is skipped.`);
   else if (read.text === "") warn(`${path} is empty.`);

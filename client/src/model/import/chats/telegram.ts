@@ -1,9 +1,10 @@
 /** Telegram Desktop's JSON export, of one chat or of a whole account. */
 import type { SavedFile, SavedMessage } from "../../export/space-file.ts";
-import { firstOf, type Json, listOf, parseJson, recordOf, stringsIn } from "../json.ts";
+import { firstOf, type Json, listOf, recordOf, stringsIn } from "../json.ts";
 import { cleanPath, type VaultFile } from "../vault-file.ts";
 import { folderOf, nameOf } from "../vault-map.ts";
-import { type ChatContext, chatText, type ImportedChat, mapInSlices } from "./chat-export.ts";
+import { type ChatContext, type ImportedChat, mapInSlices } from "./chat-export.ts";
+import { readTelegramJson } from "./telegram-json.ts";
 
 /** @param files the whole selection, by path. */
 export async function telegramChats(
@@ -11,7 +12,7 @@ export async function telegramChats(
   files: ReadonlyMap<string, VaultFile>,
   context: ChatContext,
 ): Promise<ImportedChat[]> {
-  const root = recordOf(parseJson(await chatText(file, context)));
+  const root = await readTelegramJson(file, context);
   const all = [
     root,
     ...["chats", "left_chats"].flatMap((key) => listOf(recordOf(root[key])["list"])),
@@ -83,6 +84,7 @@ function messageOf(message: Json, find: (path: string) => VaultFile | undefined)
       stringsIn(message["rich_message"], ["text", "href"]).join(" "),
     ...detailKeys.map((key) => valuesOf(message[key])),
     ...choicesOf(recordOf(message["poll"] ?? message["todo_list"])),
+    ...listOf(message["inline_bot_buttons"]).flatMap(listOf).map(buttonOf),
     ...absent,
     listOf(message["reactions"])
       .map((each) => `${firstOf(each, "emoji") || "Reaction"} ${valuesOf(recordOf(each)["count"])}`)
@@ -125,7 +127,27 @@ function noticeOf(message: Json): string {
   const details = ["title", "new_title", "members", "information_text"].map((key) =>
     valuesOf(message[key]),
   );
-  return `(${[action, ...details.filter(Boolean)].join(": ")})`;
+  const ending = callEndings.get(firstOf(message, "discard_reason"));
+  const duration = durationOf(Number(message["duration_seconds"] ?? message["duration"]));
+  return `(${[action, ...details, ending, duration].filter(Boolean).join(": ")})`;
+}
+
+const callEndings = new Map([
+  ["missed", "missed"],
+  ["busy", "declined"],
+  ["disconnect", "disconnected"],
+]);
+
+function durationOf(seconds: number): string {
+  if (!(seconds > 0)) return "";
+  return seconds < 60 ? `${seconds} s` : `${Math.floor(seconds / 60)} min ${seconds % 60} s`;
+}
+
+/** The data of a button that opens no address means something only to its bot. */
+function buttonOf(button: unknown): string {
+  const label = firstOf(button, "text");
+  const data = firstOf(button, "data", "url");
+  return /^(?:https?|tg):\/\//iu.test(data) ? `${label} (${data})` : label && `[${label}]`;
 }
 
 const choicesOf = ({ question, title, answers }: Json): string[] => [

@@ -170,3 +170,14 @@ it("reads Google Keep's formatted text", async () => {
   });
   expect(first?.body).toBe("**Sow**");
 });
+
+it("links the addresses in Google Keep's formatted text", async () => {
+  const textContentHtml =
+    '<p><b>At https://example.org/shed.</b> <a href="https://example.org/a">www.example.org</a></p>';
+  const { first } = await readNotes({
+    "a.json": JSON.stringify({ isTrashed: false, textContent: "At", textContentHtml }),
+  });
+  expect(first?.body).toBe(
+    "**At [https://example.org/shed](https://example.org/shed).** [www.example.org](https://example.org/a)",
+  );
+});

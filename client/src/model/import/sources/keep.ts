@@ -72,8 +72,10 @@ export const keep: SourceAdapter = async (files, { signal, ledger }) => {
       ),
     );
   }
+  const indexes = [...folders].flatMap((folder) => indexBeside(folder, files) ?? []);
   for (const file of folders.size > 0 ? files : []) {
-    if (nameOf(file.path) === "archive_browser.html") drop(file, "is the index of the Takeout");
+    if (nameOf(file.path) === "archive_browser.html" || indexes.includes(file))
+      drop(file, "is the index of the Takeout");
     if (nameOf(file.path) === "Labels.txt" && folders.has(folderOf(file.path)))
       drop(file, "lists Google Keep's labels, which became tags");
   }
@@ -83,6 +85,14 @@ export const keep: SourceAdapter = async (files, { signal, ledger }) => {
     return dropped.has(file) && !attached.has(file) ? [] : [file];
   });
 };
+
+/** Google translates the index's name, but it is the only page beside the Keep folder. */
+function indexBeside(folder: string, files: readonly SourceFile[]): SourceFile | undefined {
+  const pages = files.filter(
+    ({ path }) => path.endsWith(".html") && folderOf(path) === folderOf(folder),
+  );
+  return folder !== "" && pages.length === 1 ? pages[0] : undefined;
+}
 
 function formatOf(note: Json, media: readonly string[]): NoteFormat {
   const [text, rich] = [firstOf(note, "textContent"), firstOf(note, "textContentHtml")];
@@ -102,7 +112,7 @@ function formatOf(note: Json, media: readonly string[]): NoteFormat {
     read(path, _, head, context) {
       const formatted =
         rich !== "" && typeof document !== "undefined"
-          ? richText.read(path, rich, head, context)
+          ? richText.read(path, rich, head, context)?.flatMap(withLinks)
           : undefined;
       const tasks = items.map((item) => ({
         type: "taskItem",
@@ -132,16 +142,22 @@ const richText = htmlFormat(() => {});
 
 const paragraphOf = (text: string): SavedNode => ({
   type: "paragraph",
-  content: withBreaks(text.toWellFormed()).flatMap((node) =>
-    node.text === undefined
-      ? [node]
-      : segmentsOf(node.text).map(({ text: part, href }) => ({
-          type: "text",
-          text: part,
-          ...(href && { marks: [{ type: "link", attrs: { href } }] }),
-        })),
-  ),
+  content: withBreaks(text.toWellFormed()).flatMap(withLinks),
 });
+
+/** Keep shows addresses as links, but stores them as plain text. */
+function withLinks(node: SavedNode): SavedNode[] {
+  const { type, text, content, marks = [] } = node;
+  if (type === "codeBlock" || marks.some((mark) => ["link", "code"].includes(mark.type)))
+    return [node];
+  if (text === undefined)
+    return [content ? { ...node, content: content.flatMap(withLinks) } : node];
+  return segmentsOf(text).map(({ text: part, href }) => ({
+    ...node,
+    text: part,
+    ...(href && { marks: [{ type: "link", attrs: { href } }, ...marks] }),
+  }));
+}
 
 function propertiesIn(note: Json): Property[] {
   const time = (key: string): string =>
