@@ -122,7 +122,7 @@ test("a message reaches a closed app once, and a muted channel does not", async 
     await tab.page.close();
   });
 
-  await test.step("a blocked member's push leaves no notification", async () => {
+  await test.step("a blocked member's push leaves only a silent placeholder", async () => {
     const tab = await openTab(ben.context, relay.origin);
     await tab.unlock("correct horse battery");
     await tab.openChannel();
@@ -132,8 +132,12 @@ test("a message reaches a closed app once, and a muted channel does not", async 
     await untilPublished(tab, ana);
     await tab.page.close();
     await ana.say("And the figs");
-    // Pushes are handled in order, so the check below covers this one.
     await deliver(await payload(3));
+    // Browsers penalise a push after which nothing is visible. The next notification removes it.
+    await expect.poll(shown).toMatchObject([{ title: "Skein", body: "Checked for new messages." }]);
+    expect(await inWorker(`registration.getNotifications().then(([first]) => first.silent)`)).toBe(
+      true,
+    );
   });
 
   await deliver("unreadable");

@@ -1,6 +1,11 @@
 /** Safari's notifications: none is replaced by tag, and none can be closed in its first 30 seconds. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { closeNotifications, currentNotifications, showNotification } from "./show-notification.ts";
+import {
+  closeNotifications,
+  currentNotifications,
+  showNothing,
+  showNotification,
+} from "./show-notification.ts";
 
 const tray = new Set<{ readonly title: string }>();
 const registration = {
@@ -55,6 +60,12 @@ it("closes a notification that was read or dismissed too early", async () => {
   await closeNotifications(registration, "general");
   await show("repeat", { tag: "other", isDismissed: true });
   expect(await currentNotifications(registration)).toEqual([]);
+  await vi.runAllTimersAsync();
+  expect(titles()).toEqual([]);
+});
+
+it("leaves no placeholder, since Safari only counts that one was shown", async () => {
+  await showNothing(registration, "/", false);
   await vi.runAllTimersAsync();
   expect(titles()).toEqual([]);
 });

@@ -19,6 +19,7 @@ interface StoredData extends NotificationData {
 }
 
 const closableAfterMs = 31_000;
+const placeholderTag = "placeholder";
 
 /** By tag: `shownAtMs` of the newest notification that this page or worker tried to close and that is still there. */
 const closedThrough = new Map<string, number>();
@@ -48,6 +49,31 @@ export async function showNotification(
   } as const;
   await registration.showNotification(title, options);
   if (isDismissed) await closeNotifications(registration, tag);
+  else if (tag !== placeholderTag && replacesByTag())
+    await closeNotifications(registration, placeholderTag);
+}
+
+/**
+ * Answers a push that has nothing to announce. Chromium and Firefox penalise a push after which no notification is
+ * visible, unless the app is. So one silent placeholder stays there, until news replaces it.
+ */
+export function showNothing(
+  registration: ServiceWorkerRegistration,
+  address: string,
+  isAppVisible: boolean,
+): Promise<void> {
+  const content = {
+    tag: placeholderTag,
+    title: "Skein",
+    body: "Checked for new messages.",
+    address,
+    newest: "",
+  };
+  return showNotification(
+    registration,
+    { ...content, isDismissed: isAppVisible || !replacesByTag() },
+    false,
+  );
 }
 
 export async function closeNotifications(

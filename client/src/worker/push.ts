@@ -9,6 +9,7 @@ import { claimMessages, withPushDatabase } from "../platform/push-database.ts";
 import {
   currentNotifications,
   type NotificationContent,
+  showNothing,
   showNotification,
 } from "../platform/show-notification.ts";
 import { webSuite } from "../runtime/crypto/web-suite.ts";
@@ -43,21 +44,23 @@ export function listenForPushes(): void {
 async function announce(payload: string): Promise<void> {
   const { registration } = self;
   const content = await contentOf(payload);
-  if (content.isDismissed === true) return showNotification(registration, content, false);
   const { tag, newest, address } = content;
-  const isRepeat = newest !== "" && (await claimMessages("push", tag, [newest])) !== undefined;
   const { search } = new URL(address, self.location.href);
   const tabs = await self.clients.matchAll({ type: "window" });
+  const isAppVisible = tabs.some(({ visibilityState }) => visibilityState === "visible");
+  if (content.isDismissed === true) return showNothing(registration, address, isAppVisible);
+  const isRepeat = newest !== "" && (await claimMessages("push", tag, [newest])) !== undefined;
   const isInFront = tabs.some(({ focused, url }) => focused && new URL(url).search === search);
   if (!isRepeat) return showNotification(registration, content, !isInFront);
   const shown = (await currentNotifications(registration)).find((each) => each.tag === tag);
-  const same = shown && {
+  if (shown === undefined) return showNothing(registration, address, isAppVisible);
+  const same = {
     tag,
     title: shown.title,
     body: shown.body,
     ...(shown.data as NotificationData),
   };
-  await showNotification(registration, same ?? { ...content, isDismissed: true }, false);
+  await showNotification(registration, same, false);
 }
 
 /** The payload is the tag of the subscribed space, followed by the sealed preview in base64url. */
@@ -80,7 +83,7 @@ async function contentOf(payload: string): Promise<NotificationContent> {
     );
     if (preview === undefined) continue;
     if (blocking && isBlockedPush(blocking.secret + subscribed, blocking.ids, preview)) {
-      return { ...generic, tag: "blocked", title: "Skein", isDismissed: true };
+      return { ...fallback, isDismissed: true };
     }
     const { space, channel, note, message, title, body } = preview;
     const path = pathOf(
