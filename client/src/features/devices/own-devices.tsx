@@ -143,6 +143,6 @@ function Row({ device: own }: { readonly device: OwnDevice }) {
 function asideWords({ isThis, isHere, isTold, seenAtMs }: OwnDevice, nowMs: number): string {
   if (isThis) return "This device";
   if (isHere) return isTold ? "Signing out …" : "Online";
-  const seen = seenAtMs === undefined ? "Not seen yet" : `Last seen ${agoWords(seenAtMs, nowMs)}`;
+  const seen = seenAtMs === undefined ? "Offline" : `Last seen ${agoWords(seenAtMs, nowMs)}`;
   return isTold ? `${seen}. Signs out when it is next online` : seen;
 }

@@ -10,7 +10,7 @@ it.each([
   ["Away", { presence: "away", lastSeen: undefined, isMe: false }],
   ["Last seen 2 min ago", { presence: "offline", lastSeen: seen(undefined), isMe: false }],
   ["Last seen 2 min ago via Ana", { presence: "offline", lastSeen: seen("Ana"), isMe: false }],
-  ["Not seen yet", { presence: "offline", lastSeen: undefined, isMe: false }],
+  ["Offline", { presence: "offline", lastSeen: undefined, isMe: false }],
 ] as const)("a member is %s", (words, member) => {
   expect(presenceWords(member, now)).toBe(words);
 });

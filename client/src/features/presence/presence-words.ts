@@ -10,7 +10,7 @@ export function presenceWords(
   if (isMe) return "You";
   if (presence === "online") return "Online";
   if (presence === "away") return "Away";
-  if (lastSeen === undefined) return "Not seen yet";
+  if (lastSeen === undefined) return "Offline";
   const via = lastSeen.via === undefined ? "" : ` via ${lastSeen.via}`;
   return `Last seen ${agoWords(lastSeen.atMs, nowMs)}${via}`;
 }
