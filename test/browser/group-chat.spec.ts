@@ -56,6 +56,12 @@ test("voting, saving and forwarding work offline", async ({ browser, relay }) =>
       "Forwarded from Ben The order",
     );
   }
+  await a.page.getByRole("button", { name: /^2 votes/ }).click();
+  await expect(a.page.getByRole("region", { name: "Votes" }).getByRole("listitem")).toHaveText([
+    "FridayNo votes",
+    "SaturdayNo votes",
+    /^Sunday(Ana and Ben|Ben and Ana)$/,
+  ]);
   const download = a.page.waitForEvent("download");
   await a
     .message("The order")

@@ -50,6 +50,10 @@ test("an owner keeps order and a member blocks, also offline", async ({ browser,
   await test.step("a member blocks offline, and writes too late for a channel", async () => {
     await setOffline(ben, true);
     await ben.say("Written offline");
+    await chooseInChannelMenu(ben, "Name and topic");
+    await ben.page.getByRole("dialog").getByLabel("Topic").fill("AGM cancelled");
+    await ben.page.getByRole("button", { name: "Save", exact: true }).click();
+    await ben.page.locator(".composer-field").fill("A long draft");
     await ben.page.getByRole("button", { name: "Members (2)" }).click();
     await chooseInMemberMenu(ben, "Ana", "Block");
     await expect(ben.message("Welcome, all")).toHaveCount(0);
@@ -59,6 +63,13 @@ test("an owner keeps order and a member blocks, also offline", async ({ browser,
     await setOffline(ben, false);
     await expect(ben.tick("Written offline")).toHaveAccessibleName(/^Not sent.*announcement-only/);
     await expect(ben.page.getByText("Only owners can post in this channel.")).toBeVisible();
+    await expect(ben.page.getByText(/not applied: your topic “AGM cancelled”/)).toBeVisible();
+    const draft = ben.page.getByRole("region", { name: "Unsent draft" });
+    await expect(draft.getByRole("textbox")).toHaveValue("A long draft");
+    await ben.page.getByRole("button", { name: "Dismiss", exact: true }).first().click();
+    await draft.getByRole("button", { name: "Discard" }).click();
+    await expect(draft).toHaveCount(0);
+    for (const tab of [ana, ben]) await expect(tab.page.getByText("AGM cancelled")).toHaveCount(0);
     await ben.page.getByRole("button", { name: "Members (2)" }).click();
     await ben.page
       .getByRole("article")

@@ -10,6 +10,9 @@ import { LiveContent } from "@skein/client/model/content/live-content.ts";
 import { noteMarkdown } from "@skein/client/model/export/note-markdown.ts";
 import { withPlainMentions } from "@skein/client/model/export/plain-mentions.ts";
 import { mentionAddress } from "@skein/client/model/note/mention-address.ts";
+import { sayMessages } from "@skein/client/runtime/import/saved-messages.ts";
+import { newsIn } from "@skein/client/runtime/unread/new-messages.ts";
+import { messageOf } from "@skein/client/sdk/channels.ts";
 import { Lifetime } from "@skein/client/sdk/lifetime.ts";
 import { notesFacade } from "@skein/client/sdk/notes.ts";
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
@@ -74,6 +77,67 @@ it("counts one vote per person, also when two of their devices vote offline", as
   // Withdrawing the counted vote must not uncover the other one.
   await react(phone, tally(phone)![1]!.slice("Ben ".length), false);
   await untilTally(["Ana 3️⃣", "Ben 🌱", "Ben 👍"]);
+});
+
+it("hides a blocked member's reactions, and counts their vote", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  await ana.channel.post(pollText("When?", ["Friday", "Saturday"]));
+  const { key } = await stored(ben.channel, "📊");
+  for (const emoji of ["1️⃣", "😂", "👍"]) await ben.channel.react(key, emoji, true);
+  await untilIdle(ana.browser, ben.browser);
+  await ana.channel.react((await stored(ana.channel, "📊")).key, "👍", true);
+  const shown = () =>
+    ana.channel.messages.get()[0]?.reactions.map(({ emoji, names }) => emoji + names.join());
+  const moderation = await ana.space.moderation();
+  await moderation.setBlocked(ben.space.core.me, true);
+  await expect.poll(shown, eventually).toEqual(["1️⃣Ben", "👍Ana"]);
+  await moderation.setBlocked(ben.space.core.me, false);
+  await expect.poll(shown, eventually).toEqual(["1️⃣Ben", "😂Ben", "👍Ben,Ana"]);
+});
+
+it("shows a poll's line for older versions nowhere, and forwards its results", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const poll = pollText("Which day, @Ben?", ["Friday", "Saturday"]);
+  await ana.channel.post(poll);
+  // As older versions forward and import one.
+  for (const header of ["*Forwarded from Cleo*\n", "Cleo: "]) await ana.channel.post(header + poll);
+  await untilIdle(ana.browser, ben.browser);
+  const news = await newsIn(ben.space.core, ben.channel.id, new Map(), { countMax: 10 });
+  const { key } = await stored(ben.channel, "📊");
+  await ben.channel.react(key, "2️⃣", true);
+  await ben.channel.post("Either", key);
+  const message = await stored(ben.channel, "📊");
+  const { signal } = new AbortController();
+  await forward({ from: ben.space, to: ben.space, message, channel: ben.channel.id, signal });
+  await untilIdle(ana.browser, ben.browser);
+
+  const rows = ben.channel.messages.get();
+  expect(rows.at(-1)?.text).toBe(
+    "*Forwarded from Ana*\n📊 Which day, @Ben?\n1️⃣ Friday (0 votes)\n2️⃣ Saturday (1 vote)",
+  );
+  expect(rows.map((row) => messageOf(ben.channel, row).poll?.question)).toEqual([
+    "Which day, @Ben?",
+    undefined,
+    undefined,
+    undefined,
+    undefined,
+  ]);
+  const found = (await ben.space.search(wordsAlone("Saturday")))?.texts;
+  for (const each of [rows, news.messages.map(({ text }) => text), found, await exported(ben)]) {
+    expect(JSON.stringify(each)).toContain("Saturday");
+    expect(JSON.stringify(each)).not.toContain("Poll:");
+  }
+  expect((await ben.space.search(wordsAlone("react")))?.texts).toEqual([]);
+
+  const other = await ben.space.createChannel("copy");
+  const messages = (await exported(ben)).slice(0, 1);
+  await sayMessages(ben.space.core, other, {
+    messages,
+    notes: new Map(),
+    namesAuthors: false,
+    keep: async () => undefined,
+  });
+  expect((await stored(await ben.space.openChannel(other), "📊")).poll).toEqual(message.poll);
 });
 
 it("a typed ranking is not a poll", async () => {

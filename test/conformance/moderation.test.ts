@@ -2,11 +2,21 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { encodeAmendment } from "@skein/shared/chat/amendment.ts";
 import { encodeAnnouncement } from "@skein/shared/chat/announcements.ts";
+import { encodeFile } from "@skein/shared/chat/file.ts";
+import { AutomergeDocument } from "@skein/shared/crdt/engine/automerge-document.ts";
+import { automergeActor, peerSeed } from "@skein/shared/crdt/engine/peer.ts";
+import { authoredChanges } from "@skein/shared/device/authored-updates.ts";
+import { catalogGenesis, channelBucket } from "@skein/shared/space/catalog-genesis.ts";
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
 import { snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
+import { CatalogEngine, type Gesture } from "@skein/client/runtime/catalog/catalog-engine.ts";
 import { stampOfName } from "@skein/client/runtime/api/chat.ts";
 import { forward } from "@skein/client/runtime/api/forward.ts";
 import { exportSpace } from "@skein/client/runtime/export/export-space.ts";
+import { savedMessages } from "@skein/client/runtime/export/saved-messages.ts";
+import { filesIn } from "@skein/client/runtime/files/file-lists.ts";
+import { amendFacade } from "@skein/client/sdk/amend.ts";
+import { Lifetime } from "@skein/client/sdk/lifetime.ts";
 import { createFromSaved } from "@skein/client/runtime/import/saved-space.ts";
 import type { SpaceFile } from "@skein/client/model/export/space-file.ts";
 import {
@@ -88,6 +98,9 @@ it("erases a member's message and edits everywhere, snapshots included", async (
   await restrict(ana, true);
   await idle(ana, ben);
   await ben.channel.post("refused");
+  await writeCatalog(ben, (catalog) =>
+    catalog.describeChannel(ben.channel.id, { topic: "Spam" }, 1_000),
+  );
   const filler = Array.from({ length: 12 }, () => "filler");
   for (const text of filler) await ana.channel.post(text);
   const notice = ({ space }: Talker) => ana.space.core.board.notices.get(space.core.replica);
@@ -107,6 +120,8 @@ it("erases a member's message and edits everywhere, snapshots included", async (
   const heads = await fromSnapshot.space.core.device.store.heads(ana.space.tag);
   expect(heads.some(({ from }) => from > 1)).toBe(true);
   await expectShown([ana, await another(fromLogs), fromSnapshot], ["(removed)", ...filler]);
+  expect(fromSnapshot.space.channels.get()).toMatchObject([{ topic: undefined }]);
+  expect(fromSnapshot.space.core.rules.recordedFields(ana.channel.id).name).toBe("general");
 }, 60_000);
 
 it("counts a deletion only from its author's time as an owner", async () => {
@@ -237,6 +252,189 @@ it("refuses an editor's posts in an announcement channel, and tells their author
   await untilKept(ben.space, ana.space);
   await ben.channel.post("later");
   await expectShown([ana, await another(ana)], ["earlier", "news", "later"]);
+});
+
+/** Changes the catalog as an older or modified app would, whatever the channel's rules. */
+async function writeCatalog({ space: { core } }: Talker, ...gestures: Gesture[]) {
+  const engine = await CatalogEngine.load(core, () => nextActor++);
+  for (const gesture of gestures) {
+    const build = engine.edit(gesture);
+    if (build === undefined) throw new Error("the change has no effect");
+    await core.append(core.documents.catalog, build);
+  }
+  engine.close();
+}
+let nextActor = 100;
+
+/** Ana owns the space, and both have the channel "news" open. */
+async function withNews(): Promise<[Talker, Talker]> {
+  const people = await talking(world, "Ana", "Ben");
+  const id = await people[0].space.createChannel("news", "Dates");
+  await idle(...people);
+  const open = async (each: Talker) => ({ ...each, channel: await each.space.openChannel(id) });
+  return [await open(people[0]), await open(people[1])];
+}
+
+const rowOf = ({ space }: Pick<Talker, "space">, id: string) =>
+  space.channels.get().find((row) => row.id === id);
+
+const untouched = {
+  name: "news",
+  topic: "Dates",
+  archived: false,
+  pinned: false,
+  stays: undefined,
+};
+
+it("refuses an editor's edits, pins, replies and files in an announcement channel", async () => {
+  const [ana, ben] = await talking(world, "Ana", "Ben");
+  const { id } = ana.channel;
+  await ana.channel.post("AGM on 9 May");
+  await ana.channel.pin(await keyOf(ana, "AGM on 9 May"), true);
+  await ben.channel.post("see you");
+  await ben.channel.edit(await keyOf(ben, "see you"), "see you there");
+  await idle(ana, ben);
+  await restrict(ana, true);
+  await idle(ana, ben);
+  const [agm, own] = [await keyOf(ben, "AGM on 9 May"), await keyOf(ben, "see you there")];
+  const sdk = amendFacade(ben.tab.app, ben.space, Object.assign(new Lifetime(), { catchUpMs: 0 }));
+  await expect(
+    sdk.editMessage({ channel: id, id: ben.channel.nameOf(own) ?? "" }, "cancelled"),
+  ).rejects.toMatchObject({ code: "read-only" });
+  await ben.channel.edit(own, "@Ana it is cancelled");
+  await ben.channel.pin(agm, false);
+  await ben.channel.pin(own, true);
+  await ben.channel.post("cancelled", agm);
+  const { signal } = new AbortController();
+  const object = await (await ben.space.files()).keep(new Blob(["x"]), () => {}, signal);
+  const file = { name: "cancelled.txt", object, preview: undefined, back: 1, standsIn: false };
+  await ben.space.core.append(id, () => [encodeFile(file)]);
+  await idle(ana, ben);
+
+  const expected = [
+    { text: "AGM on 9 May", isPinned: true, answered: 0 },
+    { text: "see you there", isPinned: false, earlier: [{ text: "see you" }] },
+  ];
+  expect(ana.channel.messages.get()).toMatchObject(expected);
+  expect(JSON.stringify(ana.channel.messages.get())).not.toContain("cancelled");
+  expect(ben.channel.messages.get()).toMatchObject([
+    { ...expected[0], refusedPin: "unpin" },
+    { ...expected[1], refusedPin: "pin", refusedEdit: "@Ana it is cancelled" },
+    { isRefused: true },
+  ]);
+  expect((await filesIn(ana.space.core, id, undefined)).files).toEqual([]);
+  expect((await ana.space.search(wordsAlone("cancelled")))?.texts).toEqual([]);
+  expect(await savedMessages(ana.space.core, id, () => Promise.reject(new Error()))).toMatchObject([
+    { pinned: true },
+    { text: "see you there" },
+  ]);
+
+  await restrict(ana, false);
+  await idle(ana, ben);
+  expect((await another(ana)).channel.messages.get()).toMatchObject(expected);
+});
+
+it("ignores an editor's changes to an announcement channel, also without an owner online", async () => {
+  const [ana, ben] = await withNews();
+  const { id } = ana.channel;
+  const cleo = await newcomer(world, "Cleo", ana);
+  await restrict(ana, true);
+  await idle(ana, ben, cleo);
+  await goOffline(ana);
+  for (const change of [
+    () => ben.space.describeChannel(id, { topic: "AGM cancelled" }),
+    () => ben.space.archiveChannel(id, true),
+    () => ben.space.pinChannel(id, true),
+    () => ben.space.setStays(id, 1),
+  ])
+    await expect(change()).rejects.toThrow("Only owners");
+  await writeCatalog(
+    ben,
+    (catalog) => catalog.describeChannel(id, { name: "old", topic: "AGM cancelled" }, 1_000),
+    (catalog) => catalog.archiveChannel(id, true, 1_000),
+    (catalog) => catalog.pinChannel(id, true, 1_000),
+    (catalog) => catalog.setStays(id, { days: 1, setBy: ben.space.core.me, setMs: 1_000 }),
+  );
+  const namesake = await ben.space.createChannel("news");
+  await idle(ben);
+  await writeCatalog(ben, (catalog) => catalog.moveChannel(namesake, "first", 1_000));
+  await idle(ben, cleo);
+  expect(await cleo.space.catalog.storedChannel(id)).toMatchObject({ name: "old" });
+  expect([rowOf(ben, id), rowOf(cleo, id)]).toMatchObject([untouched, untouched]);
+
+  // Older versions read the catalog, which the owner's device restores.
+  await ana.tab.app.setOffline(false);
+  await expect
+    .poll(() => cleo.space.catalog.storedChannel(id), eventually)
+    .toMatchObject(untouched);
+  await ana.channel.post("Fees are due in June");
+  await keyOf(ana, "Fees are due in June");
+  expect(ana.channel.messages.get()[0]?.expiresMs).toBeUndefined();
+  await ana.space.describeChannel(id, { topic: "Fees" });
+  await idle(ana, ben, cleo);
+  expect(rowOf(cleo, id)).toMatchObject({ ...untouched, topic: "Fees" });
+});
+
+it("keeps an announcement channel that an editor deletes from the catalog", async () => {
+  const [ana, ben] = await withNews();
+  const { id } = ana.channel;
+  await restrict(ana, true);
+  await idle(ana, ben);
+  await goOffline(ana);
+  const { core } = ben.space;
+  const stored = await core.device.models.document(core.tag, core.documents.catalog);
+  const document = new AutomergeDocument(catalogGenesis);
+  document.apply(authoredChanges(core.device.suite, core.documents.catalog, stored.updates));
+  const seed = peerSeed(core.device.suite, core.replica, core.documents.catalog, core.nonce, 99);
+  const actor = { actor: automergeActor(seed), seq: 0, counter: 99 };
+  document.write(() => actor);
+  const change = document.edit(1_000, (handle) => handle.delete(channelBucket(id), id));
+  await writeCatalog(ben, () => change && { actor, change });
+  await idle(ben);
+  expect(await ben.space.catalog.storedChannel(id)).toBeUndefined();
+  expect(rowOf(ben, id)).toMatchObject(untouched);
+  await ana.tab.app.setOffline(false);
+  await expect.poll(() => ben.space.catalog.storedChannel(id), eventually).toMatchObject(untouched);
+});
+
+it("keeps a change to a channel that came in time, and tells the author of one that did not", async () => {
+  const [ana, ben] = await withNews();
+  const { id } = ana.channel;
+  await goOffline(ana);
+  await restrict(ana, true);
+  await ben.space.describeChannel(id, { name: "notices" });
+  await idle(ben);
+  await goOffline(ben);
+  await ben.space.describeChannel(id, { topic: "Too late" });
+  await ana.tab.app.setOffline(false);
+  await vi.waitFor(() => expect(ana.space.core.rules.awaitingCut).toEqual([]), eventually);
+  await ben.tab.app.setOffline(false);
+  await untilKept(ana.space, ben.space);
+  await restrict(ana, false);
+  await idle(ana, ben);
+  const expected = { name: "notices", topic: "Dates" };
+  expect([rowOf(ana, id), rowOf(ben, id)]).toMatchObject([expected, expected]);
+  const refused = async ({ space }: Talker) => (await space.moderation()).refusedChanges(id);
+  expect(await refused(ben)).toMatchObject([{ field: "topic", value: "Too late" }]);
+  expect(await refused(ana)).toEqual([]);
+});
+
+it("completes the restriction of an owner's older app, and accepts its changes", async () => {
+  const [ana, ben] = await withNews();
+  const { id } = ana.channel;
+  const { core } = ana.space;
+  await core.append(core.documents.settings, () =>
+    (["restrict", "cut"] as const).flatMap((step) =>
+      encodeAnnouncement(id, step, core.vector.get()),
+    ),
+  );
+  await expect.poll(() => ben.space.core.rules.recordedFields(id).name, eventually).toBe("news");
+  await writeCatalog(ana, (catalog) => catalog.describeChannel(id, { topic: "" }, 1_000));
+  await idle(ana, ben);
+  await writeCatalog(ben, (catalog) => catalog.describeChannel(id, { name: "old" }, 1_000));
+  await idle(ana, ben);
+  const expected = { name: "news", topic: undefined };
+  expect([rowOf(ana, id), rowOf(ben, id)]).toMatchObject([expected, expected]);
 });
 
 it("keeps what others posted while the restricting owner was offline", async () => {

@@ -34,8 +34,13 @@ export function amendFacade(app: LiveApp, space: LiveSpace, life: Lifetime): Ame
     });
   return {
     editMessage: (message, text) =>
-      amend(message, async (open, { key, isMine, text: before }) => {
+      amend(message, async (open, { key, isMine, text: before }, { core }) => {
         if (!isMine) throw new SkeinError("refused", "Only its author can edit a message.");
+        if (core.rules.isAnnouncementOnly(open.id) && !core.rules.mayModerate)
+          throw new SkeinError(
+            "read-only",
+            "Only owners can edit messages in an announcement-only channel.",
+          );
         const result = text === before ? undefined : await open.edit(key, text);
         if (result?.kind === "refused") throw textError(result);
         return messageOf(open, await requireRow(open, key));

@@ -1,5 +1,6 @@
 /** The stream of changes to messages, notes and members. */
 import { amendmentOf } from "@skein/shared/chat/amendment.ts";
+import { isVote } from "@skein/shared/chat/poll.ts";
 import {
   covers,
   dominates,
@@ -194,9 +195,11 @@ async function messageChange(
     const counts = isByAuthor || home.core.rules.isByOwner(amendment);
     return counts ? { kind: "message-deleted", message: { id, channel } } : undefined;
   }
+  if (op.kind === "edit" && home.core.rules.isRefused(channel, amendment)) return undefined;
   const message = await messageById(home, channel, id);
   if (message === undefined) return undefined;
   if (!("emoji" in op)) return isByAuthor ? { kind: "message-edited", message } : undefined;
+  if (home.core.rules.isBlocked(by) && !isVote(message.poll, op.emoji)) return undefined;
   const kind = op.kind === "react" ? "reaction-added" : "reaction-removed";
   return { kind, message, emoji: op.emoji, member: { id: by, name: home.core.nameOf(by) } };
 }

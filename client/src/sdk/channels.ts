@@ -95,6 +95,7 @@ export const messageOf = (open: Pick<OpenChannel, "id" | "nameOf">, row: Row): M
   author: { id: row.author, name: row.authorName },
   isMine: row.isMine,
   text: row.text,
+  ...(row.poll && { poll: row.poll }),
   sentAt: new Date(row.atMs),
   replyTo: row.answers?.message,
   files: row.files.map(({ name, object }) => ({ name, size: object.size })),

@@ -229,6 +229,11 @@ export interface Message extends MessageRef {
   /** Sizes are in bytes. */
   readonly files: readonly { readonly name: string; readonly size: number }[];
   readonly isEdited?: boolean;
+  /** A vote is a reaction with an option's emoji. */
+  readonly poll?: {
+    readonly question: string;
+    readonly options: readonly { readonly emoji: string; readonly text: string }[];
+  };
   /** Absent without reactions. */
   readonly reactions?: readonly {
     readonly emoji: string;

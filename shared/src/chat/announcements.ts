@@ -1,15 +1,24 @@
-/** The setting that lets only owners post in a channel (docs/protocol/moderation.md). */
+/** The setting that lets only owners post in a channel or change it (docs/protocol/moderation.md). */
 import { fromHex, toHex } from "../bytes/bytes.ts";
 import { isMalformed, Malformed } from "../bytes/malformed.ts";
-import { decode } from "../bytes/reader.ts";
+import { decode, type Reader } from "../bytes/reader.ts";
 import { Writer } from "../bytes/writer.ts";
 import type { VersionVector } from "../clock/version-vector.ts";
 import { compareStamps, type OpId, type RawOperation, type Stamp } from "../crdt/crdt.ts";
 import { type DocumentId, prefixOf } from "../id/id.ts";
+import { catalogTextBytesMax } from "../space/catalog-view.ts";
+import {
+  type ChannelField,
+  channelFieldNames,
+  type ChannelFields,
+  isChannelField,
+} from "../space/channel-fields.ts";
 import { encodeSetting, understandSetting } from "../space/setting.ts";
 
 const keyPrefix = "announce/";
 const steps = ["open", "restrict", "cut"] as const;
+const baselineStep = 3;
+const changeStep = 4;
 const prefixBytes = 8;
 /** So that one setting's value holds them. Further logs go into further operations. */
 const logsPerOperationMax = 1_000;
@@ -25,6 +34,9 @@ export interface Restriction {
   cut?: Positions;
   /** Posts beyond here came after the channel was opened again. Undefined while it is restricted. */
   end?: Positions;
+  /** What applies instead of the catalog. The baseline's values have the Lamport time 0. */
+  fields?: Map<ChannelField, { readonly value: string; readonly lamport: number }>;
+  hasBaseline?: true;
 }
 
 /** The operations of one entry. `applied` is keyed by signer. */
@@ -47,6 +59,57 @@ export function encodeAnnouncement(
   return operations;
 }
 
+/** @param origin the Lamport time of the catalog change that it repeats, unless it is a new change. */
+export function encodeChannelFields(
+  channel: DocumentId,
+  fields: ChannelFields,
+  origin: "baseline" | "new" | number,
+): RawOperation {
+  const writer = new Writer().u8(origin === "baseline" ? baselineStep : changeStep);
+  if (origin !== "baseline") writer.varint(origin === "new" ? 0 : origin);
+  writer.list(Object.entries(fields), (to, [name, value]) => to.text(name).text(value));
+  return encodeSetting({ key: keyPrefix + channel, value: writer.finish() });
+}
+
+type Change =
+  | { readonly step: AnnouncementStep; readonly logs: readonly (readonly [string, number])[] }
+  | {
+      readonly step: "fields";
+      readonly lamport: number;
+      readonly fields: readonly (readonly [string, string])[];
+    };
+
+function readChange(reader: Reader, ownLamport: number): Change {
+  const number = reader.u8();
+  if (number === baselineStep || number === changeStep) {
+    const lamport = number === baselineStep ? 0 : Math.min(reader.varint() || Infinity, ownLamport);
+    const fields = reader.list(
+      channelFieldNames.length,
+      (from) => [from.text(catalogTextBytesMax), from.text(catalogTextBytesMax)] as const,
+    );
+    return { step: "fields", lamport, fields };
+  }
+  const step = steps[number];
+  if (step === undefined) throw new Malformed("unknown announcement step", "version");
+  const logs = reader.list(
+    logsPerOperationMax,
+    (from) => [toHex(from.raw(prefixBytes)), from.varint()] as const,
+  );
+  return { step, logs };
+}
+
+function addFields(
+  restriction: Restriction,
+  { lamport, fields }: Change & { step: "fields" },
+): void {
+  if (lamport === 0) restriction.hasBaseline = true;
+  restriction.fields ??= new Map();
+  for (const [name, value] of fields) {
+    if (isChannelField(name) && lamport > (restriction.fields.get(name)?.lamport ?? -1))
+      restriction.fields.set(name, { value, lamport });
+  }
+}
+
 /** Each channel's restrictions, oldest first, from the settings that owners wrote, in any order. */
 export function restrictionsIn(
   operations: readonly (Stamp & RawOperation)[],
@@ -55,20 +118,16 @@ export function restrictionsIn(
   for (const operation of operations.toSorted(compareStamps)) {
     const setting = understandSetting(operation);
     if (setting.kind !== "known" || !setting.op.key.startsWith(keyPrefix)) continue;
-    const change = decode(setting.op.value ?? new Uint8Array(0), (reader) => {
-      const step = steps[reader.u8()];
-      if (step === undefined) throw new Malformed("unknown announcement step", "version");
-      const logs = reader.list(
-        logsPerOperationMax,
-        (from) => [toHex(from.raw(prefixBytes)), from.varint()] as const,
-      );
-      return { step, logs };
-    });
+    const change = decode(setting.op.value ?? new Uint8Array(0), (reader) =>
+      readChange(reader, operation.lamport),
+    );
     if (isMalformed(change)) continue;
     const channel = setting.op.key.slice(keyPrefix.length);
     const all = channels.get(channel) ?? [];
     const last = all.at(-1);
-    if (change.step === "restrict") {
+    if (change.step === "fields") {
+      if (last !== undefined) addFields(last, change);
+    } else if (change.step === "restrict") {
       if (last === undefined || last.end !== undefined) channels.set(channel, [...all, {}]);
     } else if (last !== undefined) {
       const positions = (last[change.step === "cut" ? "cut" : "end"] ??= new Map<string, number>());

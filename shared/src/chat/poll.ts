@@ -44,6 +44,21 @@ export function pollOf(text: string): Poll | undefined {
   return options.length >= 2 && options.length === lines.length ? { question, options } : undefined;
 }
 
+/** Removes the line that is meant for older versions, also from a poll that was copied under a header. */
+export function withoutPollFooter(text: string): string {
+  const end = text.lastIndexOf(`\n${footer}`);
+  if (end === -1) return text;
+  const lines = text.split("\n");
+  const at = lines.findLastIndex(
+    (line) => line.includes(heading) && !numbers.some((number) => line.startsWith(number)),
+  );
+  const copied = lines.slice(at).join("\n");
+  return pollOf(copied.slice(copied.indexOf(heading))) ? text.slice(0, end) : text;
+}
+
+/** Makes a poll of the result of `withoutPollFooter` again. */
+export const withPollFooter = (text: string): string => `${text}\n${footer}`;
+
 export const isVote = (poll: Poll | undefined, emoji: string): boolean =>
   poll?.options.some((option) => bareEmoji(option.emoji) === bareEmoji(emoji)) === true;
 

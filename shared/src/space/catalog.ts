@@ -9,6 +9,7 @@
  * nothing that somebody else writes meanwhile is lost.
  */
 import { decodeChange } from "@automerge/automerge/slim";
+import { Malformed } from "../bytes/malformed.ts";
 import type { Applied } from "../crdt/engine/applied.ts";
 import {
   type AuthoredChange,
@@ -18,7 +19,7 @@ import {
   isRecord,
   type WritingActor,
 } from "../crdt/engine/automerge-document.ts";
-import { changeOperationsMax } from "../crdt/engine/automerge-change.ts";
+import { changeOperationsMax, readChange } from "../crdt/engine/automerge-change.ts";
 import { type DocumentId, idBytes, type MemberId } from "../id/id.ts";
 import {
   allChannelBuckets,
@@ -48,6 +49,13 @@ import {
   staysOf,
   tagField,
 } from "./catalog-view.ts";
+import {
+  catalogValues,
+  type ChannelField,
+  type ChannelFields,
+  fieldText,
+  isChannelField,
+} from "./channel-fields.ts";
 import { isOrderKey, keyBetween } from "./fractional-index.ts";
 import { type NoteFlag, NoteTree } from "./note-tree.ts";
 
@@ -386,6 +394,31 @@ export class Catalog<Actor extends WritingActor = WritingActor> {
     return this.#setChannel(id, { archived }, timeMs);
   }
 
+  /** Reverts refused changes, and lists the channel again if it was deleted. The time 0 marks it as nobody's action. */
+  restoreChannel(id: DocumentId, fields: ChannelFields): CatalogEdit<Actor> | undefined {
+    const object = this.#channelObject(id);
+    return this.#edit(0, (handle) =>
+      putFields(
+        handle,
+        object ?? handle.putObject(channelBucket(id), id, {}),
+        catalogValues(fields),
+      ),
+    );
+  }
+
+  /** The fields of a channel that a change sets or unsets. Empty for a void change or a restoration. */
+  channelWrites(id: DocumentId, change: Uint8Array): (readonly [ChannelField, string])[] {
+    const read = readChange(change);
+    const object = this.#channelObject(id);
+    if (read instanceof Malformed || !read.operations.some((each) => each.object === object))
+      return [];
+    const applied = this.#document.handle.getDecodedChangeByHash(read.hash);
+    if (applied === null || applied.time === 0) return [];
+    return applied.ops.flatMap(({ obj, key, value }) =>
+      obj === object && isChannelField(key) ? [[key, clipped(fieldText(value))] as const] : [],
+    );
+  }
+
   /** What people did to the notes, newest first. */
   history(countMax: number): readonly NoteGesture[] {
     return noteGestures(this.#document.handle, [...this.#notes.keys()], countMax);
@@ -437,8 +470,11 @@ export class Catalog<Actor extends WritingActor = WritingActor> {
   }
 
   #setChannel(id: DocumentId, fields: Written, timeMs: number): CatalogEdit<Actor> | undefined {
-    const object = id === this.#general ? generalObject : this.#objectOf(channelBucket(id), id);
-    return this.#set(object, fields, timeMs);
+    return this.#set(this.#channelObject(id), fields, timeMs);
+  }
+
+  #channelObject(id: DocumentId): string | undefined {
+    return id === this.#general ? generalObject : this.#objectOf(channelBucket(id), id);
   }
 
   #set(

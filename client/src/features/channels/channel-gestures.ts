@@ -21,6 +21,10 @@ export interface ChannelTarget {
 export const mayMoveIn = ({ myRole, within }: Space): boolean =>
   myRole.get() !== "reader" || within !== undefined;
 
+/** In an announcement-only channel, only owners change the name, topic, lifetime and place in the list. */
+export const isLockedFor = ({ myRole }: Space, { isAnnouncementOnly }: ChannelRow): boolean =>
+  isAnnouncementOnly === true && myRole.get() !== "owner";
+
 export interface ChannelGestures {
   readonly describe: () => void;
   readonly pin: () => void;
@@ -41,9 +45,10 @@ export function useChannelGestures(channel: ChannelRow, isCurrent: boolean): Cha
 export function channelGestures(
   { app, go, show }: Ways,
   space: Space,
-  { id, name, pinned, archived, general, notify }: ChannelRow,
+  channel: ChannelRow,
   isCurrent: boolean,
 ): ChannelGestures {
+  const { id, name, pinned, archived, general, notify } = channel;
   const { tag, within } = space;
   const toList = () => {
     if (isCurrent) go({ kind: "space", space: within ?? tag, list: "channels" });
@@ -53,8 +58,8 @@ export function channelGestures(
     attempt(app.setSetting(levelKey(tag, id), levelValue(level)), "That could not be saved.");
   const put = (away: boolean) =>
     attempt(space.archiveChannel(id, away), "The channel could not be moved. Try again.");
-  const mayWrite = space.myRole.get() !== "reader";
-  const mayMove = mayMoveIn(space);
+  const mayWrite = space.myRole.get() !== "reader" && !isLockedFor(space, channel);
+  const mayMove = mayMoveIn(space) && !isLockedFor(space, channel);
   const stays = general && within === undefined;
   return {
     describe: () => {

@@ -21,9 +21,14 @@ import type { MenuEntry, Opened } from "../../ui/menu.tsx";
 import { useMaybeObservable, useObservable } from "../../ui/observable.ts";
 import { MenuPopover } from "../../ui/popovers.tsx";
 import { SpaceContext, useApp, useSpace, useWays } from "../common/app-context.ts";
-import { useMayWrite } from "../common/may-write.ts";
+import { useMayPost } from "../common/moderating.tsx";
 import { markAllRead, markNewestUnread } from "../common/writing.ts";
-import { type ChannelTarget, mayMoveIn, useChannelGestures } from "./channel-gestures.ts";
+import {
+  type ChannelTarget,
+  isLockedFor,
+  mayMoveIn,
+  useChannelGestures,
+} from "./channel-gestures.ts";
 import { useNotifyEntries } from "./channel-notify.tsx";
 import { useAnnouncementEntries } from "./announcement-entries.tsx";
 import { useParts } from "../common/use-parts.ts";
@@ -62,8 +67,8 @@ function Entries({
     ...{ id: label, label, icon, onAction },
   });
   const isDirect = conversation?.kind === "direct";
-  const mayWrite = useMayWrite();
-  const mayMove = mayMoveIn(space);
+  const mayChange = useMayPost(id);
+  const mayMove = mayMoveIn(space) && !isLockedFor(space, channel);
   return (
     <MenuPopover
       {...popover}
@@ -85,7 +90,7 @@ function Entries({
                 markNewestUnread(space, id, parts),
               ),
         ],
-        mayWrite
+        mayChange
           ? [
               entry(isDirect ? "Topic" : "Name and topic", <Pencil aria-hidden />, describe),
               entry("Disappearing messages", <Timer aria-hidden />, () =>

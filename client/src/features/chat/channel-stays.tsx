@@ -5,7 +5,7 @@ import type { ChannelStays } from "@skein/shared/space/catalog-view.ts";
 import { useSpace, useWays } from "../common/app-context.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
 import { counted } from "../../model/text/list-words.ts";
-import { useMayWrite } from "../common/may-write.ts";
+import { useMayPost } from "../common/moderating.tsx";
 import { useObservable, useShown } from "../../ui/observable.ts";
 import { setWords } from "../common/stays-words.ts";
 import "./channel-stays.css";
@@ -46,7 +46,7 @@ export function StaysHint({ channel }: { readonly channel: DocumentId }) {
   const { show } = useWays();
   const space = useSpace();
   const days = useStays(channel)?.days ?? 0;
-  const mayWrite = useMayWrite();
+  const mayChange = useMayPost(channel);
   if (days === 0) return null;
   const words = (
     <>
@@ -54,7 +54,7 @@ export function StaysHint({ channel }: { readonly channel: DocumentId }) {
       Disappears after {counted(days, "day")}
     </>
   );
-  if (!mayWrite) return <span className="stays-sign">{words}</span>;
+  if (!mayChange) return <span className="stays-sign">{words}</span>;
   return (
     <BareButton
       className="stays-sign stays-hint"

@@ -35,13 +35,15 @@ import { type ChannelPart, openTimeline } from "../../runtime/api/conversations.
 import "./channel-view.css";
 
 const PinnedMessages = later(async () => (await import("./pinned-messages.tsx")).PinnedMessages);
+const HeldDraft = later(async () => (await import("./held-draft.tsx")).HeldDraft);
+const RefusedChanges = later(async () => (await import("./refused-changes.tsx")).RefusedChanges);
 const DesertedLine = later(async () => (await import("./deserted-line.tsx")).DesertedLine);
 
 export function ChannelView({ id }: { readonly id: DocumentId }) {
   const space = useSpace();
   const { go, show, side, setSide } = useWays();
   const phone = usePhone();
-  const mayWrite = useMayWrite();
+  const mayChange = useMayPost(id);
   const channels = useObservable(space.channels);
   const members = useShown(space.members, ({ length }) => length);
   const row = channels.find((channel) => channel.id === id);
@@ -133,12 +135,12 @@ export function ChannelView({ id }: { readonly id: DocumentId }) {
           <h1 className="bar-title">
             <bdi>{name ?? "Channel"}</bdi>
           </h1>
-          {row?.topic !== undefined && !mayWrite && (
+          {row?.topic !== undefined && !mayChange && (
             <span className="truncated bar-topic">
               <bdi>{row.topic}</bdi>
             </span>
           )}
-          {row?.topic !== undefined && mayWrite && (
+          {row?.topic !== undefined && mayChange && (
             <BareButton
               className="truncated bar-topic"
               aria-label={`Topic: ${row.topic}`}
@@ -169,6 +171,11 @@ export function ChannelView({ id }: { readonly id: DocumentId }) {
         {row !== undefined && <ChannelMenu channel={row} isCurrent />}
       </header>
       {row !== undefined && isAway(row) && <AwayLine channel={row} />}
+      {row?.hasRestrictions === true && (
+        <Meanwhile>
+          <RefusedChanges channel={row} />
+        </Meanwhile>
+      )}
       {openChannel && (
         <Conversation
           parts={last.parts}
@@ -204,7 +211,7 @@ function Pinned({ channel, seek }: PinnedProps) {
 function AwayLine({ channel }: { readonly channel: ChannelRow }) {
   const app = useApp();
   const space = useSpace();
-  const mayWrite = useMayWrite();
+  const mayWrite = useMayPost(channel.id);
   const isLeft = !channel.archived;
   return (
     <div className="channel-archived">
@@ -269,6 +276,7 @@ const Conversation = memo(function Conversation({
   const [sent, setSent] = useState(0);
   const [asked, setAsked] = useState(0);
   const edited = useShown(channel.draft, ({ edit }) => edit?.message);
+  const hasComposer = mayPost && (conversation?.isDeserted !== true || edited !== undefined);
   const write = useCallback(
     (kind: WritingKind, message: string) => {
       turnTo(channel, kind, message);
@@ -328,11 +336,12 @@ const Conversation = memo(function Conversation({
             {...{ channel, name, conversation, sent, sought }}
           />
           <TypingLine channel={channel.id} parts={parts} />
-          {mayWrite && conversation?.isDeserted && edited === undefined ? (
+          {!hasComposer && (
             <Meanwhile>
-              <DesertedLine channel={channel.id} />
+              <HeldDraft channel={channel} />
             </Meanwhile>
-          ) : mayPost || (mayWrite && edited !== undefined) ? (
+          )}
+          {hasComposer ? (
             <Composer
               // An edit has a text of its own; the draft waits for it to end.
               key={edited}
@@ -341,6 +350,10 @@ const Conversation = memo(function Conversation({
               asked={asked}
               onSent={() => setSent((count) => count + 1)}
             />
+          ) : mayPost ? (
+            <Meanwhile>
+              <DesertedLine channel={channel.id} />
+            </Meanwhile>
           ) : mayWrite ? (
             <p className="channel-readers">Only owners can post in this channel.</p>
           ) : (

@@ -63,7 +63,7 @@ export function MessageActions({ channel, message, onOpenChange }: MessageAction
     attempt(rememberEmoji(app, emoji), "Your recent emoji could not be saved.");
   };
   const mine: MenuEntry[] = [
-    ...(mayEdit(message)
+    ...(mayPost && mayEdit(message)
       ? [
           {
             id: "edit",
@@ -98,7 +98,7 @@ export function MessageActions({ channel, message, onOpenChange }: MessageAction
       attempt(channel.pin(message.key, !message.isPinned), "The pin could not be saved."),
   };
   const anybodys: MenuEntry[] = [
-    ...(mayWrite ? [pin] : []),
+    ...(mayPost ? [pin] : []),
     ...(message.text === ""
       ? []
       : [

@@ -6,6 +6,7 @@ import { storageCaution } from "../../runtime/api/trouble-words.ts";
 import { useApp, useSpace, useWays } from "../common/app-context.ts";
 import { Avatar } from "../../ui/avatar.tsx";
 import { counted, namesInWords } from "../../model/text/list-words.ts";
+import { pollResults, reactionsBesideVotes } from "../../model/chat/poll-results.ts";
 import { useMembers } from "../common/members.ts";
 import { useNow, useObservable } from "../../ui/observable.ts";
 import { Shape } from "../../ui/shape.tsx";
@@ -54,13 +55,16 @@ function Details({
     <>
       {shown !== undefined && (
         <blockquote className="info-quote" dir="auto">
-          {shown.isDeleted ? "Message deleted" : withoutNoteLinks(wordsOrFiles(shown))}
+          {shown.isDeleted
+            ? "Message deleted"
+            : withoutNoteLinks(shown.poll?.question ?? wordsOrFiles(shown))}
           <footer className="info-when">
             {momentWords(shown.atMs, nowMs)}
             {shown.expiresMs !== undefined && `. Disappears in ${timeLeft(shown.expiresMs, nowMs)}`}
           </footer>
         </blockquote>
       )}
+      {shown?.poll !== undefined && <Votes message={shown} />}
       {shown?.isMine === true && <Level channel={channel} message={message} info={info} />}
       {shown?.isMine === true && <Members info={info} />}
       {shown !== undefined && <Changes message={shown} />}
@@ -69,6 +73,22 @@ function Details({
       )}
       {shown === undefined && <p className="panel-quiet">Choose a message in an open channel.</p>}
     </>
+  );
+}
+
+function Votes({ message }: { readonly message: Message }) {
+  return (
+    <section className="panel-section" aria-label="Votes">
+      <h3 className="panel-heading info-heading">Votes</h3>
+      <ul className="stack">
+        {pollResults(message).map(({ emoji, text, names }) => (
+          <li key={emoji} className="sync-words">
+            <bdi>{text}</bdi>
+            <bdi className="sync-aside">{namesInWords(names, Infinity) || "No votes"}</bdi>
+          </li>
+        ))}
+      </ul>
+    </section>
   );
 }
 
@@ -137,13 +157,14 @@ const reactionsMax = 200;
 /** Who reacted, and what it said before. */
 function Changes({ message }: { readonly message: Message }) {
   const nowMs = useNow(30_000);
+  const reactions = reactionsBesideVotes(message);
   return (
     <>
-      {message.reactions.length > 0 && (
+      {reactions.length > 0 && (
         <section className="panel-section" aria-label="Reactions">
           <h3 className="panel-heading info-heading">Reactions</h3>
           <ul className="stack">
-            {message.reactions.slice(0, reactionsMax).map(({ emoji, names }) => (
+            {reactions.slice(0, reactionsMax).map(({ emoji, names }) => (
               <li key={emoji} className="sync-line">
                 <span>{emoji}</span>
                 <bdi className="sync-words">{namesInWords(names, Infinity)}</bdi>

@@ -27,7 +27,7 @@ import { useUnreadLine } from "./unread-line.ts";
 import { useReadWatch } from "./use-read-watch.ts";
 import { markUnread, mayChange, mayEdit, removeMessage, useConversing } from "../common/writing.ts";
 import { afterFrames } from "../../ui/frames.ts";
-import { useMayModerate } from "../common/moderating.tsx";
+import { useMayModerate, useMayPost } from "../common/moderating.tsx";
 import { partsOf } from "../../runtime/api/conversations.ts";
 import "./message-list.css";
 
@@ -65,6 +65,7 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
   const { tag: space } = useSpace();
   const { write, seek } = useConversing();
   const mayWrite = useMayWrite();
+  const mayPost = useMayPost(channel.id);
   const mayModerate = useMayModerate();
   const messages = useObservable(channel.messages);
   const hasOlder = useObservable(channel.hasOlder);
@@ -311,8 +312,8 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
     const key = letterOf(event.nativeEvent);
     if (key === "u" && !message.isMine) markUnread(channel, message);
     else if (!mayWrite) return;
-    else if (key === "r") write("answer", message);
-    else if (key === "e" && mayEdit(message)) write("edit", message);
+    else if (key === "r" && mayPost) write("answer", message);
+    else if (key === "e" && mayPost && mayEdit(message)) write("edit", message);
     else if (isDelete(event.nativeEvent) && (mayChange(message) || mayModerate))
       removeMessage(channel, message);
     else return;

@@ -2,7 +2,7 @@
 import type { ReactNode } from "react";
 import { Circle, CircleCheck } from "lucide-react";
 import type { Poll } from "@skein/shared/chat/poll.ts";
-import { bareEmoji } from "@skein/shared/crdt/op/amendment.ts";
+import { pollResults } from "../../model/chat/poll-results.ts";
 import { counted, namesInWords } from "../../model/text/list-words.ts";
 import type { Message, OpenChannel } from "../../runtime/api/chat.ts";
 import { attempt } from "../../ui/attempt.ts";
@@ -23,12 +23,7 @@ interface MessagePollProps {
 export function MessagePoll({ id, channel, message, poll, isStop }: MessagePollProps): ReactNode {
   const { setSide } = useWays();
   const mayVote = useMayWrite() && !message.pending;
-  const options = poll.options.map((option) => {
-    const votes = message.reactions.find(
-      ({ emoji }) => bareEmoji(emoji) === bareEmoji(option.emoji),
-    );
-    return { ...option, names: votes?.names ?? [], isMine: votes?.isMine === true };
-  });
+  const options = pollResults({ ...message, poll });
   const total = options.reduce((sum, { names }) => sum + names.length, 0);
   const heading = message.text.slice(0, message.text.indexOf("\n"));
   return (

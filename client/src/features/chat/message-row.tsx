@@ -1,6 +1,6 @@
 /** One message: what it answers, what it says, who reacted; on my own also how far it has come. */
 import { memo, useContext, useEffect, useId, useMemo, useRef, useState } from "react";
-import { isVote, pollOf } from "@skein/shared/chat/poll.ts";
+import { reactionsBesideVotes } from "../../model/chat/poll-results.ts";
 import type { Message, OpenChannel } from "../../runtime/api/chat.ts";
 import { useWays } from "../common/app-context.ts";
 import { Avatar } from "../../ui/avatar.tsx";
@@ -83,8 +83,8 @@ export const MessageRow = memo(function MessageRow({
   const { namesakes } = useContext(MentionContext);
   const time = clockTime(atMs);
   const textId = useId();
-  const poll = pollOf(message.text);
-  const reactions = message.reactions.filter(({ emoji }) => !isVote(poll, emoji));
+  const { poll } = message;
+  const reactions = reactionsBesideVotes(message);
   const unknown = author === undefined;
   const namesake = author && namesakes[author];
   return (
@@ -205,6 +205,17 @@ export const MessageRow = memo(function MessageRow({
                 <span className="visually-hidden">. View thread</span>
               </BareButton>
             )}
+          </p>
+        )}
+        {message.refusedEdit !== undefined && (
+          <p className="message-marks">
+            Your edit was not applied, because only owners can edit here:{" "}
+            <bdi>“{message.refusedEdit}”</bdi>
+          </p>
+        )}
+        {message.refusedPin !== undefined && (
+          <p className="message-marks">
+            Not {message.refusedPin}ned, because only owners can change pins here.
           </p>
         )}
         {reactions.length > 0 && (

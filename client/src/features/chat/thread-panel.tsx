@@ -2,6 +2,7 @@
 import { memo, useCallback } from "react";
 import { CornerDownLeft, Reply } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import { reactionsBesideVotes, textWithResults } from "../../model/chat/poll-results.ts";
 import { MessageFiles } from "../files/message-files.tsx";
 import type { Message, OpenThread } from "../../runtime/api/chat.ts";
 import { useSpace, useWays } from "../common/app-context.ts";
@@ -131,7 +132,8 @@ const ThreadMessage = memo(function ThreadMessage({
   onSeek,
 }: ThreadMessageProps) {
   const nowMs = useNow(30_000);
-  const { author, authorName, atMs, isDeleted, text, files, reactions } = message;
+  const { author, authorName, atMs, isDeleted, files } = message;
+  const [text, reactions] = [textWithResults(message), reactionsBesideVotes(message)];
   return (
     <li className="thread-message" ref={isChosen ? bringIntoView : undefined}>
       <Avatar id={author} name={authorName} size={24} />
@@ -144,7 +146,14 @@ const ThreadMessage = memo(function ThreadMessage({
           {isDeleted ? (
             <p className="message-gone">{deletedText(message)}</p>
           ) : (
-            text !== "" && <MessageWords text={text} mentions={message.mentions} />
+            text !== "" && (
+              <MessageWords
+                text={text}
+                mentions={message.mentions?.filter(
+                  ({ to }) => !message.poll || to <= text.indexOf("\n"),
+                )}
+              />
+            )
           )}
           {files.length > 0 && (
             <Meanwhile>

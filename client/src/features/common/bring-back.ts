@@ -7,6 +7,8 @@ import { levelKey, levelValue } from "../../model/settings/notify-settings.ts";
 export async function bringBack(app: App, space: Space, channel: DocumentId): Promise<void> {
   const row = space.channels.get().find(({ id }) => id === channel);
   if (row?.notify === "left") await app.setSetting(levelKey(space.tag, channel), levelValue("all"));
-  const mayArchive = space.within !== undefined || space.myRole.get() !== "reader";
+  const role = space.myRole.get();
+  const mayArchive =
+    space.within !== undefined || (row?.isAnnouncementOnly ? role === "owner" : role !== "reader");
   if (row?.archived === true && mayArchive) await space.archiveChannel(channel, false);
 }

@@ -1,6 +1,5 @@
 /** What the composer is for at the moment, and how the messages around it may change that. */
 import { createContext, useContext } from "react";
-import { pollOf } from "@skein/shared/chat/poll.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { Message, OpenChannel } from "../../runtime/api/chat.ts";
 import type { Space } from "../../runtime/api/space.ts";
@@ -34,7 +33,7 @@ export const mayChange = ({ isMine, isDeleted, pending }: Message): boolean =>
   isMine && !isDeleted && !pending;
 
 /** Editing a poll would change what people have voted for. */
-export const mayEdit = (message: Message): boolean => mayChange(message) && !pollOf(message.text);
+export const mayEdit = (message: Message): boolean => mayChange(message) && !message.poll;
 
 export function removeMessage(channel: OpenChannel, message: Message): void {
   const undo = channel.remove(message.key);

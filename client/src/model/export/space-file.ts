@@ -92,6 +92,8 @@ export interface SavedMessage {
   readonly files?: readonly SavedFile[];
   /** Where the message that it answers stands in its channel, from 0; left out if that is gone. */
   readonly answers?: number;
+  /** `text` is a question and its numbered options. */
+  readonly poll?: boolean;
   readonly edited?: boolean;
   readonly pinned?: boolean;
   readonly reactions?: readonly { readonly emoji: string; readonly by: readonly string[] }[];

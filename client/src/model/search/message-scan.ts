@@ -39,7 +39,7 @@ export interface Stretch {
 }
 
 /** Raised also when `indexedTermsOf` or `writtenTags` make something else of a text. */
-export const wordsForm = 4;
+export const wordsForm = 5;
 
 const messageNumbers = 5;
 /** Terms are lowercase, so none matches inside these. */

@@ -1,4 +1,5 @@
 /** What the views know of channels and conversations, their messages, and how far these have come. */
+import type { Poll } from "@skein/shared/chat/poll.ts";
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import type { Version } from "@skein/shared/crdt/op/amendment.ts";
 import type { DocumentId, MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
@@ -29,8 +30,10 @@ export interface ChannelRow {
   readonly stays: ChannelStays | undefined;
   /** The first one, which stays. */
   readonly general: boolean;
-  /** Only owners can post. */
+  /** Only owners can post, edit, pin and change the channel. */
   readonly isAnnouncementOnly?: boolean;
+  /** It is announcement-only, or was. */
+  readonly hasRestrictions?: boolean;
   readonly unread: number;
   /** As much of it as this person wants to be called for. */
   readonly wanted: number;
@@ -193,6 +196,8 @@ export interface Message {
   readonly authorName: string;
   readonly isMine: boolean;
   readonly text: string;
+  /** `text` then has its question and options. Votes are among the reactions. */
+  readonly poll?: Poll;
   /** The members that `text` mentions, under their current names. Any other `@Name` matches by name. */
   readonly mentions?: readonly MemberMention[] | undefined;
   /** The author's wall clock: for display only, order never depends on it. */
@@ -205,6 +210,10 @@ export interface Message {
   readonly isRemovedByOwner?: boolean;
   /** It was posted in an announcement-only channel, and only its author sees it. */
   readonly isRefused?: boolean;
+  /** The user's last edit, if an announcement-only channel refused it. */
+  readonly refusedEdit?: string;
+  /** Likewise for the user's pinning or unpinning. */
+  readonly refusedPin?: "pin" | "unpin";
   /** The user has blocked its author. */
   readonly isBlocked?: boolean;
   /** What it said before it was edited, the first text first; empty if it never was. */

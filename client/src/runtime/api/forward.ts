@@ -4,6 +4,7 @@ import { draftPost } from "@skein/shared/chat/post.ts";
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { forwardedText } from "../../model/chat/forwarded.ts";
+import { textWithResults } from "../../model/chat/poll-results.ts";
 import { bringer } from "./bring-file.ts";
 import type { Message } from "./chat.ts";
 import type { SpaceFiles } from "./files.ts";
@@ -29,7 +30,8 @@ export async function forward({
   signal,
 }: Forwarding): Promise<"posted" | "too long" | "file missing"> {
   const sharesNotes = (from.within ?? from.tag) === (to.within ?? to.tag);
-  const body = sharesNotes ? message.text : withoutNoteLinks(message.text);
+  const record = textWithResults(message);
+  const body = sharesNotes ? record : withoutNoteLinks(record);
   const text = forwardedText(body, message.authorName);
   if (draftPost(text, 0).kind === "refused") return "too long";
   const target = await to.files();

@@ -3,16 +3,17 @@
  * was applied, and gestures as operations for it. Loaded when it is needed, never before the first paint.
  */
 import { Writer } from "@skein/shared/bytes/writer.ts";
-import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
+import { compareStamps, type RawOperation, type Stamp } from "@skein/shared/crdt/crdt.ts";
 import type { AuthoredChange, WritingActor } from "@skein/shared/crdt/engine/automerge-document.ts";
 import { automergeActor, peerSeed, writePeer } from "@skein/shared/crdt/engine/peer.ts";
 import { authoredChanges } from "@skein/shared/device/authored-updates.ts";
 import type { TailUpdate } from "@skein/shared/device/tail-rows.ts";
 import type { WriterPosition } from "@skein/shared/device/writer.ts";
-import type { ReplicaId } from "@skein/shared/id/id.ts";
+import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import type { NoteGesture } from "@skein/shared/space/catalog-history.ts";
 import type { CatalogView } from "@skein/shared/space/catalog-view.ts";
 import { Catalog, type CatalogEdit } from "@skein/shared/space/catalog.ts";
+import type { ChannelField } from "@skein/shared/space/channel-fields.ts";
 import { changeKind } from "../core/operation-kinds.ts";
 import { viewInRow } from "./catalog-row.ts";
 import type { SpaceCore } from "../core/space-core.ts";
@@ -25,6 +26,11 @@ export type Gesture = (
   catalog: Catalog<CatalogActor>,
   timeMs: number,
 ) => CatalogEdit<CatalogActor> | undefined;
+
+export interface ChannelWrite extends Stamp {
+  readonly field: ChannelField;
+  readonly value: string;
+}
 
 /** A read-only copy of the stored catalog. The caller closes it. */
 export async function readCatalog(
@@ -103,6 +109,19 @@ export class CatalogEngine {
         .finish();
       return [{ kind: changeKind, payload }];
     };
+  }
+
+  /** The last of these updates' writes to each field of a channel. */
+  channelWrites(channel: DocumentId, updates: readonly TailUpdate[]): ChannelWrite[] {
+    const last = new Map<ChannelField, ChannelWrite>();
+    for (const update of updates.toSorted(compareStamps)) {
+      const writes = authored(this.#core, [update]).flatMap(({ change }) =>
+        this.#catalog.channelWrites(channel, change),
+      );
+      const { id, lamport } = update;
+      for (const [field, value] of writes) last.set(field, { id, lamport, field, value });
+    }
+    return [...last.values()];
   }
 
   history(countMax: number): readonly NoteGesture[] {

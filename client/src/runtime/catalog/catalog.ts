@@ -4,21 +4,32 @@
  * which somebody changes it, which then shows what the engine says.
  */
 import { toHex } from "@skein/shared/bytes/bytes.ts";
+import { encodeChannelFields } from "@skein/shared/chat/announcements.ts";
+import type { Stamp } from "@skein/shared/crdt/crdt.ts";
 import type { ChannelDescription, NewNote, Place, TagChange } from "@skein/shared/space/catalog.ts";
 import {
   type CatalogChannel,
   type CatalogView,
+  clipped,
+  compareChannels,
   emptyCatalogView,
   type Published,
+  staysField,
   yjsRoomBytes,
 } from "@skein/shared/space/catalog-view.ts";
+import {
+  type ChannelFields,
+  fieldsOf,
+  fieldText,
+  withFields,
+} from "@skein/shared/space/channel-fields.ts";
 import { NoteTree } from "@skein/shared/space/note-tree.ts";
 import { type DocumentId, documentId, idBytes } from "@skein/shared/id/id.ts";
 import { type RelayOrigin, roomServer } from "../../transport/address.ts";
 import type { NoteRow, PublishedNote, NoteActivity } from "../api/notes.ts";
 import { numberedNames } from "../../model/chat/channel-names.ts";
 import { type CatalogRow, viewInRow } from "./catalog-row.ts";
-import type { CatalogEngine, Gesture } from "./catalog-engine.ts";
+import type { CatalogEngine, ChannelWrite, Gesture } from "./catalog-engine.ts";
 import { Cell, derived, type Observable, sameValue, Soon } from "../../platform/observable.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { shownMs } from "../core/shown-ms.ts";
@@ -32,7 +43,7 @@ const removedAtOnce = 500;
 export type CatalogChannelRow = Pick<
   CatalogChannel,
   "id" | "name" | "topic" | "archived" | "pinned" | "stays" | "general"
->;
+> & { readonly hasRestrictions?: true };
 
 /** A note to be made here, under an id of `newNoteId`. */
 export type NotePlan = Omit<NewNote, "createdBy"> & {
@@ -101,12 +112,21 @@ export class SpaceCatalog {
       }),
     );
     this.channels = derived(
-      [this.#view],
-      ({ channels }) => {
-        const names = numberedNames(channels.map(({ name }) => name));
+      [this.#view, core.rules.version],
+      ({ channels: stored }) => {
+        const { restricted } = core.rules;
+        const announcements = [...restricted.keys()]
+          .flatMap((id) => this.shownChannel(id) ?? [])
+          .sort(compareChannels);
+        // Announcement channels come first here, so that a namesake cannot give them a number.
+        const channels = [...announcements, ...stored.filter(({ id }) => !restricted.has(id))];
+        const numbered = numberedNames(channels.map(({ name }) => name));
+        const names = new Map(channels.map(({ id }, at) => [id, numbered[at]]));
         return channels
-          .map(({ id, name, topic, archived, pinned, stays, general }, at) => ({
-            ...{ id, name: names[at] ?? name, topic, archived, pinned, stays, general },
+          .sort(compareChannels)
+          .map(({ id, name, topic, archived, pinned, stays, general }) => ({
+            ...{ id, name: names.get(id) ?? name, topic, archived, pinned, stays, general },
+            ...(core.rules.hasRestrictions(id) && { hasRestrictions: true as const }),
           }))
           .toSorted((a, b) => Number(b.pinned) - Number(a.pinned));
       },
@@ -227,21 +247,68 @@ export class SpaceCatalog {
   }
 
   describeChannel(channel: DocumentId, description: ChannelDescription): Promise<void> {
-    return this.#edit((catalog, timeMs) => catalog.describeChannel(channel, description, timeMs));
+    const { name, topic } = description;
+    const fields = {
+      ...(name !== undefined && { name: clipped(name) }),
+      ...(topic !== undefined && { topic: clipped(topic) }),
+    };
+    return this.#editChannel(channel, fields, (catalog, timeMs) =>
+      catalog.describeChannel(channel, description, timeMs),
+    );
   }
 
   archiveChannel(channel: DocumentId, archived: boolean): Promise<void> {
-    return this.#edit((catalog, timeMs) => catalog.archiveChannel(channel, archived, timeMs));
+    return this.#editChannel(channel, { archived: fieldText(archived) }, (catalog, timeMs) =>
+      catalog.archiveChannel(channel, archived, timeMs),
+    );
   }
 
   pinChannel(channel: DocumentId, pinned: boolean): Promise<void> {
-    return this.#edit((catalog, timeMs) => catalog.pinChannel(channel, pinned, timeMs));
+    return this.#editChannel(channel, { pinned: fieldText(pinned) }, (catalog, timeMs) =>
+      catalog.pinChannel(channel, pinned, timeMs),
+    );
   }
 
   /** What is written from now on stays so many days; 0 for ever. */
   setStays(channel: DocumentId, days: number): Promise<void> {
-    const { me: setBy } = this.#core;
-    return this.#edit((catalog, setMs) => catalog.setStays(channel, { days, setBy, setMs }));
+    const stays = { days, setBy: this.#core.me, setMs: this.#core.device.env.clock.now() };
+    return this.#editChannel(channel, { stays: staysField(stays) }, (catalog) =>
+      catalog.setStays(channel, stays),
+    );
+  }
+
+  /** A channel as the catalog has it after all applied changes, including refused ones. */
+  async storedChannel(channel: DocumentId): Promise<CatalogChannel | undefined> {
+    return channelIn((await this.#pulled()).view, channel);
+  }
+
+  /** A channel without the changes that its restriction refuses. */
+  shownChannel(channel: DocumentId): CatalogChannel | undefined {
+    const fields = this.#core.rules.recordedFields(channel);
+    return withFields(channel, channelIn(this.#view.get(), channel), fields);
+  }
+
+  /** Whether the catalog differs from the owners' record of an announcement channel. */
+  isOverridden(channel: DocumentId): boolean {
+    const [stored, shown] = [channelIn(this.#view.get(), channel), this.shownChannel(channel)];
+    return !sameValue(stored && fieldsOf(stored), shown && fieldsOf(shown));
+  }
+
+  async restoreChannel(channel: DocumentId): Promise<void> {
+    if (!this.isOverridden(channel)) return;
+    await this.#edit((catalog) =>
+      catalog.restoreChannel(channel, this.#core.rules.recordedFields(channel)),
+    );
+  }
+
+  /** The last write to each field among the wanted changes. Compacted changes have no stamp, and are omitted. */
+  async channelWrites(
+    channel: DocumentId,
+    isWanted: (change: Stamp) => boolean,
+  ): Promise<readonly ChannelWrite[]> {
+    const { device, tag, documents } = this.#core;
+    const updates = (await device.models.document(tag, documents.catalog)).updates.filter(isWanted);
+    return updates.length === 0 ? [] : (await this.#pulled()).channelWrites(channel, updates);
   }
 
   /** What people did to the notes, newest first. */
@@ -330,6 +397,25 @@ export class SpaceCatalog {
     if (this.#closed) return;
     if (isWhole) this.#view.set(engine.view);
     else await this.untilCurrent();
+  }
+
+  async #pulled(): Promise<CatalogEngine> {
+    const engine = await this.#load();
+    if (await engine.pull()) return engine;
+    await this.untilCurrent();
+    const reloaded = await this.#load();
+    if (!(await reloaded.pull())) throw new Error("The list of channels could not be read.");
+    return reloaded;
+  }
+
+  async #editChannel(channel: DocumentId, fields: ChannelFields, gesture: Gesture): Promise<void> {
+    const { rules, ready } = this.#core;
+    await ready;
+    const isRestricted = rules.isAnnouncementOnly(channel);
+    if (isRestricted && !rules.mayModerate)
+      throw new Error("Only owners can change an announcement-only channel.");
+    await this.#edit(gesture);
+    if (isRestricted) await rules.append(() => [encodeChannelFields(channel, fields, "new")]);
   }
 
   async #edit(gesture: Gesture): Promise<void> {
@@ -432,6 +518,9 @@ export class SpaceCatalog {
     return documentId(this.#core.device.env.random.bytes(idBytes.document));
   }
 }
+
+const channelIn = ({ channels }: CatalogView, channel: DocumentId): CatalogChannel | undefined =>
+  channels.find(({ id }) => id === channel);
 
 /** Under the address by which this device reaches the relay: the same one may have several. */
 const publishedNote = (relay: RelayOrigin, { room, token, by }: Published): PublishedNote => ({

@@ -9,7 +9,7 @@ import {
   type PlacedFile,
 } from "@skein/shared/chat/file.ts";
 import { draftPost, postOf } from "@skein/shared/chat/post.ts";
-import { alternativesTo, countedReactions } from "@skein/shared/chat/poll.ts";
+import { alternativesTo, countedReactions, withoutPollFooter } from "@skein/shared/chat/poll.ts";
 import { bareEmoji } from "@skein/shared/crdt/op/amendment.ts";
 import type { Message as StoredMessage } from "@skein/shared/crdt/op/channel.ts";
 import { movedStamp, withMessagesMoved } from "@skein/shared/device/snapshot/unsent.ts";
@@ -69,7 +69,7 @@ export class ChannelWriter {
     const timeMs = env.clock.now();
     const standsIn = files.length > 0 && text.trim() === "";
     const said = standsIn ? namesOf(files) : textToStore(core, text);
-    const typed = standsIn ? said : text;
+    const typed = standsIn ? said : withoutPollFooter(text);
     const drafted = draftPost(said, timeMs);
     if (drafted.kind === "refused") return Promise.resolve(drafted);
     const key = `${core.device.tabs.id}:${channel}:${this.#written++}`;

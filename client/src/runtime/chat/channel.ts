@@ -169,6 +169,8 @@ export class LiveChannel implements OpenChannel {
       this.draftAbout.subscribe(() => {
         if (this.draftAbout.get()?.isDeleted === true) this.#draft.endEdit();
       }),
+      // A refused unpin can bring back a pin whose message was never read.
+      core.rules.version.subscribe(() => this.#seek([])),
       core.onArriving.on((entry) => this.#applied([entry])),
       core.onApplied.on((entries) => this.#applied(entries)),
       core.onHollow.on((entry) => this.#meanwhile(this.#gone(entry))),

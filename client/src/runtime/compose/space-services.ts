@@ -16,6 +16,7 @@ import type { SpaceCore } from "../core/space-core.ts";
 import { SpaceDeletion } from "../erasure/space-deletion.ts";
 import { lazyFiles } from "../files/lazy-files.ts";
 import { CommentedNotes } from "../notes/commented-notes.ts";
+import { LeaderRestrictions } from "../moderation/leader-restrictions.ts";
 import { LeaderDocuments } from "../notes/leader-documents.ts";
 import { NoteCopies } from "../notes/note-copies.ts";
 import { NotePeers } from "../notes/note-peers.ts";
@@ -56,6 +57,7 @@ export class SpaceServices {
   readonly inner: Conversations;
   readonly deletion: SpaceDeletion;
   readonly documents: LeaderDocuments;
+  readonly restrictions: LeaderRestrictions;
   readonly preferences: NotePreferences;
   readonly copies: NoteCopies;
   readonly commented: CommentedNotes;
@@ -110,6 +112,7 @@ export class SpaceServices {
       new PublishedNotes({ core, link, catalog, notes: this.notes }),
     );
     this.documents = this.#register(new LeaderDocuments(core, catalog, readMark));
+    this.restrictions = this.#register(new LeaderRestrictions(core, catalog));
     this.deletion = this.#register(new SpaceDeletion(core, catalog, this.publishing));
     this.preferences = new NotePreferences(tag, settings, settingsByKey);
     this.copies = new NoteCopies(catalog, this.notes);

@@ -205,6 +205,7 @@ export class LiveSpace implements Space {
   lead(leading: { readonly epoch: number; readonly onFenced: () => void } | undefined): void {
     this.publishing.lead(leading !== undefined);
     this.#services.documents.lead(leading);
+    this.#services.restrictions.lead(leading !== undefined);
     this.#services.deletion.lead(leading !== undefined);
   }
 
@@ -378,7 +379,7 @@ export class LiveSpace implements Space {
 
   async moderation(): Promise<Moderation> {
     const { moderationOf } = await import("../moderation/space-moderation.ts");
-    return moderationOf(this.core, this.#services.settings);
+    return moderationOf(this.core, this.catalog, this.#services.settings);
   }
 
   get blocked(): Observable<ReadonlyMap<MemberId, unknown>> {

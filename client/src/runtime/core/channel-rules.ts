@@ -6,6 +6,7 @@ import {
 } from "@skein/shared/chat/announcements.ts";
 import { keyOfId, type RawOperation, type Stamp } from "@skein/shared/crdt/crdt.ts";
 import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
+import type { ChannelFields } from "@skein/shared/space/channel-fields.ts";
 import { noteDeletionOf } from "@skein/shared/space/note-deletion.ts";
 import { OwnerTerms } from "@skein/shared/space/owner-terms.ts";
 import { Cell, sameValue } from "../../platform/observable.ts";
@@ -13,6 +14,8 @@ import { NoteDeletions } from "./note-deletions.ts";
 import type { SpaceCore } from "./space-core.ts";
 
 type Operations = readonly (Stamp & RawOperation)[];
+
+const appliedMsMax = 10_000;
 
 export class ChannelRules {
   /** Changes when an answer may change for a reason other than the membership. */
@@ -78,6 +81,35 @@ export class ChannelRules {
     return this.#restrictions.get(channel)?.some(({ end }) => end === undefined) === true;
   }
 
+  /** The restrictions that are in effect. */
+  get restricted(): ReadonlyMap<DocumentId, Restriction> {
+    return new Map(
+      [...this.#restrictions].flatMap(([channel, all]) =>
+        all.filter(({ end }) => end === undefined).map((each) => [channel as DocumentId, each]),
+      ),
+    );
+  }
+
+  /** Whether the channel is announcement-only, or ever was. */
+  hasRestrictions(channel: DocumentId): boolean {
+    return this.#restrictions.has(channel);
+  }
+
+  /** What applies instead of the catalog while the channel is announcement-only. */
+  recordedFields(channel: DocumentId): ChannelFields {
+    const fields = this.restricted.get(channel)?.fields ?? [];
+    return Object.fromEntries(Array.from(fields, ([name, { value }]) => [name, value]));
+  }
+
+  /** Writes an owner's settings. Resolves when they are in effect here. */
+  async append(build: () => readonly RawOperation[]): Promise<void> {
+    const core = this.#core;
+    const after = core.membership.get().spokenAt;
+    const { head } = await core.append(core.documents.settings, build, { after });
+    await core.untilApplied(head.to, appliedMsMax);
+    await this.readSettings();
+  }
+
   /** Channels that an owner restricted while out of sync. */
   get awaitingCut(): readonly DocumentId[] {
     return [...this.#restrictions]
@@ -85,12 +117,20 @@ export class ChannelRules {
       .map(([channel]) => channel as DocumentId);
   }
 
-  /** Only its author is shown a refused post. */
-  isRefused(channel: DocumentId, post: Stamp): boolean {
-    const all = this.#restrictions.get(channel);
-    if (all === undefined) return false;
-    const replica = this.#core.signerOf(post.id.replica);
-    return isRestricted(all, { ...post.id, replica }) && !this.isByOwner(post);
+  /** A refused post, edit, pin or change to the channel has no effect. Only its author is shown it. */
+  isRefused(channel: DocumentId, operation: Stamp): boolean {
+    return this.#isWithin(this.#restrictions.get(channel), operation) && !this.isByOwner(operation);
+  }
+
+  /** Whether it came too late for the restriction that is in effect. */
+  isBeyondCut(channel: DocumentId, operation: Stamp): boolean {
+    return this.#isWithin(this.#restrictions.get(channel)?.slice(-1), operation);
+  }
+
+  #isWithin(all: readonly Restriction[] | undefined, { id }: Stamp): boolean {
+    return (
+      all !== undefined && isRestricted(all, { ...id, replica: this.#core.signerOf(id.replica) })
+    );
   }
 
   isBlocked(member: MemberId | undefined): boolean {

@@ -29,7 +29,10 @@ export async function savedMessages(
 ): Promise<readonly SavedMessage[]> {
   const authors = authorsIn(core);
   const nameOf = ({ id, lamport }: Stamp) => nameOfStamp({ id: signedId(authors, id), lamport });
-  const pins = new Set(pinnedIn(await core.device.models.pins(core.tag, channel)).map(nameOf));
+  const pinning = await core.device.models.pins(core.tag, channel);
+  const pins = new Set(
+    pinnedIn(pinning.filter((each) => !core.rules.isRefused(channel, each))).map(nameOf),
+  );
   const places = new Map<string, number>();
   const messages: SavedMessage[] = [];
   for (const { amended, attached } of await readChannel(core, channel)) {
@@ -37,8 +40,9 @@ export async function savedMessages(
     const files: SavedFile[] = [];
     for (const { file } of attached) files.push(await save(file));
     const edited = versions.length > 1;
+    const { text, poll } = textToShow(core, textOf(amended));
     const said = wordsSaid(
-      textToShow(core, textOf(amended)).text,
+      text,
       versions.length - 1,
       attached.map(({ file }) => file),
     );
@@ -52,6 +56,7 @@ export async function savedMessages(
       at: new Date(shownMs(message.timeMs)).toISOString(),
       author: savedName(core, core.memberOf(core.signerOf(message.id.replica))),
       text: said,
+      ...(poll && { poll: true }),
       ...(files.length > 0 && { files }),
       ...(answers !== undefined && { answers }),
       ...(edited && { edited }),

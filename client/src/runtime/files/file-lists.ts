@@ -45,6 +45,7 @@ async function listedFile(
   core: SpaceCore,
   { id, lamport, file, channel }: ChannelFile,
 ): Promise<ListedFile | undefined> {
+  if (core.rules.isRefused(channel, { id, lamport })) return undefined;
   const { models } = core.device;
   const authors = authorsIn(core);
   const author = authors.memberOf(id.replica);

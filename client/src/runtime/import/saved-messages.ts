@@ -10,6 +10,7 @@ import {
   filesMax,
   namesOf,
 } from "@skein/shared/chat/file.ts";
+import { withPollFooter } from "@skein/shared/chat/poll.ts";
 import { draftPost, postOf } from "@skein/shared/chat/post.ts";
 import type { RawOperation, Stamp } from "@skein/shared/crdt/crdt.ts";
 import { type Expiry, saidToExpireAtMs } from "@skein/shared/crdt/op/expiry.ts";
@@ -125,7 +126,8 @@ async function operationsOf(
   };
   const { attached, missing } = await filesOf(message, keep);
   const name = namesAuthors && message.author !== "" ? `${message.author}:` : "";
-  const text = movedNotes(message.text, notes);
+  const moved = movedNotes(message.text, notes);
+  const text = message.poll === true && name === "" ? withPollFooter(moved) : moved;
   const body = [...(text === "" ? [] : [text]), ...missing].join("\n");
   const standsIn = body === "" && name === "";
   const names = namesOf(attached);

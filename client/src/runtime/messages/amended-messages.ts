@@ -21,7 +21,7 @@ export async function amendedMessages(
   const { device, tag } = core;
   const all = await device.models.amendments(tag, channel, first.lamport, last.lamport);
   const byTime = Map.groupBy<number, Delivered<Amendment>>(all, amendedAt);
-  const authors = authorsIn(core);
+  const authors = authorsIn(core, channel);
   const nowMs = device.env.clock.now();
   return messages
     .filter((message) => !core.rules.isRefused(channel, message))

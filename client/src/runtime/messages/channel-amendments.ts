@@ -13,7 +13,7 @@ import {
 } from "@skein/shared/chat/file.ts";
 import { type OrderKey, orderKey } from "@skein/shared/chat/order-key.ts";
 import { covers } from "@skein/shared/clock/version-vector.ts";
-import { type Delivered, keyOfId, type Stamp } from "@skein/shared/crdt/crdt.ts";
+import { compareStamps, type Delivered, keyOfId, type Stamp } from "@skein/shared/crdt/crdt.ts";
 import {
   AmendedMessage,
   amendedAt,
@@ -33,8 +33,9 @@ import type { SpaceCore } from "../core/space-core.ts";
 /**
  * Branches of a log are whose the log is. Who turns out to have been no member is an author all the same: what they
  * said stays, and so does that they edited or deleted it.
+ * @param channel needed to read messages' texts, which depend on the channel's restrictions.
  */
-export const authorsIn = (core: SpaceCore): Authors => ({
+export const authorsIn = (core: SpaceCore, channel?: DocumentId): Authors => ({
   memberOf: (log) => {
     const signer = core.signerOf(log);
     return core.memberOf(signer) ?? core.membership.get().strangers.get(signer);
@@ -44,6 +45,7 @@ export const authorsIn = (core: SpaceCore): Authors => ({
     core.preview?.miss();
     return core.rules.isByOwner(operation);
   },
+  isRefused: (operation) => channel !== undefined && core.rules.isRefused(channel, operation),
 });
 
 /** Where a message is, as amendments name it. */
@@ -70,8 +72,7 @@ export class ChannelAmendments {
   readonly #answers = new Map<string, MessageAnswers>();
   readonly #pins = new Map<string, Delivered<Amendment>>();
   readonly #authors: Authors;
-  #pinned: readonly Stamp[] = [];
-  #pinnedNames: ReadonlySet<string> = new Set();
+  #folded: FoldedPins | undefined;
   /** Messages that were looked for by name; undefined for those that are not here. */
   readonly #named = new Map<string, Message | undefined>();
   /** Names that are being looked for the first time. */
@@ -79,18 +80,25 @@ export class ChannelAmendments {
 
   constructor(core: SpaceCore, channel: DocumentId) {
     this.#core = core;
-    this.#authors = authorsIn(core);
+    this.#authors = authorsIn(core, channel);
     this.#channel = channel;
   }
 
   /** The newest pin first, and `pinsShownMax` at most. */
   get pinned(): readonly Stamp[] {
-    return this.#pinned;
+    return this.#foldPins().pinned;
   }
 
   isPinned(message: Message): boolean {
-    if (this.#pinned.length === 0) return false;
-    return this.#pinnedNames.has(nameOfStamp(this.stampOf(message)));
+    if (this.#pins.size === 0) return false;
+    return this.#foldPins().names.has(nameOfStamp(this.stampOf(message)));
+  }
+
+  /** The user's last pin or unpin of the message, if it was refused and would have changed something. */
+  refusedPin(message: Message): "pin" | "unpin" | undefined {
+    if (this.#pins.size === 0) return undefined;
+    const kind = this.#foldPins().refused.get(nameOfStamp(this.stampOf(message)));
+    return (kind === "pin") === this.isPinned(message) ? undefined : kind;
   }
 
   isRefused(message: Stamp): boolean {
@@ -109,7 +117,8 @@ export class ChannelAmendments {
 
   /** Of a message that was read: how many answer it, wherever they stand. */
   answersTo(message: Stamp): number {
-    return this.#answers.get(nameOfStamp(this.stampOf(message)))?.keys.size ?? 0;
+    const replies = this.#answers.get(nameOfStamp(this.stampOf(message)))?.replies.values() ?? [];
+    return [...replies].filter((reply) => !this.isRefused(reply)).length;
   }
 
   /** In the order of the message; the same list each time. */
@@ -170,7 +179,7 @@ export class ChannelAmendments {
     }
     this.#addAnswers(amendments.flatMap((amendment) => answerIn(amendment) ?? []));
     if (!news) return false;
-    if (this.#pins.size !== pins) this.#foldPins();
+    if (this.#pins.size !== pins) this.#folded = undefined;
     this.#changed();
     return true;
   }
@@ -244,7 +253,7 @@ export class ChannelAmendments {
    * @param shown stand side by side in the channel.
    */
   keep(shown: readonly Message[], needed: readonly Stamp[]): void {
-    const kept = new Set([...this.#quotedBy(shown), ...this.#pinned, ...needed].map(nameOfStamp));
+    const kept = new Set([...this.#quotedBy(shown), ...this.pinned, ...needed].map(nameOfStamp));
     for (const name of this.#named.keys()) if (!kept.has(name)) this.#named.delete(name);
     const [first = 0, last = Infinity] = [shown[0]?.lamport, shown.at(-1)?.lamport];
     const named = new Set([...this.#named.values()].map((message) => message?.lamport));
@@ -265,7 +274,7 @@ export class ChannelAmendments {
 
   /** The pinned messages that were not looked for yet. */
   get unsoughtPins(): readonly Stamp[] {
-    return this.#pinned.filter((stamp) => !this.#named.has(nameOfStamp(stamp)));
+    return this.pinned.filter((stamp) => !this.#named.has(nameOfStamp(stamp)));
   }
 
   /**
@@ -301,15 +310,15 @@ export class ChannelAmendments {
     const isNameOf = (name: string) => name.startsWith(`${replica}:${seq}:`);
     this.reads.remove({ replica, seq });
     for (const name of this.#files.keys()) if (isNameOf(name)) this.#files.delete(name);
-    for (const { keys } of this.#answers.values()) {
-      for (const name of keys) if (isNameOf(name)) keys.delete(name);
+    for (const { replies } of this.#answers.values()) {
+      for (const name of replies.keys()) if (isNameOf(name)) replies.delete(name);
     }
     for (const held of [this.#pins, ...this.#byTime.values()]) {
       for (const [name, amendment] of held) if (isOf(amendment)) held.delete(name);
     }
     for (const [name, message] of this.#named)
       if (message && isOf(message)) this.#named.delete(name);
-    this.#foldPins();
+    this.#folded = undefined;
     this.#changed();
   }
 
@@ -321,7 +330,7 @@ export class ChannelAmendments {
     this.#answers.clear();
     this.#pins.clear();
     this.#named.clear();
-    this.#foldPins();
+    this.#folded = undefined;
     this.#changed();
   }
 
@@ -362,25 +371,47 @@ export class ChannelAmendments {
 
   #addAnswers(answers: readonly AnswerRow[]): void {
     let news = false;
-    for (const { id, answered } of answers) {
+    for (const { id, lamport, answered } of answers) {
       const name = nameOfStamp(answered);
-      const held = this.#answers.get(name) ?? { lamport: answered.lamport, keys: new Set() };
-      news ||= !held.keys.has(keyOfId(id));
-      held.keys.add(keyOfId(id));
+      const held = this.#answers.get(name) ?? { lamport: answered.lamport, replies: new Map() };
+      news ||= !held.replies.has(keyOfId(id));
+      held.replies.set(keyOfId(id), { id, lamport });
       this.#answers.set(name, held);
     }
     if (news) this.#changed();
   }
 
-  #foldPins(): void {
-    const pinned = pinnedIn([...this.#pins.values()]);
-    this.#pinned = pinned.slice(0, pinsShownMax);
-    this.#pinnedNames = new Set(pinned.map(nameOfStamp));
+  #foldPins(): FoldedPins {
+    const { rules, membership, me } = this.#core;
+    const [version, members] = [rules.version.get(), membership.get()];
+    if (this.#folded?.version === version && this.#folded.members === members) return this.#folded;
+    const all = [...this.#pins.values()].sort(compareStamps);
+    const pinned = pinnedIn(all.filter((each) => !this.isRefused(each)));
+    const refused = new Map<string, "pin" | "unpin">();
+    for (const each of all) {
+      const { op } = each;
+      if (op.kind !== "pin" && op.kind !== "unpin") continue;
+      if (!this.isRefused(each)) refused.delete(nameOfStamp(op.message));
+      else if (this.#authors.memberOf(each.id.replica) === me)
+        refused.set(nameOfStamp(op.message), op.kind);
+    }
+    const names = new Set(pinned.map(nameOfStamp));
+    this.#folded = { version, members, pinned: pinned.slice(0, pinsShownMax), names, refused };
+    return this.#folded;
   }
 
   #changed(): void {
     this.version.set(this.version.get() + 1);
   }
+}
+
+interface FoldedPins {
+  /** The channel rules and the membership that it was computed from. */
+  readonly version: number;
+  readonly members: unknown;
+  readonly pinned: readonly Stamp[];
+  readonly names: ReadonlySet<string>;
+  readonly refused: ReadonlyMap<string, "pin" | "unpin">;
 }
 
 interface MessageFiles {
@@ -390,7 +421,7 @@ interface MessageFiles {
 
 interface MessageAnswers {
   readonly lamport: number;
-  readonly keys: Set<string>;
+  readonly replies: Map<string, Stamp>;
 }
 
 const noFiles: readonly FileOperation[] = [];

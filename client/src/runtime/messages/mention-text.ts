@@ -1,4 +1,5 @@
 /** Binds and resolves the mentions of a message against the members of its space. */
+import { type Poll, pollOf, withoutPollFooter } from "@skein/shared/chat/poll.ts";
 import {
   bindMentions,
   editableText,
@@ -22,7 +23,17 @@ export function textToStore(core: SpaceCore, typed: string): string {
   });
 }
 
-export const textToShow = (core: SpaceCore, stored: string): MentionedText =>
+/** With current names, and without the parts that are meant for older versions. */
+export function textToShow(
+  core: SpaceCore,
+  stored: string,
+): MentionedText & { readonly poll?: Poll } {
+  const named = withCurrentNames(core, stored);
+  const poll = pollOf(named.text);
+  return { ...named, text: withoutPollFooter(named.text), ...(poll && { poll }) };
+}
+
+const withCurrentNames = (core: SpaceCore, stored: string): MentionedText =>
   resolveMentions(stored, (prefix) => {
     // In the order of joining, so a later member with the same prefix gains nothing.
     for (const id of (core.preview?.outline?.names ?? core.membership.get().members).keys()) {

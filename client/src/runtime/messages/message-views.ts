@@ -4,14 +4,14 @@
  */
 import { compareStamps, keyOfId, type Stamp } from "@skein/shared/crdt/crdt.ts";
 import { type FileOperation, wordsSaid } from "@skein/shared/chat/file.ts";
-import { countedReactions } from "@skein/shared/chat/poll.ts";
+import { countedReactions, isVote, pollOf } from "@skein/shared/chat/poll.ts";
 import type { MemberId } from "@skein/shared/id/id.ts";
 import type { AmendedMessage } from "@skein/shared/crdt/op/amendment.ts";
 import type { Message as StoredMessage } from "@skein/shared/crdt/op/channel.ts";
 import { expiresAtMs, ownExpiresAtMs } from "@skein/shared/crdt/op/expiry.ts";
 import type { KeptMessage } from "@skein/shared/device/message-rows.ts";
 import { plainName } from "../../model/files/file-words.ts";
-import type { Message, Quote } from "../api/chat.ts";
+import type { Message, Quote, Reaction } from "../api/chat.ts";
 import { authorsIn, type ChannelAmendments } from "./channel-amendments.ts";
 import { type Observable, sameValue } from "../../platform/observable.ts";
 import { shownMs } from "../core/shown-ms.ts";
@@ -128,7 +128,12 @@ export class MessageViews {
     }
     const { versions, message } = amended;
     const files = this.#amendments.filesOf(message);
+    const refusedEdit =
+      core.memberOf(message.id.replica) === core.me ? amended.refusedEdit : undefined;
+    const refusedPin = this.#amendments.refusedPin(message);
     return {
+      ...(refusedEdit !== undefined && { refusedEdit: textToShow(core, refusedEdit).text }),
+      ...(refusedPin !== undefined && { refusedPin }),
       isDeleted,
       earlier: versions
         .slice(0, -1)
@@ -137,16 +142,24 @@ export class MessageViews {
           text: textToShow(core, version.text).text,
           timeMs: shownMs(version.timeMs),
         })),
-      reactions: countedReactions(amended, authorsIn(core)).map(({ emoji, members }) => ({
-        emoji,
-        names: members.map((member) => core.nameOf(member) || "somebody"),
-        isMine: members.includes(core.me),
-      })),
+      reactions: this.#reactions(amended),
       answers,
       answered: this.#amendments.answersTo(message),
       isPinned: this.#amendments.isPinned(message),
       files,
     };
+  }
+
+  /** Without those of blocked members. Their votes count, so that everyone sees the same result. */
+  #reactions(amended: AmendedMessage): Reaction[] {
+    const core = this.#core;
+    return countedReactions(amended, authorsIn(core)).flatMap(({ emoji, members }) => {
+      const shown = isVote(pollOf(amended.versions.at(-1)?.text ?? ""), emoji)
+        ? members
+        : members.filter((member) => !core.rules.isBlocked(member));
+      const names = shown.map((member) => core.nameOf(member) || "somebody");
+      return names.length === 0 ? [] : { emoji, names, isMine: shown.includes(core.me) };
+    });
   }
 
   /** Every row of a window is asked for whenever a message or a receipt comes: most are not looked at anew. */

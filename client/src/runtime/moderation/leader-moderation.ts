@@ -1,4 +1,4 @@
-/** Completes moderation that had to wait for sync, for updated devices or for a role change. */
+/** Completes deletions that had to wait for sync, for updated devices or for a role change. */
 import { amendmentOf } from "@skein/shared/chat/amendment.ts";
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
 import { readReviews } from "@skein/shared/device/erasure-queue.ts";
@@ -64,10 +64,6 @@ export class LeaderModeration implements LeaderService {
 
   async #complete(): Promise<boolean> {
     const core = this.#core;
-    for (const channel of core.rules.mayModerate ? core.rules.awaitingCut : []) {
-      const { appendSteps } = await import("./owner-actions.ts");
-      await appendSteps(core, channel, ["cut"]);
-    }
     const reviews = await readReviews(core.device.kv, core.tag);
     this.#hasReviews = reviews.length > 0;
     if (!this.#hasReviews) return true;

@@ -3,8 +3,10 @@ import { encodeAmendment } from "@skein/shared/chat/amendment.ts";
 import { type AnnouncementStep, encodeAnnouncement } from "@skein/shared/chat/announcements.ts";
 import type { AmendedMessage } from "@skein/shared/crdt/op/amendment.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
+import type { SpaceCatalog } from "../catalog/catalog.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { deletionOf } from "../messages/deletion.ts";
+import { baselineOf, reconcile } from "./restricted-channels.ts";
 
 /** An entry holds 256 operations. */
 const deletionsPerEntryMax = 120;
@@ -12,23 +14,29 @@ const appliedMsMax = 10_000;
 
 export async function appendSteps(
   core: SpaceCore,
+  catalog: SpaceCatalog,
   channel: DocumentId,
   steps: readonly AnnouncementStep[],
 ): Promise<void> {
-  const { head } = await core.append(
-    core.documents.settings,
-    () => {
-      const applied = new Map<ReplicaId, number>();
-      for (const [log, seq] of core.vector.get()) {
-        const signer = core.signerOf(log);
-        applied.set(signer, Math.max(seq, applied.get(signer) ?? 0));
-      }
-      return steps.flatMap((step) => encodeAnnouncement(channel, step, applied));
-    },
-    { after: core.membership.get().spokenAt },
-  );
-  await core.untilApplied(head.to, appliedMsMax);
-  await core.rules.readSettings();
+  // Read before the baseline, which must have every change that the cut accepts.
+  const applied = new Map<ReplicaId, number>();
+  for (const [log, seq] of core.vector.get()) {
+    const signer = core.signerOf(log);
+    applied.set(signer, Math.max(seq, applied.get(signer) ?? 0));
+  }
+  const operations = steps.flatMap((step) => encodeAnnouncement(channel, step, applied));
+  if (steps.includes("cut")) operations.push(...(await baselineOf(core, catalog, channel)));
+  await core.rules.append(() => operations);
+}
+
+/** Adds the cuts and baselines that restrictions lack, and reverts refused changes. The device must be in sync. */
+export async function completeRestrictions(core: SpaceCore, catalog: SpaceCatalog): Promise<void> {
+  for (const channel of core.rules.awaitingCut) await appendSteps(core, catalog, channel, ["cut"]);
+  for (const [channel, { hasBaseline }] of core.rules.restricted) {
+    const baseline = hasBaseline ? [] : await baselineOf(core, catalog, channel);
+    if (baseline.length > 0) await core.rules.append(() => baseline);
+    await reconcile(core, catalog, channel);
+  }
 }
 
 export async function appendDeletions(

@@ -5,17 +5,24 @@ import { AmendedMessage } from "@skein/shared/crdt/op/amendment.ts";
 import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
 import { blockKey, blockValue } from "../../model/settings/blocking.ts";
 import type { Moderation } from "../api/moderation.ts";
+import type { SpaceCatalog } from "../catalog/catalog.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { SpaceRecords } from "../core/space-records.ts";
 import { authorsIn } from "../messages/channel-amendments.ts";
 import { allSupportModeration } from "../messages/deletion.ts";
 import type { Settings } from "../unread/unread-flags.ts";
 import { appendDeletions, appendSteps } from "./owner-actions.ts";
+import { reconcile, refusedChanges } from "./restricted-channels.ts";
 
 const pageMessages = 500;
 
-export const moderationOf = (core: SpaceCore, settings: Settings): Moderation => ({
-  setAnnouncementOnly: (channel, isOn) => setAnnouncementOnly(core, channel, isOn),
+export const moderationOf = (
+  core: SpaceCore,
+  catalog: SpaceCatalog,
+  settings: Settings,
+): Moderation => ({
+  setAnnouncementOnly: (channel, isOn) => setAnnouncementOnly(core, catalog, channel, isOn),
+  refusedChanges: (channel) => refusedChanges(core, catalog, channel),
   deleteMessagesOf: (member) => deleteMessagesOf(core, member),
   async setBlocked(member, isBlocked) {
     if (member === core.me) throw new RangeError("You cannot block yourself.");
@@ -33,6 +40,7 @@ async function requireOwner(core: SpaceCore): Promise<void> {
 
 async function setAnnouncementOnly(
   core: SpaceCore,
+  catalog: SpaceCatalog,
   channel: DocumentId,
   isOn: boolean,
 ): Promise<void> {
@@ -40,7 +48,8 @@ async function setAnnouncementOnly(
   if (isOn === core.rules.isAnnouncementOnly(channel)) return;
   // A device that is behind would cut off messages that others have read. The leader adds the cut later.
   const cut = core.catchUp.isInSync.get() ? (["cut"] as const) : [];
-  await appendSteps(core, channel, isOn ? ["restrict", ...cut] : ["open"]);
+  if (!isOn) await reconcile(core, catalog, channel);
+  await appendSteps(core, catalog, channel, isOn ? ["restrict", ...cut] : ["open"]);
   if (allSupportModeration(core)) return;
   const notice = draftPost(
     isOn

@@ -6,6 +6,7 @@ import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { decode } from "@skein/shared/bytes/reader.ts";
 import { amendmentOf, isAmendment } from "@skein/shared/chat/amendment.ts";
 import { fileKind, fileOf } from "@skein/shared/chat/file.ts";
+import { withoutPollFooter } from "@skein/shared/chat/poll.ts";
 import { postKind, postOf } from "@skein/shared/chat/post.ts";
 import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
 import { canBeTakenBack, readUnhanded, type Unhanded } from "@skein/shared/device/hollowing.ts";
@@ -259,7 +260,7 @@ function timeIn({ kind, payload }: RawOperation): number | undefined {
 }
 
 const firstWords = (text: string): string =>
-  plainWords(text.slice(0, readUnitsMax)).slice(0, labelUnitsMax).toWellFormed();
+  plainWords(withoutPollFooter(text).slice(0, readUnitsMax)).slice(0, labelUnitsMax).toWellFormed();
 
 /** What an amendment says; nothing of those that only point at a message. */
 function wordsOf(op: Amendment | undefined): string {

@@ -6,6 +6,7 @@
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { type OrderKey, orderKey, timeKey } from "@skein/shared/chat/order-key.ts";
 import { splitTrailer } from "@skein/shared/chat/mention-trailer.ts";
+import { withoutPollFooter } from "@skein/shared/chat/poll.ts";
 import { keyOfId } from "@skein/shared/crdt/crdt.ts";
 import type { AmendedMessage } from "@skein/shared/crdt/op/amendment.ts";
 import type { Message } from "@skein/shared/crdt/op/channel.ts";
@@ -219,7 +220,7 @@ export class ChannelWords {
         const { id, lamport, timeMs } = each.message;
         const names = filesByMessage.get(keyOfId(id))?.map(({ file }) => file.name);
         // A mention is found by the name as written, and by the member's name now.
-        const { text: written } = splitTrailer(textOf(each));
+        const written = withoutPollFooter(splitTrailer(textOf(each)).text);
         const { text: shown } = textToShow(this.#core, textOf(each));
         const text = shown === written ? written : `${written}\n${shown}`;
         return { id, lamport, atMs: shownMs(timeMs), text, files: names?.join(" ") };

@@ -11,6 +11,7 @@
  *  5. Only the person who wrote a message edits or deletes it, from any device; and only who reacted
  *     takes that back. An owner of the space may delete it too. What others try does nothing.
  *  6. Anybody pins and unpins. Of both at the same time the newest stamp counts.
+ *  7. In an announcement channel, edits and pins that the restriction refuses have no effect.
  */
 import type { MemberId, ReplicaId } from "../../id/id.ts";
 import { compareStamps, type Delivered, keyOfId, type OpId, type Stamp } from "../crdt.ts";
@@ -60,6 +61,8 @@ export interface Authors {
   signerOf(log: ReplicaId): ReplicaId;
   /** Whether an owner of the space wrote the operation. Without it, only authors delete. */
   isByOwner?(operation: Stamp): boolean;
+  /** Whether the message's channel refuses the operation. Rule 7. */
+  isRefused?(operation: Stamp): boolean;
 }
 
 /** One text of a message. */
@@ -141,9 +144,18 @@ export class AmendedMessage {
     const versions: Version[] = [{ text, timeMs }];
     for (const each of this.amendments) {
       if (each.op.kind !== "edit" || !this.mayChange(each)) continue;
+      if (this.#authors.isRefused?.(each) === true) continue;
       versions.push({ text: each.op.text, timeMs: each.op.timeMs });
     }
     return versions;
+  }
+
+  /** The text of its author's last edit, if that was refused. Rule 7. */
+  get refusedEdit(): string | undefined {
+    const last = this.amendments.findLast(
+      (each) => each.op.kind === "edit" && this.mayChange(each),
+    );
+    return last?.op.kind === "edit" && this.#authors.isRefused?.(last) ? last.op.text : undefined;
   }
 
   /** By which its author said it otherwise, or deleted it. */

@@ -1,0 +1,66 @@
+/** Shows the draft and the unfinished edit of a channel in which the user can no longer post. */
+import { type ReactNode, useEffect } from "react";
+import type { Draft, OpenChannel } from "../../runtime/api/chat.ts";
+import { attempt } from "../../ui/attempt.ts";
+import { Button } from "../../ui/button.tsx";
+import { copyText } from "../../ui/clipboard.ts";
+import { tell } from "../../ui/notices.tsx";
+import { useObservable } from "../../ui/observable.ts";
+import { useSpace } from "../common/app-context.ts";
+import { ChosenList } from "../files/chosen-list.tsx";
+import { chosenIn, followChosen, unreadableWords } from "./choosing.ts";
+import "./held-draft.css";
+
+export function HeldDraft({ channel }: { readonly channel: OpenChannel }): ReactNode {
+  const space = useSpace();
+  const { text, answers, edit } = useObservable(channel.draft);
+  const files = useObservable(chosenIn(channel.id));
+  useEffect(() => {
+    attempt(followChosen(space, channel.id), unreadableWords);
+  }, [space, channel]);
+  const discard = (cleared: Partial<Draft>, before: Partial<Draft>): void => {
+    channel.changeDraft(cleared);
+    tell("Discarded.", { label: "Undo", run: () => channel.changeDraft(before) });
+  };
+  return (
+    <div className="held-drafts">
+      <HeldText
+        label="Unsent draft"
+        text={text}
+        onDiscard={() => discard({ text: "", answers: undefined }, { text, answers })}
+      />
+      <HeldText
+        label="Unsaved edit"
+        text={edit?.text ?? ""}
+        onDiscard={() => discard({ edit: undefined }, { edit })}
+      />
+      {files && <ChosenList chosen={files} isEditing={false} onRemoved={() => {}} />}
+    </div>
+  );
+}
+
+interface HeldTextProps {
+  readonly label: string;
+  readonly text: string;
+  readonly onDiscard: () => void;
+}
+
+function HeldText({ label, text, onDiscard }: HeldTextProps): ReactNode {
+  if (text.trim() === "") return null;
+  const copy = async (): Promise<void> =>
+    tell((await copyText(text)) ? "Copied." : "The text could not be copied.");
+  return (
+    <section className="held-draft" aria-label={label}>
+      <label>
+        {label}
+        <textarea readOnly dir="auto" rows={3} value={text} />
+      </label>
+      <Button size="small" onPress={() => void copy()}>
+        Copy
+      </Button>
+      <Button size="small" onPress={onDiscard}>
+        Discard
+      </Button>
+    </section>
+  );
+}

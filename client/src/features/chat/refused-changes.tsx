@@ -1,0 +1,65 @@
+/** Tells an editor which of their changes to a channel came too late for its restriction. */
+import { type ReactNode, useEffect, useMemo, useState } from "react";
+import { namesInWords } from "../../model/text/list-words.ts";
+import type { ChannelRow } from "../../runtime/api/chat.ts";
+import { type RefusedChange, requireModeration } from "../../runtime/api/moderation.ts";
+import { attempt } from "../../ui/attempt.ts";
+import { Button } from "../../ui/button.tsx";
+import { useObservable } from "../../ui/observable.ts";
+import { useApp, useSpace } from "../common/app-context.ts";
+
+const settingKey = (space: string, channel: string): string => `refused/${space}/${channel}`;
+
+export function RefusedChanges({ channel }: { readonly channel: ChannelRow }): ReactNode {
+  const app = useApp();
+  const space = useSpace();
+  const { id, name, topic, archived, pinned, stays } = channel;
+  const dismissed =
+    useObservable(useMemo(() => app.setting(settingKey(space.tag, id)), [app, space, id])) ?? "";
+  const [changes, setChanges] = useState<readonly RefusedChange[]>([]);
+  // A refusal changes one of these back.
+  const shown = JSON.stringify([name, topic, archived, pinned, stays]);
+  useEffect(() => {
+    let isCurrent = true;
+    const read = async (): Promise<void> => {
+      const found = await (await requireModeration(space)).refusedChanges(id);
+      if (isCurrent) setChanges(found);
+    };
+    attempt(read(), "Your changes to this channel could not be checked.");
+    return () => {
+      isCurrent = false;
+    };
+  }, [space, id, shown]);
+  const unseen = changes.filter(({ key }) => !dismissed.split(" ").includes(key));
+  if (unseen.length === 0) return null;
+  const dismiss = (): void => {
+    const keys = changes.map(({ key }) => key).join(" ");
+    attempt(app.setSetting(settingKey(space.tag, id), `1 ${keys}`), "That could not be saved.");
+  };
+  return (
+    <div className="channel-archived">
+      <p role="alert">
+        An owner made this channel announcement-only, so this was not applied:{" "}
+        <bdi>{namesInWords(unseen.map(describe), Infinity)}</bdi>.
+      </p>
+      <Button size="small" onPress={dismiss}>
+        Dismiss
+      </Button>
+    </div>
+  );
+}
+
+function describe({ field, value }: RefusedChange): string {
+  switch (field) {
+    case "name":
+    case "topic":
+      return value === "" ? `removing the ${field}` : `your ${field} “${value}”`;
+    case "archived":
+      return value === "" ? "restoring it" : "archiving it";
+    case "pinned":
+    case "order":
+      return "moving it in the list";
+    case "stays":
+      return "your setting for disappearing messages";
+  }
+}

@@ -1,0 +1,38 @@
+/** Separates the votes on a poll from its other reactions. */
+import { isVote, type Poll } from "@skein/shared/chat/poll.ts";
+import { bareEmoji } from "@skein/shared/crdt/op/amendment.ts";
+import { counted } from "../text/list-words.ts";
+
+interface Reaction {
+  readonly emoji: string;
+  readonly names: readonly string[];
+  readonly isMine: boolean;
+}
+
+interface Polled {
+  readonly text: string;
+  readonly poll?: Poll;
+  readonly reactions: readonly Reaction[];
+}
+
+/** Each option with its voters. */
+export const pollResults = ({
+  poll,
+  reactions,
+}: Polled): (Reaction & { readonly text: string })[] =>
+  (poll?.options ?? []).map((option) => {
+    const votes = reactions.find(({ emoji }) => bareEmoji(emoji) === bareEmoji(option.emoji));
+    return { ...option, names: votes?.names ?? [], isMine: votes?.isMine === true };
+  });
+
+export const reactionsBesideVotes = ({ poll, reactions }: Polled): readonly Reaction[] =>
+  reactions.filter(({ emoji }) => !isVote(poll, emoji));
+
+/** A message's text. For a poll, a record of its results so far. */
+export function textWithResults(message: Polled): string {
+  if (message.poll === undefined) return message.text;
+  const results = pollResults(message).map(
+    ({ emoji, text, names }) => `${emoji} ${text} (${counted(names.length, "vote")})`,
+  );
+  return [message.text.slice(0, message.text.indexOf("\n")), ...results].join("\n");
+}

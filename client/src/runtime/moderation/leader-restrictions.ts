@@ -1,0 +1,39 @@
+/** Completes and upholds the restrictions of announcement channels, on an owner's leading tab. */
+import type { SpaceCatalog } from "../catalog/catalog.ts";
+import { trackTask } from "../core/pending-work.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import { RetryingTask } from "../push/retrying-task.ts";
+
+export class LeaderRestrictions {
+  readonly #task: RetryingTask;
+  readonly #undo: readonly (() => void)[];
+  #isLeading = false;
+
+  constructor(core: SpaceCore, catalog: SpaceCatalog) {
+    const { rules, catchUp } = core;
+    const isDue = (): boolean =>
+      this.#isLeading && rules.restricted.size > 0 && rules.mayModerate && catchUp.isInSync.get();
+    this.#task = new RetryingTask(async () => {
+      if (!isDue()) return true;
+      const { completeRestrictions } = await import("./owner-actions.ts");
+      await completeRestrictions(core, catalog);
+      return true;
+    });
+    trackTask(core.device, "announcement channels", this.#task);
+    const request = (): void => {
+      if (isDue()) this.#task.request();
+    };
+    const sources = [catchUp.isInSync, rules.version, core.membership, catalog.changed];
+    this.#undo = [...sources.map((each) => each.subscribe(request)), core.onFilled.on(request)];
+  }
+
+  lead(isLeading: boolean): void {
+    this.#isLeading = isLeading;
+    if (isLeading) this.#task.request();
+  }
+
+  close(): void {
+    this.#task.close();
+    for (const undo of this.#undo) undo();
+  }
+}

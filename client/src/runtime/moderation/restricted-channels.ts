@@ -1,0 +1,65 @@
+/** Keeps the catalog and the owners' record of announcement channels in agreement. */
+import { encodeChannelFields, type Restriction } from "@skein/shared/chat/announcements.ts";
+import { keyOfId, type RawOperation } from "@skein/shared/crdt/crdt.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import { type ChannelFields, fieldsOf } from "@skein/shared/space/channel-fields.ts";
+import type { RefusedChange } from "../api/moderation.ts";
+import type { SpaceCatalog } from "../catalog/catalog.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+
+/** The fields that a restriction starts with. Empty while the catalog is still being downloaded. */
+export async function baselineOf(
+  core: SpaceCore,
+  catalog: SpaceCatalog,
+  channel: DocumentId,
+): Promise<RawOperation[]> {
+  const pending = await core.device.models.pending(core.tag);
+  if (pending.some(({ document }) => document === core.documents.catalog)) return [];
+  const stored = await catalog.storedChannel(channel);
+  return [encodeChannelFields(channel, stored ? fieldsOf(stored) : {}, "baseline")];
+}
+
+/**
+ * Records the changes of owners who run an older version or had not heard of the restriction. Then reverts all
+ * others in the catalog, which is what older versions show and what applies once the restriction ends.
+ */
+export async function reconcile(
+  core: SpaceCore,
+  catalog: SpaceCatalog,
+  channel: DocumentId,
+): Promise<void> {
+  const { rules } = core;
+  const inEffect = (): Restriction | undefined => rules.restricted.get(channel);
+  if (inEffect()?.hasBaseline !== true) return;
+  await catalog.catchUp();
+  if (!catalog.isOverridden(channel)) return;
+  const writes = await catalog.channelWrites(
+    channel,
+    (stamp) => rules.isBeyondCut(channel, stamp) && rules.isByOwner(stamp),
+  );
+  const unrecorded = writes.flatMap(({ field, value, lamport }) => {
+    const known = inEffect()?.fields?.get(field);
+    return known === undefined || lamport <= known.lamport || value === known.value
+      ? []
+      : encodeChannelFields(channel, { [field]: value }, lamport);
+  });
+  if (unrecorded.length > 0) await rules.append(() => unrecorded);
+  await catalog.restoreChannel(channel);
+}
+
+export async function refusedChanges(
+  core: SpaceCore,
+  catalog: SpaceCatalog,
+  channel: DocumentId,
+): Promise<readonly RefusedChange[]> {
+  await core.ready;
+  const writes = await catalog.channelWrites(
+    channel,
+    (stamp) => core.memberOf(stamp.id.replica) === core.me && core.rules.isRefused(channel, stamp),
+  );
+  const shown = catalog.shownChannel(channel);
+  const current: ChannelFields = shown ? fieldsOf(shown) : {};
+  return writes
+    .filter(({ field, value }) => value !== current[field])
+    .map(({ id, field, value }) => ({ key: keyOfId(id), field, value }));
+}
