@@ -1,8 +1,6 @@
 /** Saves that race with the sync's own writes, and saves from editors that have not reloaded. */
 import fs from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
-import { closestBase, withEarlier } from "@skein/client/headless/sync/bases.ts";
-import type { Earlier } from "@skein/client/headless/sync/records.ts";
 import { KvFailure } from "@skein/shared/device/kv.ts";
 import { afterEach, expect, it, vi } from "vitest";
 import { syncedFolder } from "../support/synced-folder.ts";
@@ -96,12 +94,17 @@ it("merges a write to a file that was opened before it was replaced, then remove
   await sync();
   now.mockRestore();
   fs.writeSync(descriptor, "\nmine\n");
-  fs.closeSync(descriptor);
   await sync();
   await expectBoth("_one_ two theirs\n\nthree four\n\nmine\n");
-  vi.spyOn(Date, "now").mockReturnValue(Date.now() + 2_000);
+  const later = vi.spyOn(Date, "now").mockReturnValue(Date.now() + 2_000);
   expect(await sync()).toEqual([]);
-  expect(fs.readdirSync(at(".skein")).sort()).toEqual([".gitignore", "owner"]);
+  fs.writeSync(descriptor, "\nafter a pause\n");
+  fs.closeSync(descriptor);
+  await sync();
+  await expectBoth("_one_ two theirs\n\nthree four\n\nmine\n\nafter a pause\n");
+  later.mockReturnValue(Date.now() + 2_000);
+  expect(await sync()).toEqual([]);
+  expect(fs.readdirSync(at(".skein")).sort()).toEqual([".gitignore", "folder.json", "owner"]);
 });
 
 it("deletes nothing if a line is appended, or the old text put back, while the file is aside", async () => {
@@ -204,7 +207,7 @@ it.for([
   expect(files()).toEqual({ [path]: "a" });
 });
 
-it("merges outdated saves against their own version, and deletes on a save that does nothing else", async () => {
+it("merges outdated saves against their own version, and deletes only text that a save has had", async () => {
   const { sync, write, read, arrive, expectBoth } = await withNote();
   await arrive("seen");
   await sync();
@@ -220,56 +223,51 @@ it("merges outdated saves against their own version, and deletes on a save that 
     expect(report).toContain("keep changes that the save lacked: A.md");
   }
   write("A.md", buffer);
+  expect(await sync()).toEqual(["keep changes that the save lacked: A.md", "update file: A.md"]);
+  await expectBoth(buffer.replace("two", "two a b"));
+  write("A.md", read("A.md"));
+  expect(await sync()).toEqual([]);
+  write("A.md", buffer);
   expect(await sync()).toContain("keep overwritten text: .trash/overwritten/A.md");
   await expectBoth(buffer);
 });
 
-it("replaces a word that has just arrived, unless the save came too soon to have seen it", async () => {
-  const { sync, at, write, read, arrive, expectBoth } = await withNote();
-  await arrive("galss");
-  await sync();
-  const buffer = read("A.md").replace("galss", "glass");
-  write("A.md", buffer);
-  await sync();
-  await expectBoth(buffer);
-
+it("keeps both words if a save has another in place of one that has just arrived", async () => {
+  const { sync, write, read, arrive } = await withNote();
+  const buffer = read("A.md");
   await arrive("theirs");
-  const instant = new Date();
-  const now = vi.spyOn(Date, "now").mockReturnValue(instant.getTime());
   await sync();
-  now.mockRestore();
   write("A.md", buffer.replace("two", "two mine"));
-  fs.utimesSync(at("A.md"), instant, instant);
   await sync();
-  expect(read("A.md")).toMatch(/two (mine theirs|theirs mine) glass/);
+  expect(read("A.md")).toMatch(/two (mine theirs|theirs mine)\n/);
 });
 
-const version = (text: string) => ({ text, links: new Map(), aliases: [] });
-
-it.for([
-  ["both add a task", "a", "a\n- [ ] call Ben", "a\n- [ ] buy oak", true],
-  ["a one-word task is corrected", "a", "a\n- [ ] galss", "a\n- [ ] glass", false],
-  ["a long task is where a word was added", "a", "a\n- glue", "a\n- ask Ben for oak", true],
-  ["an added word is replaced", "buy wood", "buy ash wood", "buy old elm wood", false],
-  ["two added words are replaced", "meet", "meet on Monday", "meet next week", false],
-  ["the word beside an added one is replaced", "buy oak", "buy oak today", "buy elm", true],
-  ["a line is added below an added word", "a\n", "a theirs\n", "a\n\nmine\n", true],
-  ["one added word differs and one is missing", "a\nb", "a c\nb d", "a mine\nb", true],
-  ["a deleted line is back", "a\nb\nc", "a\nc", "a\nb\nc mine", true],
-  ["a tick is missing", "- [ ] a\nb", "- [x] a\nb", "- [ ] a\nb mine", true],
-  ["a new word is replaced", "buy oak", "buy ash", "buy elm", false],
-  ["one new line of two stays", "a", "a\nb\nc d e", "a mine\nb", false],
-  ["a new line is shortened", "a", "a\nb c d e f g h i j k", "a\nb c d e", false],
-] as const)("chooses the base when %s", ([, old, last, saved, isOutdated]) => {
-  expect(closestBase(saved, version(last), [version(old)]).text).toBe(isOutdated ? old : last);
+it("keeps a member's lines that resemble those of an outdated editor", async () => {
+  const lists = (first: string, second: string) =>
+    `## Ben\n\n- Start\n${first}\n## Ana\n\n- Start\n${second}`;
+  const { sync, write, space, read } = await withNote(lists("", ""));
+  let [theirs, mine] = ["", ""];
+  for (const round of [1, 2, 3]) {
+    const line = `- [ ] Water the plants in bed ${round}`;
+    await space.updateNote("A", (text) => text.replace("\n\n## Ana", `\n${line}\n\n## Ana`));
+    await sync();
+    [theirs, mine] = [`${theirs}${line}\n`, `${mine}${line}1\n`];
+    write("A.md", lists("", mine));
+    await sync();
+    expect(read("A.md").match(/(?:##|Water).*/g)).toEqual(
+      lists(theirs, mine).match(/(?:##|Water).*/g),
+    );
+  }
 });
 
-it("remembers the last save, the newest versions and those that lasted", () => {
-  let earlier: Earlier[] = [];
-  for (let at = 0; at < 100; at++)
-    earlier = withEarlier(earlier, { base: version(`${at}`), atMs: at < 40 ? at : at + 60_000 });
-  expect(earlier).toHaveLength(16);
-  expect(earlier.map(({ base }) => base.text)).toEqual(
-    expect.arrayContaining(["0", "40", "92", "99"]),
-  );
+it("keeps what arrived, and what another program appended, when an outdated editor saves", async () => {
+  const { sync, write, read, arrive, expectBoth } = await withNote();
+  const buffer = read("A.md");
+  await arrive("theirs");
+  await sync();
+  write("A.md", `${read("A.md")}\nappended\n`);
+  await sync();
+  write("A.md", buffer.replace("three", "three mine"));
+  await sync();
+  await expectBoth("_one_ two theirs\n\nthree mine four\n\nappended\n");
 });

@@ -1,24 +1,11 @@
 import * as fs from "node:fs";
 import { join } from "node:path";
-import { closestBase } from "@skein/client/headless/sync/bases.ts";
 import { Disk } from "@skein/client/headless/sync/disk.ts";
 import { draftEdit } from "@skein/client/headless/sync/note-store.ts";
 import { openSkein } from "@skein/client/sdk/index.ts";
 import { runtimeOf, spaceFacade } from "@skein/client/sdk/space.ts";
-import type { DocumentId } from "@skein/shared/id/id.ts";
 import { expect, it, onTestFinished, vi } from "vitest";
-import { deliver, syncedFolder } from "../support/synced-folder.ts";
-
-async function withFiles(files: Record<string, string | Uint8Array>) {
-  const world = await syncedFolder();
-  for (const [path, bytes] of Object.entries(files)) world.write(path, bytes);
-  await world.sync();
-  const note = (title: string) => world.live.tree.get().notes.find((each) => each.title === title);
-  const id = (title: string) => note(title)?.id as DocumentId;
-  const titles = async () => (await world.space.notes()).map(({ title }) => title).sort();
-  const move = (from: string, to: string) => fs.renameSync(world.at(from), world.at(to));
-  return { ...world, note, id, titles, move };
-}
+import { deliver, syncedFolder, withFiles } from "../support/synced-folder.ts";
 
 it("merges both ways, keeps the file's own syntax, and previews without changing anything", async () => {
   const plan =
@@ -229,16 +216,16 @@ it("lets a sent edit beat a trashing that had not seen it, and no other", async 
 
 it("keeps a copy of others' text that a save removes", async () => {
   const { space, sync, write, read } = await withFiles({ "Work/A.md": "one two\n" });
-  for (const line of ["first", "second"]) {
+  for (const line of ["first", "the second line"]) {
     await space.updateNote("A", (text) => `${text}\n${line}\n`);
     await sync();
   }
-  write("Work/A.md", "one two mine\n\nsecond\n");
+  write("Work/A.md", "one two mine\n\nthe second line\n");
   const report = ["keep overwritten text: .trash/overwritten/Work/A.md", "update note: Work/A.md"];
   expect(await sync({ isDryRun: true })).toEqual(report);
   expect(await sync()).toEqual(report);
-  expect(read(".trash/overwritten/Work/A.md")).toBe("one two\n\nfirst\n\nsecond\n");
-  expect(await space.readNote("A")).toBe("one two mine\n\nsecond\n");
+  expect(read(".trash/overwritten/Work/A.md")).toBe("one two\n\nfirst\n\nthe second line\n");
+  expect(await space.readNote("A")).toBe("one two mine\n\nthe second line\n");
 
   await space.updateNote("A", (text) => `${text}\nthird\n`);
   await sync();
@@ -256,12 +243,9 @@ it("keeps a link's label when its line changes, also after the target is trashed
   await live.trashNote(id("B"), true);
   await sync();
   expect(read("A.md")).toBe("x\r\n\r\nread [this](B.md#top)\n");
-  write("A.md", "skip [this](B.md#top)");
-  expect(await sync()).toEqual([
-    "keep overwritten text: .trash/overwritten/A.md",
-    "update note: A.md",
-  ]);
-  expect(await space.readNote("A")).toBe(`skip [this](note:${id("B")}#top)\n`);
+  write("A.md", "read [this](B.md#top) first");
+  expect(await sync()).toEqual(["update note: A.md"]);
+  expect(await space.readNote("A")).toBe(`read [this](note:${id("B")}#top) first\n`);
 });
 
 it("does not restore a note that was made private while its file was edited", async () => {
@@ -358,14 +342,6 @@ it("waits for an editor that truncates the file or moves it aside", async () => 
     });
   expect(await sync().finally(() => spy.mockRestore())).toEqual(["update note: A.md"]);
   expect(await space.readNote("A")).toBe("saved\n");
-});
-
-it("recognises a save from an editor that has not loaded the last change", () => {
-  const version = (text: string) => ({ text, links: new Map(), aliases: [] });
-  const [old, last] = [version("a\n\nb"), version("a theirs\n\nb")];
-  expect(closestBase("a\n\nb mine", last, [old])).toBe(old);
-  expect(closestBase("a theirs\n\nb mine", last, [old])).toBe(last);
-  expect(closestBase(old.text, last, [old])).toBe(last);
 });
 
 it("keeps keys out of the folder, and private notes unless asked", async () => {

@@ -8,6 +8,7 @@ import { openState } from "@skein/client/headless/sync/state.ts";
 import { openSkein, type SkeinSpace } from "@skein/client/sdk/index.ts";
 import { runtimeOf } from "@skein/client/sdk/space.ts";
 import type { Kv } from "@skein/shared/device/kv.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
 import { expect, onTestFinished } from "vitest";
 import { UserCommand } from "./command.ts";
 import { startRelay } from "./relay.ts";
@@ -65,6 +66,8 @@ export async function syncedFolder(role: "editor" | "reader" = "editor") {
     sync: async ({
       isDryRun = false,
       restores = false,
+      adoptsBranch = false,
+      root: folder = root,
       isConfirmed = true,
       wrap = (kv: Kv) => kv,
     } = {}) => {
@@ -73,7 +76,8 @@ export async function syncedFolder(role: "editor" | "reader" = "editor") {
       const report = (...parts: string[]) => void lines.push(parts.join(": "));
       const sync = new FolderSync(wrap(state.open()), {
         space: runtimeOf(joined).space,
-        disk: new Disk(root),
+        disk: new Disk(folder),
+        adoptsBranch,
         isDryRun,
         patienceMs: 30_000,
         signal: new AbortController().signal,
@@ -98,4 +102,15 @@ export async function syncedFolder(role: "editor" | "reader" = "editor") {
       return command;
     },
   };
+}
+
+export async function withFiles(files: Record<string, string | Uint8Array>) {
+  const world = await syncedFolder();
+  for (const [path, bytes] of Object.entries(files)) world.write(path, bytes);
+  await world.sync();
+  const note = (title: string) => world.live.tree.get().notes.find((each) => each.title === title);
+  const id = (title: string) => note(title)?.id as DocumentId;
+  const titles = async () => (await world.space.notes()).map(({ title }) => title).sort();
+  const move = (from: string, to: string) => fs.renameSync(world.at(from), world.at(to));
+  return { ...world, note, id, titles, move };
 }

@@ -152,7 +152,10 @@ function newPath({ attachments, listing, disk }: Context, name: string): string 
     ...listing.blocked,
   ];
   const taken = new Set(paths.filter((path) => /^attachments/iu.test(path)).map(fold));
-  const directory = freePath("", "attachments", "", (path) => taken.has(path));
+  const wanted = freePath("", "attachments", "", (path) => taken.has(path));
+  // Where case is ignored, the file would end up in the existing directory under another path.
+  const existing = [...listing.directories].filter((path) => fold(path) === wanted);
+  const directory = existing.includes(wanted) ? wanted : (existing[0] ?? wanted);
   const isTaken = (path: string): boolean =>
     taken.has(fold(path)) || disk.info(path) !== undefined || listing.directories.has(path);
   const path = freePath(directory, ...splitName(name), isTaken);

@@ -28,7 +28,13 @@ import { fold, freePath, within } from "./paths.ts";
 import { openState } from "./state.ts";
 import { watchFolder } from "./watch.ts";
 
-type SyncFlags = Flags & { once?: true; dryRun?: true; private?: true; restore?: true };
+type SyncFlags = Flags & {
+  once?: true;
+  dryRun?: true;
+  private?: true;
+  restore?: true;
+  adoptBranch?: true;
+};
 
 const watchingPatienceMs = 3_000;
 
@@ -44,6 +50,7 @@ export function syncCommand(args: readonly string[]): Promise<void> {
     .option("--dry-run", "list what would change and exit")
     .option("--private", `include private notes, in "${privateDirectory}"`)
     .option("--restore", "write missing files again instead of trashing their notes")
+    .option("--adopt-branch", "sync the git branch that is checked out from now on")
     .action(async (folder: string, flags: SyncFlags) => {
       const root = checkedRoot(folder, flags.data);
       const listens = !flags.once && !flags.dryRun;
@@ -84,6 +91,7 @@ async function syncSpaces(
   if (watches) for (const name of ["SIGINT", "SIGTERM"]) process.once(name, () => stop.abort());
   const print = (line: string): void => void process.stdout.write(`${printable(line)}\n`);
   const problems = new Map<string, string>();
+  let hasExplained = false;
   const failures: unknown[] = [];
   const fail = (error: unknown): void => {
     failures.push(error);
@@ -100,17 +108,21 @@ async function syncSpaces(
       space,
       disk: new Disk(new Disk(root).resolve(directory)),
       isDryRun: flags.dryRun === true,
+      adoptsBranch: flags.adoptBranch === true,
       patienceMs: watches ? watchingPatienceMs : flags.timeout * 1_000,
       signal: stop.signal,
       write: (task) => life.write(() => inTurn(space, life, task)),
       onChange(action, path) {
         problems.delete(within(directory, path));
         print(`${action}: ${within(directory, path)}`);
+        if (action !== "keep changes that the save lacked" || hasExplained) return;
+        hasExplained = true;
+        print("To delete text that came back, save the file once with it, then delete it again.");
       },
       onProblem(path, message) {
         const whole = within(directory, path);
         if (problems.get(whole) !== message)
-          warn(`Skipped ${whole}: ${message}`, watches ? undefined : 1);
+          warn(path === "." ? message : `Skipped ${whole}: ${message}`, watches ? undefined : 1);
         problems.set(whole, message);
       },
     };

@@ -2,6 +2,7 @@
 import { KvFailure } from "@skein/shared/device/kv.ts";
 import type { LiveSpace } from "../../runtime/compose/space.ts";
 import type { Disk } from "./disk.ts";
+import type { GitGuard } from "./git.ts";
 import type { AttachmentRecord, Listing, NoteRecord } from "./records.ts";
 import type { Table } from "./state.ts";
 
@@ -9,6 +10,8 @@ export interface SyncOptions {
   readonly space: LiveSpace;
   readonly disk: Disk;
   readonly isDryRun: boolean;
+  /** Sync the git branch that is checked out at the start, whichever was synced before. */
+  readonly adoptsBranch?: boolean;
   /** How long a pass waits for attachments that nobody is sending. */
   readonly patienceMs: number;
   /** Ends a pass after its current batch. */
@@ -16,12 +19,14 @@ export interface SyncOptions {
   /** Runs a task that appends to the log. */
   readonly write: (task: () => Promise<unknown>) => Promise<unknown>;
   readonly onChange: (action: string, path: string) => void;
+  /** The path is `.` for the whole folder. */
   readonly onProblem: (path: string, message: string) => void;
 }
 
 export interface Context extends SyncOptions {
   readonly records: Table<NoteRecord>;
   readonly attachments: Table<AttachmentRecord>;
+  readonly git: GitGuard;
   listing: Listing;
 }
 

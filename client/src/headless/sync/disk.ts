@@ -9,8 +9,10 @@ import { folderOf, nameOf } from "../../model/import/vault-map.ts";
 import { SkeinError } from "../../sdk/errors.ts";
 import { markdownBytesMax } from "../../sdk/notes.ts";
 import { decodeFile } from "./encoding.ts";
+import { ignoreFile, ignoring } from "./ignored.ts";
 import { fold, freePath, stepsTo, within } from "./paths.ts";
-import type { FileInfo, Listing } from "./records.ts";
+import type { FileInfo, FolderState, Listing } from "./records.ts";
+import { openForWriting } from "./writers.ts";
 
 export interface TextFile extends FileInfo {
   readonly bytes: Uint8Array;
@@ -25,6 +27,7 @@ const readAttemptsMax = 30;
 /** Never part of the space, even in a copy that has lost its hidden files. */
 export const privateDirectory = "Skein private";
 const ownerPath = ".skein/owner";
+const statePath = ".skein/folder.json";
 
 export const isHidden = (path: string): boolean => /(?:^|\/)\./u.test(path);
 
@@ -34,6 +37,7 @@ export const asideOf = (staged: string): string => staged.replace(/tmp$/u, "old"
 export class Disk {
   readonly root: string;
   readonly #touched = new Set<string>();
+  #writers: { readonly atMs: number; readonly inodes: ReadonlySet<string> } | undefined;
 
   /** @param root without symbolic links. */
   constructor(root: string) {
@@ -47,6 +51,32 @@ export class Disk {
   /** Names the space and device that sync this folder. */
   get owner(): string | undefined {
     return this.info(ownerPath) && fs.readFileSync(this.resolve(ownerPath), "utf8");
+  }
+
+  /** When `owner` was written, or copied here. */
+  get claimedMs(): number {
+    return Number(statOf(this.resolve(ownerPath))?.ctimeMs ?? 0);
+  }
+
+  /** Empty if it is missing or damaged. */
+  get state(): FolderState {
+    try {
+      const { root, git } = JSON.parse(this.#text(statePath)) as FolderState;
+      const isCheckout = typeof git?.head === "string" && typeof git.logBytes === "number";
+      return {
+        root: typeof root === "string" ? root : undefined,
+        git: isCheckout ? git : undefined,
+      };
+    } catch {
+      return {};
+    }
+  }
+
+  async writeState({ root, git }: FolderState): Promise<void> {
+    const text = `${JSON.stringify({ root, git })}\n`;
+    if (text === this.#text(statePath)) return;
+    this.#rename(await this.stage(Buffer.from(text), statePath), statePath);
+    this.flush();
   }
 
   async claim(owner: string): Promise<void> {
@@ -80,6 +110,7 @@ export class Disk {
       files: new Map(),
       directories: new Set(),
       blocked: new Set([privateDirectory]),
+      isIgnored: ignoring(this.#text(ignoreFile)),
     };
     const queue = this.exists ? [""] : [];
     for (const directory of queue) {
@@ -89,13 +120,20 @@ export class Disk {
           listing.blocked.add(directory);
           continue;
         }
-        for (const name of names.filter((each) => !isHidden(each))) {
+        for (const name of names) {
+          // Up to macOS 13, iCloud leaves this placeholder for a file that it has offloaded.
+          const offloaded = /^\.(.+)\.icloud$/su.exec(name)?.[1];
+          if (offloaded && !names.includes(offloaded))
+            listing.blocked.add(within(directory, offloaded));
           const path = within(directory, name);
-          if (fold(path) === fold(privateDirectory)) continue;
+          if (isHidden(name) || fold(path) === fold(privateDirectory)) continue;
           const stats = statOf(join(this.root, path));
-          if (stats?.isFile()) listing.files.set(path, infoOf(stats));
-          else if (stats?.isDirectory()) queue.push(path);
-          else if (stats) listing.blocked.add(path);
+          if (stats?.isDirectory()) {
+            if (listing.isIgnored(`${path}/`)) listing.directories.add(path);
+            else queue.push(path);
+          } else if (stats?.isFile()) {
+            if (!listing.isIgnored(path)) listing.files.set(path, infoOf(stats));
+          } else if (stats) listing.blocked.add(path);
         }
         if (directory !== "") listing.directories.add(directory);
       } catch (error) {
@@ -115,6 +153,11 @@ export class Disk {
         throw new SkeinError("invalid-input", `It is larger than ${markdownBytesMax / 1e6} MB.`);
       const bytes = fs.readFileSync(this.resolve(path));
       const text = decodeFile(bytes);
+      if (text !== before && countConflicts(text) > countConflicts(before))
+        throw new SkeinError(
+          "invalid-input",
+          "It has git's conflict markers. Resolve the conflict.",
+        );
       const restMs = text === before ? 0 : before.startsWith(text) ? savingMs : settleMs;
       const leftMs = restMs - Math.abs(Date.now() - info.modifiedMs);
       if (leftMs <= 0 && this.info(path)?.stamp === info.stamp) return { ...info, bytes, text };
@@ -132,10 +175,11 @@ export class Disk {
   /** Writes the next content of `path` to a hidden file, and returns that file's path. */
   async stage(bytes: Uint8Array | AsyncIterable<Uint8Array>, path: string): Promise<string> {
     const staged = `.skein/${randomUUID()}.tmp`;
-    const mode = statOf(this.resolve(path))?.mode;
+    const old = statOf(this.resolve(path));
     const handle = await open(this.#prepare(staged), "wx");
     try {
-      if (mode !== undefined) await handle.chmod(Number(mode) & 0o777);
+      if (old) await handle.chmod(Number(old.mode) & 0o777);
+      this.#giveOwner(this.resolve(staged), old);
       await writeFile(handle, bytes);
       await handle.sync();
     } finally {
@@ -208,6 +252,14 @@ export class Disk {
     return (statOf(this.resolve(path))?.nlink ?? 0) > 1;
   }
 
+  /** Whether a program can still write to a file that has been in `.skein` for at least `savingMs`. */
+  hasWriter(aside: string): boolean {
+    // Nobody opens a file there, so a list that is younger than the file has all its writers.
+    if (this.#writers === undefined || Math.abs(Date.now() - this.#writers.atMs) >= savingMs)
+      this.#writers = { atMs: Date.now(), inodes: openForWriting(this.root) };
+    return this.#writers.inodes.has(String(statOf(this.resolve(aside))?.ino));
+  }
+
   listAside(): string[] {
     return fs
       .readdirSync(this.resolve(".skein"))
@@ -243,6 +295,26 @@ export class Disk {
     this.#touched.clear();
   }
 
+  /** Empty if the file is missing. */
+  #text(path: string): string {
+    const resolved = join(this.root, path);
+    return fs.existsSync(resolved) ? decodeFile(fs.readFileSync(resolved)) : "";
+  }
+
+  /** Gives a new file the owner and group of the one that it replaces. What root creates goes to the folder's owner. */
+  #giveOwner(path: string, replaced?: fs.BigIntStats): void {
+    const model = replaced ?? (process.getuid?.() === 0 ? statOf(this.root) : undefined);
+    if (model === undefined) return;
+    // Only root can give a file away, but others may be able to keep its group.
+    for (const user of [Number(model.uid), -1]) {
+      try {
+        return fs.lchownSync(path, user, Number(model.gid));
+      } catch (error) {
+        if ((error as NodeJS.ErrnoException).syscall !== "lchown") throw error;
+      }
+    }
+  }
+
   #rename(from: string, to: string): void {
     fs.renameSync(this.#prepare(from), this.#prepare(to));
   }
@@ -259,12 +331,22 @@ export class Disk {
     this.#touched.add(this.root);
     for (const step of stepsTo(folderOf(path))) {
       const directory = join(this.root, step);
-      if (statOf(directory) === undefined) fs.mkdirSync(directory);
+      if (statOf(directory) === undefined) {
+        fs.mkdirSync(directory);
+        this.#giveOwner(directory);
+      }
       this.#touched.add(directory);
     }
     return resolved;
   }
 }
+
+/** Markers in a code block are more likely an example. */
+const countConflicts = (text: string): number =>
+  text.includes("<<<<<<< ")
+    ? (text.replaceAll(/^(`{3,}|~{3,}).*?^\1/gmsu, "").match(/^<{7} .*?^={7}$.*?^>{7} /gmsu)
+        ?.length ?? 0)
+    : 0;
 
 /** Unlike a rename, a hard link fails if the name is taken. */
 function link(from: string, to: string): "linked" | "taken" | "unsupported" {

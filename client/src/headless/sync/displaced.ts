@@ -2,19 +2,21 @@
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { likeness } from "../../model/content/places.ts";
 import { wordSet } from "./align.ts";
-import { withEarlier } from "./bases.ts";
 import { attempt, type Context } from "./context.ts";
 import { asideOf, savingMs } from "./disk.ts";
+import { superseded } from "./history.ts";
 import type { Displaced, NoteRecord } from "./records.ts";
 
 const likenessMin = 0.5;
 
 /** What changes in a record once the file has its incoming text. */
-export const written = ({ incoming, base, earlier }: NoteRecord): Partial<NoteRecord> => ({
-  base: incoming?.base,
-  identity: incoming?.identity,
+export const written = (record: NoteRecord): Partial<NoteRecord> => ({
+  ...superseded(record),
+  base: record.incoming?.base,
+  isSaved: false,
+  identity: record.incoming?.identity,
+  writtenMs: record.incoming?.writtenMs,
   stamp: undefined,
-  earlier: base && withEarlier(earlier ?? [], { base, atMs: Date.now() }),
 });
 
 /** Completes a write that a crash interrupted, or finds out what became of it. */
@@ -30,7 +32,7 @@ export async function recoverWrite(context: Context, record: NoteRecord): Promis
   if (!isWritten && disk.info(asideOf(staged))) {
     isWritten =
       !isDryRun && (await attempt(context, path, () => disk.place(staged, path))) === true;
-    // A save has taken the path, before or after the new file was there. `closestBase` decides which.
+    // A save has taken the path, before or after the new file was there. `baseOfSave` decides which.
     isWritten ||= ((await readRival(context, record)) ?? base?.text) !== base?.text;
   }
   records.update(id, { incoming: undefined, ...(isWritten && written(record)) });
@@ -52,7 +54,7 @@ export async function readRival(
 }
 
 /**
- * Merges the saves in a note's displaced files, and deletes those that have stayed unchanged.
+ * Merges the saves in a note's displaced files, and deletes those that nobody can write to any more.
  * @param merge resolves to true once the text is in the note.
  */
 export async function checkDisplaced(
@@ -64,15 +66,19 @@ export async function checkDisplaced(
   const { path = "", displaced = [] } = records.get(id) ?? {};
   for (const each of displaced) {
     const { aside, base, atMs } = each;
+    const isOld = Math.abs(Date.now() - atMs) >= savingMs;
+    // Before it is read, or a last write could be missed.
+    const isOpen = isOld && disk.hasWriter(aside);
     const outcome = await attempt(context, path, async () => {
       const file = await disk.read(aside, base.text);
       if (file === undefined) return "gone";
-      if (file.text !== base.text) return (await merge(each, file.text)) ? "kept" : undefined;
-      if (Math.abs(Date.now() - atMs) < savingMs) return "kept";
+      if (file.text !== base.text && file.text !== "")
+        return (await merge(each, file.text)) ? "kept" : undefined;
+      if (!isOld || isOpen) return "kept";
       disk.remove(aside);
       return "gone";
     });
-    if (outcome === "kept") continue;
+    if (outcome === "kept" || (outcome === undefined && isOpen)) continue;
     if (outcome === undefined) await keep(context, aside, path);
     records.update(id, {
       displaced: records.get(id)?.displaced?.filter((one) => one.aside !== aside),

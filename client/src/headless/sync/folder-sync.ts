@@ -5,10 +5,13 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import { SkeinError } from "../../sdk/errors.ts";
 import { commit, type Context, type SyncOptions } from "./context.ts";
 import { keepUnrecorded, recoverWrite } from "./displaced.ts";
+import { GitGuard } from "./git.ts";
+import { isLeftAlone } from "./ignored.ts";
 import { versionOf } from "./note-store.ts";
 import { observe, vanished } from "./observe.ts";
 import { plan, type Step } from "./plan.ts";
-import { Table } from "./state.ts";
+import { relocate } from "./relocate.ts";
+import { tablesOf } from "./state.ts";
 import { labelOf, StepRunner } from "./steps.ts";
 import { TextSync } from "./text-sync.ts";
 
@@ -20,17 +23,21 @@ export class FolderSync {
   readonly #text: TextSync;
   readonly #owner: string;
   readonly #unsent = new Set<DocumentId>();
+  readonly #kv: Kv;
   #isClaimed = false;
+  #isPaused = false;
+  #adoptsBranch: boolean;
 
   constructor(kv: Kv, options: SyncOptions) {
     const { space, disk } = options;
-    const scope = `${space.tag} ${disk.root}`;
     this.#context = {
       ...options,
-      records: new Table(kv, "notes", scope),
-      attachments: new Table(kv, "attachments", scope),
+      ...tablesOf(kv, space.tag, disk.root),
+      git: new GitGuard(disk.root),
       listing: disk.list(),
     };
+    this.#kv = kv;
+    this.#adoptsBranch = options.adoptsBranch === true;
     this.#text = new TextSync(this.#context);
     this.#owner = `${space.tag} ${space.core.replica}\n`;
   }
@@ -49,6 +56,7 @@ export class FolderSync {
         `${disk.root} is synced with another space. To share its files with this one, delete its .skein folder.`,
       );
     }
+    if (owner === this.#owner) await relocate(this.#context, this.#kv);
     await space.core.untilApplied(space.core.head.get());
     await space.catalog.untilCurrent();
     for (const record of records.all()) {
@@ -76,6 +84,20 @@ export class FolderSync {
 
   /** Compares everything. @param changed notes to read even if they look unchanged. */
   async syncAll(restores = false, changed: ReadonlySet<DocumentId> = new Set()): Promise<void> {
+    const { disk, git, signal, isDryRun, onChange, onProblem } = this.#context;
+    do {
+      const reason = await git.check(disk.state.git, this.#adoptsBranch);
+      if (reason === undefined && this.#isPaused) onChange("resume", ".");
+      this.#isPaused = reason !== undefined;
+      if (reason !== undefined) return onProblem(".", `Paused: ${reason}`);
+      await this.#pass(restores, changed);
+    } while (git.hasMoved() && !signal.aborted);
+    if (isDryRun || signal.aborted) return;
+    await disk.writeState({ root: disk.root, git: git.checkout });
+    this.#adoptsBranch = git.hasRewritten = false;
+  }
+
+  async #pass(restores: boolean, changed: ReadonlySet<DocumentId>): Promise<void> {
     const context = this.#context;
     const { records, space, disk } = context;
     await space.catalog.catchUp();
@@ -84,6 +106,7 @@ export class FolderSync {
     let texts: ReadonlyMap<string, string> | undefined;
     for (let round = 0; round < roundsMax; round++) {
       const observed = await observe(context, restores);
+      if (context.git.hasMoved()) return;
       texts ??= observed.texts;
       const steps = plan(observed);
       if (context.isDryRun) {
@@ -99,7 +122,8 @@ export class FolderSync {
     const due: DocumentId[] = [];
     for (const record of records.all()) {
       const { id, path, gone, stamp, version } = record;
-      if (gone || !tree.get(id) || tree.is("trashed", id)) continue;
+      if (gone || !tree.get(id) || tree.is("trashed", id) || isLeftAlone(context.listing, path))
+        continue;
       if (record.unsent) this.#unsent.add(id);
       const isSame =
         stamp !== undefined &&
@@ -115,12 +139,14 @@ export class FolderSync {
 
   /** Costs the same in a folder of any size, unless files have appeared, moved or gone. */
   async syncSome(paths: Iterable<string>, notes: Iterable<DocumentId>): Promise<void> {
-    const { records, disk, listing } = this.#context;
-    const due = new Set([...notes].filter((id) => records.get(id)));
-    let isSimple = disk.owner === this.#owner;
+    const { records, disk, listing, git } = this.#context;
+    const isSynced = (path: string | undefined): boolean =>
+      path !== undefined && !listing.isIgnored(path);
+    const due = new Set([...notes].filter((id) => isSynced(records.get(id)?.path)));
+    let isSimple = disk.owner === this.#owner && !this.#isPaused && !git.hasMoved();
     let replaced = 0;
     for (const path of new Set([
-      ...paths,
+      ...[...paths].filter(isSynced),
       ...[...due].flatMap((id) => records.get(id)?.path ?? []),
     ])) {
       const [record, info] = [records.at(path), disk.info(path)];
@@ -135,6 +161,12 @@ export class FolderSync {
     if (!isSimple || replaced > 1 || [...due].some((id) => records.get(id)?.gone))
       return this.syncAll(false, due);
     await this.#syncTexts([...new Set([...due, ...(await this.#text.rescue())])]);
+    if (git.hasMoved()) await this.syncAll(false, due);
+  }
+
+  /** Whether the next pass may pause or resume. */
+  get hasGitMoved(): boolean {
+    return this.#context.git.hasMoved();
   }
 
   /** Whether the next pass can learn that an edit has left this device. */

@@ -35,6 +35,7 @@ export function locateFiles(
   match(live, sameFile);
   match(live, ({ path }) => [path]);
   match(records, sameFile);
+  match(records, ({ path, base }) => (base && texts.get(path) === base.text ? [path] : []));
 
   const readable = [...free].filter((path) => texts.get(path)?.trim());
   const byText = Map.groupBy(readable, (path) => texts.get(path));

@@ -5,6 +5,7 @@ import type { NoteTree } from "@skein/shared/space/note-tree.ts";
 import { SkeinError } from "../../sdk/errors.ts";
 import { attempt, type Context } from "./context.ts";
 import { savingMs } from "./disk.ts";
+import { isLeftAlone } from "./ignored.ts";
 import { locateFiles } from "./locate.ts";
 import { readNote, versionOf } from "./note-store.ts";
 import { isNotePath } from "./paths.ts";
@@ -46,9 +47,10 @@ export async function observe(context: Context, restores: boolean): Promise<Obse
     [...located].flatMap(([id, path]) => (tree.is("trashed", id) ? [] : [path])),
   );
   const texts = new Map<string, string>();
+  const syncedTexts = new Map(records.map(({ path, base }) => [path, base?.text]));
   for (const path of listing.files.keys()) {
     if (!isNotePath(path) || settled.has(path)) continue;
-    const file = await attempt(context, path, () => disk.read(path));
+    const file = await attempt(context, path, () => disk.read(path, syncedTexts.get(path)));
     if (file) texts.set(path, file.text);
   }
 
@@ -76,6 +78,7 @@ export async function observe(context: Context, restores: boolean): Promise<Obse
     movedAway,
     trashedUnseen,
     erased,
+    isByGit: context.git.hasRewritten,
     restores: restores || !space.core.mayWrite,
   };
 }
@@ -91,8 +94,10 @@ async function listAtRest(context: Context, restores: boolean): Promise<Map<Docu
   for (let awaited = new Set<unknown>(); ; await pause(savingMs)) {
     context.listing = disk.list();
     const located = locateFiles(records, context.listing);
-    const missing = written.filter(({ id }) => !located.has(id));
-    if (restores || missing.length === 0) return located;
+    const missing = written.filter(
+      ({ id, path }) => !located.has(id) && !isLeftAlone(context.listing, path),
+    );
+    if (restores || context.git.hasMoved() || missing.length === 0) return located;
     if (missing.every((record) => awaited.has(record))) {
       if (![...context.listing.files.keys()].some(isNotePath))
         throw vanished(disk.root, disk.exists ? "has no notes any more" : "is missing");

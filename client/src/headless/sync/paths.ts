@@ -16,18 +16,39 @@ export const isSamePlace = (a: Place, b: Place): boolean =>
 export const stepsTo = (path: string): string[] =>
   path === "" ? [] : path.split("/").map((_, at, parts) => parts.slice(0, at + 1).join("/"));
 
-export function freePath(
-  directory: string,
-  title: string,
+/** Leaves room for a number and an ending in the 255 bytes that a name may have. */
+const nameBytesMax = 238;
+
+/** The title itself if every system allows it. */
+function safeName(title: string): string {
+  const short = fileNames()(title);
+  const isAllowed =
+    !/[\p{Cc}\p{Cs}\p{Bidi_Control}<>:"/\\|?*]|[. ]$/u.test(title) &&
+    title.replaceAll(/\s+/gu, " ").startsWith(short);
+  return isAllowed && Buffer.byteLength(title) <= nameBytesMax ? title : short;
+}
+
+/** The path that an export, or version 0.3.0, gives a note. */
+export const shortPath = (directory: string, title: string): string =>
+  within(directory, `${fileNames()(title)}.md`);
+
+export function numberedPath(
+  base: string,
   ending: string,
   isTaken: (path: string) => boolean,
 ): string {
-  const base = within(directory, fileNames()(title));
   for (let number = 1; ; number++) {
     const path = `${number === 1 ? base : `${base} ${number}`}${ending}`;
     if (!isTaken(path)) return path;
   }
 }
+
+export const freePath = (
+  directory: string,
+  title: string,
+  ending: string,
+  isTaken: (path: string) => boolean,
+): string => numberedPath(within(directory, safeName(title)), ending, isTaken);
 
 /** Some systems limit the length of a path. */
 const depthMax = 12;
@@ -45,13 +66,17 @@ export function directoriesFor(
       known.set(JSON.stringify(place.folders.slice(0, at + 1)), step);
   }
   const spellings = new Map(Array.from(listing.directories, (path) => [fold(path), path]));
+  const names = new Set(Array.from(listing.directories, nameOf));
   const taken = new Set([...listing.files.keys(), ...listing.blocked].map(fold));
   const directoryOf = (folders: readonly string[]): string =>
     getOrInsert(known, JSON.stringify(folders), () => {
       const [above, title = ""] = [directoryOf(folders.slice(0, -1)), folders.at(-1)];
       if (listing.directories.has(within(above, title))) return within(above, title);
       if (folders.length > depthMax) return above;
-      const path = freePath(above, title, "", (each) => taken.has(fold(each)) || isNotePath(each));
+      // A directory that moves keeps its name.
+      const name = names.has(title) ? title : safeName(title);
+      const isTaken = (each: string): boolean => taken.has(fold(each)) || isNotePath(each);
+      const path = numberedPath(within(above, name), "", isTaken);
       return getOrInsert(spellings, fold(path), () => path);
     });
   return directoryOf;

@@ -1,5 +1,7 @@
 /** Decides which notes and files to create, move and delete. Pure. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import { hasReceived } from "./history.ts";
+import { isLeftAlone } from "./ignored.ts";
 import { locateFiles } from "./locate.ts";
 import {
   directoriesFor,
@@ -7,7 +9,9 @@ import {
   freePath,
   isNotePath,
   isSamePlace,
-  stepsTo,
+  numberedPath,
+  shortPath,
+  titleOf,
   within,
 } from "./paths.ts";
 import type { Listing, NoteRecord, Place } from "./records.ts";
@@ -31,6 +35,8 @@ export interface Observed {
   /** In the trash because they moved to another audience. They are never restored. */
   readonly movedAway: ReadonlySet<DocumentId>;
   readonly erased: ReadonlySet<DocumentId>;
+  /** Git may be what removed the missing files. */
+  readonly isByGit: boolean;
   /** Write missing files again instead of trashing their notes. */
   readonly restores: boolean;
 }
@@ -54,9 +60,7 @@ export type Step =
 /** Steps can lead to further ones, so plan again until there are none. */
 export function plan(observed: Observed): Step[] {
   const { notes, listing, texts } = observed;
-  const records = observed.records.filter(
-    ({ path }) => !stepsTo(path).some((step) => listing.blocked.has(step)),
-  );
+  const records = observed.records.filter(({ path }) => !isLeftAlone(listing, path));
   const located = locateFiles(records, listing, texts);
   const recorded = new Set(observed.records.map(({ id }) => id));
   const steps: Step[] = [];
@@ -84,16 +88,16 @@ export function plan(observed: Observed): Step[] {
   const directoryOf = directoriesFor(observed.records, listing);
 
   // Twice, because one move can free the name that an earlier one wanted.
-  for (const [turn, { id }] of [...moved, ...moved].entries()) {
+  for (const [turn, { id, path: oldPath, place: old }] of [...moved, ...moved].entries()) {
     const [from, place] = [located.get(id), notes.get(id)?.place];
     if (from === undefined || place === undefined) continue;
     count(from, -1);
-    const path = freePath(
-      directoryOf(place.folders),
-      place.title,
-      ".md",
-      (each) => isTaken(each) || spellings.has(fold(each)),
-    );
+    const directory = directoryOf(place.folders);
+    const isUsed = (each: string): boolean => isTaken(each) || spellings.has(fold(each));
+    const path =
+      place.title === old.title
+        ? numberedPath(within(directory, titleOf(oldPath)), oldPath.slice(-".md".length), isUsed)
+        : freePath(directory, place.title, ".md", isUsed);
     count(path, 1);
     located.set(id, path);
     if (turn < moved.length || path !== from) steps.push({ kind: "move file", id, path, place });
@@ -105,9 +109,10 @@ export function plan(observed: Observed): Step[] {
   for (const [id, { place, isTrashed }] of notes) {
     if (isTrashed || recorded.has(id)) continue;
     const directory = directoryOf(place.folders);
-    const exact = within(directory, `${place.title}.md`);
+    const names = [within(directory, `${place.title}.md`), shortPath(directory, place.title)];
     const free = freePath(directory, place.title, ".md", isTaken);
-    const path = unknown.has(exact) ? exact : (spellings.get(fold(free)) ?? free);
+    const path = names.find((each) => unknown.has(each)) ?? spellings.get(fold(free)) ?? free;
+    if (listing.isIgnored(path)) continue;
     unknown.delete(path);
     count(path, 1);
     const before = unwritten.get(id);
@@ -120,10 +125,11 @@ export function plan(observed: Observed): Step[] {
 }
 
 function decide(
-  { id, path, place, base, gone, unsent }: NoteRecord,
+  record: NoteRecord,
   file: string | undefined,
-  { notes, texts, edited, erased, movedAway, trashedUnseen, restores }: Observed,
+  { notes, texts, edited, erased, movedAway, trashedUnseen, restores, isByGit }: Observed,
 ): Exclude<Step["kind"], "create note"> | undefined {
+  const { id, path, place, base, gone, unsent } = record;
   const note = notes.get(id);
   if (erased.has(id)) return file === undefined ? "forget" : "trash file";
   // Its creation was interrupted, or the list of notes is still arriving.
@@ -137,8 +143,10 @@ function decide(
     const isEdited = unsent || trashedUnseen.has(id) || texts.get(file) !== base?.text;
     return gone || isEdited ? "restore note" : "trash file";
   }
-  if (file === undefined)
-    return gone || !base || restores || edited.has(id) ? "pair" : "trash note";
+  if (file === undefined) {
+    const isUnseen = edited.has(id) || (isByGit && hasReceived(record));
+    return gone || !base || restores || isUnseen ? "pair" : "trash note";
+  }
   if (file !== path || gone) return "move note";
   return isSamePlace(place, note.place) ? undefined : "move file";
 }

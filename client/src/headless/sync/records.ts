@@ -21,10 +21,14 @@ export interface Base {
   readonly aliases: readonly string[];
 }
 
-/** A version of a file, and when the sync replaced it. */
+/** A version of a file, and when it was replaced. */
 export interface Earlier {
   readonly base: Base;
   readonly atMs: number;
+  /** Saved in the folder, not written by the sync. */
+  readonly isSaved?: boolean | undefined;
+  /** The version before it has been dropped. */
+  readonly followsGap?: boolean;
 }
 
 /** The replaced file itself. */
@@ -55,8 +59,14 @@ export interface NoteRecord {
   /** The note's place when the file got its path. The path stays until the place changes. */
   readonly place: Place;
   readonly base?: Base | undefined;
-  /** Versions that an editor may still show, from the newest back to the file's last save. */
+  /** Whether the base was saved in the folder, not written by the sync. */
+  readonly isSaved?: boolean | undefined;
+  /** The file's modification time when the sync wrote the base. Any other time shows a save. */
+  readonly writtenMs?: number | undefined;
+  /** Versions that an editor or git may still have, newest first. */
   readonly earlier?: readonly Earlier[] | undefined;
+  /** Digests of more of them, by which an unedited file in a copy of the folder is recognised. */
+  readonly pastTexts?: readonly string[] | undefined;
   readonly displaced?: readonly Displaced[] | undefined;
   readonly lastEdit?: LastEdit | undefined;
   /** See `FileInfo`. */
@@ -72,7 +82,12 @@ export interface NoteRecord {
   readonly outgoing?: Outgoing | undefined;
   /** The file has this base once `staged` is in place. */
   readonly incoming?:
-    | { readonly staged: string; readonly base: Base; readonly identity: string }
+    | {
+        readonly staged: string;
+        readonly base: Base;
+        readonly identity: string;
+        readonly writtenMs?: number | undefined;
+      }
     | undefined;
   readonly moving?: { readonly path: string; readonly place: Place } | undefined;
 }
@@ -98,6 +113,22 @@ export interface FileInfo {
 export interface Listing {
   readonly files: Map<string, FileInfo>;
   readonly directories: Set<string>;
-  /** Links, unreadable directories and other synced folders. Nothing in them counts as deleted. */
+  /** Links, offloaded files, unreadable directories and other synced folders. Nothing in them counts as deleted. */
   readonly blocked: Set<string>;
+  /** Also for a path that does not exist. A directory's path ends with a slash. */
+  readonly isIgnored: (path: string) => boolean;
+}
+
+export interface Checkout {
+  /** The content of git's `HEAD`. */
+  readonly head: string;
+  /** The length of its reflog. */
+  readonly logBytes: number;
+}
+
+/** Stored in the folder, so that it follows a move or a copy. */
+export interface FolderState {
+  /** Where the folder was last synced. */
+  readonly root?: string | undefined;
+  readonly git?: Checkout | undefined;
 }

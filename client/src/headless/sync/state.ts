@@ -2,10 +2,12 @@
 import { chmodSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
-import { beginningWith } from "@skein/shared/device/key.ts";
+import { getOrInsert } from "@skein/shared/bytes/maps.ts";
+import { beginningWith, partOf } from "@skein/shared/device/key.ts";
 import type { Kv } from "@skein/shared/device/kv.ts";
 import { createTables, SqliteDisk } from "../../node/sqlite-kv.ts";
 import { SkeinError } from "../../sdk/errors.ts";
+import type { AttachmentRecord, NoteRecord } from "./records.ts";
 
 const stores = ["notes", "attachments"] as const;
 type Store = (typeof stores)[number];
@@ -25,6 +27,27 @@ export function openState(data: string): SqliteDisk {
   );
   createTables(database, stores);
   return new SqliteDisk(database, stores);
+}
+
+/** The records of one folder. They are empty until loaded. */
+export const tablesOf = (
+  kv: Kv,
+  tag: string,
+  root: string,
+): { readonly records: Table<NoteRecord>; readonly attachments: Table<AttachmentRecord> } => ({
+  records: new Table(kv, "notes", `${tag} ${root}`),
+  attachments: new Table(kv, "attachments", `${tag} ${root}`),
+});
+
+/** The records of every folder that has been synced with a space, by its path. */
+export async function rootsOf(kv: Kv, tag: string): Promise<Map<string, NoteRecord[]>> {
+  const roots = new Map<string, NoteRecord[]>();
+  const range = { from: [`${tag} `], before: [`${tag}!`] };
+  for (const { key, value } of await kv.read(["notes"], (tx) => tx.range("notes", range))) {
+    const root = partOf<string>(key, 0).slice(tag.length + 1);
+    getOrInsert(roots, root, () => []).push(value as NoteRecord);
+  }
+  return roots;
 }
 
 /** Changes apply in memory at once, and are durable after `commit`. */
@@ -68,6 +91,11 @@ export class Table<
     this.delete(row.id);
     this.#rows.set(row.id, row);
     if (!row.gone) this.#byPath.set(row.path, row);
+  }
+
+  replaceAll(rows: readonly Row[]): void {
+    for (const { id } of this.all()) this.delete(id);
+    for (const row of rows) this.put(row);
   }
 
   update(id: string, change: Partial<Row>): void {

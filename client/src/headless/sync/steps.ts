@@ -61,7 +61,7 @@ export class StepRunner {
   }
 
   async #run(step: Step): Promise<boolean> {
-    const { records, space, write } = this.#context;
+    const { records, space } = this.#context;
     if (step.kind.endsWith("note")) checkWritable(space);
     if (step.kind === "create note") return this.#createNote(step.path);
     const { id, path } = step;
@@ -78,7 +78,7 @@ export class StepRunner {
         displaced: record?.displaced,
       });
     else if (step.kind === "forget" || record === undefined) records.delete(id);
-    else if (step.kind === "restore note") await write(() => space.catalog.trashNote(id, false));
+    else if (step.kind === "restore note") await this.#restoreNote(record, step.hasFile);
     else if (step.kind === "move note") await this.#moveNote(record, path);
     else if (step.kind === "move file") return this.#moveFile(record, path, step.place);
     else if (step.kind === "trash note") return this.#trashNote(record);
@@ -125,6 +125,33 @@ export class StepRunner {
     const { space, write } = this.#context;
     await commit(this.#context);
     if (this.#plans.length > 0) await write(() => space.catalog.createNotes(this.#plans.splice(0)));
+  }
+
+  /** A note that leaves the trash also leaves its trashed folders, but a file that was put back stays where it is. */
+  async #restoreNote({ id, path, place, gone }: NoteRecord, hasFile: boolean): Promise<void> {
+    const { space, records, write } = this.#context;
+    const [tree, directories] = [space.tree.get(), stepsTo(folderOf(path))];
+    const isPutBack = hasFile && gone !== undefined && tree.highest("trashed", id) !== undefined;
+    const above: DocumentId[] = [];
+    for (let at = tree.parentOf(id); isPutBack && at !== undefined; at = tree.parentOf(at))
+      above.unshift(at);
+    for (const [depth, folder] of above.entries()) {
+      if (!tree.get(folder)?.trashed) continue;
+      const directory = directories[depth];
+      // Restoring it must bring nothing else back.
+      const isEmpty = tree.childrenOf(folder).every(({ trashed }) => trashed);
+      if (!isEmpty || directory === undefined || this.#folders.has(directory)) break;
+      if (tree.get(folder)?.kind !== "folder") break;
+      await write(() => space.catalog.trashNote(folder, false));
+      this.#folders.set(directory, { id: folder, titles: titlesTo(tree, folder) });
+    }
+    const folder = isPutBack ? this.#folderAt(folderOf(path)) : undefined;
+    if (folder && folder.id !== tree.parentOf(id)) {
+      await this.#createPlanned();
+      await write(() => space.catalog.moveNote(id, folder.id, "last"));
+      records.update(id, { place: { ...place, folders: folder.titles } });
+    }
+    await write(() => space.catalog.trashNote(id, false));
   }
 
   /** Only what changed, so that a rename here and a move in the space both apply. */

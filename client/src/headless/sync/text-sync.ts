@@ -12,11 +12,12 @@ import { checkWritable } from "../../sdk/channels.ts";
 import { SkeinError } from "../../sdk/errors.ts";
 import { editedNote, isEmptyLine, parseNote } from "../../sdk/note-text.ts";
 import { download, upload } from "./attachments.ts";
-import { closestBase, removesReceived, union } from "./bases.ts";
+import { union } from "./bases.ts";
 import { attempt, batchesOf, commit, type Context } from "./context.ts";
 import { asideOf, type TextFile } from "./disk.ts";
 import { checkDisplaced, readRival, recoverWrite, written } from "./displaced.ts";
 import { encodeLike } from "./encoding.ts";
+import { baseOfSave, needsCopy, withEarlier, withSave } from "./history.ts";
 import { FolderLinks, foundIn } from "./links.ts";
 import { type Draft, draftEdit, draftRest, readNote, versionOf } from "./note-store.ts";
 import { patchText } from "./patch-text.ts";
@@ -26,8 +27,6 @@ import type { Base, Displaced, Links, NoteRecord } from "./records.ts";
 const batchSize = 64;
 /** Some file systems give two writes within this time the same timestamp. */
 const timestampMs = 2_000;
-/** Nobody has read and corrected a change within this time. */
-const unseenMs = 1_000;
 
 interface Pushed {
   readonly id: DocumentId;
@@ -159,7 +158,6 @@ export class TextSync {
     return { unsent: head.get(), lastEdit: { replica: log, seq: head.get(), atMs: Date.now() } };
   }
 
-  /** What looks like a deliberate deletion can still come from an outdated editor, so it leaves a copy. */
   async #keepOverwritten(path: string, text: string): Promise<void> {
     const { disk, isDryRun, onChange } = this.#context;
     const copy = disk.trashPath(`overwritten/${path}`);
@@ -177,20 +175,29 @@ export class TextSync {
     if (file === undefined) return record.base ? undefined : { id, file };
     // It was renamed into place after the folder was listed.
     if (file.identity !== context.listing.files.get(path)?.identity) return undefined;
+    if (context.git.hasMoved()) return undefined;
     const { text, identity } = file;
+    // A full disk, a crashed editor or `sort N.md > N.md` leaves an empty file.
+    if (text === "" && record.base?.text.trim()) {
+      records.update(id, { version: undefined });
+      context.onChange("keep changes that the save lacked", path);
+      return { id, file };
+    }
+    if (record.writtenMs !== undefined && record.writtenMs !== file.modifiedMs) {
+      const { base } = record;
+      const isResaved = text === base?.text && !context.git.hasRewritten;
+      records.update(id, { writtenMs: undefined, ...(isResaved && withSave(record, base, base)) });
+    }
     const stamp = Date.now() - file.modifiedMs > timestampMs ? file.stamp : undefined;
     if (text === record.base?.text && !(space.core.mayWrite && this.hasStaleLinks(record))) {
       if (identity !== record.identity || stamp !== record.stamp)
         records.update(id, { identity, stamp });
       return { id, file };
     }
-    const isUnseen = record.earlier?.some(
-      ({ atMs }) => Math.abs(file.modifiedMs - atMs) < unseenMs,
-    );
-    const { base, draft, merged } = await this.#draft(record, text, isUnseen);
+    const from = baseOfSave(text, record, context.git.hasRewritten);
+    const { base, draft, merged } = await this.#draft(record, text, from);
     records.update(id, {
-      base,
-      earlier: text === record.base?.text ? record.earlier : undefined,
+      ...(text === record.base?.text ? { base } : withSave(record, from, base)),
       identity,
       stamp,
       version: undefined,
@@ -204,11 +211,12 @@ export class TextSync {
     const record = records.get(id);
     if (!record || record.gone || record.outgoing || space.deletedNotes.get().has(id)) return false;
     const earlier = record.earlier?.filter(({ atMs }) => atMs < from.atMs);
-    const { base, draft } = await this.#draft({ ...record, base: from.base, earlier }, text);
-    const saved = { base, atMs: Date.now() };
+    const before = { ...record, base: from.base, isSaved: from.isSaved, earlier };
+    const { base, draft } = await this.#draft(before, text, baseOfSave(text, before));
+    const saved = { base, isSaved: true, atMs: Date.now() };
     records.update(id, {
       displaced: record.displaced?.map((each) => (each === from ? { ...from, ...saved } : each)),
-      earlier: [...(record.earlier ?? []), saved],
+      earlier: withEarlier(record.earlier ?? [], saved),
       version: undefined,
       outgoing: draft?.outgoing,
     });
@@ -220,13 +228,11 @@ export class TextSync {
   async #draft(
     record: NoteRecord,
     text: string,
-    isUnseen = false,
+    base: Base | undefined,
   ): Promise<Pick<Pushed, "draft" | "merged"> & { readonly base: Base }> {
     const context = this.#context;
     const { space, isDryRun } = context;
     const { id, path } = record;
-    const earlier = record.earlier?.map((each) => each.base) ?? [];
-    const base = record.base && closestBase(text, record.base, earlier, isUnseen);
     const links = await this.#resolve({ ...record, base }, text);
     const given = this.#links.parse(text, (key) => foundIn(links, key));
     if (!finishedNodes(documentOf(nodesOf(given)), headOf("", ""), { find: () => undefined }))
@@ -245,10 +251,9 @@ export class TextSync {
       }));
     });
     if (draft) checkWritable(space);
-    if (base !== record.base) context.onChange("keep changes that the save lacked", path);
-    const saved = earlier.at(-1)?.text;
-    if (draft && base && saved !== undefined && removesReceived(saved, base.text, text))
-      await this.#keepOverwritten(path, base.text);
+    if (base?.text !== record.base?.text)
+      context.onChange("keep changes that the save lacked", path);
+    else if (draft && base && needsCopy(text, record)) await this.#keepOverwritten(path, base.text);
     if (draft && base && !isDryRun) await this.#retag(id, base.text, text);
     if (draft && !isFirstText) context.onChange("update note", path);
     return { base: baseOf(text, links), draft, merged };
@@ -310,11 +315,11 @@ export class TextSync {
     const action = file ? "update file" : "create file";
     if (context.isDryRun) return () => context.onChange(action, path);
     const staged = await disk.stage(encodeLike(file?.bytes ?? new Uint8Array(), base.text), path);
-    const identity = disk.info(staged)?.identity ?? "";
-    const [incoming, aside] = [{ staged, base, identity }, asideOf(staged)];
+    const { identity = "", modifiedMs: writtenMs } = disk.info(staged) ?? {};
+    const [incoming, aside] = [{ staged, base, identity, writtenMs }, asideOf(staged)];
     const displace = (): void => {
       if (!file || !record.base) return;
-      const old = { aside, base: record.base, atMs: Date.now() };
+      const old = { aside, base: record.base, isSaved: record.isSaved, atMs: Date.now() };
       records.update(id, { displaced: [...(record.displaced ?? []), old] });
       this.#displaced.add(id);
     };
@@ -323,7 +328,9 @@ export class TextSync {
     return async () => {
       // Again, since the rest of the batch has taken time.
       displace();
-      if (file ? disk.replace(staged, path, file) : disk.place(staged, path)) {
+      const put = (): boolean =>
+        file ? disk.replace(staged, path, file) : disk.place(staged, path);
+      if (!context.git.hasMoved() && put()) {
         records.update(id, { ...synced, ...written({ ...record, incoming }) });
         const info = disk.info(path);
         if (info?.identity === identity) context.listing.files.set(path, info);

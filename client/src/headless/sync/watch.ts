@@ -6,6 +6,7 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { SyncOptions } from "./context.ts";
 import { isHidden, savingMs, settleMs } from "./disk.ts";
 import type { FolderSync } from "./folder-sync.ts";
+import { ignoreFile } from "./ignored.ts";
 
 /** Retries what failed, and finds changes that the system did not report. */
 const rescanMs = 60_000;
@@ -41,17 +42,18 @@ export async function watchFolder(
     followSymlinks: false,
     ignorePermissionErrors: true,
     atomic: false,
-    ignored: (path) => isHidden(inFolder(path)),
+    ignored: (path) => isHidden(inFolder(path)) && inFolder(path) !== ignoreFile,
   });
   watcher.on("all", (_, path) => {
     due.paths.add(inFolder(path));
+    due.all ||= inFolder(path) === ignoreFile;
     wake();
   });
   watcher.on("error", (error) =>
     onProblem(".", `Changes may take a minute to be noticed: ${String(error)}`),
   );
   const timer = setInterval(rescan, rescanMs);
-  const displacedTimer = setInterval(() => sync.hasDisplaced && wake(), savingMs);
+  const pollTimer = setInterval(() => (sync.hasDisplaced || sync.hasGitMoved) && wake(), savingMs);
   const stops = [
     core.onApplied.on((entries) => entries.forEach(({ document }) => document && onNote(document))),
     core.onFilled.on(onNote),
@@ -73,7 +75,7 @@ export async function watchFolder(
     }
   } finally {
     clearInterval(timer);
-    clearInterval(displacedTimer);
+    clearInterval(pollTimer);
     for (const stop of stops) stop();
     await watcher.close();
   }

@@ -1,0 +1,88 @@
+import { expect, it } from "vitest";
+import { baseOfSave, type History, superseded, withEarlier, withSave } from "./history.ts";
+import type { Base, Earlier } from "./records.ts";
+
+const version = (text: string): Base => ({ text, links: new Map(), aliases: [] });
+
+/** @param texts versions in order. Those that start with `>` are written by the sync, the others saved. */
+function historyOf(texts: readonly string[]): History {
+  let history: History = {};
+  for (const text of texts) {
+    history = text.startsWith(">")
+      ? { ...superseded(history), base: version(text.slice(1)) }
+      : withSave(history, baseOfSave(text, history), version(text));
+  }
+  return history;
+}
+
+const bed = (number: number): string => `- [ ] Water the plants in bed ${number}`;
+const line = "The plumber comes on Thursday.";
+
+// The number is the version that the last text must be compared with.
+it.for([
+  ["is the previous save again", 0, "a", `>a\n${line}`, "a"],
+  ["is the previous save a third time", 2, "a", `>a\n${line}`, "a", `>a\n${line}`, "a"],
+  ["has a similar line elsewhere", 0, "B\nA", `>B\n${bed(1)}\nA`, `B\nA\n${bed(11)}`],
+  ["has the same line elsewhere", 0, "B\nA", `>B\n${bed(1)}\nA`, `B\nA\n${bed(1)}`],
+  ["has a similar line at the same place", 0, "a", `>a\n${bed(1)}`, `a\n${bed(11)}`],
+  ["has the line's words in two lines", 0, "a", `>a\n${bed(1)}`, `a\n${bed(2)}\n- Dig bed 1`],
+  ["has another word in place of a new one", 0, "buy oak", ">buy ash", "buy elm"],
+  ["shares one short line", 0, "a", ">a\n- milk\n- eggs", "a\n- milk"],
+  ["shares a tick", 0, bed(1), `>${bed(1).replace("[ ]", "[x]")}\nb`, bed(1).replace("[ ]", "[x]")],
+  ["lacks a tick", 0, "- [ ] a\nb", ">- [x] a\nb", "- [ ] a\nb mine"],
+  ["lacks new emphasis", 0, "a b\nc", ">a **b**\nc", "a b\nc mine"],
+  ["lacks new indentation", 0, "- a\n- b\nc", ">- a\n  - b\nc", "- a\n- b\nc mine"],
+  ["has a deleted line", 0, "a\nb\nc", ">a\nc", "a\nb\nc mine"],
+  ["has a deleted word", 0, "do not dig", ">do dig", "do not dig here"],
+  ["has only the first of two updates", 1, "a", `>a\n${line}`, `>a\n${line}\nb`, `a c\n${line}`],
+  ["follows another program's save", 0, "a", `>a\n${line}`, `a\n${line}\nlog`, "a mine"],
+  ["continues an outdated save", 2, "a", `>a\n${line}`, "a b", `>a b\n${line}`, "a c"],
+  ["has all new text", 1, "a\nb", `>a\nb\n${line}`, `a mine\n${line}`],
+  [
+    "ticks and extends a new task",
+    1,
+    "a",
+    `>a\n${bed(1)}`,
+    "a\n- [x] Water the plants in bed 1 now",
+  ],
+  ["wraps a new line", 1, "a", `>a\n${line}`, "a\nThe plumber\ncomes on Thursday."],
+  ["corrects one of two new sentences", 1, "a", `>a\n${line} Buy galss.`, `a\n${line} Buy glass.`],
+  ["keeps a later update", 2, "a", ">a\nb", `>a\nb\n${line}`, `a\n${line}`],
+  ["follows a save with no edit", 2, "a", `>a\n${line}`, `a\n${line}`, "a"],
+  ["follows a save with an edit", 2, "a", `>a\n${line}`, `a b\n${line}`, "a b"],
+  ["deletes a task after ticking it", 2, "a", ">a\n- [ ] b", "a\n- [x] b", "a"],
+  ["undoes the user's own edit", 2, "a", ">a\nb", "a c\nb", "a\nb"],
+  ["undoes the edit that confirmed a deletion", 3, "a", ">a\nb", "a c\nb", "a c", "a"],
+  ["edits a merged save", 3, "a", `>a\n${line}`, "a b", `>a b\n${line}`, `a c\n${line}`],
+] as const)("finds the base of a save that %s", ([, at, ...texts]) => {
+  const base = baseOfSave(texts.at(-1) ?? "", historyOf(texts.slice(0, -1)));
+  expect(base?.text).toBe(texts[at]?.replace(/^>/u, ""));
+});
+
+it("takes no earlier save as evidence for what git wrote", () => {
+  for (const saved of ["a\n- [ ] b", "a\n- [x] b"])
+    expect(baseOfSave("a", historyOf(["a", ">a\n- [ ] b", saved]), true)?.text).toBe("a");
+});
+
+it("never picks a version that is newer than the save's, however many were dropped", () => {
+  const texts = Array.from({ length: 24 }, (_, count) =>
+    ["Top", ...Array.from({ length: count }, (__, at) => bed(at))].join("\n"),
+  );
+  const history = historyOf(texts.map((text, at) => (at === 0 ? text : `>${text}`)));
+  for (const [at, text] of texts.entries()) {
+    const base = baseOfSave(text.replace("Top", "Top mine"), history);
+    expect(texts.slice(0, at + 1)).toContain(base?.text);
+  }
+});
+
+it("remembers the first version, the last save, the newest versions and those that lasted", () => {
+  let earlier: Earlier[] = [];
+  for (let at = 0; at < 100; at++) {
+    const atMs = at < 40 ? at : at + 60_000;
+    earlier = withEarlier(earlier, { base: version(`${at}`), isSaved: at === 7, atMs });
+  }
+  expect(earlier).toHaveLength(16);
+  expect(earlier.map(({ base }) => base.text)).toEqual(
+    expect.arrayContaining(["0", "7", "40", "92", "99"]),
+  );
+});

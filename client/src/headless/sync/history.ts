@@ -1,0 +1,176 @@
+/** The versions that a file has had, and which one a save was made from (docs/design/folder-sync.md#outdated-saves). */
+import { createHash } from "node:crypto";
+import { getOrInsert } from "@skein/shared/bytes/maps.ts";
+import type { Base, Earlier, NoteRecord } from "./records.ts";
+import {
+  type Addition,
+  additions,
+  isWord,
+  type Sentences,
+  sentencesOf,
+  tokensOf,
+} from "./sentences.ts";
+
+export type History = Pick<NoteRecord, "base" | "isSaved" | "earlier" | "pastTexts">;
+
+const earlierMax = { versions: 16, characters: 1_000_000 };
+const pastTextsMax = 100;
+/** Two people can each add the same word or two at the same place. */
+const evidenceWords = 3;
+
+export const digestOf = (text: string): string =>
+  createHash("sha256").update(text).digest("base64").slice(0, 12);
+
+/** Over the limit, drops the version in the older half that the file had most briefly. The first and the last save stay. */
+export function withEarlier(earlier: readonly Earlier[], newest: Earlier): Earlier[] {
+  const all = [newest, ...earlier];
+  const fitting = Math.max(4, earlierMax.characters / newest.base.text.length);
+  if (all.length <= Math.min(earlierMax.versions, fitting)) return all;
+  const [half, lastSave] = [Math.floor(all.length / 2), all.find(({ isSaved }) => isSaved)];
+  const spans = all
+    .slice(half, -1)
+    .map((each, at) =>
+      each === lastSave ? Infinity : each.atMs - (all[half + at + 1]?.atMs ?? 0),
+    );
+  const dropped = half + spans.indexOf(Math.min(...spans));
+  return all
+    .map((each, at) => (at === dropped - 1 ? { ...each, followsGap: true } : each))
+    .toSpliced(dropped, 1);
+}
+
+/** What changes in a record when the file gets another version. */
+export function superseded({ base, isSaved, earlier = [], pastTexts = [] }: History): History {
+  return {
+    earlier: base && withEarlier(earlier, { base, isSaved, atMs: Date.now() }),
+    pastTexts: base && [digestOf(base.text), ...pastTexts].slice(0, pastTextsMax),
+  };
+}
+
+/** @param from the version that the save was made from. A run of saves counts as one version. */
+export function withSave(history: History, from: Base | undefined, base: Base): History {
+  const continues = history.isSaved && from === history.base;
+  return {
+    ...superseded(history),
+    ...(continues && { earlier: history.earlier }),
+    base,
+    isSaved: true,
+  };
+}
+
+/** Whether the sync has ever written the file. */
+export const hasReceived = (history: History): boolean =>
+  [history, ...(history.earlier ?? [])].some(({ isSaved }) => !isSaved);
+
+interface Version extends Omit<Earlier, "atMs"> {
+  readonly sentences: Sentences;
+}
+
+/**
+ * The version to compare a save with: the newest one from which it takes no received text, unless it shows that
+ * its editor had loaded that text.
+ * @param isByGit whether git may have written it. What the user saved before then says nothing about it.
+ */
+export function baseOfSave(text: string, history: History, isByGit = false): Base | undefined {
+  const { base, isSaved, earlier = [] } = history;
+  if (base === undefined || earlier.length === 0 || base.text === text) return base;
+  const save = sentencesOf(text);
+  const versions = [...earlier.toReversed(), { base, isSaved }].map((each): Version => ({
+    ...each,
+    sentences: sentencesOf(each.base.text),
+  }));
+  const sentencesAt = (at: number): Sentences => versions[at]?.sentences ?? [];
+  // A save stays the editor's version while the next keeps its edits, or the words of a later update.
+  const follows = (at: number): boolean =>
+    !undoes(save, sentencesAt(at - 1), sentencesAt(at)) ||
+    versions.slice(at + 1).some(({ sentences }) => keepsWords(save, sentencesAt(at), sentences));
+  const loaded = versions.findLastIndex(
+    (version, at) =>
+      at === 0 ||
+      quotes(save, version, versions.slice(0, at)) ||
+      (version.isSaved && !isByGit && follows(at)),
+  );
+  const steps = new Map<number, readonly string[]>();
+  const receivedAt = (at: number): readonly string[] =>
+    getOrInsert(steps, at, () => {
+      if (versions[at]?.isSaved && !versions[at].followsGap) return [];
+      const [before, after] = [sentencesAt(at - 1), sentencesAt(at)];
+      return [...additions(before, after), ...additions(after, before)].map(
+        (each) => each.sentence,
+      );
+    });
+  return versions.findLast(({ sentences }, at) => {
+    const received = new Set<string>();
+    for (let step = loaded + 1; step <= at; step++)
+      for (const sentence of receivedAt(step)) received.add(sentence);
+    const counts = ({ sentence }: Addition): boolean => isByGit || received.has(sentence);
+    return received.size === 0 || !undoes(save, sentencesAt(loaded), sentences, counts);
+  })?.base;
+}
+
+/** Whether the save has whole sentences, in their place, that `version` was the first to have. */
+function quotes(save: Sentences, version: Version, older: readonly Version[]): boolean {
+  // A dropped version may have had them first.
+  if (version.followsGap) return false;
+  const { sentences } = version;
+  const lastSave = (older.findLast(({ isSaved }) => isSaved) ?? older[0])?.sentences ?? [];
+  if (sharedCount(save, sentences) <= sharedCount(save, lastSave)) return false;
+  const known = new Set([...new Set(older.flatMap((each) => each.sentences))].map(wording));
+  const lacking = new Set(additions(save, sentences).map(({ sentence }) => sentence));
+  const kept = additions(lastSave, sentences).filter(
+    ({ sentence }) => !lacking.has(sentence) && !known.has(wording(sentence)),
+  );
+  return kept.flatMap(({ tokens }) => tokens).filter(isWord).length >= evidenceWords;
+}
+
+/** Without symbols and ticks, which two people often set alike. */
+const wording = (sentence: string): string =>
+  tokensOf(sentence.replace(/\[x\]/iu, "")).filter(isWord).join(" ");
+
+const sharedCount = (save: Sentences, version: Sentences): number =>
+  version.length - additions(save, version).length;
+
+/** Whether the save lacks something that was added between two versions, or has something that was removed. */
+function undoes(
+  save: Sentences,
+  from: Sentences,
+  to: Sentences,
+  counts: (change: Addition) => boolean = () => true,
+): boolean {
+  const [added, removed] = [additions(from, to).filter(counts), additions(to, from).filter(counts)];
+  const lacking = Map.groupBy(additions(save, to), ({ sentence }) => sentence);
+  const extra = additions(to, save);
+  const isLacking = (change: Addition): boolean =>
+    (lacking.get(change.sentence) ?? []).some(({ tokens }) =>
+      essenceOf(change).some((token) => tokens.includes(token)),
+    );
+  const isBack = (change: Addition): boolean =>
+    change.tokens.length > 0 &&
+    extra.some(
+      ({ sentence, partner, tokens }) =>
+        (sentence === change.sentence || (partner !== undefined && partner === change.partner)) &&
+        essenceOf(change).every((token) => tokens.includes(token)),
+    );
+  if (added.some(isLacking) || removed.some(isBack)) return true;
+  // The same line, added at another place, can be aligned as if the lines between had moved.
+  const hasMoves = added.length > 0 && save.some((sentence) => lacking.has(sentence));
+  return hasMoves && sharedCount(save, to) <= sharedCount(save, from);
+}
+
+const keepsWords = (save: Sentences, from: Sentences, to: Sentences): boolean =>
+  additions(from, to).some(({ tokens }) => tokens.some(isWord)) && !undoes(save, from, to);
+
+/** The words of a change, or its symbols if it has no words. */
+const essenceOf = ({ tokens }: Addition): readonly string[] =>
+  tokens.some(isWord) ? tokens.filter(isWord) : tokens;
+
+/** Whether a save of the current version cuts most of it off, or removes words that the sync wrote last. */
+export function needsCopy(text: string, { base, isSaved, earlier = [] }: History): boolean {
+  if (base === undefined) return false;
+  if (text.length < base.text.length / 2 && base.text.startsWith(text.trimEnd())) return true;
+  if (isSaved && earlier[0]?.base.text !== base.text) return false;
+  const before = earlier.find((each) => each.isSaved && each.base.text !== base.text);
+  const old = (before ?? earlier.at(-1))?.base.text ?? base.text;
+  const [save, from, to] = [sentencesOf(text), sentencesOf(old), sentencesOf(base.text)];
+  const current = new Set(to);
+  return undoes(save, from, to, ({ sentence }) => current.has(sentence));
+}

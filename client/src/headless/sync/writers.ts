@@ -1,0 +1,42 @@
+/** Finds the files that programs have open for writing. */
+import { spawnSync } from "node:child_process";
+import { lstatSync, readdirSync, readlinkSync, statSync } from "node:fs";
+import { join } from "node:path";
+
+const lsofTimeoutMs = 5_000;
+
+/** Inode numbers, of the files in `.skein` at least. Windows does not rename a file that is open like this. */
+export function openForWriting(root: string): Set<string> {
+  if (process.platform === "win32") return new Set();
+  return new Set(process.platform === "linux" ? fromProc(root) : fromLsof(root));
+}
+
+function fromProc(root: string): string[] {
+  const processes = orNothing(() => readdirSync("/proc")).filter((name) => /^\d+$/u.test(name));
+  return processes.flatMap((id) =>
+    orNothing(() => readdirSync(`/proc/${id}/fd`)).flatMap((descriptor) =>
+      orNothing(() => {
+        const link = `/proc/${id}/fd/${descriptor}`;
+        // The link's own mode shows how the file was opened.
+        const isWriting = readlinkSync(link).startsWith(root) && lstatSync(link).mode & 0o200;
+        return isWriting ? [String(statSync(link, { bigint: true }).ino)] : [];
+      }),
+    ),
+  );
+}
+
+function fromLsof(root: string): string[] {
+  const { stdout } = spawnSync("lsof", ["-F", "ai", "+d", join(root, ".skein")], {
+    timeout: lsofTimeoutMs,
+  });
+  return String(stdout).match(/(?<=^a[wu]\ni)\d+/gmu) ?? [];
+}
+
+/** Processes end, and those of other users cannot be inspected. */
+function orNothing(list: () => string[]): string[] {
+  try {
+    return list();
+  } catch {
+    return [];
+  }
+}
