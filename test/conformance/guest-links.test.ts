@@ -53,6 +53,12 @@ const idle = (...people: Person[]) => untilIdle(...people.map(({ browser }) => b
 const untilOut = ({ space }: Person) =>
   expect.poll(() => space.isRemoved.get(), eventually).toBe(true);
 
+/** Lets the time pass in which restoring a trashed note keeps its links. */
+async function outwaitUndo(...people: Person[]): Promise<void> {
+  await idle(...people);
+  world.aheadMs += 61_000;
+}
+
 async function visit(link: string, name = "Gus") {
   const person = await arrive(world, name);
   const space = await joined(person.tab, link);
@@ -136,6 +142,7 @@ it("a member of a private relay shares a private note with readers, within the q
   expect(sharing.links.get()).toHaveLength(1);
   await idle(ben, gus, hal);
   await mine.trashNote(poem.note, true);
+  await outwaitUndo(ben);
   await Promise.all([gus, hal].map(untilOut));
 });
 
@@ -187,6 +194,19 @@ async function hosting() {
   await idle(ana, ben, gus);
   return { ana, ben, gus, plan, link };
 }
+
+it("a link survives undoing a move to the trash, and copies nothing in between", async () => {
+  const { ana, ben, gus, plan, link } = await hosting();
+  await ana.space.trashNote(plan.note, true);
+  await append(gus, gus.copy, "Sow");
+  await idle(ana, ben, gus);
+  expect(await linesOf(ana, plan)).toEqual(["Dig"]);
+  await ana.space.trashNote(plan.note, false);
+  await untilReads(ana, plan, "Dig", "Sow");
+  const hal = await visit(link, "Hal");
+  await untilReads(hal, hal.copy, "Dig", "Sow");
+  expect(gus.space.isRemoved.get()).toBe(false);
+});
 
 const inDoc = <T>({ tab }: Person, { space, note }: NotePlace, read: (doc: Y.Doc) => T) =>
   withNote({ space: spaceOf(tab, space), note }, ({ doc }) => read(doc));
@@ -332,8 +352,9 @@ it.each(["returns", "is lost"])(
       throw new Error("stopped");
     });
     await ana.space.trashNote(plan.note, true);
+    await outwaitUndo(ana, stopping);
     await vi.waitUntil(() => hasStopped, eventually);
-    if (fate === "is lost") world.aheadMs = 25 * 3_600_000;
+    if (fate === "is lost") world.aheadMs += 25 * 3_600_000;
     await idle(ana, await another(other));
     if (fate === "returns") {
       const back = await another(stopping);

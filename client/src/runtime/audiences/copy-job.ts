@@ -18,8 +18,8 @@ interface JobOptions {
   readonly watch: (onChange: () => void) => readonly (() => void)[];
   /** Whether this device runs the task even if it is not elected. */
   readonly isClaimed?: () => boolean;
-  /** False to be run again later. */
-  readonly run: () => Promise<boolean>;
+  /** False to be run again after a growing delay, and `poll` after the shortest one. */
+  readonly run: () => Promise<boolean | "poll">;
 }
 
 /** Returns a function that stops it. */
@@ -46,13 +46,16 @@ export function startCopyJob({
     if (!mayRun()) return;
     isDue = false;
     clearTimeout(retry);
-    const isDone = await run().catch((error: unknown) => {
+    const outcome = await run().catch((error: unknown) => {
       if (!isStopped && !(error instanceof SharingRefused)) device.troubles.storage(subject, error);
       return false;
     });
-    if (isDone) device.troubles.storage(subject, undefined);
-    else if (!isStopped) retry = setTimeout(onChange, waitMs);
-    waitMs = isDone ? retryMs.first : Math.min(2 * waitMs, retryMs.max);
+    if (outcome !== false) {
+      device.troubles.storage(subject, undefined);
+      waitMs = retryMs.first;
+    }
+    if (outcome !== true && !isStopped) retry = setTimeout(onChange, waitMs);
+    if (outcome === false) waitMs = Math.min(2 * waitMs, retryMs.max);
   });
   function onChange(): void {
     isDue = true;

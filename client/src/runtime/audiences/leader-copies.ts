@@ -28,6 +28,8 @@ import {
 type Stop = () => void;
 
 const updateAfterMs = 50;
+/** How long a trashed note's links are only paused, so that restoring it keeps them. */
+const undoMs = 60_000;
 
 export class LeaderCopies {
   readonly #held: NoteSpaces;
@@ -127,6 +129,8 @@ export class LeaderCopies {
 
   #serve(space: NoteSpace, target: NoteSpace, { grant }: LinkRecord): Stop {
     const parent = parentOf(this.#held, space);
+    /** When this tab first saw the note in the trash. The clock of whoever trashed it may be wrong. */
+    let trashedAtMs: number | undefined;
     const isCloser = new Cell(false);
     const readClaim = (): void => {
       // The job reports a database that cannot be read.
@@ -165,14 +169,17 @@ export class LeaderCopies {
           return closeLink(this.#held, space, target);
         await space.catalog.catchUp();
         const tree = space.tree.get();
+        const nowMs = space.core.device.env.clock.now();
+        trashedAtMs = tree.is("trashed", grant.note) ? (trashedAtMs ?? nowMs) : undefined;
         if (
-          tree.is("trashed", grant.note) ||
+          nowMs - (trashedAtMs ?? nowMs) >= undoMs ||
           space.deletedNotes.get().has(grant.note) ||
           parent.isRemoved.get()
         ) {
           await recordLink(space.core, target.tag, undefined);
           return true;
         }
+        if (trashedAtMs !== undefined) return "poll";
         const { syncGuestCopy } = await import("./guest-copy.ts");
         // A revocation can have arrived together with the edit.
         const { links } = await this.#recordsOf(space);
