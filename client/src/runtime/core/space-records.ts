@@ -65,6 +65,8 @@ export interface SpaceRecord extends Stay {
     /** Of who has several. */
     readonly counts: Readonly<Record<MemberId, number>>;
     readonly own: readonly DeviceId[];
+    /** The other members' devices. Versions up to 0.3.0 stored only `counts`. */
+    readonly others?: Readonly<Record<MemberId, readonly DeviceId[]>>;
   };
   /** Left from another device: its rows and former record stay until then (retained-spaces.ts). */
   readonly retained?: { readonly untilMs: number; readonly record: SpaceRecord } | undefined;

@@ -1,9 +1,12 @@
 /**
- * Members who have more devices than when this device last looked. A member's keys never change, so this is all that
- * others see of somebody who has taken them. Devices are counted and not dated: whoever adds one chooses its time.
+ * Members with a device that this one has not acknowledged, and that is neither revoked nor signed
+ * out. A member's keys never change, so this is all that others see of someone who has taken them.
  */
+import { compareStamps } from "@skein/shared/crdt/crdt.ts";
 import type { DeviceId, MemberId } from "@skein/shared/id/id.ts";
 import type { Member } from "@skein/shared/space/membership.ts";
+import { revokedDevices } from "@skein/shared/space/membership-revocation.ts";
+import { decodePreferences } from "../../model/settings/push-preferences.ts";
 import type { FurtherDevice } from "../api/members.ts";
 import { derived, type Observable, sameValue } from "../../platform/observable.ts";
 import type { SpaceCore } from "../core/space-core.ts";
@@ -14,13 +17,14 @@ export const furtherDevices = (core: SpaceCore): Observable<readonly FurtherDevi
     ({ members }, { knownDevices: known }) => {
       if (known?.by !== core.replica) return [];
       return [...members.values()].flatMap((member) => {
-        const { id, hasLeft, replicas } = member;
-        if (hasLeft || replicas.length + revokedCount(core, id) < 2) return [];
+        const { id, hasLeft } = member;
+        const all = everyDeviceOf(core, member);
+        if (hasLeft || all.length < 2) return [];
         const isMe = id === core.me;
-        const devices = devicesOf(member);
-        const isMore = isMe
-          ? devices.some((device) => !known.own.includes(device))
-          : devices.length + revokedCount(core, id) > (known.counts[id] ?? 1);
+        const old = isMe ? known.own : (known.others?.[id] ?? all.slice(0, known.counts[id] ?? 1));
+        const isMore = devicesOf(member).some(
+          (device) => !old.includes(device) && !isSignedOut(core, member, device),
+        );
         return isMore ? [{ id, name: core.nameOf(id), isMe }] : [];
       });
     },
@@ -34,9 +38,11 @@ export const furtherDevices = (core: SpaceCore): Observable<readonly FurtherDevi
 export function knowDevices(core: SpaceCore, coming: readonly DeviceId[] = []): Promise<void> {
   const { members } = core.membership.get();
   const counts: Record<MemberId, number> = {};
+  const others: Record<MemberId, readonly DeviceId[]> = {};
   for (const member of members.values()) {
-    const length = devicesOf(member).length + revokedCount(core, member.id);
-    if (length > 1) counts[member.id] = length;
+    const devices = everyDeviceOf(core, member);
+    if (devices.length > 1) counts[member.id] = devices.length;
+    if (devices.length > 0 && member.id !== core.me) others[member.id] = devices;
   }
   return core.changeRecord((record) => {
     const own = [
@@ -44,7 +50,10 @@ export function knowDevices(core: SpaceCore, coming: readonly DeviceId[] = []): 
       ...coming,
       ...devicesOf(members.get(core.me)),
     ];
-    return { ...record, knownDevices: { by: core.replica, counts, own: [...new Set(own)] } };
+    return {
+      ...record,
+      knownDevices: { by: core.replica, counts, others, own: [...new Set(own)] },
+    };
   });
 }
 
@@ -82,11 +91,19 @@ const devicesOf = (member: Member | undefined): readonly DeviceId[] => [
   ...new Set(member?.replicas.map(({ device }) => device)),
 ];
 
-/** They stay in the count, or a device that replaces one would go unannounced. */
-const revokedCount = ({ membership }: SpaceCore, id: MemberId): number =>
-  (membership.get().revoked ?? []).filter(
-    ({ member, replicas }) => member === id && replicas.length > 0,
-  ).length;
+/** In the order of their introductions, including revoked ones. */
+function everyDeviceOf({ membership }: SpaceCore, { id, replicas }: Member): readonly DeviceId[] {
+  const revoked = revokedDevices(membership.get()).filter(({ member }) => member === id);
+  const all = [...replicas, ...revoked.flatMap((each) => each.replicas)];
+  return [...new Set(all.sort((a, b) => compareStamps(a.since, b.since)).map((one) => one.device))];
+}
+
+/** As the member's other devices report in their `push` registers. */
+const isSignedOut = ({ board }: SpaceCore, { replicas }: Member, device: DeviceId): boolean =>
+  replicas.some((other) => {
+    const register = other.device === device ? undefined : board.pushes.get(other.replica);
+    return register && decodePreferences(register.plain)?.signedOut.includes(device);
+  });
 
 export const hasRevokedDevices = ({ membership }: SpaceCore): Observable<boolean> =>
   derived([membership], ({ revoked = [] }) => revoked.length > 0);

@@ -15,7 +15,7 @@ import type { Device } from "../core/device.ts";
 import type { OpenSpace } from "../core/open-space.ts";
 import type { PersonalSettings } from "../core/settings.ts";
 import type { LeaderStatus } from "../core/status.ts";
-import { blockedIds, ownPreferences, revokedWithPush } from "./own-preferences.ts";
+import { blockedIds, ownPreferences, revokedWithPush, signOutsOnly } from "./own-preferences.ts";
 import { preferencesOf, subscribedSpaceOf } from "./recipients.ts";
 import { isTemporary, requestPush } from "./relay-request.ts";
 import { RetryingTask } from "./retrying-task.ts";
@@ -114,7 +114,9 @@ export class LeaderPush {
       publish(
         tag,
         encodePreferences(
-          isNeeded ? { ...ownPreferences(core, settings, written), target } : undefined,
+          isNeeded
+            ? { ...ownPreferences(core, settings, written), target }
+            : signOutsOnly(core, settings),
         ),
       );
     }

@@ -59,6 +59,17 @@ export function ownPreferences(
   };
 }
 
+/** For a user without push: only the signed-out devices, which end the notice of a new device. */
+export function signOutsOnly(
+  core: SpaceCore,
+  settings: PersonalSettings,
+): PushPreferences | undefined {
+  if (core.record.get().within !== undefined) return undefined;
+  const { signedOut } = ownPreferences(core, settings, []);
+  if (signedOut.length === 0) return undefined;
+  return { version: 0, muted: [], mentionsOnly: [], quiet: "", signedOut };
+}
+
 /** The blocked members, and their replicas for pushes that do not name a member. */
 export const blockedIds = (core: SpaceCore): string[] =>
   [...core.membership.get().memberByReplica]
