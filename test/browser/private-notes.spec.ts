@@ -237,6 +237,16 @@ test("only a note's audience holds its title, its text and its keys", async ({
   await guest.page.keyboard.press("Enter");
   await expect(guest.page.getByRole("button", { name: "Resolve" })).toBeVisible();
   await untilIdle(ben, guest);
+  await ben.page.getByRole("link", { name: /^Unread/ }).click();
+  await expect(ben.page.getByRole("main")).toContainText("1 comment by Gus (guest)");
+  await ben.openNote("Grievances");
+  await ben.page.getByRole("button", { name: "Note options" }).click();
+  await ben.page.getByRole("menuitem", { name: "Comments" }).click();
+  const panel = ben.page.getByRole("complementary");
+  await expect(panel).toContainText("Gus commented on the guest copy.");
+  await panel.getByRole("button", { name: "Show guest comments" }).click();
+  await expect(panel).toContainText("Quote me");
+  await ben.page.goBack();
   await toggleOffline(guest);
   await expect(guest.syncPill).toContainText(/offline/i);
   await guest.type(" twice");

@@ -29,6 +29,7 @@ import {
   threadPlaces,
 } from "../common/between.ts";
 import { CommentField } from "./comment-field.tsx";
+import { GuestComments, useEditLinks } from "./guest-comments.tsx";
 import { type CommentThread, type NoteComments, draftName } from "../../runtime/api/comments.ts";
 import { PanelHead } from "../common/panel-head.tsx";
 import { editableText } from "../../model/chat/member-mentions.ts";
@@ -65,6 +66,7 @@ function Threads({ comments }: { readonly comments: NoteComments }) {
   const sought = useObservable(threadInList);
   const news = useObservable(useSpace().news).find((each) => each.note === note);
   const mayWrite = useMayWrite();
+  const links = useEditLinks(note);
   const [showsResolved, setShowsResolved] = useState(false);
   // They stand in the order of the text, so that any may be seen before an older one.
   const newest = useShown(channel.messages, (all) => all.findLast(({ pending }) => !pending)?.key);
@@ -140,11 +142,13 @@ function Threads({ comments }: { readonly comments: NoteComments }) {
   return (
     <>
       {mayWrite && <NewComments comments={comments} />}
+      {links.map((link) => (
+        <GuestComments key={link.space} link={link} />
+      ))}
       {threads.length === 0 && (
         <p className="panel-quiet">
-          {mayWrite
-            ? "No comments yet. Select text in the note to comment on it."
-            : "No comments yet."}
+          {links.length > 0 ? "No comments from members yet." : "No comments yet."}
+          {mayWrite && " Select text in the note to comment on it."}
         </p>
       )}
       {inOrder.length > 0 && (

@@ -42,8 +42,12 @@ export function WhileAway() {
       ? `#${channels.find(({ id }) => id === channel)?.name ?? ""}`
       : (conversationOf(place)?.name ?? "");
   };
-  const memberName = (member: MemberId | undefined) =>
-    members.find(({ id }) => id === member)?.name ?? "somebody";
+  const memberName = (member: MemberId | undefined, { conversation }: Place): string => {
+    const copy = conversation && app.space(conversation);
+    const isOfGuests = copy?.guestNote?.get() !== undefined;
+    const name = (isOfGuests ? copy.authors() : members).find(({ id }) => id === member)?.name;
+    return isOfGuests && name ? `${name} (guest)` : (name ?? "somebody");
+  };
   const mentions = mentionsInOrder(news);
   return (
     <div className="away">
@@ -56,12 +60,12 @@ export function WhileAway() {
             {mentions.slice(0, mentionsMax).map(({ message, author, atMs, excerpt, of }) => (
               <Line
                 key={`${of.channel} ${message}`}
-                sign={<Avatar id={author} name={memberName(author)} size={24} />}
+                sign={<Avatar id={author} name={memberName(author, of)} size={24} />}
                 of={of}
                 message={message}
               >
                 <span className="text-aside">
-                  <bdi className="away-name">{memberName(author)}</bdi>{" "}
+                  <bdi className="away-name">{memberName(author, of)}</bdi>{" "}
                   <bdi>{whereWords(channelName(of), of.note ? undefined : conversationOf(of))}</bdi>
                   , {agoWords(atMs, nowMs)}
                 </span>
@@ -97,7 +101,9 @@ export function WhileAway() {
               <bdi className="away-name">{channelName(each).replace(/^#/u, "")}</bdi>
               <span className="text-aside">
                 {amount(each)} {each.authors.length > 0 && "by "}
-                <bdi>{namesInWords(each.authors.map(({ member }) => memberName(member)))}</bdi>
+                <bdi>
+                  {namesInWords(each.authors.map(({ member }) => memberName(member, each)))}
+                </bdi>
               </span>
             </Line>
           ))}
@@ -107,9 +113,10 @@ export function WhileAway() {
   );
 }
 
-function amount({ count, isMore, authors }: ChannelNews): string {
-  if (authors.length === 0) return `${counted(count, "message")}, still syncing`;
-  return `${isMore ? "More than " : ""}${counted(count, "message")}`;
+function amount({ count, isMore, authors, note }: ChannelNews): string {
+  const amounts = counted(count, note === undefined ? "message" : "comment");
+  if (authors.length === 0) return `${amounts}, still syncing`;
+  return `${isMore ? "More than " : ""}${amounts}`;
 }
 
 interface LineProps {

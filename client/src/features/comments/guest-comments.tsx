@@ -1,0 +1,58 @@
+/** Leads from a note's comments to those on its guest copies, which stay there until the link ends. */
+import { type ReactNode, useCallback } from "react";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import { guestNoteId } from "../../model/note/derived-ids.ts";
+import { namesInWords } from "../../model/text/list-words.ts";
+import type { NoteComments } from "../../runtime/api/comments.ts";
+import type { GuestLink } from "../../runtime/api/note-sharing.ts";
+import type { Space } from "../../runtime/api/space.ts";
+import { Button } from "../../ui/button.tsx";
+import { useMaybeObservable } from "../../ui/observable.ts";
+import { useOpen } from "../../ui/use-open.ts";
+import { useApp, useWays } from "../common/app-context.ts";
+import { useSharing } from "../notes/sharing/use-sharing.ts";
+
+const close = (comments: NoteComments): void => comments.close();
+
+/** The links whose guests can comment. */
+export const useEditLinks = (note: DocumentId): readonly GuestLink[] =>
+  useMaybeObservable(useSharing(note)?.links)?.filter(({ role }) => role === "editor") ?? [];
+
+export function GuestComments({ link }: { readonly link: GuestLink }): ReactNode {
+  const copy = useApp().space(link.space);
+  if (copy !== undefined) return <CommentsOnCopy copy={copy} />;
+  return (
+    <p className="text-aside">
+      Comments by guests of <bdi>{link.creator}</bdi> appear here when their link ends.
+    </p>
+  );
+}
+
+function CommentsOnCopy({ copy }: { readonly copy: Space }): ReactNode {
+  const { go, setSide } = useWays();
+  const note = guestNoteId(copy.tag);
+  const opening = useOpen(
+    useCallback(() => copy.openComments(note), [copy, note]),
+    close,
+  );
+  const threads = useMaybeObservable(opening.kind === "open" ? opening.value.threads : undefined);
+  const messages = threads?.flatMap((thread) => thread.messages) ?? [];
+  const names = new Set(messages.map(({ authorName }) => authorName || "Somebody"));
+  if (names.size === 0) return null;
+  const show = (): void => {
+    go({ kind: "note", space: copy.tag, note });
+    setSide({ kind: "comments", note });
+  };
+  return (
+    <div className="stack">
+      <p>
+        <bdi>{namesInWords([...names])}</bdi> commented on the guest copy.
+      </p>
+      <div className="button-row">
+        <Button size="small" onPress={show}>
+          Show guest comments
+        </Button>
+      </div>
+    </div>
+  );
+}
