@@ -8,6 +8,7 @@ import { type CopiedKeys, readableWith } from "../support/copied-keys.ts";
 import { untilIdle } from "../support/idle.ts";
 import { loadBrowserData, makeKeysExtractable, saveBrowserData } from "../upgrade/browser-data.ts";
 import { faultsOf } from "./harness/accessibility.ts";
+import { createEditLink, openAudience } from "./harness/audiences.ts";
 import { type DeviceTab, keepToRelays, openTab } from "./harness/device.ts";
 import {
   linkInto,
@@ -203,4 +204,31 @@ test("a phone that is revoked with the passphrase is erased and recovers from th
   await recoverWith(phone, words);
   await phone.openChannel();
   await expect(phone.message("After")).toBeVisible();
+});
+
+test("a guest link that a revocation closed is replaced instead of offered", async ({
+  browser,
+}) => {
+  const [laptop, phone] = [
+    await openTab(await browser.newContext(), relay.origin),
+    await openTab(await browser.newContext(), relay.origin),
+  ];
+  await laptop.introduce("Ana");
+  await laptop.createSpace("Garden");
+  await laptop.newNote("Plan");
+  const old = await createEditLink(laptop);
+  await linkInto(laptop, phone);
+  await untilIdle(laptop, phone);
+  await phone.page.close();
+  await revokeOther(laptop);
+  await untilIdle(laptop);
+  await laptop.page.reload();
+
+  await openAudience(laptop);
+  const guests = laptop.page.getByRole("region", { name: "Guests" });
+  await expect(guests).toContainText("This link to edit has ended");
+  await expect(guests.getByRole("button", { name: "Copy link" })).toHaveCount(0);
+  await press(laptop, "Replace link");
+  await expect(guests.getByRole("button", { name: "Copy link" })).toBeVisible();
+  expect(await guests.getByLabel("Link to edit").inputValue()).not.toBe(old);
 });

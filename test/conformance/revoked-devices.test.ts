@@ -315,11 +315,8 @@ it("idle conversations rotate, while later conversations and spaces need not", a
   await joined(page.tab, await inviteFrom(orchard));
   await untilMembers(orchard, 2);
   const later = await entered(back.tab, channel);
-  await untilProgress(page.tab, phone, {
-    Garden: "done",
-    "Conversation with Ben": "done",
-    later: "done",
-  });
+  await expect.poll(() => later.hasRevokedDevices.get(), eventually).toBe(true);
+  await untilProgress(page.tab, phone, { Garden: "done", "Conversation with Ben": "done" });
   await idle(page, back);
   expect([later, orchard].map(certificatesOf)).toEqual([1, 1]);
 });

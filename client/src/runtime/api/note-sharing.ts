@@ -52,6 +52,8 @@ export interface NoteSharing {
   settle(answer: "merge" | "ignore"): Promise<void>;
   /** Needs the relay. Resolves with the link. Can reject with `SharingRefused`. */
   createLink(role: GuestRole): Promise<string>;
+  /** As `createLink`, for one of the user's own links that admits nobody. Its guests stay. */
+  renewLink(link: GuestLink): Promise<string>;
   /** Any editor can. It takes effect when a device of the link's creator learns of it. */
   revokeLink(link: SpaceTag): Promise<void>;
   close(): void;

@@ -3,8 +3,10 @@ import { fromHex } from "@skein/shared/bytes/bytes.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { guestNoteId } from "../../model/note/derived-ids.ts";
 import { until } from "../../platform/observable.ts";
-import { type GuestRole, SharingRefused } from "../api/note-sharing.ts";
+import { type GuestLink, type GuestRole, SharingRefused } from "../api/note-sharing.ts";
+import type { NoteRow } from "../api/notes.ts";
 import { hostsGuests } from "../core/space-kind.ts";
+import { awaitRevocations, revocationPending } from "../devices/await-revocations.ts";
 import { changeMember } from "../keys/key-change.ts";
 import { type NoteRef, type NoteSpace, type NoteSpaces, parentOf } from "./note-ref.ts";
 import {
@@ -24,6 +26,8 @@ const connectMsMax = 20_000;
 const closeMsMax = 20_000;
 /** How long a closing link waits for entries and files that may never become readable. */
 const patienceMs = 60_000;
+/** A relay stores no invite for longer. With the expiry in the log, the dialog can show it. */
+const linkLifeMs = 365 * 86_400_000;
 const nameCharactersMax = 60;
 
 export async function createGuestLink(
@@ -32,13 +36,11 @@ export async function createGuestLink(
   role: GuestRole,
 ): Promise<string> {
   const parent = parentOf(held, source.space);
-  const { core, notes } = source.space;
-  const row = notes.get().find(({ id, trashed }) => id === source.note && !trashed);
-  if (row === undefined) throw new SharingRefused("This note has been moved or deleted.");
-  if (!core.mayWrite || !parent.core.mayWrite || parent.ownership.get().invitableRole === undefined)
-    throw new SharingRefused("Only members who can invite to this space can create guest links.");
-  if (parent.sync.get().network.kind !== "connected")
-    throw new SharingRefused("Connect to the relay to create a link.");
+  const { core } = source.space;
+  const row = checkShareable(parent, source);
+  // The new space takes the devices that its first keys deny from its parent.
+  if (!(await awaitRevocations(parent.core, held.personal.get())))
+    throw new SharingRefused(`The link was not created: ${revocationPending}.`);
   const name = Array.from(row.title.trim()).slice(0, nameCharactersMax).join("") || "Untitled";
   const { tag } = await held.found("shared", name, core.identity(), {
     within: parent.tag,
@@ -50,10 +52,7 @@ export async function createGuestLink(
     await space.catalog.createNotes([{ id: guestNoteId(tag), title: row.title }]);
     await (await import("./guest-copy.ts")).syncGuestCopy(source, space, role);
     await recordLink(core, tag, { note: source.note, role });
-    await untilConnected(space);
-    const invite = await space.createInvite({ role, expiresMs: undefined, uses: undefined });
-    if (invite.kind === "link") return invite.url;
-    throw new SharingRefused(`The relay did not accept the link (${invite.detail}).`);
+    return await inviteGuests(space, role);
   } catch (error) {
     await recordClosed(core, tag);
     // Marked as removed, so that leaving does not wait for a relay that refuses the space.
@@ -61,6 +60,38 @@ export async function createGuestLink(
     await held.part(tag, "leave");
     throw error;
   }
+}
+
+/** Replaces a link that no longer admits anyone. It leads to the same copy, whose guests stay. */
+export async function renewGuestLink(
+  held: NoteSpaces,
+  source: NoteRef,
+  { space, role }: GuestLink,
+): Promise<string> {
+  checkShareable(parentOf(held, source.space), source);
+  const guests = held.space(space);
+  if (guests === undefined || !hostsGuests(guests.core))
+    throw new SharingRefused("Only the member who created a link can replace it.");
+  return inviteGuests(guests, role);
+}
+
+function checkShareable(parent: NoteSpace, { space, note }: NoteRef): NoteRow {
+  const row = space.notes.get().find(({ id, trashed }) => id === note && !trashed);
+  if (row === undefined) throw new SharingRefused("This note has been moved or deleted.");
+  const mayInvite = parent.core.mayWrite && parent.ownership.get().invitableRole !== undefined;
+  if (!space.core.mayWrite || !mayInvite)
+    throw new SharingRefused("Only members who can invite to this space can create guest links.");
+  if (parent.sync.get().network.kind !== "connected")
+    throw new SharingRefused("Connect to the relay to create a link.");
+  return row;
+}
+
+async function inviteGuests(space: NoteSpace, role: GuestRole): Promise<string> {
+  await untilConnected(space);
+  const expiresMs = space.core.device.env.clock.now() + linkLifeMs;
+  const invite = await space.createInvite({ role, expiresMs, uses: undefined });
+  if (invite.kind === "link") return invite.url;
+  throw new SharingRefused(`The relay did not accept the link (${invite.detail}).`);
 }
 
 /** A private relay refuses the space at first, until its parent has sponsored it. */
@@ -131,8 +162,8 @@ async function acceptLastEntries({ core }: NoteSpace, isOverdue: boolean): Promi
 /** Revokes the invites and removes all guests with one key rotation. False if that was done before. */
 async function dismissGuests(space: NoteSpace): Promise<boolean> {
   const { core } = space;
-  const invites = space.invites.get().filter(({ revoked }) => !revoked);
-  for (const { id } of invites) {
+  const invites = core.membership.get().invites.filter(({ revoked }) => !revoked);
+  for (const { invite: id } of invites) {
     if ((await space.revokeInvite(id)).kind === "failed")
       await core.appendMembership({ kind: "revoke", publicKey: fromHex(id) });
   }

@@ -127,6 +127,10 @@ export class LiveNoteSharing implements NoteSharing {
     }
   }
 
+  async renewLink(link: GuestLink): Promise<string> {
+    return (await import("./guest-links.ts")).renewGuestLink(this.#held, this.#ref, link);
+  }
+
   async revokeLink(link: SpaceTag): Promise<void> {
     await recordLink(this.#ref.space.core, link, undefined);
     await this.#refresh();

@@ -43,7 +43,7 @@ export class AppServices {
     this.held = new HeldSpaces({
       ...{ device, me: () => this.account.current, status: this.link.status },
       newSpace: (core, listed) =>
-        new LiveSpace(core, this.link, this.attention, app, settings, listed),
+        new LiveSpace(core, this.link, this.attention, app, settings, listed, this.held.personal),
       onOpened: () => this.attention.say(),
     });
     const settings = nested(this.held.personal, (personal) => personal?.all);

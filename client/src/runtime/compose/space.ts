@@ -52,6 +52,7 @@ import type { LeaderLink } from "../core/leader-link.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { askerRows, inviteRows } from "../invites/invite-rows.ts";
 import { removeMember, setRole, admit } from "../keys/member-changes.ts";
+import type { PersonalSettings } from "../core/settings.ts";
 import { furtherDevices, hasRevokedDevices, knowDevices } from "../members/further-devices.ts";
 import { memberRows, removedMembers, removers } from "../members/members.ts";
 import { ownRole, waitingForFirst } from "../members/own-standing.ts";
@@ -125,6 +126,7 @@ export class LiveSpace implements Space {
   readonly catalog: SpaceCatalog;
   readonly publishing: PublishedNotes;
   readonly #services: SpaceServices;
+  readonly #personal: Observable<PersonalSettings | undefined> | undefined;
 
   /**
    * @param settingsByKey the same settings, all at once.
@@ -137,9 +139,11 @@ export class LiveSpace implements Space {
     settings: Settings,
     settingsByKey: Observable<ReadonlyMap<string, string> | undefined>,
     listed?: ListedConversation,
+    personal?: Observable<PersonalSettings | undefined>,
   ) {
     const { tag, device } = core;
     this.core = core;
+    this.#personal = personal;
     this.tag = tag;
     this.kind = derived([core.record, core.membership], () => kindOf(core));
     this.within = core.record.get().within;
@@ -511,7 +515,12 @@ export class LiveSpace implements Space {
   async createInvite(
     options: InviteOptions,
   ): Promise<InviteLink | { readonly kind: "failed"; readonly detail: string }> {
-    const { createInvite } = await import("../invites/invites.ts");
+    const [{ createInvite }, { awaitRevocations, revocationPending }] = await Promise.all([
+      import("../invites/invites.ts"),
+      import("../devices/await-revocations.ts"),
+    ]);
+    if (!(await awaitRevocations(this.core, this.#personal?.get())))
+      return { kind: "failed", detail: revocationPending };
     return createInvite(this.core, this.#services.link, options);
   }
 

@@ -1,5 +1,6 @@
 /** The invites of a space, as people see them listed. What makes and uses them loads when it is asked for. */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
+import { isSpent } from "@skein/shared/space/closing.ts";
 import type { Invite } from "@skein/shared/space/membership.ts";
 import type { AskerRow, InviteRow } from "../api/invites.ts";
 import { derived, type Observable, sameValue } from "../../platform/observable.ts";
@@ -23,9 +24,11 @@ export function inviteRows(
       core.record,
       derived([status], ({ desks }) => desks.get(core.tag), sameValue),
     ],
-    ({ invites }, { links }, desks = []) =>
-      invites
+    (membership, { links }, desks = []) =>
+      membership.invites
         .filter((invite) => !isGiven(invite))
+        // Its creator withdraws a spent invite before an owner revokes it in the log.
+        .map((invite) => ({ ...invite, revoked: isSpent(membership, invite) }))
         .map(({ invite, role, expiresMs, usesAllowed, usesMade, revoked }) => ({
           id: invite,
           role,

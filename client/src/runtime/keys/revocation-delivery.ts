@@ -18,6 +18,7 @@ import {
 import type { RevokedDevice } from "@skein/shared/space/membership.ts";
 import { derived, nested, type Observable, sameValue } from "../../platform/observable.ts";
 import { advertiseFeatures } from "../core/features.ts";
+import { hostsGuests } from "../core/space-kind.ts";
 import { trackWork } from "../core/pending-work.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { changeAgainMs, never, soonMs } from "./key-options.ts";
@@ -136,7 +137,13 @@ export class RevocationDelivery {
       (each) => published(each)?.isConfirmed !== true,
     );
     if (me.role !== "owner" || me.hasLeft || !core.mayWrite) return own;
-    const copies = [...here, ...revokedDevices(outer)].filter(
+    // Guests are not handed keys through the parent space, so only a device that joined has them.
+    const inherited = revokedDevices(outer).filter(
+      ({ member, device }) =>
+        !hostsGuests(core) ||
+        membership.members.get(member)?.replicas.some((each) => each.device === device),
+    );
+    const copies = [...here, ...inherited].filter(
       (each) =>
         each.member !== core.me &&
         membership.members.get(each.member)?.hasLeft === false &&

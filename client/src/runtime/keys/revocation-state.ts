@@ -7,8 +7,9 @@ import { Cell, derived, type Observable, Soon } from "../../platform/observable.
 import type { RevocationState, SpaceRevocation } from "../api/revocation.ts";
 import { hashOf } from "../core/key-record.ts";
 import type { SpaceCore } from "../core/space-core.ts";
+import { kindOf } from "../core/space-kind.ts";
 import { readEpochs } from "./key-change.ts";
-import { hasVoidRecipient, revocationPlan } from "./revocation-plan.ts";
+import { hasVoidRecipient, olderDevices, revocationPlan } from "./revocation-plan.ts";
 
 const readAfterMs = 20;
 const watches = new WeakMap<SpaceCore, RevocationWatch>();
@@ -65,6 +66,12 @@ export class RevocationWatch {
     return removed === undefined && (left === undefined || left === "putting away");
   }
 
+  /** False if the space was created after that revocation, and nobody can pass on its keys. */
+  isAffectedBy(device: DeviceId): boolean {
+    const revoked = devicesToDeny(this.#core.membership.get()).find((one) => one.device === device);
+    return revoked === undefined || this.#isAffectedBy(revoked);
+  }
+
   ofOwn(device: DeviceId): RevocationState {
     const { membership, me, log, sent } = this.#core;
     const revoked = devicesToDeny(membership.get()).find(
@@ -80,7 +87,7 @@ export class RevocationWatch {
 
   ofAll(): SpaceRevocation | undefined {
     const core = this.#core;
-    const revoked = devicesToDeny(core.membership.get());
+    const revoked = devicesToDeny(core.membership.get()).filter((one) => this.#isAffectedBy(one));
     if (revoked.length === 0 || !this.isActive || this.#epochs.get() === undefined)
       return undefined;
     const pending = revoked.filter((each) => this.#stateOf([each]).state !== "done");
@@ -92,6 +99,15 @@ export class RevocationWatch {
       of: names(pending.map(({ member }) => member)),
       excluded: names(excluded.values()),
     };
+  }
+
+  #isAffectedBy(revoked: RevokedDevice): boolean {
+    const core = this.#core;
+    const membership = core.membership.get();
+    const first = this.#epochs.get()?.all.find(({ n }) => n === 0);
+    if (protectionFrom(membership, first, revoked) !== "final") return true;
+    // An older device can hand a conversation's keys to a revoked one.
+    return kindOf(core) !== "guest copy" && olderDevices(core, membership).length > 0;
   }
 
   get #newest(): Epoch | undefined {

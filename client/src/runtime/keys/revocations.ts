@@ -60,6 +60,7 @@ export class LiveRevocations implements Revocations {
     const rowsOf = (core: SpaceCore): readonly RevocationRow[] => {
       const watch = RevocationWatch.of(core);
       if (!watch.isActive || !own.concerning(core).some((one) => one.device === device)) return [];
+      if (!watch.isAffectedBy(device)) return [];
       const description = describeSpace(core);
       const { space, kind } = description;
       const [name, isConversation] = [spaceTitle(description), kind === "conversation"];

@@ -8,9 +8,10 @@ import { copyShown } from "../../../ui/clipboard.ts";
 import { TextField } from "../../../ui/field.tsx";
 import { FormError } from "../../../ui/form.tsx";
 import { tell } from "../../../ui/notices.tsx";
-import { useMaybeObservable, useObservable } from "../../../ui/observable.ts";
+import { useMaybeObservable, useNow, useObservable } from "../../../ui/observable.ts";
 import { useApp, useSpace, useWays } from "../../common/app-context.ts";
 import { useMayWrite } from "../../common/may-write.ts";
+import { inviteState } from "../../invites/invite-words.ts";
 import { problemOf } from "./use-sharing.ts";
 
 const verbs = { reader: "read", editor: "edit" } as const;
@@ -35,11 +36,17 @@ export function GuestLinks({ sharing }: { readonly sharing: NoteSharing }): Reac
       <h3 className="panel-heading">Guests</h3>
       <p className="field-hint">
         {mayCreate
-          ? "Anyone with a link sees your name and this note’s title, text and files, now and as they change. They see no earlier history, comments, other notes, member list or chat. Changes sync while one of your devices is online. Their comments are added to this note when the link ends."
+          ? "Anyone with a link sees your name and this note’s title, text and files, now and as they change. They see no earlier history, comments, other notes, member list or chat. Changes sync while one of your devices is online. Their comments are added to this note when the link ends. Links end once the note has been in the trash for a minute."
           : "Only members who can invite to this space can create guest links."}
       </p>
       {links.map((link) => (
-        <LinkRow key={link.space} link={link} sharing={sharing} />
+        <LinkRow
+          key={link.space}
+          link={link}
+          sharing={sharing}
+          mayRenew={mayCreate}
+          isCreating={busy !== undefined}
+        />
       ))}
       {closing.map(({ space, role, creator }) => (
         <p key={space}>
@@ -66,25 +73,39 @@ export function GuestLinks({ sharing }: { readonly sharing: NoteSharing }): Reac
   );
 }
 
-function LinkRow({
-  link,
-  sharing,
-}: {
+interface LinkRowProps {
   readonly link: GuestLink;
   readonly sharing: NoteSharing;
-}): ReactNode {
+  readonly mayRenew: boolean;
+  /** A link is listed before it has an invite. */
+  readonly isCreating: boolean;
+}
+
+function LinkRow({ link, sharing, mayRenew, isCreating }: LinkRowProps): ReactNode {
   const { app, go, show } = useWays();
   const mayWrite = useMayWrite();
   const held = app.space(link.space);
   const own = held?.within === undefined ? undefined : held;
-  const url = useMaybeObservable(own?.invites)?.find((invite) => invite.url)?.url;
+  const [isRenewing, setIsRenewing] = useState(false);
+  const nowMs = useNow(60_000);
+  const invites = useMaybeObservable(own?.invites) ?? [];
+  const open = invites.filter((invite) => inviteState(invite, nowMs) === "open");
+  const url = open.find((invite) => invite.url)?.url;
   const members = useMaybeObservable(own?.members) ?? [];
   // The list includes the host once it has loaded.
   const guests =
     members.length === 0 ? undefined : members.flatMap(({ name, isMe }) => (isMe ? [] : [name]));
+  const hasEnded = guests !== undefined && open.length === 0 && (invites.length > 0 || !isCreating);
   const label = `Link to ${verbs[link.role]}`;
   const hint =
     guests && (guests.length === 0 ? "No guests yet." : `Used by ${namesInWords(guests, 10)}.`);
+  const renew = (): void => {
+    setIsRenewing(true);
+    sharing
+      .renewLink(link)
+      .catch((error: unknown) => tell(problemOf(error)))
+      .finally(() => setIsRenewing(false));
+  };
   const revoke = (): void => {
     sharing.revokeLink(link.space).then(
       () =>
@@ -96,7 +117,14 @@ function LinkRow({
   };
   return (
     <div className="stack">
-      {url === undefined ? (
+      {hasEnded ? (
+        <p>
+          This link to {verbs[link.role]} has ended and admits no new guests. Links end after a
+          year, or when you revoke a device.{" "}
+          {guests.length > 0 &&
+            `${namesInWords(guests, 10)} can still ${verbs[link.role]} the note.`}
+        </p>
+      ) : url === undefined ? (
         <p>
           {label}, created by <bdi>{link.creator}</bdi>. {hint}
         </p>
@@ -107,6 +135,11 @@ function LinkRow({
         {url !== undefined && (
           <Button size="small" onPress={() => copyShown(url, "Link copied.")}>
             Copy link
+          </Button>
+        )}
+        {hasEnded && mayRenew && (
+          <Button size="small" isBusy={isRenewing} onPress={renew}>
+            Replace link
           </Button>
         )}
         {own && (

@@ -1,0 +1,36 @@
+/**
+ * Orders a new invite after the user's revocations. A revocation closes the invites that precede it
+ * in a space's log, whenever it was made, so it has to be published there first.
+ */
+import { revokedDevices } from "@skein/shared/space/membership-revocation.ts";
+import type { PersonalSettings } from "../core/settings.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+import { OwnRevocations } from "./own-revocations.ts";
+
+const waitMsMax = 20_000;
+
+export const revocationPending = "a device revocation is still being sent; try again when in sync";
+
+/** False if the leader tab has not published them in time. */
+export async function awaitRevocations(
+  core: SpaceCore,
+  personal: PersonalSettings | undefined,
+): Promise<boolean> {
+  if (personal === undefined) return true;
+  await Promise.all([core.ready, personal.ready]);
+  const known = new OwnRevocations(personal).concerning(core);
+  const { promise, resolve } = Promise.withResolvers<boolean>();
+  const check = (): void => {
+    const logged = revokedDevices(core.membership.get()).filter(
+      ({ member, isLogged }) => member === core.me && isLogged,
+    );
+    if (known.every(({ device }) => logged.some((each) => each.device === device))) resolve(true);
+  };
+  const timer = setTimeout(resolve, waitMsMax, false);
+  const stop = core.membership.subscribe(check);
+  check();
+  return promise.finally(() => {
+    clearTimeout(timer);
+    stop();
+  });
+}
