@@ -72,6 +72,7 @@ async function expectPictureAndFile({ editor }: DeviceTab): Promise<void> {
   const picture = editor.getByRole("button", { name: "Image: red.png" }).locator("img");
   await expect(picture).toHaveJSProperty("naturalWidth", 64);
   await expect(editor.getByRole("button", { name: /quote\.txt/ }).first()).toBeVisible();
+  await expect(editor.locator(".note-file").last()).toContainText("quote.txt");
   await expect(editor.locator(".note-file-missing")).toHaveCount(0);
 }
 

@@ -42,6 +42,10 @@ test("tasks are assigned, dated, listed, ticked and made from messages", async (
   await expect(list.getByRole("checkbox")).toHaveCount(1);
 
   await ana.tab.newChannel("board", { isPrivate: true });
+  await page
+    .getByLabel("Files to send", { exact: true })
+    .setInputFiles({ name: "lease.txt", mimeType: "text/plain", buffer: Buffer.from("Terms") });
+  await expect(page.getByRole("list", { name: "Files to send" })).toBeVisible();
   await ana.tab.say("Renew the lease");
   const message = ana.tab.message("Renew the lease");
   await chooseFor(message, "Create task");
@@ -57,4 +61,6 @@ test("tasks are assigned, dated, listed, ticked and made from messages", async (
   await expect(row).toContainText("To do · board");
   await row.getByRole("link", { name: "message" }).click();
   await expect(message).toBeVisible();
+  await ana.tab.openNote("To do");
+  await expect(ana.tab.editor.locator("li .note-file")).toContainText(/lease\.txt.*5 bytes/);
 });

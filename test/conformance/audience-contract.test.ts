@@ -1,12 +1,14 @@
 /** What every audience must support. Ana acts in each, and is a guest of Gus for the guest copy. */
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { copyPastedFiles } from "@skein/client/features/notes/aids/paste-files.ts";
+import { taskFiles } from "@skein/client/features/tasks/task-files.ts";
 import { Element, Text } from "@skein/client/model/content/content.ts";
 import { guestNoteId } from "@skein/client/model/note/derived-ids.ts";
 import { taskText } from "@skein/client/model/tasks/task.ts";
 import { isOnDevice } from "@skein/client/runtime/api/audiences.ts";
 import { exportWithPrivate } from "@skein/client/runtime/api/export-private.ts";
 import type { NotePlace } from "@skein/client/runtime/api/note-sharing.ts";
+import { fileNamesIn } from "@skein/client/runtime/audiences/copy-files.ts";
 import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
 import { NoteFiles } from "@skein/client/runtime/files/note-files.ts";
 import {
@@ -200,6 +202,18 @@ describe.each(audiences)("%s", (audience) => {
     for (const name of ["plums", "figures", "remark"]) expect(archive).toContain(word(name));
     if (note.reader !== ben)
       await poll(() => found(ben, { ...note, space: ben.space.tag }, word("plums"))).toEqual([]);
+  });
+
+  it("takes a private message's file with a task", async () => {
+    const [note, from] = [await noteIn(audience, "To do"), spaces["direct conversation"]];
+    const shelf = await from.files();
+    const object = await shelf.keep(new Blob(["Quote"]), () => {}, new AbortController().signal);
+    const to = held(ana, note);
+    const files = (await taskFiles([{ name: "a.txt", object, preview: undefined }], from, to))!;
+    expect(await (await to.tasks()).add(note.note, [], files)).toBe("saved");
+    const [name] = fileNamesIn(await edit(ana, note));
+    expect(await keyOf(note, name!)).not.toEqual(object.key);
+    await untilOpens(note, name!, "Quote");
   });
 
   it("restores a version with its pasted file, after the file's source is erased", async () => {

@@ -4,6 +4,7 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import { plainWords } from "../../model/chat/markdown.ts";
 import { editableText } from "../../model/chat/member-mentions.ts";
 import { pathOf } from "../../model/places/place.ts";
+import { counted } from "../../model/text/list-words.ts";
 import { Choice, Switch, TextField } from "../../ui/field.tsx";
 import { Form } from "../../ui/form.tsx";
 import { tell } from "../../ui/notices.tsx";
@@ -15,6 +16,7 @@ import {
 } from "../chat/message-dialog.tsx";
 import { wordsOrFiles } from "../chat/message-quote.tsx";
 import { useWays } from "../common/app-context.ts";
+import { taskFiles } from "./task-files.ts";
 import { rosterOf } from "../../runtime/api/roster.ts";
 import { DueField } from "../notes/aids/due-dialog.tsx";
 import { hasOutsideReaders, newNoteTitle, taskLine, taskTargets } from "./message-task.ts";
@@ -34,6 +36,7 @@ function TaskForm({ place, from, message, onClose }: MessageFormProps): ReactNod
   );
   const [assignee, setAssignee] = useState("");
   const [due, setDue] = useState("");
+  const [hasFiles, setHasFiles] = useState(true);
   const [isConfirmed, setConfirmed] = useState(false);
   const [isBusy, setBusy] = useState(false);
   const [problem, setProblem] = useState<string>();
@@ -58,12 +61,15 @@ function TaskForm({ place, from, message, onClose }: MessageFormProps): ReactNod
     const tag = target.space?.tag ?? (await app.onlyMe?.(from.within ?? from.tag));
     const space = tag && app.space(tag);
     if (space === undefined) return setProblem("That note is no longer available. Choose another.");
+    const files = await taskFiles(hasFiles ? message.files : [], from, space);
+    if (files === undefined)
+      return setProblem("A file could not be downloaded. Connect, or leave the files out.");
     const note =
       target.note ?? created.current.get(chosen) ?? (await space.createNote(newNoteTitle));
     created.current.set(chosen, note);
     const href = `${location.origin}${location.pathname}#${pathOf({ ...place, kind: "channel" })}`;
     const line = taskLine(`${text.trim()} ${assignee}`, href, due, roster);
-    if ((await (await space.tasks?.())?.add(note, line)) !== "saved")
+    if ((await (await space.tasks?.())?.add(note, line, files)) !== "saved")
       return setProblem("That note is read-only or was deleted. Choose another.");
     onClose();
     tell("Task created.", {
@@ -92,6 +98,11 @@ function TaskForm({ place, from, message, onClose }: MessageFormProps): ReactNod
         onChange={setAssignee}
       />
       <DueField value={due} onChange={setDue} />
+      {message.files.length > 0 && (
+        <Switch isOn={hasFiles} onChange={setHasFiles}>
+          Include {counted(message.files.length, "file")}
+        </Switch>
+      )}
       <Choice
         label="Add to note"
         value={chosen}

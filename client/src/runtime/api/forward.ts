@@ -62,7 +62,7 @@ export async function forward({
 }
 
 /** Under new keys, so the copies outlive the original and the relay cannot match their chunks to it. */
-async function copyFiles(
+export async function copyFiles(
   files: readonly AttachedFile[],
   source: SpaceFiles,
   target: SpaceFiles,

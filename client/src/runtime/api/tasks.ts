@@ -1,4 +1,5 @@
 /** The open tasks in the notes of one space. */
+import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { Content } from "../../model/content/content.ts";
 import type { Task } from "../../model/tasks/task.ts";
@@ -23,6 +24,6 @@ export interface SpaceTasks {
   prepare(): Promise<void>;
   /** Resolves once `list` shows the change. */
   change(note: DocumentId, task: Task, change: TaskChange): Promise<TaskResult>;
-  /** Adds a task at the end of a note. */
-  add(note: DocumentId, line: Content): Promise<TaskResult>;
+  /** Adds a task at the end of a note, with `files` below it. Pass those to `SpaceFiles.say` first. */
+  add(note: DocumentId, line: Content, files?: readonly AttachedFile[]): Promise<TaskResult>;
 }

@@ -1,4 +1,5 @@
 /** Changes and adds tasks without an editor. Loads Yjs. */
+import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { setAttribute } from "@skein/shared/note/elements.ts";
 import { type Content, Element, type Piece } from "../../model/content/content.ts";
@@ -7,6 +8,7 @@ import { removeCopies, updateOccurrences } from "../../model/tasks/occurrences.t
 import { findTask, setDueDate } from "../../model/tasks/task-elements.ts";
 import type { Task } from "../../model/tasks/task.ts";
 import type { TaskChange, TaskResult } from "../api/tasks.ts";
+import { attributesOf } from "../../model/note/file-attributes.ts";
 import { changeNote, type NoteToChange } from "../notes/change-note.ts";
 import type { OpenNotes } from "../notes/open-notes.ts";
 
@@ -43,8 +45,15 @@ export async function changeTask(
 const isEmptyLine = (piece: Piece): boolean =>
   piece instanceof Element && piece.name === "paragraph" && piece.children.length === 0;
 
-export async function addTask(place: NoteToChange, line: Content): Promise<TaskResult> {
-  const task = new Element("taskItem", { checked: false }, [new Element("paragraph", {}, line)]);
+export async function addTask(
+  place: NoteToChange,
+  line: Content,
+  files: readonly AttachedFile[],
+): Promise<TaskResult> {
+  const task = new Element("taskItem", { checked: false }, [
+    new Element("paragraph", {}, line),
+    ...files.map((file) => new Element("file", attributesOf(file), [])),
+  ]);
   const { kind } = await changeNote(place, origin, (blocks) => {
     const at = blocks.findLastIndex((block) => !isEmptyLine(block));
     const last = blocks[at];

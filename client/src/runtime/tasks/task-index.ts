@@ -1,5 +1,6 @@
 /** Lists a space's open tasks from a stored index, and reads only the notes that changed since. */
 import { stores } from "@skein/shared/device/stores.ts";
+import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { NoteTree } from "@skein/shared/space/note-tree.ts";
 import type { Content } from "../../model/content/content.ts";
@@ -9,6 +10,7 @@ import type { SpaceTasks, TaskChange, TaskList, TaskResult } from "../api/tasks.
 import { updateKind } from "../core/operation-kinds.ts";
 import { trackTask, trackWork } from "../core/pending-work.ts";
 import type { SpaceCore } from "../core/space-core.ts";
+import { NoteFiles } from "../files/note-files.ts";
 import type { OpenNotes } from "../notes/open-notes.ts";
 import { type IndexedNote, lastUpdates, loadTasks, saveTasks } from "./stored-tasks.ts";
 
@@ -102,9 +104,16 @@ export class TaskIndex implements SpaceTasks {
     return this.#edit(note, () => changeTask(this.#open, note, task, change, nowMs));
   }
 
-  async add(note: DocumentId, line: Content): Promise<TaskResult> {
+  async add(
+    note: DocumentId,
+    line: Content,
+    files: readonly AttachedFile[] = [],
+  ): Promise<TaskResult> {
     const { addTask } = await import("./task-edits.ts");
-    return this.#edit(note, () => addTask({ core: this.#core, notes: this.#open, note }, line));
+    return this.#edit(note, async () => {
+      if (files.length > 0) await new NoteFiles(this.#core, note).attach(files);
+      return addTask({ core: this.#core, notes: this.#open, note }, line, files);
+    });
   }
 
   async #edit(note: DocumentId, edit: () => Promise<TaskResult>): Promise<TaskResult> {

@@ -1,14 +1,15 @@
 /** Puts files into a note: sealed on this device first, then named in the text, as files in messages are. */
 import type { Editor } from "@tiptap/core";
-import { type AttachedFile, fileNameOf, nameOfObject } from "@skein/shared/chat/file.ts";
+import { type AttachedFile, fileNameOf } from "@skein/shared/chat/file.ts";
 import { previewOf } from "../../../model/files/preview.ts";
 import { largestOf, largestSetting } from "../../files/sizes.ts";
 import type { App } from "../../../runtime/api/app.ts";
 import type { OpenNote } from "../../../runtime/api/notes.ts";
 import type { Space } from "../../../runtime/api/space.ts";
 import { bytesInWords, bytesOverInWords } from "../../../model/text/list-words.ts";
+import { attributesOf } from "../../../model/note/file-attributes.ts";
 import type { FileAttributes } from "../../../model/note/note-file.ts";
-import { Place } from "../editor/place.ts";
+import { placeForFiles } from "../editor/place.ts";
 import { withoutLocation, photoLocationSetting } from "../../../model/files/photo-location.ts";
 
 export interface PuttingFiles {
@@ -28,7 +29,7 @@ export async function putFiles(
   at: number = editor.state.selection.to,
 ): Promise<void> {
   const bytesMax = largestOf(app.setting(largestSetting).get()) * 1e6;
-  const place = new Place(editor, at, 1);
+  const place = placeForFiles(editor, at);
   const refused: string[] = [];
   try {
     for (const file of chosen) {
@@ -93,21 +94,12 @@ async function keep(
   return kept;
 }
 
-const attributesOf = ({ name, object, preview }: AttachedFile): Partial<FileAttributes> => ({
-  ...{ file: nameOfObject(object), name },
-  ...{ pictureWidth: preview?.width ?? 0, pictureHeight: preview?.height ?? 0 },
-});
-
 function put(editor: Editor, wanted: number, attrs: Partial<FileAttributes>): void {
   const { content, lastChild } = editor.state.doc;
   // The empty line that follows the previous file is replaced, so that none stays between two files.
   const endsEmpty = lastChild?.type.name === "paragraph" && lastChild.childCount === 0;
   const at = endsEmpty && wanted === content.size ? wanted - 1 : wanted;
-  const $at = editor.state.doc.resolve(at);
-  // The first line of what is folded away cannot be parted.
-  const isFirstLine = $at.parent.type.name === "detailsSummary";
-  const place = isFirstLine ? $at.after($at.depth - 1) : at;
-  editor.commands.insertContentAt(place, { type: "file", attrs });
+  editor.commands.insertContentAt(at, { type: "file", attrs });
   // People write on behind it.
   const { doc } = editor.state;
   if (doc.lastChild?.type.name === "file") {

@@ -16,7 +16,7 @@ import { beginWork } from "../../common/work.ts";
 import { tasksIn } from "../note-tasks.ts";
 import { type NoteEditor, noteEditor, type NoteEditorOptions } from "./note-editor.ts";
 import type { PasteNews } from "./paste.ts";
-import { Place } from "./place.ts";
+import { placeForFiles } from "./place.ts";
 
 interface Subject {
   readonly app: App;
@@ -130,7 +130,7 @@ export class EditorSession {
   #addFiles(files: readonly File[], at: number | undefined): void {
     const { editor } = this;
     if (editor === undefined) return;
-    const place = new Place(editor, at ?? editor.state.selection.to, 1);
+    const place = placeForFiles(editor, at ?? editor.state.selection.to);
     const left = new Set(files);
     const notAdded = (): string =>
       `Not added to ${this.#title}: ${namesInWords(

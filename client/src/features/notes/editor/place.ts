@@ -63,6 +63,16 @@ export class Place {
   }
 }
 
+/** Where files go. Files chosen at the end of a line land after it, so the place must too, or their order reverses. */
+export function placeForFiles(editor: Editor, at: number): Place {
+  const $at = editor.state.doc.resolve(at);
+  const { parent, parentOffset, depth } = $at;
+  // A toggle's first line cannot be split.
+  if (parent.type.name === "detailsSummary") return new Place(editor, $at.after(depth - 1), 1);
+  const endsLine = parent.isTextblock && parentOffset > 0 && parentOffset === parent.content.size;
+  return new Place(editor, endsLine ? $at.after() : at, 1);
+}
+
 const bindingOf = ({ state }: Editor): Binding =>
   (ySyncPluginKey.getState(state) as { readonly binding: Binding }).binding;
 

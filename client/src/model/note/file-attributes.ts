@@ -1,0 +1,10 @@
+import { type AttachedFile, nameOfObject } from "@skein/shared/chat/file.ts";
+import type { FileAttributes } from "./note-file.ts";
+
+/** How a note's text refers to an attached file. */
+export const attributesOf = ({ name, object, preview }: AttachedFile): Partial<FileAttributes> => ({
+  file: nameOfObject(object),
+  name,
+  pictureWidth: preview?.width ?? 0,
+  pictureHeight: preview?.height ?? 0,
+});
