@@ -7,6 +7,7 @@ import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { defineNote } from "@skein/shared/note/note-schema.ts";
 import type { App } from "../../../runtime/api/app.ts";
+import type { NotePlace } from "../../../runtime/api/note-sharing.ts";
 import type { OpenNote } from "../../../runtime/api/notes.ts";
 import type { Space } from "../../../runtime/api/space.ts";
 import { Cell } from "../../../platform/observable.ts";
@@ -38,7 +39,9 @@ async function pasted(
   const object = { chunks: ["aa".repeat(16)] };
   const files = { keep: async () => object, say: async () => [] };
   const space = { files: async () => files } as unknown as Space;
-  const app = { setting: () => new Cell(undefined) } as unknown as App;
+  const copyFiles = async (from: NotePlace, _to: NotePlace, names: readonly string[]) =>
+    new Map(from.space === "diary" ? [[names.at(-1), "unavailable"]] : []);
+  const app = { setting: () => new Cell(undefined), copyFiles } as unknown as App;
   let words: string | undefined;
   const end = Promise.withResolvers<string>();
   const nothing = () => {};
@@ -169,4 +172,17 @@ it("nor does it replace what somebody has typed there meanwhile", async () => {
     meanwhile: ({ view, state }) => view.dispatch(state.tr.insertText("very ")),
   });
   expect(editor.getText()).toBe("the very new🐝");
+});
+
+it.each(["paste", "drop"] as const)("a %s names the files that it could not copy", async (way) => {
+  const file = (hash: string, name: string) =>
+    `<div data-file="${hash}" data-name="${name}" data-source="diary/01"></div>`;
+  const html = `<p>Text</p>${file("aa", "red.png")}${file("bb", "a>b &amp; c.txt")}`;
+  const { blocks, words } = await pasted(html, way);
+  expect(blocks.map(({ attrs, content }) => attrs?.["file"] ?? content?.[0]?.text)).toEqual([
+    "Text",
+    "aa",
+    "bb",
+  ]);
+  expect(words).toBe("“a>b & c.txt” could not be copied. Connect and paste again.");
 });

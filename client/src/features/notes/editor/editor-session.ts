@@ -10,6 +10,7 @@ import { isOnDevice, linkableNotes } from "../../../runtime/api/audiences.ts";
 import { spaceOfNotes } from "../../../runtime/api/note-links.ts";
 import type { OpenNote } from "../../../runtime/api/notes.ts";
 import type { Space } from "../../../runtime/api/space.ts";
+import { tell } from "../../../ui/notices.tsx";
 import type { PuttingFiles } from "../aids/put-files.ts";
 import { firstEdit } from "../../common/first-edit.ts";
 import { beginWork } from "../../common/work.ts";
@@ -123,7 +124,10 @@ export class EditorSession {
     const { keepPictures } = await import("../aids/paste-pictures.ts");
     if (this.editor === undefined) return html;
     const rest = await keepPictures(this.#putting(this.editor), html);
-    this.#reportIfAway(this.fileStatus.get());
+    const problem = this.fileStatus.get();
+    // The status line is out of sight in a long note.
+    if (problem !== undefined && this.#view !== undefined) tell(problem);
+    this.#reportIfAway(problem);
     return rest;
   }
 
