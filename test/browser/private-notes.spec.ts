@@ -303,4 +303,39 @@ test("a narrowed note names its original, and stays private through export and i
   await ana.tab.page.getByRole("button", { name: "Done", exact: true }).click();
   await ana.tab.page.getByRole("region", { name: "Notes for Only me" }).getByText("Diary").click();
   await expect(ana.tab.editor).toHaveText("Quinces");
+
+  await test.step("deleting it names the readers of the original", async () => {
+    await dialog.getByRole("button", { name: "Close" }).last().click();
+    await page.getByRole("button", { name: "Note options" }).click();
+    await page.getByRole("menuitem", { name: "Move to trash" }).click();
+    const mine = page.getByRole("region", { name: "Notes for Only me" });
+    await mine.getByRole("link", { name: "Trash" }).click();
+    await page.getByRole("button", { name: "Empty trash" }).click();
+    await expect(dialog).toContainText(/original “Diary” remains.*visible to all current/);
+    await dialog.getByRole("button", { name: "Delete permanently" }).click();
+    await expect(page.getByText("The trash is empty.")).toBeVisible();
+  });
+
+  await test.step("a note shared with a blocked member opens only after unblocking", async () => {
+    await ben.tab.openChannel();
+    await page.getByRole("button", { name: "Members (2)" }).click();
+    await page.getByRole("button", { name: "Send Ana a direct message" }).click();
+    await page.getByRole("main").getByRole("button", { name: "Options for Ana" }).click();
+    await page.getByRole("menuitem", { name: "New note for these members" }).click();
+    const audience = page.getByRole("button", { name: "Who can see it: Private" });
+    await expect(audience).toBeVisible();
+    const address = page.url();
+    await page
+      .getByRole("complementary")
+      .getByRole("button", { name: /for Ana/ })
+      .click();
+    await page.getByRole("menuitem", { name: "Block" }).click();
+    await expect(page).not.toHaveURL(address);
+    await page.goBack();
+    await expect(page.getByRole("main")).toContainText("still visible to you and Ana");
+    await expect(ben.tab.editor).toHaveCount(0);
+    await page.getByRole("main").getByRole("button", { name: "Unblock Ana" }).click();
+    await audience.click();
+    await expect(dialog).toContainText("Visible to you and Ana.");
+  });
 });

@@ -349,9 +349,14 @@ it("keeps keys out of the folder, and private notes unless asked", async () => {
   const { app, space, life } = runtimeOf(joined);
   const own = app.space(await app.onlyMe(space.tag)) as typeof space;
   await spaceFacade(app, own, life).createNote("Diary", "mine");
+  const others = space.members.get().flatMap(({ id, isMe }) => (isMe ? [] : id));
+  const direct = app.space(await app.converse(space.tag, { kind: "direct", others }));
+  await spaceFacade(app, direct as typeof space, life).createNote("Loan", "50");
+  await (await space.moderation()).setBlocked(others[0]!, true);
   expect(await sync()).toEqual([]);
   await expect((await command(["."])).output()).rejects.toThrow("holds keys");
-  await (await command(["notes", "--once", "--private"])).output();
+  const output = await (await command(["notes", "--once", "--private"])).output();
+  expect(output).toMatch(/Skipped the notes of “.+”, which blocking hides/);
   expect(files()).toEqual({ "A.md": "a", "Skein private/Only me/Diary.md": "mine\n" });
   expect(await titles()).toEqual(["A"]);
 });

@@ -87,6 +87,12 @@ it("renames, moves, trashes and restores notes", async () => {
   ).toEqual(["note-renamed", "note-moved", "note-trashed", "note-restored"]);
 });
 
+it("refuses to start a conversation that a block would hide", async () => {
+  const { ana, bot } = await sdkPair();
+  await (await runtimeOf(bot).space.moderation()).setBlocked(runtimeOf(ana).space.core.me, true);
+  await expect(bot.startConversation(["Ana"])).rejects.toMatchObject({ code: "invalid-input" });
+});
+
 it("conversations reach a member after the program that started them has exited", async () => {
   const { ana, anaDevice, bot, botDevice, open } = await sdkPair();
   ana.subscribe({ name: "inbox" });

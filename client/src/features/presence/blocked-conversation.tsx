@@ -1,5 +1,5 @@
 /** Shown instead of the messages and notes of a conversation that a block hides. */
-import type { ReactNode } from "react";
+import { type ReactNode, useEffect } from "react";
 import { readersInWords, spaceTitle } from "../../runtime/api/space-words.ts";
 import { Button } from "../../ui/button.tsx";
 import { useObservable } from "../../ui/observable.ts";
@@ -10,7 +10,10 @@ import "./members-panel.css";
 
 export function BlockedConversation(): ReactNode {
   const { description, within, tag } = useSpace();
-  const { go } = useWays();
+  const { go, side, setSide } = useWays();
+  useEffect(() => {
+    if (side !== undefined && ("note" in side || "channel" in side)) setSide(undefined);
+  }, [side, setSide]);
   const conversation = useObservable(description);
   return (
     <>

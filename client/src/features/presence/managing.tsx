@@ -23,11 +23,11 @@ const notSaved = "That could not be saved on this device. Please try again.";
 export function useManaging({ id, name, role }: MemberRow): readonly (readonly MenuEntry[])[] {
   const { show } = useWays();
   const space = useSpace();
-  const conversation = useObservable(space.conversation);
+  const { kind, isDirect } = useObservable(space.description);
   const isOwner = useObservable(space.myRole) === "owner";
   const { primary, managesOwners } = useObservable(space.ownership);
   if (role === "owner" && !managesOwners) return [];
-  if (!isOwner || conversation?.kind === "direct") return [];
+  if (!isOwner || isDirect) return [];
   const make = async (given: Role) => {
     await space.setRole(id, given);
     tell(`${name} is ${given === "reader" ? "a reader" : `an ${given}`} now.`);
@@ -40,12 +40,12 @@ export function useManaging({ id, name, role }: MemberRow): readonly (readonly M
   };
   const remove: MenuEntry = {
     id: "remove",
-    label: conversation === undefined ? "Remove from the space…" : "Remove from this channel…",
+    label: kind === "conversation" ? "Remove from this channel…" : "Remove from the space…",
     icon: <UserMinus aria-hidden />,
     isDangerous: true,
     onAction: () => show({ kind: "remove member", space: space.tag, member: id }),
   };
-  if (conversation !== undefined) return [[remove]];
+  if (kind === "conversation") return [[remove]];
   return [
     ...(role === "owner" && primary !== undefined ? [[handOver]] : []),
     others.map((given) => ({

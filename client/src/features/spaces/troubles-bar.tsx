@@ -282,8 +282,9 @@ function TroubleLine({
   const about =
     "space" in trouble ? (app.space(trouble.space)?.within ?? trouble.space) : undefined;
   const named = spaces.find(({ tag }) => tag === about)?.name;
-  const isOfConversation = "space" in trouble && trouble.space !== about;
-  const { title, advice, weight, action } = troubleWords(trouble, named, isOfConversation);
+  const inner =
+    "space" in trouble && trouble.space !== about && app.space(trouble.space)?.kind.get();
+  const { title, advice, weight, action } = troubleWords(trouble, named, inner);
   return (
     <BarLine weight={weight}>
       <Shape of={weight === "calm" ? "syncing" : "alert"} />

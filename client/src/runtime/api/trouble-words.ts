@@ -1,5 +1,6 @@
 /** What is wrong with this tab or device, in words, and what can be done about it. */
 import { codes } from "@skein/shared/protocol/codes.ts";
+import type { KindOfSpace } from "./space-kind.ts";
 import type { Trouble } from "./app.ts";
 import type { SendingFault } from "./chat.ts";
 import type { FurtherDevice } from "./members.ts";
@@ -20,13 +21,23 @@ const reload = { label: "Reload", does: "reload" } as const;
 const openSync = { label: "Details", does: "open sync" } as const;
 const enterToken = { label: "Enter token", does: "enter token" } as const;
 
+const innerWords: Readonly<Record<KindOfSpace, string>> = {
+  workspace: "",
+  conversation: "a conversation in ",
+  "private notes": "your private notes in ",
+  "guest copy": "a guest link in ",
+  personal: "",
+};
+
+/** @param inner the kind of the affected space inside the named one. `true` is a conversation. */
 export function troubleWords(
   trouble: Trouble,
   spaceName: string | undefined,
-  isOfConversation = false,
+  inner: KindOfSpace | boolean = false,
 ): TroubleWords {
   const whole = spaceName === undefined ? "a space" : `“${spaceName}”`;
-  const space = isOfConversation ? `a conversation in ${whole}` : whole;
+  const kind = inner === true ? "conversation" : inner || "workspace";
+  const space = innerWords[kind] + whole;
   switch (trouble.kind) {
     case "storage full":
       return {
@@ -107,9 +118,10 @@ export function troubleWords(
       if (trouble.why === "removed") {
         return {
           title: `${trouble.by ?? "An owner"} removed you from ${space}`,
-          advice: isOfConversation
-            ? "You will receive nothing new. You can read existing messages until you leave, and export them. Unsent changes are listed under Details."
-            : "You will receive nothing new. You can still read and export what is on this device, including the unsent changes listed under Details.",
+          advice:
+            kind === "conversation"
+              ? "You will receive nothing new. You can read existing messages until you leave, and export them. Unsent changes are listed under Details."
+              : "You will receive nothing new. You can still read and export what is on this device, including the unsent changes listed under Details.",
           weight: "serious",
           action: openSync,
         };
