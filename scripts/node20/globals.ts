@@ -11,7 +11,7 @@ import { Locks } from "./locks.ts";
 
 const require = createRequire(import.meta.url);
 
-function provide(target: object, name: string, make: () => unknown): void {
+function provide(target: object, name: string | symbol, make: () => unknown): void {
   if (name in target) return;
   Object.defineProperty(target, name, { value: make(), writable: true, configurable: true });
 }
@@ -31,8 +31,9 @@ if (!isSupported(process.version)) {
   );
   provide(AbortSignal, "any", () => anySignal);
   retainTimeouts();
-  provide(globalThis, "navigator", () => ({}));
-  provide(navigator, "locks", () => new Locks());
+  // Other libraries take a global `navigator` for a browser's, so package/older-node.ts points
+  // Skein's own code here. The symbol is shared by all copies of Skein in a program.
+  provide(globalThis, Symbol.for("skein.locks"), () => new Locks());
   provide(globalThis, "WebSocket", webSocket);
   provide(KeyObject.prototype, "toCryptoKey", toCryptoKey);
   provide(process, "getBuiltinModule", () => getBuiltinModule);

@@ -14,6 +14,7 @@ export function adaptToOlderNode(file: string, code: string): string {
   }
   const adapted = code
     .replaceAll(/(?<=\} from )"node:(crypto|sqlite|tls|zlib)"/g, (_, name: string) => standIn(name))
+    .replaceAll("navigator.locks", '(globalThis[Symbol.for("skein.locks")] ?? navigator.locks)')
     .replaceAll(
       "import.meta.main",
       `(import.meta.main ?? process.argv[1]?.replaceAll("\\\\", "/").endsWith("/${compiledPath(file)}"))`,

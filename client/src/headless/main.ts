@@ -51,7 +51,7 @@ async function main(args: readonly string[]): Promise<number> {
     return wronglyCalled;
   }
   try {
-    if (!("locks" in navigator)) {
+    if ((navigator.locks as LockManager | undefined) === undefined) {
       throw new Refused(`A peer needs Node 24.5 or newer, and this is ${process.version}.`);
     }
     if (options.name !== undefined && nameFault(options.name) !== undefined) {

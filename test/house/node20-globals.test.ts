@@ -1,0 +1,18 @@
+import { execFileSync } from "node:child_process";
+import { expect, test } from "vitest";
+import { adaptToOlderNode } from "../../scripts/package/older-node.ts";
+
+test("on Node 20, Skein has locks and the host program gets no navigator", () => {
+  const globals = new URL("../../scripts/node20/globals.ts", import.meta.url).href;
+  const skein = adaptToOlderNode(
+    "client/src/node/node-platform.ts",
+    'console.log(await navigator.locks.request("a", ({ name }) => name));',
+  ).replace('import "#globals"', `await import("${globals}")`);
+  const program = `
+    Object.defineProperty(process, "version", { value: "v20.20.2" });
+    ${skein}
+    console.log(typeof navigator);`;
+  const flags = ["--no-experimental-global-navigator", "--input-type=module", "--eval"];
+  const output = execFileSync(process.execPath, [...flags, program], { encoding: "utf8" });
+  expect(output).toBe("a\nundefined\n");
+});
