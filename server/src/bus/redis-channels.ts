@@ -9,7 +9,6 @@
  *     ▲ ▲──── refused, or not in time ───┐           │
  *     └── after a wait ◀─────────────────┴───────────┘ broken, silent, or a command refused
  */
-import { isIP } from "node:net";
 import { setTimeout as delay } from "node:timers/promises";
 import type { Histogram } from "prom-client";
 import { ErrorReply, RedisClient } from "redis";
@@ -19,6 +18,7 @@ import type { Log } from "../base/log.ts";
 import type { BusHealth, Subscription } from "./bus.ts";
 import { newPublishTimes } from "./redis-metrics.ts";
 import type { SlotRange } from "./redis-slots.ts";
+import { tlsOptions } from "./redis-tls.ts";
 
 export interface ChannelsOptions {
   /** redis:// or rediss://, with name and password if it wants them. */
@@ -31,6 +31,8 @@ export interface ChannelsOptions {
 
 interface ShardHost {
   readonly times: Histogram;
+  /** The hosts in the configured URLs. */
+  readonly configuredHosts: readonly string[];
   onHealth(): void;
   /** This node does not serve the channel's slot. */
   onMoved(name: string): void;
@@ -63,6 +65,8 @@ export class RedisChannels implements ScriptRunner {
   #waitingBytes = 0;
   #silentTicks = 0;
   #endedSubscriptions = 0;
+  /** The connection on which Redis has refused `CLIENT INFO`, as some hosted services do. */
+  #unaudited: Client | undefined;
 
   constructor(options: ChannelsOptions) {
     this.#options = options;
@@ -168,10 +172,10 @@ export class RedisChannels implements ScriptRunner {
 
   /** From its beginning to its end; why it ended. */
   async #useConnection(onUp: () => void): Promise<unknown> {
-    const { limits, url } = this.#options;
+    const { limits } = this.#options;
     const { signal } = this.#closing;
     const ended = Promise.withResolvers<unknown>();
-    const client = newClient(url, limits);
+    const client = newClient(this.#options);
     client.on("error", ended.resolve);
     client.on("sharded-channel-moved", (name: string) => this.#options.shard?.onMoved(name));
     const closed = (): void => ended.resolve("closed");
@@ -277,7 +281,7 @@ export class RedisChannels implements ScriptRunner {
       return this.#end(new Error("Redis does not answer"));
     }
     const isAudited = this.#options.shard !== undefined && this.#health.state === "up";
-    (isAudited ? this.#audit(client) : client.ping()).then(
+    (isAudited && client !== this.#unaudited ? this.#audit(client) : client.ping()).then(
       () => (this.#silentTicks = 0),
       (error: unknown) => this.#failed(client, error),
     );
@@ -289,11 +293,27 @@ export class RedisChannels implements ScriptRunner {
    */
   async #audit(client: Client): Promise<void> {
     const begun = this.#channels.size + this.#endedSubscriptions;
-    const info = await client.sendCommand<string>(["CLIENT", "INFO"]);
+    const info = await this.#clientInfo(client);
+    if (info === undefined) return;
     const ssub = Number(/ ssub=(\d+)/.exec(info)?.[1] ?? Number.POSITIVE_INFINITY);
     const isShort = (): boolean => ssub < begun - this.#endedSubscriptions;
     if (isShort()) await this.#options.shard?.refresh();
     if (isShort()) throw new Error("Redis has dropped a subscription");
+  }
+
+  /** Undefined if Redis refuses the command. This connection is then only pinged. */
+  async #clientInfo(client: Client): Promise<string | undefined> {
+    try {
+      return await client.sendCommand<string>(["CLIENT", "INFO"]);
+    } catch (error) {
+      if (!(error instanceof ErrorReply)) throw error;
+      if (client !== this.#unaudited) {
+        const message = "Redis refuses CLIENT INFO, so a dropped subscription can go unnoticed";
+        this.#options.log.warn({ error: wordsOf(error) }, message);
+      }
+      this.#unaudited = client;
+      return undefined;
+    }
   }
 
   #refused(client: Client, name: string, error: unknown): void {
@@ -353,18 +373,19 @@ const resp3 = { RESP: 3 } as const;
 // The library's own `createClient` builds a class for each new URL, which blocks the relay for 50 ms.
 const createClient = RedisClient.factory(resp3);
 
-function newClient(url: string, { busOpenWithinMs }: RelayLimits) {
+function newClient({ url, limits, shard }: ChannelsOptions) {
   const { protocol, hostname } = new URL(url);
-  // Node sends SNI only when given a server name, and an IP address is not a valid one.
-  const hasName = protocol === "rediss:" && isIP(hostname.replace(/^\[|\]$/g, "")) === 0;
-  const socket = { reconnectStrategy: false, connectTimeout: busOpenWithinMs } as const;
+  const socket = { reconnectStrategy: false, connectTimeout: limits.busOpenWithinMs } as const;
   return createClient({
     url,
     ...resp3,
     // As operators find it in CLIENT LIST. Telling more takes a command that they would have to allow.
     name: "skein",
     disableClientInfo: true,
-    socket: hasName ? { ...socket, tls: true, servername: hostname } : socket,
+    socket:
+      protocol === "rediss:"
+        ? { ...socket, tls: true, ...tlsOptions(hostname, shard?.configuredHosts) }
+        : socket,
     disableOfflineQueue: true,
     maintNotifications: "disabled",
   });

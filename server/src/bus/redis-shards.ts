@@ -130,6 +130,7 @@ export class RedisShards implements ScriptRunner {
       log: log.child({ node: address }),
       shard: {
         times: this.times,
+        configuredHosts: this.#seeds.map((seed) => seed.slice(0, seed.lastIndexOf(":"))),
         refresh: () => this.#refresh(address),
         onHealth: () => {
           this.#updateHealth();
