@@ -141,7 +141,7 @@ it.each(["deleted", "left"])("finds the first original when the second is %s", a
   if (gap === "deleted") await shared.deleteNotes([middle!.note]);
   else {
     await ana.tab.app.leave(shared.tag);
-    await vi.waitFor(() => expect(ana.tab.app.space(shared.tag)).toBeUndefined(), eventually);
+    await vi.waitUntil(() => ana.tab.app.space(shared.tag) === undefined, eventually);
   }
   const plan = await planned(ana, last!);
   expect(plan).toMatchObject({ originals: [{ fate: "deleted" }], isComplete: gap === "deleted" });

@@ -1,14 +1,15 @@
 /** Confirms the permanent deletion of notes in the trash. */
 import { type ReactNode, useCallback } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
+import { lineageOf } from "../../../model/note/derived-ids.ts";
 import { counted } from "../../../model/text/list-words.ts";
-import { linkTarget } from "../../../runtime/api/audiences.ts";
+import { allAudiences } from "../../../runtime/api/audiences.ts";
 import { spaceOfNotes } from "../../../runtime/api/note-links.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
 import { FormError } from "../../../ui/form.tsx";
 import { tell } from "../../../ui/notices.tsx";
-import { useObservable } from "../../../ui/observable.ts";
+import { useObservable, useShown } from "../../../ui/observable.ts";
 import { useAction } from "../../../ui/use-action.ts";
 import { useOpen } from "../../../ui/use-open.ts";
 import { useSpace, useWays } from "../../common/app-context.ts";
@@ -30,21 +31,18 @@ export function DeleteDialog({
   const space = useSpace();
   const tree = useObservable(space.tree);
   const isDelayed = useObservable(space.delaysErasure);
-  const trashed = notes.filter((note) => tree.is("trashed", note));
+  const trashed = useShown(space.tree, (now) => notes.filter((note) => now.is("trashed", note)));
   const count = trashed.filter((note) => tree.get(note)?.kind === "page").length;
   const { app } = useWays();
   const kind = useObservable(space.kind);
-  const ids = trashed.join();
   const planning = useOpen(
-    useCallback(
-      () => app.planDeletion(space.tag, ids === "" ? [] : (ids.split(",") as DocumentId[])),
-      [app, space, ids],
-    ),
+    useCallback(() => app.planDeletion(space.tag, trashed), [app, space, trashed]),
     leaveOpen,
   );
   const plan = planning.kind === "open" ? planning.value : undefined;
-  const hasMoved = trashed.some(
-    (note) => linkTarget(spaceOfNotes(app, space), note)?.row.trashed === false,
+  const lineages = new Set(trashed.map(lineageOf));
+  const hasMoved = useObservable(allAudiences(spaceOfNotes(app, space))).some((audience) =>
+    audience.space.notes.get().some((row) => !row.trashed && lineages.has(lineageOf(row.id))),
   );
   const { busy, failed, run } = useAction(async () => {
     await plan?.run();
