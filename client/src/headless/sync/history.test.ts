@@ -36,6 +36,8 @@ it.for([
   ["has a deleted word", 0, "do not dig", ">do dig", "do not dig here"],
   ["has only the first of two updates", 1, "a", `>a\n${line}`, `>a\n${line}\nb`, `a c\n${line}`],
   ["follows another program's save", 0, "a", `>a\n${line}`, `a\n${line}\nlog`, "a mine"],
+  ["follows another program's save with no edit", 0, "a", `>a\n${line}`, `a\n${line}`, "a mine"],
+  ["follows another program's deletion", 0, "a", ">a\nb\nc", "a\nb\nc", "a\nc", "a mine"],
   ["continues an outdated save", 2, "a", `>a\n${line}`, "a b", `>a b\n${line}`, "a c"],
   ["has all new text", 1, "a\nb", `>a\nb\n${line}`, `a mine\n${line}`],
   [

@@ -33,8 +33,10 @@ export function withEarlier(earlier: readonly Earlier[], newest: Earlier): Earli
       each === lastSave ? Infinity : each.atMs - (all[half + at + 1]?.atMs ?? 0),
     );
   const dropped = half + spans.indexOf(Math.min(...spans));
+  // An outdated save lacks the dropped version's text, so the gap reaches to the next written one.
+  const next = all.findLastIndex(({ isSaved }, at) => at < dropped && !isSaved);
   return all
-    .map((each, at) => (at === dropped - 1 ? { ...each, followsGap: true } : each))
+    .map((each, at) => (at >= next && at < dropped ? { ...each, followsGap: true } : each))
     .toSpliced(dropped, 1);
 }
 
@@ -79,16 +81,7 @@ export function baseOfSave(text: string, history: History, isByGit = false): Bas
     sentences: sentencesOf(each.base.text),
   }));
   const sentencesAt = (at: number): Sentences => versions[at]?.sentences ?? [];
-  // A save stays the editor's version while the next keeps its edits, or the words of a later update.
-  const follows = (at: number): boolean =>
-    !undoes(save, sentencesAt(at - 1), sentencesAt(at)) ||
-    versions.slice(at + 1).some(({ sentences }) => keepsWords(save, sentencesAt(at), sentences));
-  const loaded = versions.findLastIndex(
-    (version, at) =>
-      at === 0 ||
-      quotes(save, version, versions.slice(0, at)) ||
-      (version.isSaved && !isByGit && follows(at)),
-  );
+  const loaded = newestLoaded(save, versions, isByGit);
   const steps = new Map<number, readonly string[]>();
   const receivedAt = (at: number): readonly string[] =>
     getOrInsert(steps, at, () => {
@@ -107,19 +100,39 @@ export function baseOfSave(text: string, history: History, isByGit = false): Bas
   })?.base;
 }
 
-/** Whether the save has whole sentences, in their place, that `version` was the first to have. */
-function quotes(save: Sentences, version: Version, older: readonly Version[]): boolean {
+/** The index of the newest version that the save's editor is known to have had. */
+function newestLoaded(save: Sentences, versions: readonly Version[], isByGit: boolean): number {
+  let hasTrace = false;
+  return versions.findLastIndex((version, at) => {
+    const previous = versions[at - 1];
+    if (previous === undefined) return true;
+    const quoted = quotedWords(save, version, versions.slice(0, at));
+    hasTrace ||= quoted > 0;
+    if (quoted >= evidenceWords) return true;
+    if (!version.isSaved || isByGit) return false;
+    // It usually comes from the same editor as the save before it, so less evidence will do.
+    return hasTrace || onlyDeletes(save, previous.sentences, version.sentences);
+  });
+}
+
+/** Whether the save adds no word to `saved`, and keeps what that changed in `previous`. */
+const onlyDeletes = (save: Sentences, previous: Sentences, saved: Sentences): boolean =>
+  !additions(saved, save).some(({ tokens }) => tokens.some(isWord)) &&
+  !undoes(save, previous, saved);
+
+/** Counts the words that `version` was the first to have, in sentences that the save has whole and in their place. */
+function quotedWords(save: Sentences, version: Version, older: readonly Version[]): number {
   // A dropped version may have had them first.
-  if (version.followsGap) return false;
+  if (version.followsGap) return 0;
   const { sentences } = version;
   const lastSave = (older.findLast(({ isSaved }) => isSaved) ?? older[0])?.sentences ?? [];
-  if (sharedCount(save, sentences) <= sharedCount(save, lastSave)) return false;
+  if (sharedCount(save, sentences) <= sharedCount(save, lastSave)) return 0;
   const known = new Set([...new Set(older.flatMap((each) => each.sentences))].map(wording));
   const lacking = new Set(additions(save, sentences).map(({ sentence }) => sentence));
   const kept = additions(lastSave, sentences).filter(
     ({ sentence }) => !lacking.has(sentence) && !known.has(wording(sentence)),
   );
-  return kept.flatMap(({ tokens }) => tokens).filter(isWord).length >= evidenceWords;
+  return kept.flatMap(({ tokens }) => tokens).filter(isWord).length;
 }
 
 /** Without symbols and ticks, which two people often set alike. */
@@ -156,9 +169,6 @@ function undoes(
   return hasMoves && sharedCount(save, to) <= sharedCount(save, from);
 }
 
-const keepsWords = (save: Sentences, from: Sentences, to: Sentences): boolean =>
-  additions(from, to).some(({ tokens }) => tokens.some(isWord)) && !undoes(save, from, to);
-
 /** The words of a change, or its symbols if it has no words. */
 const essenceOf = ({ tokens }: Addition): readonly string[] =>
   tokens.some(isWord) ? tokens.filter(isWord) : tokens;
@@ -167,10 +177,11 @@ const essenceOf = ({ tokens }: Addition): readonly string[] =>
 export function needsCopy(text: string, { base, isSaved, earlier = [] }: History): boolean {
   if (base === undefined) return false;
   if (text.length < base.text.length / 2 && base.text.startsWith(text.trimEnd())) return true;
-  if (isSaved && earlier[0]?.base.text !== base.text) return false;
-  const before = earlier.find((each) => each.isSaved && each.base.text !== base.text);
-  const old = (before ?? earlier.at(-1))?.base.text ?? base.text;
-  const [save, from, to] = [sentencesOf(text), sentencesOf(old), sentencesOf(base.text)];
-  const current = new Set(to);
-  return undoes(save, from, to, ({ sentence }) => current.has(sentence));
+  const versions = [{ base, isSaved }, ...earlier];
+  const [written, ...older] = versions.slice(versions.findIndex((each) => !each.isSaved));
+  const before = older.find((each) => each.isSaved) ?? older.at(-1);
+  if (written === undefined || before === undefined) return false;
+  const current = new Set(sentencesOf(base.text));
+  const [from, to] = [sentencesOf(before.base.text), sentencesOf(written.base.text)];
+  return undoes(sentencesOf(text), from, to, ({ sentence }) => current.has(sentence));
 }
