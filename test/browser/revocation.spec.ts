@@ -220,6 +220,7 @@ test("a guest link that a revocation closed is replaced instead of offered", asy
   await linkInto(laptop, phone);
   await untilIdle(laptop, phone);
   await phone.page.close();
+  await laptop.openSettings("Devices and recovery");
   await revokeOther(laptop);
   await untilIdle(laptop);
   await laptop.page.reload();
