@@ -32,7 +32,7 @@ import {
   untilReads,
   written,
 } from "../support/note-places.ts";
-import { asText, recoverableOnDevice } from "../support/recoverable.ts";
+import { asText, recoverableAtRelay, recoverableOnDevice } from "../support/recoverable.ts";
 import { alsoOn } from "../support/second-device.ts";
 
 const audiences = [
@@ -52,11 +52,11 @@ interface Note extends NotePlace {
 }
 
 const world = new AppWorld();
+const relay = world.relay();
 let ana: Person, phone: Person, ben: Person, gus: Person;
 let spaces: Record<Exclude<Audience, "guest copy"> | "another space", LiveSpace>;
 
 beforeAll(async () => {
-  world.relay();
   [[ana, ben], [gus]] = await Promise.all([together(world, "Ana", "Ben"), together(world, "Gus")]);
   phone = await alsoOn(world, ana);
   const { app } = ana.tab;
@@ -167,9 +167,9 @@ describe.each(audiences)("%s", (audience) => {
       }
     }
     for (const { name, file } of pasted) await untilOpens(target, file, name);
-    const readable = await recoverableOnDevice(held(target.reader, target).core);
+    const readable = await recoverableAtRelay(held(target.reader, target).core, relay.store);
     expect(readable).toContain(asText((await keyOf(target, pasted[0]!.file))!));
-    expect(pasted.filter(({ otherKey }) => readable.includes(otherKey))).toEqual([]);
+    for (const { otherKey } of pasted) expect(readable.includes(otherKey)).toBe(false);
   });
 
   it("shares files, comments and tasks, and searches and exports them", async () => {
