@@ -41,6 +41,10 @@ test("tasks are assigned, dated, listed, ticked and made from messages", async (
   await list.getByRole("button", { name: "Mine" }).click();
   await expect(list.getByRole("checkbox")).toHaveCount(1);
 
+  await ana.tab.type("\nBins 🔁 every week 📅 2020-01-01");
+  await editor.getByRole("checkbox").last().click();
+  await expect(editor.locator("li p").last()).toHaveText("Bins 🔁 every week 📅 2020-01-08");
+
   await ana.tab.newChannel("board", { isPrivate: true });
   await page
     .getByLabel("Files to send", { exact: true })

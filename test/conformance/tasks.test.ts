@@ -1,6 +1,7 @@
 /** Tasks across notes, in whole runtimes. */
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import {
+  assigneeWarning,
   hasOutsideReaders,
   taskLine,
   taskTargets,
@@ -99,6 +100,26 @@ it("lists everyone's tasks or mine by date, and ticks the chosen one beside a co
   await ana.space.setRole(ben.space.core.me, "reader");
   await expect.poll(() => ben.space.core.mayWrite, eventually).toBe(false);
   expect(await tasks.change(note, water!.task, { isDone: false })).toBe("refused");
+});
+
+it("repeats a task once when two members tick it while apart", async () => {
+  const people = await together(world, "Ana", "Ben");
+  const [ana, ben] = people;
+  const bins = "Bins 🔁 every week";
+  const note = await write(ana.space, `- [ ] ${bins} 📅 2026-12-30`);
+  const { rows, shows } = await view(ben.space);
+  await shows([bins]);
+  const { task } = rows()[0]!;
+  await ben.tab.app.setOffline(true);
+  for (const { space } of people) await (await space.tasks()).change(note, task, { isDone: true });
+  await ben.tab.app.setOffline(false);
+  await untilIdle(ana.browser, ben.browser);
+  await shows([bins]);
+  expect(rows()[0]?.task.due).toBe("2027-01-06");
+  await (await ben.space.tasks()).change(note, rows()[0]!.task, { due: "2027-01-07" });
+  await expect
+    .poll(async () => (await exported(ana.space)).match(/- \[.*/gu), eventually)
+    .toEqual([`- [x] ${bins} 📅 2026-12-30`, `- [ ] ${bins} 📅 2027-01-07`]);
 });
 
 it("reads only the notes that changed since the index was stored", async () => {
@@ -209,11 +230,11 @@ it("lists private tasks for their audience, and flags notes with more readers th
   );
   await write(ana.space, "- [ ] Dig 📅 2027-03-01");
   const audit = await write(board, "- [ ] Audit 📅 2027-03-02");
-  await write(spaceOf(ana.tab, await app.onlyMe(ana.space.tag)), "- [ ] Resign");
+  await write(spaceOf(ana.tab, await app.onlyMe(ana.space.tag)), "- [ ] Resign @Ben");
   await expect.poll(() => noteAudiences(ana.space).get().length, eventually).toBe(3);
   const { shows } = await view(ana.space);
-  await shows(["Dig", "Audit", "Resign"]);
-  await shows(["Resign"], "mine");
+  await shows(["Dig", "Audit", "Resign @Ben"]);
+  await shows(["Audit", "Resign @Ben"], "mine");
   await (await view(ben.space)).shows(["Dig"]);
   expect(taskTargets(app, board).map(({ label, isWider }) => [label, isWider])).toEqual([
     ["New note “To do” · This conversation", false],
@@ -223,6 +244,19 @@ it("lists private tasks for their audience, and flags notes with more readers th
     ["Plan · Only me", false],
   ]);
   expect(taskTargets(app, ana.space).some(({ isWider }) => isWider)).toBe(false);
+  const warning = "Ben cannot read that note, and will not see the task.";
+  expect(
+    taskTargets(app, ana.space).map((each) => [
+      each.label,
+      assigneeWarning("Ladder @Ana @Ben", each, rosterOf(ana.space)),
+    ]),
+  ).toEqual([
+    ["New note “To do” · Whole space", ""],
+    ["New note “To do” · Only me", warning],
+    ["Plan", ""],
+    ["Plan · board", warning],
+    ["Plan · Only me", warning],
+  ]);
   const target = taskTargets(app, board).find(({ note }) => note === audit)!;
   expect(await hasOutsideReaders(app, target)).toBe(false);
   await untilIdle(ana.browser);

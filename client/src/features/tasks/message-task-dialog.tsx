@@ -19,7 +19,13 @@ import { useWays } from "../common/app-context.ts";
 import { taskFiles } from "./task-files.ts";
 import { rosterOf } from "../../runtime/api/roster.ts";
 import { DueField } from "../notes/aids/due-dialog.tsx";
-import { hasOutsideReaders, newNoteTitle, taskLine, taskTargets } from "./message-task.ts";
+import {
+  assigneeWarning,
+  hasOutsideReaders,
+  newNoteTitle,
+  taskLine,
+  taskTargets,
+} from "./message-task.ts";
 import "../chat/share-dialog.css";
 
 export function MessageTaskDialog(props: MessageDialogProps): ReactNode {
@@ -50,6 +56,7 @@ function TaskForm({ place, from, message, onClose }: MessageFormProps): ReactNod
       expiry: "The task does not disappear with the message.",
     },
   );
+  const unreadable = target && assigneeWarning(`${text} ${assignee}`, target, roster);
   const isReady = target !== undefined && text.trim() !== "" && (warning === "" || isConfirmed);
 
   const create = async (): Promise<void> => {
@@ -112,6 +119,11 @@ function TaskForm({ place, from, message, onClose }: MessageFormProps): ReactNod
           setConfirmed(false);
         }}
       />
+      {unreadable && (
+        <p className="shared-warning" role="alert">
+          {unreadable}
+        </p>
+      )}
       {warning !== "" && (
         <>
           <p className="shared-warning">{warning}</p>

@@ -5,6 +5,8 @@ import { type Content, Text } from "../../model/content/content.ts";
 import { noteLabel } from "../../model/note/note-labels.ts";
 import { bindAssignees } from "../../model/tasks/bind-assignees.ts";
 import { dueText } from "../../model/tasks/due-date.ts";
+import { assigneesOf } from "../../model/tasks/task.ts";
+import { namesInWords } from "../../model/text/list-words.ts";
 import type { App } from "../../runtime/api/app.ts";
 import { noteAudiences } from "../../runtime/api/audiences.ts";
 import type { Space } from "../../runtime/api/space.ts";
@@ -69,6 +71,18 @@ export async function hasOutsideReaders(app: App, { space, note }: TaskTarget): 
   const hasGuests = Boolean(sharing?.links.get().length);
   sharing?.close();
   return hasGuests || space.tree.get().get(note)?.published !== undefined;
+}
+
+/** Names the members whom the text mentions and who have no keys to the target. Empty if there are none. */
+export function assigneeWarning(text: string, { space }: TaskTarget, roster: Roster): string {
+  const readers = new Set<string>(space?.members.get().map(({ id }) => id));
+  const names = [...new Set(assigneesOf({ parts: [{ text }] }, roster))].flatMap((id) => {
+    const member = roster.get(id);
+    return member === undefined || member.isMe || readers.has(id) ? [] : member.label;
+  });
+  return names.length === 0
+    ? ""
+    : `${namesInWords(names)} cannot read that note, and will not see the task.`;
 }
 
 /** @param href the message's address. @param due empty for none. */

@@ -12,6 +12,8 @@ export interface TaskRow {
   readonly audience: NoteAudience;
   readonly note: DocumentId;
   readonly task: Task;
+  /** No other member can read its note. */
+  readonly isPrivate: boolean;
 }
 
 export interface TaskRows {
@@ -22,25 +24,23 @@ export interface TaskRows {
 export async function taskRows(audiences: readonly NoteAudience[]): Promise<Observable<TaskRows>> {
   const opening = audiences.map(async (audience) => {
     const tasks = await audience.space.tasks?.();
-    return tasks ? derived([tasks.list], (list) => ({ ...list, audience })) : [];
+    if (tasks === undefined) return [];
+    const isAlone = derived([audience.space.members], (all) => all.every(({ isMe }) => isMe));
+    return derived([tasks.list, isAlone], (list, isPrivate) => ({ ...list, audience, isPrivate }));
   });
   return derived((await Promise.all(opening)).flat(), (...lists) => ({
-    rows: lists.flatMap(({ byNote, audience }) =>
+    rows: lists.flatMap(({ byNote, audience, isPrivate }) =>
       [...byNote].flatMap(([note, tasks]) =>
-        tasks.map((task) => ({ key: `${note} ${task.id}`, audience, note, task })),
+        tasks.map((task) => ({ key: `${note} ${task.id}`, audience, note, task, isPrivate })),
       ),
     ),
     state: lists.find(({ state }) => state !== "current")?.state ?? "current",
   }));
 }
 
-/** Nobody else can do an unassigned task in a note that only this user sees. */
-export function isMine({ task, audience }: TaskRow, roster: Roster): boolean {
-  const assignees = assigneesOf(task, roster);
-  return assignees.length === 0
-    ? audience.kind === "me"
-    : assignees.some((id) => roster.get(id)?.isMe);
-}
+/** Nobody else can do a task in a note that only this user sees, whoever it mentions. */
+export const isMine = ({ task, isPrivate }: TaskRow, roster: Roster): boolean =>
+  isPrivate || assigneesOf(task, roster).some((id) => roster.get(id)?.isMe);
 
 const compare = (a: string, b: string): number => Number(a > b) - Number(a < b);
 
