@@ -20,6 +20,7 @@ import {
   type Place,
 } from "../model/places/place.ts";
 import { useLetIn } from "../features/invites/use-let-in.ts";
+import { sideAfter } from "./side-after.ts";
 import { SpaceView } from "./space-view.tsx";
 import { TypedAhead } from "../features/find/typed-ahead.tsx";
 import {
@@ -34,6 +35,7 @@ import { Failure } from "../ui/failure.tsx";
 import { afterFrames } from "../ui/frames.ts";
 import { hasMod, isComposing, isInOverlay, isTyping, letterOf } from "../ui/keys.ts";
 import { later, Meanwhile } from "../ui/later.tsx";
+import { useNarrow } from "../ui/media.ts";
 import { Notices } from "../ui/notices.tsx";
 import { useMaybeObservable, useObservable } from "../ui/observable.ts";
 import { showTheme, themeOf, themeSetting } from "../ui/theme.ts";
@@ -80,7 +82,7 @@ export function AppView({ app, invite, shared }: AppViewProps) {
   const [overlay, setOverlay] = useState<Overlay | undefined>(
     beginning || invite === undefined ? undefined : overlayOf(invite),
   );
-  const [side, setSide] = useState<Side>();
+  const [side, setSide] = useSide();
 
   const onInvite = useCallback(
     (opened: string) => {
@@ -191,6 +193,21 @@ export function AppView({ app, invite, shared }: AppViewProps) {
       )}
     </WaysContext>
   );
+}
+
+/** `go` reports each navigation at once, even to the same place, so a panel that opens after it stays. */
+function useSide(): readonly [Side | undefined, Ways["setSide"]] {
+  const [side, setSide] = useState<Side>();
+  const isSheet = useNarrow();
+  useEffect(() => {
+    const follow = () => {
+      const to = placeOf(location.hash.slice(1));
+      setSide((open) => sideAfter(open, to, isSheet));
+    };
+    addEventListener("hashchange", follow);
+    return () => removeEventListener("hashchange", follow);
+  }, [isSheet]);
+  return [side, setSide];
 }
 
 /** Every address in a guest space leads to its note. */
@@ -307,11 +324,9 @@ function useSoughtMessage(app: App, place: Place, go: Ways["go"], setSide: Ways[
     }
     const { message, ...there } = to;
     if (to.kind === "channel") soughtMessage.set({ channel: to.channel, message, mayBeLate: true });
-    else {
-      threadInList.set({ note: to.note, name: message });
-      setSide({ kind: "comments", note: to.note });
-    }
+    else threadInList.set({ note: to.note, name: message });
     go(there, { replace: true });
+    if (to.kind === "note") setSide({ kind: "comments", note: to.note });
   }, [app, path, go, setSide]);
 }
 

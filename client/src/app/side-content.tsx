@@ -1,4 +1,5 @@
 /** The right side, a sheet where there is no room beside: none of it is needed before somebody opens it. */
+import { useEffect } from "react";
 import { MessageInfoPanel } from "../features/chat/message-info.tsx";
 import { ThreadPanel } from "../features/chat/thread-panel.tsx";
 import { MembersPanel } from "../features/presence/members-panel.tsx";
@@ -24,6 +25,15 @@ const HistoryPanel = later(
 
 export function SideSheet({ side }: { readonly side: Side }) {
   const { setSide } = useWays();
+  useEffect(() => {
+    // A link to the place behind the sheet does not change the address.
+    const close = ({ target }: MouseEvent): void => {
+      if (target instanceof Element && target.closest("a")?.href === location.href)
+        setSide(undefined);
+    };
+    addEventListener("click", close, true);
+    return () => removeEventListener("click", close, true);
+  }, [setSide]);
   return (
     <Dialog title={sideTitle(side)} place="side" hidesTitle onClose={() => setSide(undefined)}>
       <SideContent side={side} />

@@ -1,0 +1,18 @@
+import { expect, it } from "vitest";
+import type { Side } from "../features/common/app-context.ts";
+import type { Place } from "../model/places/place.ts";
+import { sideAfter } from "./side-after.ts";
+
+const places = [{ kind: "note" }, { kind: "channel" }, { kind: "space", list: "tasks" }] as Place[];
+
+it.each([
+  [{ kind: "comments", note: "n" }, ["note"]],
+  [{ kind: "mentions", note: "n" }, ["note"]],
+  [{ kind: "files", channel: "c" }, ["note", "channel"]],
+  [{ kind: "members" }, ["note", "channel", "space"]],
+])("keeps %j beside %j, and never as a sheet", (side, kinds) => {
+  const kept = (isSheet: boolean) =>
+    places.filter((to) => sideAfter(side as Side, to, isSheet)).map(({ kind }) => kind);
+  expect(kept(false)).toEqual(kinds);
+  expect(kept(true)).toEqual([]);
+});
