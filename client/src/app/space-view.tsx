@@ -23,6 +23,7 @@ import { NotesList } from "../features/notes/tree/notes-list.tsx";
 import { documentOf, pathOf, type List, type Place } from "../model/places/place.ts";
 import { FindButton, Sidebar, SidebarContent } from "./sidebar.tsx";
 import { SideBeside } from "./side-beside.tsx";
+import { SkipLinks } from "./skip-links.tsx";
 import { SpaceSwitcher } from "../features/spaces/space-switcher.tsx";
 import { TroublesBar } from "../features/spaces/troubles-bar.tsx";
 import { TasksLink } from "../features/tasks/tasks-link.tsx";
@@ -71,6 +72,7 @@ export function SpaceView({ space, open, place, isAlone }: SpaceViewProps) {
   }, [app]);
   return (
     <SpaceContext value={space}>
+      {!phone && <SkipLinks hasChannels={!isGuest} />}
       {/* One tree for both, so that what is open stays as it is when a phone is turned. */}
       <div className={phone ? "phone" : "frame"}>
         {phone ? (

@@ -7,3 +7,10 @@ export function hueClass(id: string): string {
   const number = Number.parseInt(id.slice(0, 6), 16);
   return `hue-${Number.isNaN(number) ? 0 : number % hues}`;
 }
+
+/** Stands in for the id of a space, which an invite's preview does not reveal. */
+export function hueSeed(name: string): string {
+  let sum = 0;
+  for (const letter of name) sum = (sum * 31 + (letter.codePointAt(0) ?? 0)) % 0xffffff;
+  return sum.toString(16).padStart(6, "0");
+}

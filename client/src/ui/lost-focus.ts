@@ -57,7 +57,7 @@ function withParts(element: HTMLElement): readonly HTMLElement[] {
 }
 
 /** Not what is gone, hidden, or behind a dialog. A part can be focused for as long as it has the focus. */
-function takesFocus(element: HTMLElement): boolean {
+export function takesFocus(element: HTMLElement): boolean {
   const isLent = element.matches(parts) && !element.hasAttribute("tabindex");
   if (isLent) element.tabIndex = -1;
   element.focus({ preventScroll: true });

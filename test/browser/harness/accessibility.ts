@@ -6,6 +6,8 @@ export interface Look {
   /** A dialog hides the page from everybody, what it is to have as a whole included. */
   readonly isUnderDialog?: boolean;
   readonly onlyColours?: boolean;
+  /** The id of the one rule to check, which may be off by default. */
+  readonly only?: string;
   /** Selects what is passed over. */
   readonly except?: string;
 }
@@ -22,6 +24,7 @@ export async function faultsOf(page: Page, look: Look = {}): Promise<readonly Fa
     // What holds is not written out, which takes longer than to find it.
     resultTypes: ["violations"],
     ...(look.onlyColours === true && { runOnly: ["color-contrast"] }),
+    ...(look.only !== undefined && { runOnly: [look.only] }),
     ...(look.isUnderDialog === true && {
       rules: Object.fromEntries(ofWholePages.map((rule) => [rule, { enabled: false }])),
     }),

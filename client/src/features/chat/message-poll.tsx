@@ -46,8 +46,7 @@ export function MessagePoll({ id, channel, message, poll, isStop }: MessagePollP
           }
         >
           {isMine ? <CircleCheck aria-hidden /> : <Circle aria-hidden />}
-          <bdi>{text}</bdi>
-          {names.length}
+          <bdi>{text}</bdi> {names.length}
           <span className="poll-bar" style={{ width: `${(100 * names.length) / (total || 1)}%` }} />
         </BareButton>
       ))}

@@ -103,13 +103,12 @@ function Row({ device: own }: { readonly device: OwnDevice }) {
         <span className="text-aside">{asideWords(own, nowMs)}</span>
         <span className="text-aside">{custodyWords(own)}</span>
       </span>
-      <Button size="small" look="quiet" label={`Rename ${name}`} onPress={() => setDraft(name)}>
+      <Button size="small" label={`Rename ${name}`} onPress={() => setDraft(name)}>
         Rename
       </Button>
       {!isThis && !isTold && (
         <Button
           size="small"
-          look="quiet"
           label={`Sign out ${name}`}
           onPress={() => show({ kind: "sign out", device, name })}
         >
@@ -119,7 +118,6 @@ function Row({ device: own }: { readonly device: OwnDevice }) {
       {!isThis && isTold && (
         <Button
           size="small"
-          look="quiet"
           label={`Cancel sign-out of ${name}`}
           onPress={() => attempt(app.setSetting(outKey(device), ""), "That could not be saved.")}
         >
@@ -129,7 +127,7 @@ function Row({ device: own }: { readonly device: OwnDevice }) {
       {!isThis && (
         <Button
           size="small"
-          look="quiet"
+          look="danger"
           label={`Revoke ${name}`}
           onPress={() => show({ kind: "revoke device", device, name, custody: own.custody })}
         >

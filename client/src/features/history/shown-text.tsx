@@ -169,7 +169,9 @@ function Block({ part }: { readonly part: Extract<Part, { readonly kind: "elemen
       );
     case "table":
       return (
-        <div className="tableWrapper">
+        // The keyboard must be able to scroll it.
+        // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
+        <div className="tableWrapper" tabIndex={0}>
           <table className={look}>
             <tbody>{inside}</tbody>
           </table>

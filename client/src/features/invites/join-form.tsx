@@ -12,6 +12,7 @@ import { useWays } from "../common/app-context.ts";
 import { Avatar } from "../../ui/avatar.tsx";
 import { Button } from "../../ui/button.tsx";
 import { TextField } from "../../ui/field.tsx";
+import { hueSeed } from "../../ui/hue.ts";
 import { useNow } from "../../ui/observable.ts";
 import { expiryWords } from "../../ui/time-words.ts";
 import { Asked } from "./asked.tsx";
@@ -240,11 +241,4 @@ function Preview({ preview, busy, waitMs, onBack, onJoin }: PreviewProps) {
 
 function hostOf(relay: string): string {
   return parseUrl(relay)?.host || relay;
-}
-
-/** A colour for a space that has no id yet: from its name. */
-function hueSeed(name: string): string {
-  let sum = 0;
-  for (const letter of name) sum = (sum * 31 + (letter.codePointAt(0) ?? 0)) % 0xffffff;
-  return sum.toString(16).padStart(6, "0");
 }

@@ -10,6 +10,7 @@ import { AppearanceSettings } from "./appearance-settings.tsx";
 import { DeviceSettings } from "./device-settings.tsx";
 import { PrivacySettings } from "./privacy-settings.tsx";
 import { ProfileSettings } from "./profile-settings.tsx";
+import { usePhone } from "../../ui/media.ts";
 import "./settings-dialog.css";
 
 interface Section {
@@ -34,13 +35,14 @@ export interface SettingsDialogProps {
 }
 
 export function SettingsDialog({ section = "profile", onClose, onShortcuts }: SettingsDialogProps) {
+  const isPhone = usePhone();
   return (
     <Dialog title="Settings" size="wide" onClose={onClose}>
       <Tabs className="dialog-content settings" defaultSelectedKey={section}>
         <TabList className="settings-tabs" aria-label="Sections">
           {sections.map(({ id, title }) => (
-            <Tab key={id} id={id} className="segment">
-              {title}
+            <Tab key={id} id={id} className="segment" aria-label={title}>
+              {isPhone && id === "devices" ? "Devices" : title}
             </Tab>
           ))}
         </TabList>

@@ -14,7 +14,7 @@ import type { SpacePutAway } from "../../runtime/api/app.ts";
 import { useSpace, useWays } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
-import { hueClass } from "../../ui/hue.ts";
+import { hueClass, hueSeed } from "../../ui/hue.ts";
 import { initials } from "../../ui/initials.ts";
 import { useObservable } from "../../ui/observable.ts";
 import { Menu, type MenuEntry } from "../../ui/menu.tsx";
@@ -32,7 +32,7 @@ export function SpaceSwitcher() {
   const entries = spaces.map((entry): MenuEntry => ({
     id: entry.tag,
     label: entry.name,
-    icon: <SpaceSign tag={entry.tag} name={entry.name} />,
+    icon: <SpaceSign name={entry.name} />,
     isCurrent: entry.tag === space.tag,
     aside:
       entry.tag === space.tag ? (
@@ -53,7 +53,7 @@ export function SpaceSwitcher() {
     entries.push({
       id: put.tag,
       label: put.name,
-      icon: <SpaceSign tag={put.tag} name={put.name} />,
+      icon: <SpaceSign name={put.name} />,
       aside: "not on this device",
       onAction: () => attempt(bringBack(put), "It could not be opened. Please try again."),
     });
@@ -109,7 +109,7 @@ export function SpaceSwitcher() {
   return (
     <Menu label="Spaces" groups={[entries, more]}>
       <BareButton className="switcher">
-        <SpaceSign tag={space.tag} name={name} />
+        <SpaceSign name={name} />
         <bdi className="row-label">{name}</bdi>
         {unreadElsewhere && (
           <>
@@ -124,9 +124,9 @@ export function SpaceSwitcher() {
   );
 }
 
-function SpaceSign({ tag, name }: { readonly tag: string; readonly name: string }) {
+function SpaceSign({ name }: { readonly name: string }) {
   return (
-    <span className={`space-sign ${hueClass(tag)}`} aria-hidden="true">
+    <span className={`space-sign ${hueClass(hueSeed(name))}`} aria-hidden="true">
       {initials(name)}
     </span>
   );

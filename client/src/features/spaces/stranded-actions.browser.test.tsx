@@ -45,6 +45,10 @@ it("offers to delete the outdated copy only after exporting it", async () => {
   );
   const button = (name: string) => page.getByRole("button", { name, exact: true });
 
+  // The title is a sentence of its own.
+  await expect
+    .poll(() => document.querySelector(".trouble-words b")?.textContent)
+    .toMatch(/\w.?\.$/);
   await button("Export and repair").click();
   await expect.element(button("Export")).toBeVisible();
   expect(button("Delete from this device").query()).toBeNull();

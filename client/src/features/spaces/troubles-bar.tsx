@@ -289,7 +289,7 @@ function TroubleLine({
     <BarLine weight={weight}>
       <Shape of={weight === "calm" ? "syncing" : "alert"} />
       <span className="trouble-words">
-        <b>{title}</b> {advice}
+        <b>{title}.</b> {advice}
       </span>
       {stopsSaving(trouble) && (
         <Meanwhile>

@@ -8,6 +8,7 @@ import { Table } from "@tiptap/extension-table/table";
 import type { Node } from "@tiptap/pm/model";
 import { Plugin, TextSelection, type Transaction } from "@tiptap/pm/state";
 import { columnResizing, tableEditing } from "@tiptap/pm/tables";
+import type { EditorView, NodeView } from "@tiptap/pm/view";
 import { ySyncPluginKey } from "@tiptap/y-tiptap";
 import { gapsOf } from "./attributes.ts";
 
@@ -38,6 +39,23 @@ export function lineBehindTable(tr: Transaction): boolean {
   return false;
 }
 
+/** The caret scrolls an editable table, where a tab stop would take the editor's focus. Readers need the tab stop. */
+function allowKeyboard(wrapper: Element, isEditable: boolean): void {
+  wrapper.removeAttribute(isEditable ? "tabindex" : "contenteditable");
+  if (isEditable) wrapper.setAttribute("contenteditable", "true");
+  else wrapper.setAttribute("tabindex", "0");
+}
+
+type TableView = new (node: Node, cellMinWidth: number, view: EditorView) => NodeView;
+
+const withKeyboard = (View: TableView): TableView =>
+  class extends View {
+    constructor(node: Node, cellMinWidth: number, view: EditorView) {
+      super(node, cellMinWidth, view);
+      allowKeyboard(this.dom, view.editable);
+    }
+  };
+
 export const NoteTable = Table.extend({
   addProseMirrorPlugins() {
     const editing = tableEditing();
@@ -46,7 +64,17 @@ export const NoteTable = Table.extend({
       columnResizing({
         cellMinWidth: columnPxMin,
         defaultCellMinWidth: columnPxMin,
-        View: this.options.View,
+        View: this.options.View && withKeyboard(this.options.View),
+      }),
+      new Plugin({
+        view: ({ editable }) => ({
+          update(view) {
+            if (view.editable === editable) return;
+            ({ editable } = view);
+            for (const wrapper of view.dom.querySelectorAll(".tableWrapper"))
+              allowKeyboard(wrapper, editable);
+          },
+        }),
       }),
       new Plugin({
         ...editing.spec,

@@ -10,7 +10,9 @@ const Toggle = Details.configure({
     element.setAttribute("aria-expanded", String(isOpen));
     // Tiptap does this a moment later, and takes the caret from where somebody has gone by then.
     element.onclick = () =>
-      element.closest<HTMLElement>("[contenteditable=true]")?.focus({ preventScroll: true });
+      element
+        .closest<HTMLElement>(".ProseMirror[contenteditable=true]")
+        ?.focus({ preventScroll: true });
   },
 });
 

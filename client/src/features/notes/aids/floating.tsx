@@ -29,10 +29,12 @@ export function Floating({ editor, from, to, side, children }: FloatingProps) {
     const top = first.top - height - gap;
     const bottom = last.bottom + gap;
     // A phone's keyboard leaves less than the window.
-    const { top: start, bottom: end } = element.closest("#root")?.getBoundingClientRect() ?? {
+    const { top: rootTop, bottom: end } = element.closest("#root")?.getBoundingClientRect() ?? {
       top: 0,
       bottom: innerHeight,
     };
+    const tools = element.parentElement?.querySelector(".tools")?.getBoundingClientRect();
+    const start = tools && tools.top < first.top ? Math.max(rootTop, tools.bottom) : rootTop;
     const isBelow = side === "below" ? bottom + height < end || top < start : top < start;
     element.style.top = `${(isBelow ? bottom : top) - page.top}px`;
     element.style.left = `${Math.max(0, Math.min(first.left - page.left, page.width - width))}px`;

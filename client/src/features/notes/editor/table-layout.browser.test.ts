@@ -15,6 +15,7 @@ function show(rows: string, width: number) {
   onTestFinished(() => editor.destroy());
   const all = (selector: string) => [...editor.view.dom.querySelectorAll<HTMLElement>(selector)];
   return {
+    editor,
     all,
     widths: all("td").map(({ offsetWidth }) => offsetWidth),
     scrolls: all(".tableWrapper").some(({ scrollWidth }) => scrollWidth > width),
@@ -63,4 +64,14 @@ it("lets the lower part of a merged cell be clicked", () => {
   const [cell] = show("<tr><td rowspan=2>a<td>b<tr><td>c", 300).all("td");
   const { left, bottom } = cell?.getBoundingClientRect() ?? new DOMRect();
   expect(document.elementFromPoint(left + 20, bottom - 10)).toBe(cell);
+});
+
+it("is a tab stop only for readers, who have no caret to scroll it with", () => {
+  const { editor, all } = show(orchard, 200);
+  const state = () => all(".tableWrapper").map((box) => [box.tabIndex, box.isContentEditable]);
+  editor.setEditable(false);
+  expect(state()).toEqual([[0, false]]);
+  editor.setEditable(true);
+  expect(all("[tabindex]")).toEqual([]);
+  expect(state()[0]?.[1]).toBe(true);
 });

@@ -1,0 +1,24 @@
+/** The first tab stops. They are buttons, because the address's fragment holds the route. */
+import type { ReactNode } from "react";
+import { takesFocus } from "../ui/lost-focus.ts";
+
+export function SkipLinks({ hasChannels }: { readonly hasChannels: boolean }): ReactNode {
+  return (
+    <>
+      <Skip to="main">Skip to content</Skip>
+      {hasChannels && <Skip to='[aria-label="Channels"] .row-link'>Skip to channels</Skip>}
+    </>
+  );
+}
+
+function Skip({ to, children }: { readonly to: string; readonly children: string }): ReactNode {
+  const skip = (): void => {
+    const target = document.querySelector<HTMLElement>(to);
+    if (target && takesFocus(target)) target.scrollIntoView({ block: "nearest" });
+  };
+  return (
+    <button type="button" className="skip-link" onClick={skip}>
+      {children}
+    </button>
+  );
+}
