@@ -57,15 +57,13 @@ it.each([
 it("asks for the wake lock before the microphone prompt, and releases it on a refusal", async () => {
   const release = vi.fn<() => void>();
   const request = vi.fn<() => Promise<object>>(async () => ({ release }));
-  const prompt = Promise.withResolvers();
   vi.stubGlobal("document", new EventTarget());
   vi.stubGlobal("navigator", {
-    mediaDevices: { getUserMedia: () => prompt.promise },
+    mediaDevices: { getUserMedia: () => Promise.reject(new Error("refused")) },
     wakeLock: { request },
   });
   const file = recordVoice(new AbortController().signal, () => {});
   expect(request).toHaveBeenCalledOnce();
-  prompt.reject(new Error("refused"));
   await expect(file).rejects.toThrow("refused");
   await expect.poll(() => release.mock.calls.length).toBe(1);
 });

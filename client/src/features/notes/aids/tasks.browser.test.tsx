@@ -44,7 +44,7 @@ it("adds the next occurrence on a click or a key, and takes it back on another o
   repeatTasks(editor, noteContent(doc));
   const tasks = () =>
     editor.state.doc.firstChild?.children.map(({ attrs, textContent }) => [
-      attrs["checked"],
+      attrs["checked"] as boolean,
       textContent.slice(-10),
     ]);
   const open = [[false, "2026-12-30"]];
@@ -57,7 +57,8 @@ it("adds the next occurrence on a click or a key, and takes it back on another o
   expect(tasks()).toEqual(ticked);
   await click();
   expect(tasks()).toEqual(open);
-  yUndoPluginKey.getState(editor.state).undoManager.stopCapturing();
+  const history = yUndoPluginKey.getState(editor.state) as { undoManager: Y.UndoManager };
+  history.undoManager.stopCapturing();
   addWritingKeys(editor, nothing);
   editor.commands.setTextSelection(4);
   await userEvent.keyboard("{Control>}{Enter}{/Control}");
