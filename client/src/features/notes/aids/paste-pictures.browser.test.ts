@@ -179,10 +179,8 @@ it.each(["paste", "drop"] as const)("a %s names the files that it could not copy
     `<div data-file="${hash}" data-name="${name}" data-source="diary/01"></div>`;
   const html = `<p>Text</p>${file("aa", "red.png")}${file("bb", "a>b &amp; c.txt")}`;
   const { blocks, words } = await pasted(html, way);
-  expect(blocks.map(({ attrs, content }) => attrs?.["file"] ?? content?.[0]?.text)).toEqual([
-    "Text",
-    "aa",
-    "bb",
-  ]);
+  expect(blocks.map(({ attrs, content }) => String(attrs?.["file"] ?? content?.[0]?.text))).toEqual(
+    ["Text", "aa", "bb"],
+  );
   expect(words).toBe("“a>b & c.txt” could not be copied. Connect and paste again.");
 });
