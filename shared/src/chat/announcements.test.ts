@@ -3,7 +3,12 @@ import { toHex } from "../bytes/bytes.ts";
 import type { RawOperation } from "../crdt/crdt.ts";
 import type { DocumentId, ReplicaId } from "../id/id.ts";
 import { encodeSetting } from "../space/setting.ts";
-import { encodeAnnouncement, isRestricted, restrictionsIn } from "./announcements.ts";
+import {
+  encodeAnnouncement,
+  encodeChannelFields,
+  isRestricted,
+  restrictionsIn,
+} from "./announcements.ts";
 
 const channel = "0123456789abcdef" as DocumentId;
 const logAt = (at: number) => String(at).padStart(16, "0").repeat(2) as ReplicaId;
@@ -39,5 +44,27 @@ it("restricts posts between each cut and its end, with the most logs and in eith
       isRestricted(all, { replica: logAt(2_999), seq, index: 0 }),
     );
     expect(refused).toEqual([3, 4, 7]);
+  }
+});
+
+it("takes each field from its latest change or else the first baseline, in either order", () => {
+  const news = "00000000000000c1" as DocumentId;
+  const repeated = encodeChannelFields(news, { name: "old" }, 3);
+  expect(toHex(repeated.payload).slice(-24)).toBe("040301046e616d65036f6c64");
+  const operations = [
+    ...encodeAnnouncement(news, "restrict", new Map()),
+    encodeChannelFields(news, { name: "a", topic: "a", pinned: "" }, "baseline"),
+    encodeChannelFields(news, { topic: "b" }, 2),
+    encodeChannelFields(news, { name: "new" }, "new"),
+    repeated,
+    encodeChannelFields(news, { name: "c", topic: "c", pinned: "1" }, "baseline"),
+  ].map((operation, at) => ({
+    ...operation,
+    id: { replica: "0".repeat(32) as ReplicaId, seq: at + 1, index: 0 },
+    lamport: at + 1,
+  }));
+  for (const order of [operations, operations.toReversed()]) {
+    const fields = restrictionsIn(order).get(news)?.[0]?.fields ?? [];
+    expect(Array.from(fields, ([, { value }]) => value)).toEqual(["new", "b", ""]);
   }
 });

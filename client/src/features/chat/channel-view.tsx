@@ -173,7 +173,7 @@ export function ChannelView({ id }: { readonly id: DocumentId }) {
       {row !== undefined && isAway(row) && <AwayLine channel={row} />}
       {row?.hasRestrictions === true && (
         <Meanwhile>
-          <RefusedChanges channel={row} />
+          <RefusedChanges key={id} channel={row} />
         </Meanwhile>
       )}
       {openChannel && (

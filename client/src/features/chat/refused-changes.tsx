@@ -1,5 +1,5 @@
 /** Tells an editor which of their changes to a channel came too late for its restriction. */
-import { type ReactNode, useEffect, useMemo, useState } from "react";
+import { type ReactNode, useEffect, useState } from "react";
 import { namesInWords } from "../../model/text/list-words.ts";
 import type { ChannelRow } from "../../runtime/api/chat.ts";
 import { type RefusedChange, requireModeration } from "../../runtime/api/moderation.ts";
@@ -14,8 +14,8 @@ export function RefusedChanges({ channel }: { readonly channel: ChannelRow }): R
   const app = useApp();
   const space = useSpace();
   const { id, name, topic, archived, pinned, stays } = channel;
-  const dismissed =
-    useObservable(useMemo(() => app.setting(settingKey(space.tag, id)), [app, space, id])) ?? "";
+  const [setting] = useState(() => app.setting(settingKey(space.tag, id)));
+  const dismissed = useObservable(setting) ?? "";
   const [changes, setChanges] = useState<readonly RefusedChange[]>([]);
   // A refusal changes one of these back.
   const shown = JSON.stringify([name, topic, archived, pinned, stays]);

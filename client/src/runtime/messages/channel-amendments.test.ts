@@ -3,9 +3,14 @@ import type { FileOperation, PlacedFile } from "@skein/shared/chat/file.ts";
 import type { Message } from "@skein/shared/crdt/op/channel.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import { ChannelAmendments, pinsShownMax } from "./channel-amendments.ts";
+import { Cell } from "../../platform/observable.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
 const replica = "0".repeat(32) as ReplicaId;
+const unrestricted = {
+  rules: { version: new Cell(0), isRefused: () => false },
+  membership: new Cell({}),
+};
 const idOf = (seq: number, index = 0) => ({ replica, seq, index });
 
 function filesOf(seq: number, count: number): PlacedFile[] {
@@ -23,7 +28,7 @@ function filesOf(seq: number, count: number): PlacedFile[] {
 }
 
 it("files are forgotten with the messages that are not shown any more", () => {
-  const core = { signerOf: (log: ReplicaId) => log } as SpaceCore;
+  const core = { ...unrestricted, signerOf: (log: ReplicaId) => log } as unknown as SpaceCore;
   const amendments = new ChannelAmendments(core, "00000000000000c1" as DocumentId);
   amendments.addFiles([...filesOf(1, 1), ...filesOf(9, 1)]);
   const shown = [5, 10].map((seq) => ({ id: idOf(seq), lamport: seq, timeMs: 0, text: "" }));
@@ -49,6 +54,7 @@ it("a message has no more files than anybody may send with it", () => {
 it("pins of messages that never were cost so much and no more, and one that comes late is found", async () => {
   let reads = 0;
   const core = {
+    ...unrestricted,
     signerOf: (log: ReplicaId) => log,
     logsOf: (log: ReplicaId) => [log],
     device: { models: { message: async () => void reads++ } },
