@@ -34,6 +34,9 @@ importers:
       commander:
         specifier: 14.0.3
         version: 14.0.3
+      commonmark-spec:
+        specifier: 0.31.2
+        version: 0.31.2
       core-js:
         specifier: 3.51.0
         version: 3.51.0
