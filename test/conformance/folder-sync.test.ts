@@ -311,11 +311,11 @@ it("carries attachments both ways, but no file that only another member names", 
     await command(["copy", "--once", "--data", "other", "--link", await space.invite()])
   ).output();
   expect(
-    ["A.md", "attachments/cut list.pdf", "attachments/late.txt"].map((path) =>
+    ["A.md", "docs/cut list.pdf", "attachments/late.txt"].map((path) =>
       fs.readFileSync(join(home, "copy", path), "utf8"),
     ),
   ).toEqual([
-    'Top\n\n![cut list.pdf](attachments/cut%20list.pdf)\n\n[late.txt](attachments/late.txt "late")\n\n![[own.txt]]\n',
+    'Top\n\n![[cut list.pdf]]\n\n[late](attachments/late.txt)\n\n![[own.txt]]\n',
     "v2",
     "late",
   ]);

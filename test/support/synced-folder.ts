@@ -43,18 +43,49 @@ export async function syncedFolder(role: "editor" | "reader" = "editor") {
   });
   const space = await owner.createSpace("Workshop");
   const joined = await device.join(await space.invite({ role }));
+  const everyone = [space, joined];
+  return {
+    ...folderOn(joined, root, state, everyone),
+    home,
+    space,
+    state,
+    live: runtimeOf(space).space,
+    /** An empty folder on one more device. */
+    another: async () => {
+      const own = fs.mkdtempSync(join(home, "other"));
+      const other = await openSkein({ data: join(own, "peer"), relayOnly: true });
+      const records = openState(join(own, "peer"));
+      onTestFinished(async () => void (await Promise.all([other.close(), records.close()])));
+      const member = await other.join(await space.invite());
+      everyone.push(member);
+      return folderOn(member, join(own, "notes"), records, everyone);
+    },
+    /** Hands the device to the real command. `sync` no longer works afterwards. */
+    command: async (args: string[], environment: NodeJS.ProcessEnv = {}) => {
+      await Promise.all([device.close(), state.close(), space.sync()]);
+      const command = new UserCommand(home, [process.execPath, main, "sync", ...args], environment);
+      commands.push(command);
+      return command;
+    },
+  };
+}
+
+/** @param everyone the space on each device, the owner's first. */
+function folderOn(
+  joined: SkeinSpace,
+  root: string,
+  state: ReturnType<typeof openState>,
+  everyone: readonly SkeinSpace[],
+) {
   const at = (path: string) => join(root, path);
   const read = (path: string) => fs.readFileSync(at(path), "utf8");
   const paths = () => fs.globSync("**/*.*", { cwd: root }).sort();
   return {
-    home,
     root,
-    space,
     joined,
     at,
     read,
     paths,
-    live: runtimeOf(space).space,
     files: () => Object.fromEntries(paths().map((path) => [path, read(path)])),
     /** Dated in the past, so that the sync does not wait for the save to end. */
     write: (path: string, bytes: string | Uint8Array) => {
@@ -71,7 +102,7 @@ export async function syncedFolder(role: "editor" | "reader" = "editor") {
       isConfirmed = true,
       wrap = (kv: Kv) => kv,
     } = {}) => {
-      await deliver(space, joined);
+      for (const other of everyone) if (other !== joined) await deliver(other, joined);
       const lines: string[] = [];
       const report = (...parts: string[]) => void lines.push(parts.join(": "));
       const sync = new FolderSync(wrap(state.open()), {
@@ -90,16 +121,9 @@ export async function syncedFolder(role: "editor" | "reader" = "editor") {
         await sync.syncAll(restores);
         while (isConfirmed && sync.hasUnsent) await joined.sync().then(() => sync.syncSome([], []));
       } finally {
-        await deliver(joined, space);
+        await deliver(joined, everyone[0]);
       }
       return lines.sort();
-    },
-    /** Hands the device to the real command. `sync` no longer works afterwards. */
-    command: async (args: string[], environment: NodeJS.ProcessEnv = {}) => {
-      await Promise.all([device.close(), state.close(), space.sync()]);
-      const command = new UserCommand(home, [process.execPath, main, "sync", ...args], environment);
-      commands.push(command);
-      return command;
     },
   };
 }

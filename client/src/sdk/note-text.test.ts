@@ -12,6 +12,7 @@ const edited = (content: Content, text: string, base: string) =>
   editedNote(content, {
     given: parse(text),
     base: parse(base),
+    print,
     roundTrip: (each) => parse(print(each)),
     memberNames: [],
   });
@@ -173,4 +174,38 @@ it("keeps the column widths of a moved table", () => {
     name === "tableCell" ? { ...attributes, colwidth: [90] } : attributes,
   );
   expect(edited(content, `c\n\nd\n\n${table("a", "b")}`, base)[2]).toEqual(content[0]);
+});
+
+it.each([
+  "- [ ] Pay rent [due:: 2027-03-05] [priority:: high]",
+  "DEADLINE: <2027-03-05 Fri> by <% tp.file.title %> [@smith2020, p. 4]",
+  'See {{< figure src="a.png" >}}',
+  "\\[a b\\](c) \\[^1\\] \\<b> \\<1@a.example> \\[\\[x y\\]\\]",
+  "\\[The  Site\\] [other site]\n\n[the site]: https://a.example",
+  "- Start\n- [ ] Water\n- End",
+])("escapes only what would be syntax in %j", (line) => {
+  expect(print(parse(line))).toBe(`${line}\n`);
+});
+
+it("puts the items that both sides added into one list", () => {
+  expect(withBase("- Start", "- Start\n- [ ] bed 11", "- Start\n- [ ] bed 1")).toBe(
+    "- Start\n- [ ] bed 11\n- [ ] bed 1\n",
+  );
+  expect(withBase("Top", "Top\n\n- Kale\n- Beet", "Top\n\n- Beet\n- Radish")).toBe(
+    "Top\n\n- Kale\n- Beet\n- Radish\n",
+  );
+});
+
+it("leaves a block that does not read back as it was printed", () => {
+  const source = (text: string) =>
+    new Element("codeBlock", { language: "skein:source" }, [new Text([{ text, marks: {} }])]);
+  const content = [
+    source("one\n\ntwo"),
+    source("%% open"),
+    ...parse("gate 4711\n\nx %% y\n\nMonday"),
+  ];
+  const text = print(content);
+  expect(edited(content, text.replace("Monday", "Friday"), text).map(({ key }) => key)).toEqual(
+    [...content.slice(0, -1), ...parse("Friday")].map(({ key }) => key),
+  );
 });

@@ -3,13 +3,16 @@ import { applyEdit } from "../model/content/apply-edit.ts";
 import {
   type Content,
   Element,
+  isSame,
   lettersIn,
   type Piece,
   plainText,
   sliced,
   Text,
 } from "../model/content/content.ts";
+import { withJoinedLists } from "../model/content/joined-lists.ts";
 import { mergeWithMoves } from "../model/content/merge-moves.ts";
+import { isProperties, withUniqueKeys } from "../model/content/merge-properties.ts";
 import type { WriteOptions } from "../model/content/write-content.ts";
 import { type Addresses, noteMarkdown } from "../model/export/note-markdown.ts";
 import { readMarkdown } from "../model/export/read-markdown.ts";
@@ -17,7 +20,6 @@ import { contentOf, type SavedNode } from "../model/export/space-file.ts";
 import type { Surroundings } from "../model/export/surroundings.ts";
 import { propertiesOf } from "../model/import/foreign-text.ts";
 import { parseFrontMatter } from "../model/import/front-matter.ts";
-import { propertiesLanguage } from "../model/note/source-syntax.ts";
 import { restoreMentions } from "./restore-mentions.ts";
 
 export const textEdit: WriteOptions = { movesLines: true, wholeWords: true };
@@ -39,8 +41,8 @@ export function parseNote(text: string, surroundings: Surroundings): Content {
 export function printNote(note: Content, addresses: Addresses): string {
   const content = note.map(withoutEndSpace);
   const [first, ...others] = content;
-  if (first instanceof Element && first.attributes["language"] === propertiesLanguage) {
-    const yaml = plainText(first.children);
+  if (isProperties(first)) {
+    const yaml = withUniqueKeys(plainText(first.children));
     const head = `---\n${yaml}\n---\n`;
     // Properties that would not be read back as such stay a code block.
     if (parseFrontMatter(head).front.yaml === yaml) {
@@ -71,25 +73,50 @@ function withoutEndSpace(piece: Piece): Piece {
   );
 }
 
-export interface NoteEdit {
-  readonly given: Content;
-  /** What `given` was edited from. Default: the current content. */
-  readonly base: Content | undefined;
+export interface Markdown {
+  readonly print: (content: Content) => string;
   /** Prints content and parses it again. */
   readonly roundTrip: (content: Content) => Content;
+}
+
+export interface NoteEdit extends Markdown {
+  readonly given: Content;
+  /** The parsed text that `given` was edited from. */
+  readonly base: Content;
   readonly memberNames: readonly string[];
 }
 
-/** Keeps what others changed since the base, and what Markdown cannot express. */
+/** Applies the difference between two versions of a text, and nothing else, to a note. */
 export function editedNote(content: Content, edit: NoteEdit): Content {
-  const { given, base, roundTrip, memberNames } = edit;
-  const current = roundTrip(content);
-  // All three take the same trip, or its losses would look like someone's edits.
-  const wanted = base ? mergeWithMoves(roundTrip(base), roundTrip(given), current) : given;
-  // Markdown omits the empty last paragraph, in which someone may be about to type.
-  const end = content.findLastIndex((piece) => !isEmptyLine(piece)) + 1 || content.length;
-  const next = [...applyEdit(content.slice(0, end), current, wanted), ...content.slice(end)];
+  const { given, base, memberNames } = edit;
+  if (isSame(base, given)) return content;
+  const written = withoutEmptyEnd(content);
+  const current = asRead(written, base, edit);
+  const wanted = withJoinedLists(mergeWithMoves(base, given, current), [given, current]);
+  const next = [...applyEdit(written, current, wanted), ...content.slice(written.length)];
   return restoreMentions(content, next, memberNames);
+}
+
+/** Markdown omits the empty last paragraph, in which someone may be about to type. */
+export const withoutEmptyEnd = (content: Content): Content =>
+  content.slice(0, content.findLastIndex((piece) => !isEmptyLine(piece)) + 1 || content.length);
+
+/**
+ * A note's blocks in the form that they have in a parsed text. A block that the text lacks is printed and
+ * parsed by itself, so that it cannot change how its neighbours read.
+ */
+export function asRead(content: Content, text: Content, { print, roundTrip }: Markdown): Content {
+  const [inText, inNote] = [text, content].map((each) => new Set(each.map(({ key }) => key)));
+  let byPrint: ReadonlyMap<string, Piece> | undefined;
+  const blocks = content.flatMap((block) => {
+    if (inText?.has(block.key) || isEmptyLine(block)) return [block];
+    byPrint ??= new Map(
+      text.flatMap((each) => (inNote?.has(each.key) ? [] : [[print([each]), each]])),
+    );
+    return (byPrint.size > 0 && byPrint.get(print([block]))) || withoutEmptyEnd(roundTrip([block]));
+  });
+  // The versions of a merge must not share pieces.
+  return mapElements(blocks, ({ attributes }) => attributes);
 }
 
 export const isEmptyLine = (piece: Piece): boolean =>

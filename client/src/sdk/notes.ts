@@ -83,10 +83,12 @@ export function notesFacade(space: LiveSpace, life: Lifetime): Notes {
           if (isReadOnly) throw new SkeinError("read-only", "Update Skein to edit this note.");
           const text = typeof markdown === "string" ? markdown : markdown(markdownOf(live.content));
           const { content } = live;
+          const roundTrip = (each: Content): Content => parse(markdownOf(each), content);
           const next = editedNote(content, {
             given: parse(text, content),
-            base: base === undefined ? undefined : parse(base, content),
-            roundTrip: (each) => parse(markdownOf(each), content),
+            base: base === undefined ? roundTrip(content) : parse(base, content),
+            print: markdownOf,
+            roundTrip,
             memberNames: space.authors().map(({ name }) => name),
           });
           live.put(bindNewAssignees(content, next, rosterOf(space)), undefined, textEdit);

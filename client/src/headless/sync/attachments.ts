@@ -9,7 +9,7 @@ import {
 import { pieceBytes } from "@skein/shared/crypto/sealed-object.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { Content } from "../../model/content/content.ts";
-import { splitName } from "../../model/export/file-names.ts";
+import { fileNames, splitName } from "../../model/export/file-names.ts";
 import type { Found } from "../../model/export/surroundings.ts";
 import { pictureKind, previewPixelsMax } from "../../model/files/picture-kind.ts";
 import { nameOf } from "../../model/import/vault-map.ts";
@@ -19,7 +19,7 @@ import { SkeinError } from "../../sdk/errors.ts";
 import { elementsIn } from "../../sdk/note-text.ts";
 import { attempt, commit, type Context } from "./context.ts";
 import { foundFile } from "./links.ts";
-import { fold, freePath, isNotePath } from "./paths.ts";
+import { fold, freePath, isNotePath, stepsTo, within } from "./paths.ts";
 import type { AttachmentRecord } from "./records.ts";
 
 /** @param before what the note's link to this file led to so far. */
@@ -91,6 +91,7 @@ async function store({ space, disk, signal }: Context, path: string): Promise<At
 /**
  * Gives each of a note's attachments a file. False if one is not available yet.
  * @param linked files that may already be copies of them.
+ * @param directories where they are in the folders that they came from, by id.
  */
 export async function download(
   context: Context,
@@ -98,6 +99,7 @@ export async function download(
   content: Content,
   bring: ReturnType<typeof bringer>,
   linked: readonly string[] = [],
+  directories?: ReadonlyMap<string, string>,
 ): Promise<boolean> {
   const { disk, attachments, listing, space } = context;
   let isComplete = true;
@@ -105,7 +107,8 @@ export async function download(
     const { file: id, name } = found.file;
     const known = attachments.get(id);
     if (known?.hash && disk.info(known.path)) continue;
-    const path = known?.path ?? newPath(context, name);
+    const path =
+      known?.path ?? originalPath(context, directories?.get(id), name) ?? newPath(context, name);
     attachments.put({ id, path, found });
     if (context.isDryRun) {
       context.onChange("download", path);
@@ -143,6 +146,36 @@ export async function download(
     isComplete &&= isDone === true;
   }
   return isComplete;
+}
+
+/** Elsewhere than in `attachments`, a program might run or obey a file of another kind. */
+const passiveFile =
+  /\.(?:a?png|avif|bmp|gif|heic|ico|jpe?g|svg|tiff?|webp|flac|m4a|mp3|ogg|opus|wav|mkv|mov|mp4|ogv|webm|pdf|epub|od[pst]|(?:doc|ppt|xls)x|csv|zip|base|canvas)$/iu;
+
+/** Undefined unless the path is free and safe on every system. Any member can choose both parts. */
+function originalPath(
+  { attachments, listing, disk }: Context,
+  directory: string | undefined,
+  name: string,
+): string | undefined {
+  if (directory === undefined || !passiveFile.test(name)) return undefined;
+  const path = within(directory, name);
+  const steps = stepsTo(path);
+  const isSafe = (part: string): boolean => {
+    const [title, ending] = splitName(part);
+    return fileNames()(title, "", ending) === part && !isNotePath(part);
+  };
+  if (steps.length > 12 || !path.split("/").every(isSafe) || /^skein private\//iu.test(path))
+    return undefined;
+  const folded = new Set(steps.map(fold));
+  const others = [...listing.directories].filter((each) => each === path || !steps.includes(each));
+  const taken = [
+    ...attachments.all().map((each) => each.path),
+    ...listing.files.keys(),
+    ...listing.blocked,
+    ...others,
+  ];
+  return taken.some((each) => folded.has(fold(each))) || disk.info(path) ? undefined : path;
 }
 
 function newPath({ attachments, listing, disk }: Context, name: string): string {

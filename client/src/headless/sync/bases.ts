@@ -8,12 +8,14 @@ import {
   Text,
 } from "../../model/content/content.ts";
 import { hunksOf } from "../../model/content/hunks.ts";
+import { withMergedProperties } from "../../model/content/merge-properties.ts";
 import { placesOf } from "../../model/content/places.ts";
 import { wordsOf } from "../../model/content/words.ts";
 import { comparable } from "./align.ts";
 
 /** For a file and a note that were never synced: everything of both, and what they share once. */
-export function union(mine: Content, theirs: Content): Content {
+export function union(file: Content, note: Content): Content {
+  const [, mine, theirs] = withMergedProperties([], file, note);
   let next = 0;
   const places = placesOf(mine, theirs);
   const merged = mine.flatMap((piece, at) => {

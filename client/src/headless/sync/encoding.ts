@@ -30,3 +30,12 @@ export function encodeLike(original: Uint8Array, text: string): Uint8Array {
   const bytes = Buffer.from(mark + ended.join(""), encoding === "utf-8" ? "utf8" : "utf16le");
   return encoding === "utf-16be" ? bytes.swap16() : bytes;
 }
+
+/** A file's byte order mark and line ending, as the hexadecimal bytes of an empty line. */
+export const formOf = (bytes: Uint8Array): string =>
+  Buffer.from(encodeLike(bytes, "\n")).toString("hex");
+
+const forms = /^(?:(?:efbbbf)?(?:0d|0a|0d0a)|fffe(?:0d00)?0a00|feff(?:000d)?000a)$/u;
+
+/** An original for `encodeLike`. UTF-8 with LF unless `form` is a result of `formOf`. */
+export const sampleOf = (form = ""): Uint8Array => Buffer.from(forms.test(form) ? form : "", "hex");

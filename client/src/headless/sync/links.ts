@@ -1,19 +1,31 @@
 /** Converts between a note and its file's text, with links that lead to the folder's files. */
 import { posix } from "node:path";
-import type { Content } from "../../model/content/content.ts";
-import { addressIn } from "../../model/export/message-markdown.ts";
+import { type Content, isSame, plainText } from "../../model/content/content.ts";
 import type { Found } from "../../model/export/surroundings.ts";
-import { wikiNames } from "../../model/export/wiki-links.ts";
+import { decodeAddress, wikiNames } from "../../model/export/wiki-links.ts";
+import { parseFrontMatter } from "../../model/import/front-matter.ts";
 import { withPlainSyntax } from "../../model/import/markdown-spaces.ts";
-import { folderOf, type Item, VaultMap } from "../../model/import/vault-map.ts";
+import { folderOf, type Item, nameOf, VaultMap } from "../../model/import/vault-map.ts";
 import { stringOf, targetsOf } from "../../model/note/source-syntax.ts";
-import { mapElements, parseNote, printNote } from "../../sdk/note-text.ts";
+import { elementsIn, mapElements, parseNote, printNote } from "../../sdk/note-text.ts";
 import type { Context } from "./context.ts";
 import { fold, isNotePath } from "./paths.ts";
-import type { Links, NoteRecord } from "./records.ts";
+import type { Base, Links, NoteRecord } from "./records.ts";
+import { addressOf, linkKey } from "./relink.ts";
+import { linkEntry } from "./shared-spelling.ts";
+import { type Spelling, spellingOf } from "./spelling.ts";
 
-const linkKey = (address: string, isName: boolean): string =>
-  isName ? `[${address}` : `(${address.replace(/#.*/su, "")}`;
+type Find = (key: string) => Found | undefined;
+
+/** How links are written. Each returns undefined for a target without a file. */
+interface Style {
+  readonly name: (note: string) => string | undefined;
+  readonly address: (note: string) => string | undefined;
+  readonly file: (file: Found & { readonly kind: "file" }) => string;
+}
+
+export const idOf = (found: Found): string =>
+  found.kind === "note" ? found.note : found.file.file;
 
 export const foundIn = (links: Links | undefined, key: string): Found | undefined => {
   const link = links?.get(key);
@@ -57,8 +69,72 @@ export class FolderLinks {
     return record?.gone ? undefined : record?.path;
   }
 
-  parse(text: string, find: (key: string) => Found | undefined): Content {
+  /** Makes attachments that have just been given a path known. */
+  include(files: readonly string[]): void {
+    for (const path of files.flatMap((id) => this.#context.attachments.get(id)?.path ?? []))
+      if (!this.#map.has(path)) this.#map.add({ path, isNote: false, aliases: [] });
+  }
+
+  /**
+   * The name or relative path that a link needs to lead to `target`. Undefined if it does so already.
+   * @param isExact whether it must be the relative path. Otherwise a search by name is enough.
+   */
+  correction(key: string, target: Found, from: string, isExact: boolean): string | undefined {
+    const to = this.#pathTo(target);
+    if (to === undefined || key.length === 1) return undefined;
+    if (isExact ? leadsTo(key, from, to) : this.pathOf(key, from) === to) return undefined;
+    const keepsEnding = target.kind === "file" || /\.md$/iu.test(key);
+    if (key.startsWith("[")) {
+      if (target.kind === "note") return this.#wikiName(to, from) + (keepsEnding ? ".md" : "");
+      return this.pathOf(linkKey(nameOf(to), true), from) === to ? nameOf(to) : to;
+    }
+    const path = relative(from, keepsEnding ? to : to.slice(0, -".md".length));
+    return key.startsWith("(./") && !path.startsWith("../") ? `./${path}` : path;
+  }
+
+  /** @param previous the file's version before this one. */
+  baseOf(text: string, links: Links, path: string, previous: Partial<Base> = {}): Base {
+    const exact = [...links.keys()].filter((key) => {
+      const found = foundIn(links, key);
+      return found && (previous.exact?.has(key) || leadsTo(key, path, this.#pathTo(found)));
+    });
+    return {
+      text,
+      links,
+      aliases: parseFrontMatter(text).front.aliases,
+      exact: new Set(exact),
+      spelling: previous.spelling,
+      hasOwnSpelling: previous.hasOwnSpelling,
+    };
+  }
+
+  /** What another folder needs to write the same text. @param content the parsed text. */
+  spellingOf({ text, links, exact }: Base, content: Content, record: NoteRecord): Spelling {
+    const targets = [...links].flatMap(([key, link]) => {
+      if (typeof link === "string" || (link.kind === "note" && key.startsWith("["))) return [];
+      const directory = link.kind === "file" ? folderOf(this.#pathTo(link) ?? "") : undefined;
+      return [linkEntry(key, { id: idOf(link), isExact: exact?.has(key) === true, directory })];
+    });
+    return new Map([...spellingOf(this.printByName(content, record), text), ...targets]);
+  }
+
+  /** Up to version 0.3, a link to a file split its sentence. A text is read that way if its note has the parts. */
+  read(text: string, find: Find, note: Content): { content: Content; isSplit: boolean } {
+    const whole = this.parse(text, find);
+    const split = elementsIn(whole, "file").length > 0 ? this.parse(text, find, true) : whole;
+    if (isSame(whole, split)) return { content: whole, isSplit: false };
+    const linesIn = (content: Content): Set<string> =>
+      new Set(elementsIn(content, "paragraph").map((line) => plainText([line])));
+    const lines = linesIn(note);
+    const shared = (content: Content): number =>
+      [...linesIn(content)].filter((line) => lines.has(line)).length;
+    const isSplit = shared(split) > shared(whole);
+    return { content: isSplit ? split : whole, isSplit };
+  }
+
+  parse(text: string, find: Find, isSplit = false): Content {
     const content = parseNote(withPlainSyntax(text), {
+      keepsSentences: !isSplit,
       find: (address, isName) =>
         !isName && /^[a-z][a-z\d+.-]*:/iu.test(address)
           ? undefined
@@ -73,13 +149,45 @@ export class FolderLinks {
     return this.#withWikiLinks(labelled);
   }
 
-  /** @param printed receives the target of each link that is written. */
-  print(content: Content, { id, path }: NoteRecord, printed = new Map<string, Found>()): string {
-    const files = new Map<unknown, Found>();
-    const relative = (to: string): string =>
-      addressIn(posix.relative(`/${folderOf(path)}`, `/${to}`));
-    const remember = (address: string, isName: boolean, found: Found | undefined): string => {
-      if (found) printed.set(linkKey(address, isName), found);
+  /**
+   * @param printed receives the target of each link that is written.
+   * @param byPath the notes that get Markdown links instead of `[[links]]`.
+   */
+  print(
+    content: Content,
+    { id, path }: NoteRecord,
+    printed?: Map<string, Found>,
+    byPath?: ReadonlySet<string>,
+  ): string {
+    const style: Style = {
+      name: (note) => {
+        const to = byPath?.has(note) ? undefined : this.fileOf(note);
+        return to && this.#wikiName(to, path);
+      },
+      address: (note) => {
+        const to = this.fileOf(note);
+        return to && addressOf(relative(path, to));
+      },
+      file: (file) => addressOf(relative(path, this.#pathTo(file) ?? `attachments/${idOf(file)}`)),
+    };
+    return this.#print(content, id, style, printed);
+  }
+
+  /** The same in every folder: links have titles and file names instead of paths. */
+  printByName(content: Content, { id }: NoteRecord, printed?: Map<string, Found>): string {
+    const name = (note: string): string | undefined => this.fileOf(note) && this.#titleOf(note);
+    const style: Style = {
+      name,
+      address: (note) => name(note) && addressOf(`${name(note)}.md`),
+      file: ({ file }) => addressOf(file.name || file.file),
+    };
+    return this.#print(content, id, style, printed);
+  }
+
+  #print(content: Content, self: string, style: Style, printed?: Map<string, Found>): string {
+    const files = new Map<unknown, ReturnType<typeof foundFile>>();
+    const remember = (address: string | undefined, isName: boolean, found: Found) => {
+      if (address !== undefined) printed?.set(linkKey(address, isName), found);
       return address;
     };
     const prepared = mapElements(this.#withWikiLinks(content), ({ name, attributes }) => {
@@ -88,29 +196,32 @@ export class FolderLinks {
       if (name === "file") files.set(attributes["file"], foundFile(attributes));
       return attributes;
     });
-    remember("", true, this.#note(id));
+    remember("", true, this.#note(self));
     return printNote(prepared, {
-      self: id,
-      wikiName: (note) => {
-        const to = this.fileOf(note);
-        return to && remember(this.#wikiName(to, path), true, this.#note(note));
-      },
-      note: (note) => {
-        const to = this.fileOf(note);
-        return to ? remember(relative(to), false, this.#note(note)) : `note:${note}`;
-      },
-      file: (file) => {
-        const to = this.#context.attachments.get(file)?.path ?? `attachments/${file}`;
-        return remember(relative(to), false, files.get(file));
+      self,
+      wikiName: (note) => remember(style.name(note), true, this.#note(note)),
+      note: (note) => remember(style.address(note), false, this.#note(note)) ?? `note:${note}`,
+      file: (id) => {
+        const file = files.get(id) ?? foundFile({ file: id });
+        return remember(style.file(file), false, file);
       },
     });
   }
 
-  roundTrip(content: Content, record: NoteRecord): Content {
+  /** @param links of the file, in which a link that is text in the note may have a target. */
+  roundTrip(content: Content, record: NoteRecord, links?: Links): Content {
     const printed = new Map<string, Found>();
     const text = this.print(content, record, printed);
     const folded = new Map(Array.from(printed, ([key, found]) => [fold(key), found]));
-    return this.parse(text, (key) => printed.get(key) ?? folded.get(fold(key)));
+    return this.parse(
+      text,
+      (key) => printed.get(key) ?? folded.get(fold(key)) ?? foundIn(links, key),
+    );
+  }
+
+  #pathTo(target: Found): string | undefined {
+    const id = idOf(target);
+    return target.kind === "note" ? this.fileOf(id) : this.#context.attachments.get(id)?.path;
   }
 
   #note(note: string): Found {
@@ -130,6 +241,18 @@ export class FolderLinks {
       return { syntax: "wiki", ...others, title, ...(label && label !== title ? { label } : {}) };
     });
   }
+}
+
+const relative = (from: string, to: string): string =>
+  posix.relative(`/${folderOf(from)}`, `/${to}`);
+
+/** Whether a program that follows only relative paths finds the target. */
+function leadsTo(key: string, from: string, to: string | undefined): boolean {
+  const path = posix.join(folderOf(from), decodeAddress(key.slice(1).replace(/\?.*/su, "")));
+  return (
+    /^\([^/]/u.test(key) &&
+    [path, `${path}.md`].some((each) => each.normalize() === to?.normalize())
+  );
 }
 
 export const foundFile = (

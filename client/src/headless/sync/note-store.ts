@@ -19,6 +19,8 @@ import type { NotePeer } from "../../runtime/notes/note-peers.ts";
 import { SkeinError } from "../../sdk/errors.ts";
 import { textEdit } from "../../sdk/note-text.ts";
 import type { Outgoing } from "./records.ts";
+import { differences, type SpellingChanges } from "./shared-spelling.ts";
+import type { Spelling } from "./spelling.ts";
 
 export interface Draft {
   readonly outgoing: Outgoing;
@@ -27,6 +29,7 @@ export interface Draft {
 
 export interface StoredNote {
   readonly content: Content;
+  readonly spelling: Spelling;
   readonly digest: string;
   readonly hasMovedAway: boolean;
 }
@@ -42,14 +45,15 @@ export const readNote = (space: LiveSpace, id: DocumentId): Promise<StoredNote> 
     const content = contentIn(doc);
     const digest = createHash("sha256").update(keyOf(content)).digest("base64");
     const hasMovedAway = [...doc.getMap("bases").keys()].some((key) => key.endsWith("/labels"));
-    return { content, digest, hasMovedAway };
+    return { content, spelling: spellingIn(doc), digest, hasMovedAway };
   });
 
-/** Undefined if nothing changes. */
+/** Undefined if nothing changes. @param respell is called after `change`. */
 export function draftEdit(
   space: LiveSpace,
   id: DocumentId,
   change: (content: Content, doc: Y.Doc) => Content,
+  respell?: (shared: Spelling) => SpellingChanges,
 ): Promise<Draft | undefined> {
   const operations: NoteOperation<NotePeer>[] = [];
   const { core, notePeers } = space;
@@ -62,7 +66,14 @@ export function draftEdit(
     const edited = change(live.content, session.doc);
     live.put(bindNewAssignees(live.content, edited, rosterOf(space)), undefined, textEdit);
     live.close();
-    if (isNew && session.doc.store.clients.size > 0) markInitialText(session.doc);
+    session.doc.transact(() => {
+      const isFirstText = isNew && session.doc.store.clients.size > 0;
+      for (const [key, value] of respell?.(spellingIn(session.doc)) ?? []) {
+        if (value === undefined) spellingRoot(session.doc).delete(key);
+        else spellingRoot(session.doc).set(key, value);
+      }
+      if (isFirstText) markInitialText(session.doc);
+    });
     session.flush();
     const end = session.resumable();
     if (snapshot === undefined || end === undefined || operations.length === 0) return undefined;
@@ -83,12 +94,13 @@ export function draftEdit(
 }
 
 /** The part of an interrupted edit that did not reach the log. */
-export const draftRest = (
+export function draftRest(
   space: LiveSpace,
   id: DocumentId,
   { snapshot, client, updates }: Outgoing,
-): Promise<Draft | undefined> =>
-  draftEdit(space, id, (content, doc) => {
+): Promise<Draft | undefined> {
+  let changes: SpellingChanges = new Map();
+  const change = (content: Content, doc: Y.Doc): Content => {
     const replay = new NoteSession({
       clock: space.core.device.env.clock,
       emit: () => {},
@@ -97,12 +109,25 @@ export const draftRest = (
     const rest = updates.map((update) => ({ client, update }));
     while (rest.length > 0 && Y.getState(replay.doc.store, client) < Y.getState(doc.store, client))
       replay.receive(rest.splice(0, 1));
-    const reached = contentIn(replay.doc);
+    const [reached, spelling] = [contentIn(replay.doc), spellingIn(replay.doc)];
     replay.receive(rest);
     const wanted = contentIn(replay.doc);
+    changes = differences(spelling, spellingIn(replay.doc));
     replay.close();
     return mergeWithMoves(reached, wanted, content);
-  });
+  };
+  return draftEdit(space, id, change, () => changes);
+}
+
+/** Outside `content`, so that no copy or export of the note has it and older versions ignore it. */
+const spellingRoot = (doc: Y.Doc): Y.Map<unknown> => doc.getMap("spelling");
+
+const spellingIn = (doc: Y.Doc): Spelling =>
+  new Map(
+    [...spellingRoot(doc)].flatMap(([key, value]) =>
+      typeof value === "string" ? [[key, value]] : [],
+    ),
+  );
 
 function contentIn(doc: Y.Doc): Content {
   const live = new LiveContent(noteContent(doc));

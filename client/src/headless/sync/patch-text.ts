@@ -17,14 +17,15 @@ const sectionsTriedMax = 20;
 /**
  * @param before how Skein prints `typed`.
  * @param isRight whether a text means the same as `after`. Every patch is checked with it.
+ * @returns undefined if no patch is right.
  */
 export function patchText(
   typed: string,
   before: string,
   after: string,
   isRight: (text: string) => boolean,
-): string {
-  if (typed === before || typed.trim() === "") return after;
+): string | undefined {
+  if (typed === before || typed.trim() === "") return [after].find(isRight);
   const whole = { typed: linesOf(typed), before: linesOf(before), after: linesOf(after) };
   const options = sectionsOf(whole).map(optionsFor);
   const textOf = (chosen: readonly (Lines | undefined)[]): string =>
@@ -38,7 +39,7 @@ export function patchText(
         each.slice(0, level).find((lines) => isRight(textOf(chosen.with(at, lines)))) ?? chosen[at];
     return textOf(chosen);
   }
-  return [textOf([reprinted(whole)])].find(isRight) ?? after;
+  return [textOf([reprinted(whole)])].find(isRight);
 }
 
 const linesOf = (text: string): Lines => text.replace(/\n$/u, "").split("\n");

@@ -19,6 +19,12 @@ export interface Base {
   readonly text: string;
   readonly links: Links;
   readonly aliases: readonly string[];
+  /** The links that are relative paths, and must stay so when a file moves. Version 0.3 did not record them. */
+  readonly exact?: ReadonlySet<string> | undefined;
+  /** The note's shared spelling, as far as the text has taken it. */
+  readonly spelling?: ReadonlyMap<string, string> | undefined;
+  /** Version 0.3 synced the file, so other folders may spell its passages differently. */
+  readonly hasOwnSpelling?: boolean | undefined;
 }
 
 /** A version of a file, and when it was replaced. */

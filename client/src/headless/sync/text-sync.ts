@@ -2,27 +2,27 @@
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { tagsMax } from "@skein/shared/space/catalog-view.ts";
 import { type Content, isEqual } from "../../model/content/content.ts";
-import { documentOf } from "../../model/export/note-markdown.ts";
 import { nodesOf } from "../../model/export/space-file.ts";
 import type { Found } from "../../model/export/surroundings.ts";
-import { finishedNodes, headOf, tagsInText } from "../../model/import/foreign-text.ts";
+import { tagsInText } from "../../model/import/foreign-text.ts";
 import { parseFrontMatter } from "../../model/import/front-matter.ts";
 import { bringer } from "../../runtime/api/bring-file.ts";
 import { checkWritable } from "../../sdk/channels.ts";
 import { SkeinError } from "../../sdk/errors.ts";
-import { editedNote, isEmptyLine, parseNote } from "../../sdk/note-text.ts";
+import { elementsIn, parseNote } from "../../sdk/note-text.ts";
 import { download, upload } from "./attachments.ts";
-import { union } from "./bases.ts";
 import { attempt, batchesOf, commit, type Context } from "./context.ts";
 import { asideOf, type TextFile } from "./disk.ts";
 import { checkDisplaced, readRival, recoverWrite, written } from "./displaced.ts";
-import { encodeLike } from "./encoding.ts";
+import { encodeLike, formOf, sampleOf } from "./encoding.ts";
 import { baseOfSave, needsCopy, withEarlier, withSave } from "./history.ts";
-import { FolderLinks, foundIn } from "./links.ts";
+import { FolderLinks, foundFile, foundIn, idOf } from "./links.ts";
+import { filesInProperties, NextText } from "./next-text.ts";
 import { type Draft, draftEdit, draftRest, readNote, versionOf } from "./note-store.ts";
-import { patchText } from "./patch-text.ts";
 import { isNotePath } from "./paths.ts";
 import type { Base, Displaced, Links, NoteRecord } from "./records.ts";
+import { type SavedEdit, savedEdit } from "./saved-text.ts";
+import { directoriesIn, formKey } from "./shared-spelling.ts";
 
 const batchSize = 64;
 /** Some file systems give two writes within this time the same timestamp. */
@@ -61,19 +61,21 @@ export class TextSync {
 
   /** Whether a link's target has appeared, moved or changed. */
   hasStaleLinks({ path, base }: NoteRecord): boolean {
-    const { attachments, listing, records } = this.#context;
+    const { attachments, listing } = this.#context;
     return [...(base?.links ?? [])].some(([key, link]) => {
       const target = this.#links.pathOf(key, path);
       if (typeof link === "string") return link === "wanted" && target !== undefined;
-      if (link.kind === "note")
-        return this.#links.fileOf(link.note) && records.at(target ?? "")?.id !== link.note;
-      if (target === undefined) return false;
+      const isThere =
+        link.kind === "note" || listing.files.has(attachments.get(idOf(link))?.path ?? "");
+      const isExact = base?.exact?.has(key) === true;
+      if (isThere && this.#links.correction(key, link, path, isExact) !== undefined) return true;
+      if (link.kind === "note" || target === undefined) return false;
       const known = attachments.at(target);
       return known?.id !== link.file.file || known.stamp !== listing.files.get(target)?.stamp;
     });
   }
 
-  /** Completes edits that a crash interrupted. */
+  /** Completes edits that a crash interrupted, and the records of version 0.3. */
   async recover(): Promise<void> {
     const { records, space, isDryRun } = this.#context;
     for (const { id, path, outgoing } of isDryRun ? [] : records.all()) {
@@ -85,6 +87,12 @@ export class TextSync {
       if (rest === undefined) continue;
       records.update(id, { outgoing: rest.draft?.outgoing, ...this.#appended() });
       await this.#append([rest]);
+    }
+    // Before any file moves.
+    for (const { id, path, base } of records.all()) {
+      if (base === undefined || base.exact) continue;
+      const upgraded = this.#links.baseOf(base.text, base.links, path, { hasOwnSpelling: true });
+      records.update(id, { base: { ...base, ...upgraded } });
     }
     for (const { id, displaced } of isDryRun ? [] : records.all())
       if (displaced?.length) this.#displaced.add(id);
@@ -195,7 +203,8 @@ export class TextSync {
       return { id, file };
     }
     const from = baseOfSave(text, record, context.git.hasRewritten);
-    const { base, draft, merged } = await this.#draft(record, text, from);
+    const form = from ? undefined : formOf(file.bytes);
+    const { base, draft, merged } = await this.#draft(record, text, from, form);
     records.update(id, {
       ...(text === record.base?.text ? { base } : withSave(record, from, base)),
       identity,
@@ -229,37 +238,38 @@ export class TextSync {
     record: NoteRecord,
     text: string,
     base: Base | undefined,
+    form?: string,
   ): Promise<Pick<Pushed, "draft" | "merged"> & { readonly base: Base }> {
     const context = this.#context;
     const { space, isDryRun } = context;
     const { id, path } = record;
     const links = await this.#resolve({ ...record, base }, text);
-    const given = this.#links.parse(text, (key) => foundIn(links, key));
-    if (!finishedNodes(documentOf(nodesOf(given)), headOf("", ""), { find: () => undefined }))
-      throw new SkeinError("invalid-input", "It is nested too deeply for a note.");
-    const roundTrip = (content: Content): Content => this.#links.roundTrip(content, record);
-    let merged: Content | undefined;
-    let isFirstText = false;
-    const draft = await draftEdit(space, id, (content) => {
-      isFirstText = !base && content.every(isEmptyLine);
-      if (isFirstText) return (merged = given.every(isEmptyLine) ? content : given);
-      return (merged = editedNote(content, {
-        given: base ? given : union(text.trim() === "" ? [] : roundTrip(given), roundTrip(content)),
-        base: base && this.#links.parse(base.text, (key) => foundIn(base.links, key)),
-        roundTrip,
-        memberNames: space.authors().map(({ name }) => name),
-      }));
-    });
+    let next = this.#links.baseOf(text, links, path, base);
+    let edit: SavedEdit | undefined;
+    const draft = await draftEdit(
+      space,
+      id,
+      (content) => {
+        const names = space.authors().map(({ name }) => name);
+        edit = savedEdit(this.#links, { ...record, base }, next, content, names);
+        return edit.content;
+      },
+      (shared) => {
+        const respelled = space.core.mayWrite ? edit?.respell(shared, form) : undefined;
+        next = respelled?.base ?? next;
+        return respelled?.changes ?? new Map();
+      },
+    );
     if (draft) checkWritable(space);
     if (base?.text !== record.base?.text)
       context.onChange("keep changes that the save lacked", path);
     else if (draft && base && needsCopy(text, record)) await this.#keepOverwritten(path, base.text);
     if (draft && base && !isDryRun) await this.#retag(id, base.text, text);
-    if (draft && !isFirstText) context.onChange("update note", path);
-    return { base: baseOf(text, links), draft, merged };
+    if (draft && !edit?.isFirstText) context.onChange("update note", path);
+    return { base: next, draft, merged: edit?.content };
   }
 
-  /** A link to a note keeps its target, whatever has been renamed since. */
+  /** A link keeps its target, whatever has been renamed or moved since. */
   async #resolve({ id, path, base }: NoteRecord, text: string): Promise<Links> {
     const context = this.#context;
     const targets = new Map<string, string | undefined>();
@@ -270,10 +280,13 @@ export class TextSync {
     if (!base && files.length > 0)
       await download(context, id, (await readNote(context.space, id)).content, this.#bring, files);
     const links = new Map<string, Found | "wanted" | "foreign">();
-    for (const [key, target] of targets) {
+    for (const [key, named] of targets) {
       const old = base?.links.get(key);
       let link = old;
       const found = foundIn(base?.links, key);
+      const attached = found && context.attachments.get(idOf(found))?.path;
+      const target =
+        attached !== undefined && context.listing.files.has(attached) ? attached : named;
       if (target !== undefined && old !== "foreign" && found?.kind !== "note") {
         link =
           isNotePath(target) || !context.space.core.mayWrite
@@ -305,8 +318,11 @@ export class TextSync {
     if (version === record.version && !this.hasStaleLinks(record)) return undefined;
     const stored = await readNote(space, id);
     const content = merged ?? stored.content;
-    const isComplete = await download(context, id, content, this.#bring);
-    const base = this.#nextBase(record, content);
+    const shared = (merged && record.base?.spelling) ?? stored.spelling;
+    const files = [...elementsIn(content, "file"), ...filesInProperties(content, shared)];
+    const isComplete = await download(context, id, files, this.#bring, [], directoriesIn(shared));
+    this.#links.include(files.map(({ attributes }) => idOf(foundFile(attributes))));
+    const { base } = new NextText(this.#links, record, content, shared);
     const synced = { base, digest: stored.digest, version: isComplete ? version : undefined };
     if (base.text === file?.text) {
       records.update(id, synced);
@@ -314,7 +330,8 @@ export class TextSync {
     }
     const action = file ? "update file" : "create file";
     if (context.isDryRun) return () => context.onChange(action, path);
-    const staged = await disk.stage(encodeLike(file?.bytes ?? new Uint8Array(), base.text), path);
+    const original = file?.bytes ?? sampleOf(shared.get(formKey));
+    const staged = await disk.stage(encodeLike(original, base.text), path);
     const { identity = "", modifiedMs: writtenMs } = disk.info(staged) ?? {};
     const [incoming, aside] = [{ staged, base, identity, writtenMs }, asideOf(staged)];
     const displace = (): void => {
@@ -339,48 +356,7 @@ export class TextSync {
       records.update(id, { incoming: undefined });
     };
   }
-
-  #nextBase(record: NoteRecord, content: Content): Base {
-    const { path, base } = record;
-    const printed = new Map<string, Found>();
-    const wanted = this.#links.print(content, record, printed);
-    const find = (key: string): Found | undefined => {
-      const old = foundIn(base?.links, key);
-      // A link to a trashed note stays as typed.
-      const isGone = old?.kind === "note" && !this.#links.fileOf(old.note);
-      return (
-        printed.get(key) ??
-        (isGone ? old : (this.#links.find(key, path) ?? (old?.kind === "file" ? old : undefined)))
-      );
-    };
-    const reprint = (text: string): string =>
-      this.#links.print(this.#links.parse(text, find), record);
-    let text = base?.text ?? reprint(wanted);
-    if (base && text !== wanted && reprint(text) !== wanted) {
-      // Printing can lose a detail once. After that the text is stable.
-      const [before, after] = [reprint(reprint(text)), reprint(wanted)];
-      const right = [after, reprint(after)];
-      if (!right.includes(before))
-        text = patchText(text, before, after, (each) => right.includes(reprint(reprint(each))));
-    }
-    const links = new Map<string, Found | "wanted" | "foreign">();
-    this.#links.parse(
-      text,
-      (key) =>
-        void links.set(
-          key,
-          find(key) ?? (base?.links.get(key) === "wanted" ? "wanted" : "foreign"),
-        ),
-    );
-    return baseOf(text, links);
-  }
 }
-
-const baseOf = (text: string, links: Links): Base => ({
-  text,
-  links,
-  aliases: parseFrontMatter(text).front.aliases,
-});
 
 export function tagsOf(text: string): string[] {
   const inline = /#[^\s#]/u.test(text)

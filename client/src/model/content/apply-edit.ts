@@ -10,13 +10,38 @@ import {
   sliced,
   Text,
 } from "./content.ts";
-import { hunksOf } from "./hunks.ts";
+import { type Hunk, hunksOf } from "./hunks.ts";
 import { placesOf } from "./places.ts";
 
 /** Returns `edited` with what `copy` lacks of `original`, such as ids and column widths. */
 export function applyEdit(original: Content, copy: Content, edited: Content): Content {
   if (keyOf(copy) === keyOf(edited)) return original;
   if (isLine(edited)) return withLineEnd(original, copy, edited);
+  return editBlocks(...withOriginals(original, copy, edited));
+}
+
+/** Where the copy has other blocks than the original, and nobody has edited them, puts the original's back. */
+function withOriginals(
+  original: Content,
+  copy: Content,
+  edited: Content,
+): readonly [original: Content, copy: Content, edited: Content] {
+  const edits = hunksOf(copy, edited);
+  let [before, after] = [copy, edited];
+  for (const { from, to, at, until } of outlineHunks(original, copy).toReversed()) {
+    const isEmptyEnd =
+      to === original.length && to > from && outline(original[to - 1] as Piece) === "paragraph()";
+    const blocks = original.slice(from, isEmptyEnd ? to - 1 : to);
+    const isEdited = edits.some((edit) => edit.from < until && edit.to > at);
+    if (isEdited || blocks.every(({ isBlank }) => isBlank)) continue;
+    const last = edits.findLast((edit) => edit.to <= at);
+    before = before.toSpliced(at, until - at, ...blocks);
+    after = after.toSpliced(at + (last ? last.until - last.to : 0), until - at, ...blocks);
+  }
+  return [original, before, after];
+}
+
+function editBlocks(original: Content, copy: Content, edited: Content): Content {
   const sources = counterparts(original, copy);
   const places = counterparts(copy, edited);
   const stayed = new Set(
@@ -82,13 +107,9 @@ function withLineEnd(original: Content, copy: Content, edited: Content): Content
 
 /** Each piece of `side` with the index of the piece in `base` that it stands for, or -1. */
 function counterparts(base: Content, side: Content): (readonly [Piece, number])[] {
-  const comparable = (piece: Piece): Pick<Piece, "key" | "isBlank"> => ({
-    key: outline(piece),
-    isBlank: piece.isBlank,
-  });
   const indexes: number[] = [];
   let next = 0;
-  for (const { from, to, at, until } of hunksOf(base.map(comparable), side.map(comparable))) {
+  for (const { from, to, at, until } of outlineHunks(base, side)) {
     while (next < from) indexes.push(next++);
     while (indexes.length < until) indexes.push(-1);
     for (const [index, place] of placesOf(base.slice(from, to), side.slice(at, until)).entries()) {
@@ -97,6 +118,14 @@ function counterparts(base: Content, side: Content): (readonly [Piece, number])[
     next = to;
   }
   return side.map((piece, at) => [piece, indexes[at] ?? next++]);
+}
+
+function outlineHunks(base: Content, side: Content): readonly Hunk[] {
+  const comparable = (piece: Piece): Pick<Piece, "key" | "isBlank"> => ({
+    key: outline(piece),
+    isBlank: piece.isBlank,
+  });
+  return hunksOf(base.map(comparable), side.map(comparable));
 }
 
 /** Structure and text, without attributes and marks. */

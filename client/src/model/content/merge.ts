@@ -8,12 +8,13 @@ import { mergeBroken } from "./broken-lines.ts";
 import { type Content, Element, isLine, isSame, type Piece, Text } from "./content.ts";
 import { type Hunk, hunksOf } from "./hunks.ts";
 import { mergeAttributes, mergeLine, together } from "./merge-line.ts";
+import { withMergedProperties } from "./merge-properties.ts";
 import { withMergedTicks } from "./merge-ticks.ts";
 import { placesOf } from "./places.ts";
 import { mergeTable } from "./tables.ts";
 
 export function merge(base: Content, mine: Content, theirs: Content): Content {
-  return mergeBlocks(...withMergedTicks(base, mine, theirs));
+  return mergeBlocks(...withMergedTicks(...withMergedProperties(base, mine, theirs)));
 }
 
 function mergeBlocks(base: Content, mine: Content, theirs: Content): Content {

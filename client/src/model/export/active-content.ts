@@ -19,10 +19,14 @@ const naiveReader = new MarkdownIt({ html: true });
 naiveReader.validateLink = () => true;
 naiveReader.normalizeLink = (address) => address;
 
-const isActive = (token: Token): boolean =>
-  token.type.startsWith("html_")
-    ? isActiveHtml(token.content)
-    : isScriptAddress(token.attrGet("href") ?? "") || (token.children ?? []).some(isActive);
+function activeIn({ type, content, children, attrs }: Token): string[] {
+  if (type.startsWith("html_")) return isActiveHtml(content) ? [content] : [];
+  const href = attrs?.find(([name]) => name === "href")?.[1] ?? "";
+  return isScriptAddress(href) ? [href] : (children ?? []).flatMap(activeIn);
+}
 
-export const hasActiveContent = (markdown: string): boolean =>
-  naiveReader.parse(markdown, {}).some(isActive);
+/** Each piece of active HTML, and each address of a script. */
+export const activeContentIn = (markdown: string): string[] =>
+  naiveReader.parse(markdown, {}).flatMap(activeIn);
+
+export const hasActiveContent = (markdown: string): boolean => activeContentIn(markdown).length > 0;

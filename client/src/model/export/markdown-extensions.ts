@@ -58,7 +58,10 @@ const delimited: BlockRule = (state, start, end, silent) => {
   const first = lineAt(state, start);
   if (indentAt(state, start) >= 4 || !/\$\$|%%|^\\\[\s*$/u.test(first)) return false;
   const isOpenIn = (line: string, mark: string) =>
-    line.replaceAll(/\\.|`[^`]*`/gu, "").split(mark).length % 2 === 0;
+    line.replaceAll(/\\.|`[^`]*`|\]\([^\s()]*%[^\s()]*\)|<https?:[^\s<>]*>/gu, "").split(mark)
+      .length %
+      2 ===
+    0;
   const marks = surroundingsOf(state) === undefined ? ["$$"] : ["%%", "$$"];
   const open = first.trim() === "\\[" ? "\\[" : marks.find((mark) => isOpenIn(first, mark));
   if (open === undefined) return false;

@@ -38,6 +38,31 @@ export function besideLines(tokens: readonly Token[], newToken: NewToken): Token
   return written;
 }
 
+/** Moves the files within a paragraph's sentences to its end. A file's `info` has the words that stand for it. */
+export function keepSentences(inline: Token, newToken: NewToken): void {
+  const children = inline.children ?? [];
+  if (!children.some(isFile)) return;
+  const lastWord = children.findLastIndex(hasWords);
+  let line = 0;
+  const lines = children.map(({ type }) => (type.endsWith("break") ? ++line : line));
+  const worded = new Set(lines.filter((_, at) => children[at] && hasWords(children[at])));
+  const moved: Token[] = [];
+  const words = children.map((child, at) => {
+    if (!isFile(child) || at > lastWord || !worded.has(lines[at] ?? 0)) return child;
+    moved.push(child);
+    return Object.assign(newToken("text", 0), { content: child.info });
+  });
+  inline.children = words.toSpliced(lastWord + 1 + closersAt(words, lastWord + 1), 0, ...moved);
+}
+
+/** How many marks end there. */
+function closersAt(tokens: readonly Token[], from: number): number {
+  const end = tokens
+    .slice(from)
+    .findIndex((token) => isFile(token) || token.type.endsWith("break"));
+  return end < 0 ? tokens.length - from : end;
+}
+
 /** Lines and files in order; a line without a word in it is none. */
 function parted(children: readonly Token[], beginsWithLine: boolean, newToken: NewToken): Token[] {
   const parts: Token[] = [];

@@ -35,7 +35,8 @@ export class LinkReader {
       const isCaption = isLine && title === null;
       const caption = title ?? (isCaption ? own : "");
       const before = own === "" || isCaption ? files : inside;
-      return [...before, this.#file(found, { caption, anchor })];
+      const file = this.#file(found, { caption, anchor });
+      return [...before, Object.assign(file, { info: before === inside ? "" : label })];
     }
     // A file is a block and code excludes other marks: neither can carry the link.
     const text = inside
@@ -106,12 +107,13 @@ export class LinkReader {
   ): Token {
     const { alt = "" } = given;
     const syntax = isEmbed && !file.pictureWidth ? "embed" : null;
-    return this.#node("file", {
+    const node = this.#node("file", {
       ...file,
       ...given,
       syntax,
       alt: isSame(alt, file.name) ? "" : alt,
     });
+    return Object.assign(node, { info: alt || (!isEmbed && given.caption) || file.name });
   }
 
   #codeSource({ markup, content }: Token): Token {

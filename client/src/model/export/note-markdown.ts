@@ -47,14 +47,30 @@ function listKindOf({ type: { name }, attrs }: Node): "numbers" | "bullets" | un
 /** Lists that follow each other would be one if they had the same marks. */
 const isSecond = (parent: Node, index: number): boolean => {
   const kind = listKindOf(parent.child(index));
-  let before = index;
-  while (before > 0 && listKindOf(parent.child(before - 1)) === kind) before--;
-  return (index - before) % 2 === 1;
+  let changes = 0;
+  for (let at = index; at > 0 && listKindOf(parent.child(at - 1)) === kind; at--)
+    if (!continuesList(parent, at)) changes++;
+  return changes % 2 === 1;
 };
+
+/** Tasks and other items are one list in Markdown, and separate lists in a note. */
+const continuesList = (parent: Node, index: number): boolean =>
+  index > 0 &&
+  parent.child(index - 1).type !== parent.child(index).type &&
+  [index - 1, index].every((at) => listKindOf(parent.child(at)) === "bullets");
+
+/** The members of the serializer's state that the library does not export. */
+const internals = (state: MarkdownSerializerState) =>
+  state as unknown as {
+    readonly atBlockStart: boolean;
+    readonly options: { readonly definitions?: string };
+    flushClose(newlines: number): void;
+  };
 
 const bullets: WriteNode = (state, node, parent, index) => {
   if (listKindOf(node) === "numbers") return orderedList(state, node, parent, index);
   const mark = isSecond(parent, index) ? "* " : "- ";
+  if (continuesList(parent, index)) internals(state).flushClose(1);
   state.renderList(node, "  ", () => mark);
 };
 
@@ -132,14 +148,14 @@ const taskItem: WriteNode = (state: MarkdownSerializerState, node) => {
 
 const footnote: WriteNode = (state, node, parent, index) => {
   const previous = parent.maybeChild(index - 1);
-  // One-paragraph footnotes follow each other without blank lines. The library does not export this method.
+  // One-paragraph footnotes follow each other without blank lines.
   if (
     previous?.type === node.type &&
     previous.childCount === 1 &&
     previous.textContent !== "" &&
     previous.firstChild?.type.name === "paragraph"
   ) {
-    (state as unknown as { flushClose(newlines: number): void }).flushClose(1);
+    internals(state).flushClose(1);
   }
   const label = stringOf(node.attrs["label"]).replaceAll(/[\s[\]<`]/gu, "-") || "note";
   state.wrapBlock("    ", `[^${label}]: `, node, () => state.renderContent(node));
@@ -295,7 +311,7 @@ function escapesDollars(block: Node): boolean {
 
 // Markdown takes HTML: what a member has typed would become part of whatever page shows the file. Some programs
 // take `==words==` for marked ones, and hide `%%words%%`.
-const escaped = /[<&]|=(?==[^\s=])|(?<=%)%|%(?=%)/g;
+const escaped = /<(?!\s|[^a-zA-Z/!?\s@>][^\s@>]*[\s>])|&|=(?==[^\s=])|(?<=%)%|%(?=%)/g;
 const escapedWithDollars = new RegExp(`${escaped.source}|\\$`, "g");
 
 /** What would begin a block there. */
@@ -310,12 +326,45 @@ const words: WriteNode = (state, node, parent, index) => {
   const [lead = ""] = (beginsLine && (/^[ \t]+/u.exec(text) ?? blockMark.exec(text))) || [];
   // With a link behind it that would be a picture; the library misses it behind a backslash.
   const end = text.endsWith("\\!") && parent.maybeChild(index + 1) !== null ? "!" : "";
-  if (lead === "" && end === "") return known(nodes, "text")(state, node, parent, index);
+  if (lead === "" && end === "") {
+    const hasBrackets = /^.*\[.*$/u.test(text) && node.marks.length === 0;
+    return (hasBrackets ? bracketedWords : known(nodes, "text"))(state, node, parent, index);
+  }
   const isSpace = lead.trim() === "";
   state.write(isSpace ? spelled(lead) : `${lead.slice(0, -1)}\\${lead.slice(-1)}`);
   state.text(text.slice(lead.length, text.length - end.length));
   if (end !== "") state.write("&#33;");
 };
+
+/** Brackets that cannot be read as a link, a footnote or a task stay as they are, as in `[due:: tomorrow]`. */
+const bracketedWords: WriteNode = (state, { text = "" }, parent, index) => {
+  const { atBlockStart, options } = internals(state);
+  const edge = (at: number): string =>
+    (parent.maybeChild(at)?.type.name ?? "hardBreak") === "hardBreak" ? "\n" : "[";
+  const line = state.esc(text, atBlockStart);
+  const plain = line.replaceAll(
+    /\\\[((?:[^\\]|\\[^[\]])+)\\\]|\\./gu,
+    (whole: string, inside: string | undefined, at: number) => {
+      const label = folded(inside ?? "");
+      const before = line[at - 1] ?? edge(index - 1);
+      const after = line[at + whole.length] ?? edge(index + 1);
+      const isSyntax =
+        /^(?:[!^]|.?$)/u.test(label) ||
+        /[[\]^]/u.test(before) ||
+        /[[(:\\]/u.test(after) ||
+        options.definitions?.includes(`[${label}]:`) !== false;
+      return isSyntax ? whole : `[${inside}]`;
+    },
+  );
+  state.text(plain, false);
+};
+
+/** At least as tolerant as the comparison of link labels. */
+const folded = (text: string): string =>
+  text
+    .replaceAll(/[\s>\\]/gu, "")
+    .toLowerCase()
+    .toUpperCase();
 
 const serializer: MarkdownSerializer = new MarkdownSerializer(
   {
@@ -401,7 +450,10 @@ function serialized(nodes: readonly SavedNode[]): string {
     ({ type, content }) => type.name !== "paragraph" || content.size > 0,
   );
   const written = document.copy(Fragment.from(document.children.slice(0, last + 1)));
-  return serializer.serialize(written, { tightLists: true });
+  const sources: string[] = [];
+  written.descendants(({ attrs }) => void sources.push(stringOf(attrs["source"])));
+  const options = { tightLists: true, definitions: folded(sources.join("")) };
+  return serializer.serialize(written, options);
 }
 
 /** A carriage return ends a line in Markdown, too; and code within a line is not escaped, so it must stay one. */

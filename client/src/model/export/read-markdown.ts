@@ -9,7 +9,7 @@ import { MarkdownParser } from "prosemirror-markdown";
 import { noteKit } from "../note/note-kit.ts";
 import { type NewToken, noteBlocks } from "./markdown-blocks.ts";
 import { noteWords } from "./markdown-words.ts";
-import { besideLines } from "./markdown-files.ts";
+import { besideLines, keepSentences } from "./markdown-files.ts";
 import { readMarkedWords } from "./marked-words.ts";
 import { emptyLine } from "./markdown-html.ts";
 import { type CellAttributes, gridsAsLines } from "./markdown-table.ts";
@@ -54,6 +54,8 @@ tokenizer.core.ruler.push("words of a note", (state) => {
     // A heading is exported on one line.
     for (const child of token.children) if (child.type === "line_break") child.type = "softbreak";
   }
+  if (surroundings?.keepsSentences)
+    for (const token of state.tokens) keepSentences(token, newToken);
   if (surroundings !== undefined) state.tokens = besideLines(state.tokens, newToken);
 });
 

@@ -17,6 +17,8 @@ export interface Surroundings {
   readonly find: (address: string, isName: boolean) => Found | undefined;
   /** Reports content that was kept as source text, or that changed its form. */
   readonly remark?: (kind: "kept" | "changed", words: string) => void;
+  /** A file in the middle of a sentence leaves its words there and follows the paragraph. */
+  readonly keepsSentences?: boolean;
   /** Lets a Markdown dialect edit the block tokens before their inline content is parsed. */
   readonly prepare?: (tokens: readonly Token[]) => void;
 }

@@ -30,18 +30,24 @@ export class VaultMap<Known extends Item> {
   readonly #byNotionId = new Map<string, Known>();
 
   constructor(items: readonly Known[]) {
-    for (const item of items) {
-      const { path, isNote, aliases } = item;
-      // Two paths may differ only in case.
-      if (!this.#byPath.has(folded(path))) this.#byPath.set(folded(path), item);
-      this.#byPath.set(path, item);
-      const name = nameOf(path);
-      const id = notionIdOf(name);
-      if (id !== undefined) this.#byNotionId.set(id, item);
-      const title = isNote ? splitName(name)[0] : name;
-      index(this.#byName, [name, title, withoutNotionId(title)], item);
-      index(this.#byAlias, aliases, item);
-    }
+    for (const item of items) this.add(item);
+  }
+
+  has(path: string): boolean {
+    return this.#byPath.get(path)?.path === path;
+  }
+
+  add(item: Known): void {
+    const { path, isNote, aliases } = item;
+    // Two paths may differ only in case.
+    if (!this.#byPath.has(folded(path))) this.#byPath.set(folded(path), item);
+    this.#byPath.set(path, item);
+    const name = nameOf(path);
+    const id = notionIdOf(name);
+    if (id !== undefined) this.#byNotionId.set(id, item);
+    const title = isNote ? splitName(name)[0] : name;
+    index(this.#byName, [name, title, withoutNotionId(title)], item);
+    index(this.#byAlias, aliases, item);
   }
 
   /** @param isName as `[[name]]` has it; else an address as links have them. */

@@ -86,7 +86,7 @@ it("lists open tasks at any depth, each with its own date", () => {
 it.each([
   ["**Sow**", "2027-04-01", "**Sow** 📅 2027-04-01"],
   ["Sow 📅 *2027-03-05* early", "2027-04-01", "Sow 📅 2027-04-01 early"],
-  ["Sow [due:: 1/2/27]", "2027-04-01", "Sow \\[due:: 2027-04-01\\]"],
+  ["Sow [due:: 1/2/27]", "2027-04-01", "Sow [due:: 2027-04-01]"],
   ["Sow 📅 2027-03-05 early 📅 2027-03-06", undefined, "Sow early"],
 ])("sets the date of %j to %s in the first note schema", (before, day, after) => {
   const { doc, setDue, markdown } = note(`- [ ] ${before}`);

@@ -1,0 +1,41 @@
+/** Changes the addresses of links in Markdown as typed, and nothing around them. Pure. */
+import { encodeAddress } from "../../model/export/wiki-links.ts";
+import { parseFrontMatter } from "../../model/import/front-matter.ts";
+
+export const linkKey = (address: string, isName: boolean): string =>
+  isName ? `[${address}` : `(${address.replace(/#.*/su, "")}`;
+
+/** Encodes only what an address cannot contain. */
+export const addressOf = (path: string): string =>
+  path.replaceAll(/[\s\p{Cc}<>"\\`%#?:&|[\]()]/gu, (character) =>
+    /[()]/u.test(character) ? `%2${character === "(" ? 8 : 9}` : encodeURIComponent(character),
+  );
+
+/** A name in `[[ ]]`, an address in `(< >)` or a bare one, each up to its anchor. */
+const addresses =
+  /(?<=\[\[)([^[\]\n|#]*[^[\]\n|#\\])|(?<=\]\(\s{0,9}<)([^<>\n#]+)|(?<=\]\(\s{0,9})(?!<)((?:[^\s()\\#]|\\.|\([^\s()]*\))+)/gu;
+
+/**
+ * @param moved the new name or relative path for a link's key, or undefined if it stays.
+ * @param keysIn the links that a text really has, as opposed to examples in code.
+ */
+export function relinked(
+  text: string,
+  moved: (key: string) => string | undefined,
+  keysIn: (text: string) => ReadonlySet<string>,
+): string {
+  const bodyStart = text.length - parseFrontMatter(text).body.length;
+  const rewritten = (write: (next: string, probe: string, isName: boolean) => string | undefined) =>
+    text.replaceAll(addresses, (typed, name?: string, enclosed?: string, _?: string, at = 0) => {
+      const isName = name !== undefined;
+      const address = encodeAddress(typed.replaceAll(/\\(?=[!-/:-@[-`{-~])/gu, ""));
+      const to = at < bodyStart ? undefined : moved(linkKey(name?.trim() ?? address, isName));
+      if (to === undefined) return typed;
+      const isLiteral = isName || (enclosed !== undefined && !/[<>#?\\]|%\p{AHex}{2}/u.test(to));
+      return write(isLiteral ? to : addressOf(to), `skein-probe-${at}`, isName) ?? typed;
+    });
+  const probed = rewritten((_, probe) => probe);
+  if (probed === text) return text;
+  const keys = keysIn(probed);
+  return rewritten((next, probe, isName) => (keys.has(linkKey(probe, isName)) ? next : undefined));
+}

@@ -1,0 +1,45 @@
+/** Where both sides of a merge put a list in the same place, the two become one. */
+import { type Content, Element, isLine, type Piece } from "./content.ts";
+import { hunksOf } from "./hunks.ts";
+
+/** @param sides the merged versions. Lists that one of them has side by side stay apart. */
+export function withJoinedLists(merged: Content, sides: readonly Content[]): Content {
+  const apart = new Set(sides.flatMap(seamsIn));
+  const join = (content: Content): Content => {
+    const joined: Piece[] = [];
+    for (const [at, piece] of content.entries()) {
+      const [last, seams] = [joined.at(-1), seamsAt(content, at)];
+      if (!(piece instanceof Element) || isLine(piece.children)) joined.push(piece);
+      else if (
+        last instanceof Element &&
+        seams.length > 0 &&
+        !seams.some((each) => apart.has(each))
+      )
+        joined.splice(-1, 1, combined(last, join(piece.children)));
+      else joined.push(new Element(piece.name, piece.attributes, join(piece.children)));
+    }
+    return joined;
+  };
+  return join(merged);
+}
+
+/** Items that both lists have are there once. */
+function combined({ name, attributes, children }: Element, added: Content): Element {
+  const items = [...children];
+  for (const { to, at, until } of hunksOf(children, added).toReversed())
+    items.splice(to, 0, ...added.slice(at, until));
+  return new Element(name, attributes, items);
+}
+
+/** Names the meeting of two lists of one kind by the item on each side. Empty if there is none before `at`. */
+function seamsAt(content: Content, at: number): string[] {
+  const [a, b] = [content[at - 1], content[at]];
+  const isSeam =
+    a instanceof Element && b instanceof Element && a.name === b.name && a.name.endsWith("List");
+  return isSeam ? [`after ${a.children.at(-1)?.key}`, `before ${b.children[0]?.key}`] : [];
+}
+
+const seamsIn = (content: Content): string[] =>
+  content.flatMap((piece, at) =>
+    piece instanceof Element ? [...seamsAt(content, at), ...seamsIn(piece.children)] : [],
+  );
