@@ -29,7 +29,7 @@ test("with core.autocrlf, sources and fixtures are stored and checked out unchan
   git("add", ".");
   git("checkout-index", "--all", "--prefix=checkout/");
   for (const [path, text] of Object.entries(files)) {
-    expect(git("show", `:${path}`), path).toBe(text);
-    expect(readFileSync(join(folder, "checkout", path), "utf8"), path).toBe(text);
+    expect(git("show", `:${path}`), `stored ${path}`).toBe(text);
+    expect(readFileSync(join(folder, "checkout", path), "utf8"), `checked out ${path}`).toBe(text);
   }
 });
