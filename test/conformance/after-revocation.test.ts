@@ -10,7 +10,6 @@ import {
   type Person,
   spaceOf,
   together,
-  untilNewKeys,
 } from "../support/app-people.ts";
 import { AppWorld } from "../support/app-world.ts";
 import { untilHas } from "../support/hosting.ts";
@@ -112,7 +111,8 @@ it("a revocation reaches a conversation that another device created without know
 
   await tablet.tab.app.setOffline(false);
   await untilProgress(ana.tab, phone, { Garden: "done", ale: "done" });
-  await untilNewKeys(await untilHas(ana.tab, spaceOf(tablet.tab, tag)), 3);
+  const { core } = await untilHas(ana.tab, spaceOf(tablet.tab, tag));
+  expect(core.record.get().certificates.length).toBeGreaterThanOrEqual(3);
 });
 
 it("a guest link that a revocation closed is replaced, and its guests stay", async () => {
