@@ -45,11 +45,9 @@ it("offers to delete the outdated copy only after exporting it", async () => {
   );
   const button = (name: string) => page.getByRole("button", { name, exact: true });
 
-  // The title is a sentence of its own.
-  await expect
-    .poll(() => document.querySelector(".trouble-words b")?.textContent)
-    .toMatch(/\w.?\.$/);
   await button("Export and repair").click();
+  // The title is a sentence of its own.
+  expect(document.querySelector(".trouble-words b")?.textContent).toMatch(/[^.]\.$/);
   await expect.element(button("Export")).toBeVisible();
   expect(button("Delete from this device").query()).toBeNull();
   await button("Export").click();
