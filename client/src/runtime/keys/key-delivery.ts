@@ -87,8 +87,9 @@ export class KeyDelivery {
   /** The maker of the newest keys has told other members, and not the relay: so who was away finds nothing there. */
   async takeOver(): Promise<void> {
     const { core, othersFirst } = this.#options;
-    const { ahead, undelivered, seeds } = core.record.get();
-    if (ahead === undefined || undelivered !== undefined || seeds.role !== "owner") {
+    const { ahead, undelivered = 0, seeds } = core.record.get();
+    // The relay refuses this device's own rotations too while it lacks the one that they follow.
+    if (ahead === undefined || undelivered >= ahead.certificates || seeds.role !== "owner") {
       this.#takeOverAtMs = never;
     } else if (this.#takeOverAtMs === never) {
       this.#takeOverAtMs = this.#now + takeOverMs + turnMs * othersFirst([]);
@@ -96,7 +97,7 @@ export class KeyDelivery {
     if (!this.#isAtRelay() || this.#now < this.#takeOverAtMs) return;
     await core.changeRecord((record) => ({
       ...record,
-      undelivered: record.undelivered ?? record.ahead?.certificates,
+      undelivered: record.ahead?.certificates ?? record.undelivered,
     }));
   }
 
