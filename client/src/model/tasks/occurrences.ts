@@ -81,7 +81,7 @@ export function updateOccurrences(
 function copyOf(type: Y.XmlElement | Y.XmlText): Y.XmlElement | Y.XmlText {
   if (type instanceof Y.XmlText) {
     const text = new Y.XmlText();
-    text.applyDelta(type.toDelta());
+    text.applyDelta(type.toDelta() as unknown[]);
     return text;
   }
   const element = new Y.XmlElement(type.nodeName);
