@@ -63,7 +63,7 @@ it("takes each field from its latest change or else the first baseline, in eithe
     id: { replica: "0".repeat(32) as ReplicaId, seq: at + 1, index: 0 },
     lamport: at + 1,
   }));
-  for (const order of [operations, operations.toReversed()]) {
+  for (const order of [operations, [...operations].reverse()]) {
     const fields = restrictionsIn(order).get(news)?.[0]?.fields ?? [];
     expect(Array.from(fields, ([, { value }]) => value)).toEqual(["new", "b", ""]);
   }
