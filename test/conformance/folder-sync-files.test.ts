@@ -89,6 +89,21 @@ it("keeps a file's name when only its folder changes, and gives a second folder 
   ]);
 });
 
+it("updates the links to a file that gets another name because its own is taken", async () => {
+  const { live, sync, files, id } = await withFiles({
+    "Plan.md": "top",
+    "Old/plan.md": "old",
+    "Index.md": "[[Plan]] and [the plan](Plan.md)\n",
+  });
+  await live.moveNote(id("Plan"), id("Old"), "last");
+  await sync();
+  expect(files()).toEqual({
+    "Old/Plan 2.md": "top",
+    "Old/plan.md": "old",
+    "Index.md": "[[Plan 2|Plan]] and [the plan](Old/Plan%202.md)\n",
+  });
+});
+
 it("fills a file that was cut to zero bytes again, and copies one that lost most of its text", async () => {
   const text = "First line\n\nSecond line\n\nThird line\n";
   const { space, sync, write, read } = await withFiles({ "N.md": text });

@@ -51,10 +51,9 @@ async function repository(layout: "root" | "below the root" | "linked worktree" 
   const notes = async () =>
     Object.fromEntries(
       await Promise.all(
-        (await space.notes()).map(async ({ id, title }) => [
-          `${title}.md`,
-          await space.readNote(id),
-        ]),
+        (await space.notes()).map(
+          async ({ id, title }) => [`${title}.md`, await space.readNote(id)] as const,
+        ),
       ),
     );
   return { ...world, git, commit, arrive, notes };

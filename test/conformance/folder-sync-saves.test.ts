@@ -254,9 +254,7 @@ it("keeps a member's lines that resemble those of an outdated editor", async () 
     [theirs, mine] = [`${theirs}${line}\n`, `${mine}${line}1\n`];
     write("A.md", lists("", mine));
     await sync();
-    expect(read("A.md").match(/(?:##|Water).*/g)).toEqual(
-      lists(theirs, mine).match(/(?:##|Water).*/g),
-    );
+    expect(read("A.md")).toBe(lists(theirs, mine));
   }
 });
 
