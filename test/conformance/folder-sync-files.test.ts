@@ -93,14 +93,16 @@ it("updates the links to a file that gets another name because its own is taken"
   const { live, sync, files, id } = await withFiles({
     "Plan.md": "top",
     "Old/plan.md": "old",
-    "Index.md": "[[Plan]] and [the plan](Plan.md)\n",
+    "Wiki.md": "[[Plan]]\n",
+"Index.md": "[the plan](Plan.md)\n",
   });
   await live.moveNote(id("Plan"), id("Old"), "last");
   await sync();
   expect(files()).toEqual({
     "Old/Plan 2.md": "top",
     "Old/plan.md": "old",
-    "Index.md": "[[Plan 2|Plan]] and [the plan](Old/Plan%202.md)\n",
+    "Wiki.md": "[[Plan 2]]\n",
+"Index.md": "[the plan](Old/Plan%202.md)\n",
   });
 });
 
@@ -154,10 +156,10 @@ it("counts a file that iCloud has offloaded as present", async () => {
 });
 
 it("downloads into an existing Attachments directory", async () => {
-  const { sync, home } = await withFiles({ "A.md": "![[plan.pdf]]\n", "plan.pdf": "plan" });
+  const { sync, home } = await withFiles({ "A.md": "![[plan.txt]]\n", "plan.txt": "plan" });
   const root = join(home, "second");
   fs.mkdirSync(join(root, "Attachments"), { recursive: true });
-  expect(await sync({ root })).toContain("download: Attachments/plan.pdf");
+  expect(await sync({ root })).toContain("download: Attachments/plan.txt");
   expect(await sync({ root })).toEqual([]);
 });
 
@@ -175,4 +177,12 @@ it("keeps a file's mode, owner and group", async () => {
   await sync();
   expect([ownerOf("A.md"), fs.statSync(at("A.md")).mode & 0o777]).toEqual([before, 0o640]);
   expect([ownerOf("New"), ownerOf("New/B.md")]).toEqual([ownerOf(""), ownerOf("")]);
+});
+
+it("uploads no file that a member named, also from a save that is merged against an older version", async () => {
+  const { space, sync, write } = await withFiles({ "A.md": "a\n", "own.txt": "own" });
+  await space.updateNote("A", "a\n\n![[own.txt]]\n\ntheirs\n");
+  await sync();
+  write("A.md", "a\n\n![[own.txt]]\n");
+  expect(await sync()).toEqual(["keep changes that the save lacked: A.md", "update file: A.md"]);
 });
