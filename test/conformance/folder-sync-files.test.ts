@@ -94,15 +94,15 @@ it("updates the links to a file that gets another name because its own is taken"
     "Plan.md": "top",
     "Old/plan.md": "old",
     "Wiki.md": "[[Plan]]\n",
-"Index.md": "[the plan](Plan.md)\n",
+    "Index.md": "[the plan](Plan.md)\n",
   });
   await live.moveNote(id("Plan"), id("Old"), "last");
   await sync();
   expect(files()).toEqual({
     "Old/Plan 2.md": "top",
     "Old/plan.md": "old",
-    "Wiki.md": "[[Plan 2]]\n",
-"Index.md": "[the plan](Old/Plan%202.md)\n",
+    "Wiki.md": "[[Plan 2|Plan]]\n",
+    "Index.md": "[the plan](Old/Plan%202.md)\n",
   });
 });
 

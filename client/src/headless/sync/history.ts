@@ -100,6 +100,14 @@ export function baseOfSave(text: string, history: History, isByGit = false): Bas
   })?.base;
 }
 
+/** A save can have links that arrived after its base. They must not count as typed in this folder. */
+export function withLaterLinks(from: Base | undefined, history: History): Base | undefined {
+  if (from === undefined || from === history.base) return from;
+  const earlier = (history.earlier ?? []).map(({ base }) => base).toReversed();
+  const versions = [...earlier, history.base, from];
+  return { ...from, links: new Map(versions.flatMap((each) => [...(each?.links ?? [])])) };
+}
+
 /** The index of the newest version that the save's editor is known to have had. */
 function newestLoaded(save: Sentences, versions: readonly Version[], isByGit: boolean): number {
   let hasTrace = false;

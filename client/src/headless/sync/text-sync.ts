@@ -15,7 +15,7 @@ import { attempt, batchesOf, commit, type Context } from "./context.ts";
 import { asideOf, type TextFile } from "./disk.ts";
 import { checkDisplaced, readRival, recoverWrite, written } from "./displaced.ts";
 import { encodeLike, formOf, sampleOf } from "./encoding.ts";
-import { baseOfSave, needsCopy, withEarlier, withSave } from "./history.ts";
+import { baseOfSave, needsCopy, withEarlier, withLaterLinks, withSave } from "./history.ts";
 import { FolderLinks, foundFile, foundIn, idOf } from "./links.ts";
 import { filesInProperties, NextText } from "./next-text.ts";
 import { type Draft, draftEdit, draftRest, readNote, versionOf } from "./note-store.ts";
@@ -243,7 +243,7 @@ export class TextSync {
     const context = this.#context;
     const { space, isDryRun } = context;
     const { id, path } = record;
-    const links = await this.#resolve({ ...record, base }, text);
+    const links = await this.#resolve({ ...record, base: withLaterLinks(base, record) }, text);
     let next = this.#links.baseOf(text, links, path, base);
     let edit: SavedEdit | undefined;
     const draft = await draftEdit(
