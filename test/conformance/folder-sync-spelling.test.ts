@@ -1,4 +1,6 @@
+import { foundIn } from "@skein/client/headless/sync/links.ts";
 import { draftEdit, readNote } from "@skein/client/headless/sync/note-store.ts";
+import type { Base, NoteRecord } from "@skein/client/headless/sync/records.ts";
 import { spellingOf } from "@skein/client/headless/sync/spelling.ts";
 import { Table } from "@skein/client/headless/sync/state.ts";
 import { parseNote } from "@skein/client/sdk/note-text.ts";
@@ -121,7 +123,9 @@ it("keeps the spelling through a member's edit, also in a folder that comes late
   expect(b.files()).toEqual(files);
   await change("A", "Water daily", "Water twice daily");
   await change("A", "4711", "secret");
-  const wanted = replaced(replaced(files, "daily", "twice daily"), "4711", "secret");
+  await change("A", "is long", "is too long");
+  let wanted = replaced(files, "daily", "twice daily");
+  wanted = replaced(replaced(wanted, "4711", "secret"), "is long", "is too long");
   const later = await a.another();
   await later.sync();
   expect(await both()).toEqual(["update file: A.md", "update file: A.md"]);
@@ -131,9 +135,10 @@ it("keeps the spelling through a member's edit, also in a folder that comes late
   expect(stored).not.toMatch(/4711|gate|shed|Water|smith|weekly|beans/);
 
   const boxed = wanted["A.md"]?.replace("daily.", "daily.\n\n    Not at noon.") ?? "";
-  b.write("A.md", boxed.replace("Sow the", "Sow all the").replace("__that__", "**that**"));
+  const saved = boxed.replace("Sow the", "Sow all the").replace("__that__", "**that**");
+  b.write("A.md", saved);
   await both();
-  expect(a.files()).toEqual(b.files());
+  expect([a.read("A.md"), b.read("A.md")]).toEqual([saved, saved]);
 });
 
 it("ignores a stored spelling that says something else than the note", async () => {
@@ -212,6 +217,14 @@ it("rewrites only the addresses when notes move or are renamed", async () => {
   expect(await a.space.readNote("Gate")).toBe(gate);
 });
 
+it("leaves a link as typed whose name fits several notes equally", async () => {
+  const namesakes = Array.from({ length: 8 }, (_, at) => [`${at}/Index.md`, `index ${at}`]);
+  const files = Object.fromEntries([...namesakes, ["A.md", "See [[Index|it]]\n"]]) as Files;
+  const { a, b, both } = await twoFolders(files);
+  await both();
+  expect([a.files(), b.files()]).toEqual([files, files]);
+});
+
 it("merges front matter by key, also of files that were never synced", async () => {
   const head = (yaml: string) => `---\n${yaml}\n---\nText\n`;
   const { a, b, both } = await twoFolders({ "A.md": head("updated: 01\nstatus: open") });
@@ -234,13 +247,17 @@ it("continues from the state of version 0.3 without an edit", async () => {
     write(path, each);
   await sync();
   // That version split the sentence, and stored no spelling.
-  const records = new Table(state.open(), "notes", `${live.tag} ${root}`);
+  const records = new Table<NoteRecord & { readonly base: Base }>(
+    state.open(),
+    "notes",
+    `${live.tag} ${root}`,
+  );
   await records.load();
   for (const { id, base } of records.all())
     records.update(id, { base: { text: base.text, links: base.links, aliases: [] }, version: "" });
   await records.commit();
-  const { id, base } = records.at("A.md");
-  const find = (address: string) => base.links.get(`(${address}`);
+  const { id, base } = records.at("A.md") as NoteRecord & { readonly base: Base };
+  const find = (address: string) => foundIn(base.links, `(${address}`);
   const draft = await draftEdit(
     live,
     id,

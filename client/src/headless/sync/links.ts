@@ -53,13 +53,16 @@ export class FolderLinks {
     ]);
   }
 
-  pathOf(key: string, from: string): string | undefined {
-    return key.length === 1 ? from : this.#map.find(key.slice(1), from, key.startsWith("["))?.path;
+  /** @param preferred decides between files that the name fits equally well, so that all folders agree. */
+  pathOf(key: string, from: string, preferred: Iterable<Found> = []): string | undefined {
+    if (key.length === 1) return from;
+    const paths = [...preferred].flatMap((target) => this.#pathTo(target) ?? []);
+    return this.#map.find(key.slice(1), from, key.startsWith("["), paths)?.path;
   }
 
   /** Undefined also for a file that is not attached anywhere yet. */
-  find(key: string, from: string): Found | undefined {
-    const path = this.pathOf(key, from) ?? "";
+  find(key: string, from: string, preferred?: Iterable<Found>): Found | undefined {
+    const path = this.pathOf(key, from, preferred) ?? "";
     const note = this.#context.records.at(path)?.id;
     return note ? this.#note(note) : this.#context.attachments.at(path)?.found;
   }
@@ -82,7 +85,8 @@ export class FolderLinks {
   correction(key: string, target: Found, from: string, isExact: boolean): string | undefined {
     const to = this.#pathTo(target);
     if (to === undefined || key.length === 1) return undefined;
-    if (isExact ? leadsTo(key, from, to) : this.pathOf(key, from) === to) return undefined;
+    if (isExact ? leadsTo(key, from, to) : this.pathOf(key, from, [target]) === to)
+      return undefined;
     const keepsEnding = target.kind === "file" || /\.md$/iu.test(key);
     if (key.startsWith("[")) {
       if (target.kind === "note") return this.#wikiName(to, from) + (keepsEnding ? ".md" : "");

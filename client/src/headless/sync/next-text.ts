@@ -145,9 +145,16 @@ export class NextText {
     const old = foundIn(this.#record.base?.links, key);
     // A link to a trashed note stays as typed.
     const isGone = old?.kind === "note" && !this.#links.fileOf(old.note);
-    const found = isGone ? old : this.#links.find(key, this.#record.path);
+    const found = isGone ? old : this.#findHere(key);
     const current = found ?? (old?.kind === "file" ? old : undefined);
     return this.#printed.get(key) ?? (current && (this.#targets.get(idOf(current)) ?? current));
+  }
+
+  #findHere(key: string): Found | undefined {
+    const { path } = this.#record;
+    const found = this.#links.find(key, path);
+    const isOther = found && !this.#targets.has(idOf(found));
+    return isOther ? this.#links.find(key, path, this.#targets.values()) : found;
   }
 
   /** Leads each link to the target that it had where it was typed. */
@@ -155,7 +162,7 @@ export class NextText {
     const { base, path } = this.#record;
     const moved = (key: string): string | undefined => {
       const [old, shared] = [foundIn(base?.links, key), sharedLink(this.#shared, key)];
-      const [here, named] = [this.#links.find(key, path), this.#named.get(key)];
+      const [here, named] = [this.#findHere(key), this.#named.get(key)];
       const meant = [
         old && { id: idOf(old), isExact: base?.exact?.has(key) === true },
         shared,

@@ -50,15 +50,25 @@ export class VaultMap<Known extends Item> {
     index(this.#byAlias, aliases, item);
   }
 
-  /** @param isName as `[[name]]` has it; else an address as links have them. */
-  find(address: string, from: string, isName: boolean): Known | undefined {
+  /**
+   * @param isName as `[[name]]` has it; else an address as links have them.
+   * @param preferred paths that win among equally good ones.
+   */
+  find(
+    address: string,
+    from: string,
+    isName: boolean,
+    preferred: readonly string[] = [],
+  ): Known | undefined {
     if (!isName && /^[a-z][a-z\d+.-]*:/iu.test(address)) return this.#atNotion(address);
     const plain = isName ? address : decodeAddress(address.replace(/[?#].*$/su, ""));
     if (plain === "" || plain.length > addressLettersMax) return undefined;
     const path = resolved(plain, folderOf(from));
     const exact = this.#atPath(path) ?? this.#atPath(resolved(plain, ""));
     return (
-      exact ?? this.#byNotionId.get(notionIdOf(plain) ?? "") ?? this.#named(plain, folderOf(from))
+      exact ??
+      this.#byNotionId.get(notionIdOf(plain) ?? "") ??
+      this.#named(plain, folderOf(from), preferred)
     );
   }
 
@@ -69,7 +79,7 @@ export class VaultMap<Known extends Item> {
   }
 
   /** A file name wins over a title or alias. Of several, the one in the same folder wins, then the least deep. */
-  #named(name: string, folder: string): Known | undefined {
+  #named(name: string, folder: string, preferred: readonly string[]): Known | undefined {
     const key = folded(name);
     const ending = folderOf(key).replace(/^\/?(?=.)/u, "/");
     const inFolder = (items: readonly Known[] = []) =>
@@ -81,7 +91,8 @@ export class VaultMap<Known extends Item> {
       inFolder(this.#byAlias.get(nameOf(key).trim())),
     ].find(({ length }) => length > 0);
     const depth = ({ path }: Known) => (folderOf(path) === folder ? 0 : path.split("/").length);
-    return meant?.toSorted((a, b) => depth(a) - depth(b))[0];
+    const rank = (item: Known) => depth(item) - (preferred.includes(item.path) ? 0.5 : 0);
+    return meant?.toSorted((a, b) => rank(a) - rank(b))[0];
   }
 
   #atNotion(address: string): Known | undefined {
