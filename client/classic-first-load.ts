@@ -1,10 +1,10 @@
 /**
- * Makes classic scripts of what the first paint waits for. Chromium compiles those whole when a service worker
- * keeps them, and has that at hand ever after; modules it compiles anew each time that the browser was started
- * (https://v8.dev/blog/code-caching-for-devs#use-service-worker-caches).
+ * Build plugin that converts the chunks needed for the first paint into classic scripts. Chromium
+ * caches the compiled code of classic scripts that a service worker stores, but recompiles modules
+ * after each browser start (https://v8.dev/blog/code-caching-for-devs#use-service-worker-caches).
  *
- * All that loads later stays modules. What they import of the first load they find where it was: each of its
- * chunks leaves a module behind, which hands on what the script has put into one global object.
+ * Lazily loaded chunks stay modules. Each converted script puts its exports in one global object,
+ * and a stub module under the original file name re-exports them.
  */
 import { readFileSync } from "node:fs";
 import { posix } from "node:path";
@@ -14,7 +14,7 @@ import { parseSync, type Plugin, type Rolldown } from "vite";
 type Chunk = Rolldown.OutputChunk;
 
 const page = "index.html";
-/** Exports by the chunk's file name, as others import it. */
+/** The expression that holds a chunk's exports, keyed by its file name. */
 const exportsOf = (address: string): string =>
   `skeinChunks[${JSON.stringify(posix.basename(address))}]`;
 
@@ -22,10 +22,10 @@ export function classicFirstLoad(): Plugin {
   return {
     name: "classic-first-load",
     apply: "build",
-    // Browsers keep a file for ever by its name, and names are given before anything here is done.
+    // Browsers cache files forever by name, and names are assigned before this plugin runs.
     augmentChunkHash: () => readFileSync(import.meta.filename, "utf8"),
     generateBundle: {
-      // When Vite has written the page, and what each `import()` loads beside.
+      // Run after Vite has written the page and the preload list of each `import()`.
       order: "post",
       handler(_, bundle) {
         const html = bundle[page];
@@ -50,22 +50,22 @@ export function classicFirstLoad(): Plugin {
   };
 }
 
-/** As modules run: each once, and after all that it imports. */
+/** Lists chunks in module execution order: each once, after its imports. */
 function inOrder(chunk: Chunk, all: readonly Chunk[]): readonly Chunk[] {
   const imported = chunk.imports.flatMap((name) => all.filter(({ fileName }) => fileName === name));
   return [...new Set([...imported.flatMap((other) => inOrder(other, all)), chunk])];
 }
 
 export interface Split {
-  /** Does what the module did. Those of its imports have to run before it. */
+  /** The module's code as a classic script. The scripts of its imports must run first. */
   readonly script: string;
-  /** Exports what the module did, once the script has run. */
+  /** A stub module with the original exports, valid once the script has run. */
   readonly module: string;
 }
 
 /**
- * Throws for what a script cannot do alike.
- * @param mayWait whether it may `await` outside of functions: nobody would wait for its exports.
+ * Throws if the module uses a feature that a script cannot reproduce.
+ * @param mayWait whether top-level `await` is allowed. Importers would not wait for its exports.
  */
 export function splitModule(name: string, code: string, mayWait: boolean): Split {
   const { program, module: syntax } = parseSync(name, code, { sourceType: "module", range: true });
@@ -107,7 +107,7 @@ export function splitModule(name: string, code: string, mayWait: boolean): Split
   const [error] = parseSync(name, script, { sourceType: "script" }).errors;
   if (error !== undefined) throw new Error(`${name} is no script: ${error.message}`);
 
-  // Some of their names are reserved words.
+  // Prefix the locals, because some export names are reserved words.
   const names = [...localsByName.keys()];
   const module =
     `const{${names.map((outer) => `${outer}:_${outer}`).join()}}=${exportsOf(name)};` +
@@ -115,7 +115,7 @@ export function splitModule(name: string, code: string, mayWait: boolean): Split
   return { script, module };
 }
 
-/** Variables of the module that its functions assign to: importers would see that, and readers of a copy do not. */
+/** Module variables that functions reassign. Copying their values would break live bindings. */
 function changedLater(program: object): ReadonlySet<string> {
   const tree = program as Parameters<typeof analyze>[0];
   const scope = analyze(tree, { ecmaVersion: 2025, sourceType: "module" }).acquire(tree, true);

@@ -62,7 +62,7 @@ async function main(name, args) {
   return 0;
 }
 
-/** Installs when the lock file, or what it was made from, is not what was installed last. */
+/** Installs dependencies if the lock file or a manifest has changed since the last install. */
 async function install() {
   const stamp = join(root, "node_modules", ".skein-installed");
   const inputs = [
@@ -101,18 +101,19 @@ function runInstaller(words) {
   const inherited = /^(NODE_ENV|npm_config_(dry_run|global|omit|production|package|call))$/i;
   for (const name of Object.keys(env)) if (inherited.test(name)) delete env[name];
   const options = { cwd: root, stdio: ["ignore", "pipe", "pipe"], env };
-  // On Windows both installers are batch files. The words hold no absolute path, so none needs quotes.
+  // On Windows both installers are batch files. No argument is an absolute path, so none needs
+  // quotes.
   return process.platform === "win32"
     ? runProgram(words.join(" "), [], { ...options, shell: true })
     : runProgram(words[0], words.slice(1), options);
 }
 
-/** Ours, with the project's programs found first. */
+/** This process's environment, with the project's tools first on the PATH. */
 function environment() {
   const env = { ...process.env };
   const key = Object.keys(env).find((name) => name.toUpperCase() === "PATH") ?? "PATH";
   env[key] = [join(root, bin), env[key]].filter(Boolean).join(delimiter);
-  // Programs and their threads start in half the time when what Node makes of TypeScript is kept.
+  // Caching compiled TypeScript halves the start-up time of programs and their threads.
   env["NODE_COMPILE_CACHE"] ??= join(root, "node_modules", ".cache", "node");
   return env;
 }

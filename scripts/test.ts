@@ -19,7 +19,7 @@ import { suites } from "./test/suites.ts";
 import { provide } from "./test/tools.ts";
 import { root } from "./workspace.ts";
 
-/** A guard against hanging, for the quick run and the rest together. */
+/** The timeout for the quick run and the rest together. */
 const totalMsMax = 75 * 60_000;
 const onCi = !["", "0", "false"].includes(process.env["CI"] ?? "");
 const quickReport = join(root, "build/quick-run.json");
@@ -47,7 +47,7 @@ async function main(): Promise<number> {
   const companions = new Set(chosen.flatMap(({ name }) => companionsOf(name)));
   for (const suite of chosen) {
     if (companions.has(suite)) continue;
-    // They come first, because the programs that they need are installed before anything runs.
+    // Start these first, so that their tools are installed before anything runs.
     const others = companionsOf(suite.name).map((each) => runSuite(each, true));
     results.push(await runSuite(suite, false), ...(await Promise.all(others)));
   }
@@ -92,7 +92,7 @@ function readQuickRun(): { ms: number; results: Result[] } {
   return { ms: 0, results: [{ name: "quick run", ms: 0, outcome, note: "" }] };
 }
 
-/** Clears away what failed more than a day ago. */
+/** Deletes the output of failed runs that are more than a day old. */
 function removeOldRuns(): void {
   const build = join(root, "build");
   if (!existsSync(build)) return;

@@ -1,4 +1,7 @@
-/** What the build scripts know about the checkout: its tools, and whether an output is up to date. */
+/**
+ * Helpers for the build scripts: finding the checkout's tools, and checking whether an output is up
+ * to date.
+ */
 import { createHash } from "node:crypto";
 import { existsSync, globSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -31,7 +31,10 @@ export async function compile(files: readonly string[]): Promise<Imports> {
   return imports;
 }
 
-/** Points every string that names a source file, in an import or a worker's URL, at its compiled file. */
+/**
+ * Rewrites every string that names a source file, in an import or a worker's URL, to its compiled
+ * path.
+ */
 export function rewritePaths(file: string, code: string): string {
   const paths = /(?<=")[\w@./-]+\.tsx?(?=["?])|(?<=(?:import|from)[ (]")\.[\w./-]+(?=["?])/g;
   return code.replaceAll(paths, (text) => {

@@ -13,7 +13,7 @@ interface Choice {
   readonly filters: readonly string[];
 }
 
-/** The steps, or what is wrong with the choice. */
+/** Returns the steps, or an error message. */
 export function plan(
   suites: readonly Suite[],
   { only, full, rest, filters }: Choice,

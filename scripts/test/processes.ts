@@ -8,10 +8,10 @@ import { seconds } from "./report.ts";
 
 /** Marks every process of this run, so that leftovers can be found. */
 const runId = `${process.pid}-${Date.now()}`;
-/** Reports, and what a browser test left to look at; kept if something failed. */
+/** Holds reports and browser test artifacts. It is kept if something failed. */
 export const runFolder = join(root, "build", runId);
 
-/** The programs that are running; a signal to us ends them, then us. */
+/** The running children. On a signal, they are stopped before this process exits. */
 const running = new Set<ChildProcess>();
 let isStopped = false;
 for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) {
@@ -22,20 +22,23 @@ for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) {
   });
 }
 
-/** Runs a Node script at the root. At the deadline it is ended with all its children; `late` says so. */
+/**
+ * Runs a Node script in the repository root. At the deadline its process tree is killed, and `late`
+ * explains that.
+ */
 export async function run(
   { deadlineMs }: { readonly deadlineMs: number },
   script: string,
   args: readonly string[],
   { quiet = false, env = {} }: { quiet?: boolean; env?: NodeJS.ProcessEnv } = {},
 ): Promise<{ code: number; output: string; late?: string }> {
-  // A suite that a signal has ended is followed by the next, which would outlive us.
+  // After a signal, do not start the next suite, which would outlive this process.
   if (isStopped) return { code: 1, output: "", late: "the run was stopped before it" };
   const limitMs = deadlineMs - performance.now();
   if (limitMs <= 0) return { code: 1, output: "", late: "the run was out of time before it" };
 
   const path = [join(root, "node_modules/.bin"), dirname(process.execPath), process.env["PATH"]];
-  // Both streams into our standard output, so that what belongs together stays in order.
+  // Send both streams to standard output, so that they stay in order.
   const stream = quiet ? "pipe" : 1;
   const child = spawn(process.execPath, [script, ...args], {
     cwd: root,
@@ -44,7 +47,7 @@ export async function run(
       ...process.env,
       ...env,
       PATH: path.join(delimiter),
-      // Tests start hundreds of relays and peers, each of which would compile the same again.
+      // Tests start hundreds of relays and peers, which would each compile the same code.
       NODE_COMPILE_CACHE: join(root, "build/compile-cache"),
       SKEIN_TEST_RUN: runId,
     },
@@ -71,7 +74,10 @@ export async function run(
   return { code, output, ...(late !== undefined && { late }) };
 }
 
-/** Ends a process and all below it: politely, and after three seconds for good. */
+/**
+ * Stops a process with SIGTERM, then kills whatever is left of its tree after at most three
+ * seconds.
+ */
 async function stopTree(pid: number | undefined): Promise<void> {
   if (pid === undefined) return;
   const pids = descendants(pid);
@@ -80,7 +86,7 @@ async function stopTree(pid: number | undefined): Promise<void> {
   signalAll(pids, "SIGKILL");
 }
 
-/** The process and everything it started, as far as it was not handed to somebody else. */
+/** The process and its descendants, except those that were reparented. */
 function descendants(pid: number): number[] {
   const { stdout } = spawnSync("ps", ["-A", "-o", "pid=,ppid="], { encoding: "utf8" });
   const rows = (stdout ?? "").split("\n").map((line) => line.trim().split(/\s+/).map(Number));
@@ -94,8 +100,8 @@ function descendants(pid: number): number[] {
 }
 
 /**
- * What a suite started and did not stop, found by the mark in its environment (on Linux) and ended.
- * Browsers take a moment to go, so it looks for two seconds.
+ * Kills and lists the processes that suites left running (Linux only). They are found by the run id
+ * in their environment. It first waits up to two seconds, because browsers exit slowly.
  */
 export async function endLeftovers(): Promise<string[]> {
   if (process.platform !== "linux") return [];
@@ -121,7 +127,7 @@ function marked(): { pid: number; what: string }[] {
       const words = readFileSync(`/proc/${name}/cmdline`, "utf8").split("\0");
       return [{ pid: Number(name), what: words.join(" ").trim().slice(0, 120) }];
     } catch {
-      // Gone, or somebody else's.
+      // The process has exited, or belongs to another user.
       return [];
     }
   });
@@ -132,7 +138,7 @@ function signalAll(pids: readonly number[], signal: NodeJS.Signals): void {
     try {
       process.kill(pid, signal);
     } catch {
-      // Gone already, which is what was wanted.
+      // The process has already exited.
     }
   }
 }

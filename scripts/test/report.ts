@@ -11,7 +11,7 @@ export interface Outcome {
   readonly passed: number;
   readonly failed: number;
   readonly skipped: number;
-  /** One line for each failure, to be found again above the closing line. */
+  /** One line per failure, repeated in the summary. */
   readonly failures: readonly string[];
 }
 

@@ -20,7 +20,7 @@ interface SuiteRun {
 /** With `isAside`, another suite is printing, so output is held back until the end. */
 export type Runner = (suite: SuiteRun, isAside: boolean) => Promise<Outcome>;
 
-/** A program that is silent or right; its words are shown when it is not. */
+/** Runs a tool that passes or fails by its exit code. Its output is shown only on failure. */
 export function check(command: string, ...args: string[]): Runner {
   return async (suite, isAside) => {
     const { code, output, late } = await run(suite, toolPath(command), args, { quiet: true });
@@ -98,7 +98,7 @@ async function sourceProjects(
   });
 }
 
-/** What we read of vitest's `json` reporter. */
+/** The fields used from vitest's `json` reporter. */
 interface VitestReport {
   readonly testResults: readonly {
     readonly name: string;
@@ -108,11 +108,11 @@ interface VitestReport {
   }[];
 }
 
-/** As many workers as vitest.config.ts says, or more where tests wait for timers and disks. */
+/** `workers` overrides vitest.config.ts, for suites that mostly wait for timers and disks. */
 export function vitest(projects: readonly string[], workers?: number): Runner {
   return async (suite, isAside) => {
     const file = join(runFolder, `${suite.name}.json`);
-    // It colours its words wherever CI is set, whoever reads them.
+    // Vitest colours its output whenever CI is set, even without a terminal.
     const env = process.stdout.isTTY ? {} : { NO_COLOR: "1" };
     const args = [
       "run",
@@ -153,7 +153,7 @@ export function vitest(projects: readonly string[], workers?: number): Runner {
   };
 }
 
-/** What we read of Playwright's `json` reporter. */
+/** The fields used from Playwright's `json` reporter. */
 interface PlaywrightReport {
   readonly stats: { readonly expected: number; readonly skipped: number };
   readonly suites: readonly PlaywrightSuite[];
@@ -202,7 +202,9 @@ function failedSpecs(suite: PlaywrightSuite, path: string): string[] {
   return [...failed, ...inner];
 }
 
-/** What no test of the report stands for: a crash, an unhandled rejection, a late end, no report. */
+/**
+ * Failures that belong to no test: a crash, an unhandled rejection, a timeout or a missing report.
+ */
 function troubleBeside(
   suite: SuiteRun,
   failuresKnown: number,

@@ -4,12 +4,12 @@ import type { ToolName } from "./tools.ts";
 
 export interface Suite {
   readonly name: string;
-  /** The files that `npm test` runs. They may need no outside program but Chromium. */
+  /** The files that `npm test` runs. They must not need any external program but Chromium. */
   readonly quick?: "all" | readonly string[];
   readonly needs?: readonly ToolName[];
   /** Installed if possible; the suite also runs without them. */
   readonly prefers?: readonly ToolName[];
-  /** A guard against hanging, with room for a machine three times slower than two quiet cores. */
+  /** The timeout. It allows for a machine three times slower than two idle cores. */
   readonly limitMinutes: number;
   /** Runs only when `--only` names it. */
   readonly isExtra?: boolean;

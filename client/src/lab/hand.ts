@@ -1,6 +1,6 @@
 /**
- * In a real tab that the lab has opened: does in the app what the lab says, in a space that is there for this
- * alone, and tells what this tab shows.
+ * Runs in a real tab opened by the sync lab. It performs the lab's commands in a dedicated space
+ * and reports what the tab shows.
  */
 import type * as Y from "yjs";
 import { concatBytes, toHex } from "@skein/shared/bytes/bytes.ts";
@@ -16,10 +16,12 @@ import { labDevice, type TabDeed, type TabTalk, talkName } from "./tab-talk.ts";
 
 const tellEveryMs = 400;
 const shownLetters = 80;
-/** The first tab makes the space. The others look again when they hear from it, or at last after this. */
+/**
+ * The first tab creates the space. The others reload when they hear from it, or after this timeout.
+ */
 const lookAgainMs = 15_000;
 
-/** `tab` is its number, from 1. */
+/** Puts this tab under the lab's control. `tab` is its number, from 1. */
 export async function lendHand(app: App, tab: number): Promise<void> {
   const [summary] = app.spaces.get();
   const space = summary === undefined ? undefined : app.space(summary.tag);
@@ -27,7 +29,7 @@ export async function lendHand(app: App, tab: number): Promise<void> {
   if (space === undefined || note === undefined) {
     if (tab === 1) await begin(app);
     else await untilBegun();
-    // What it finds then is what everybody finds who opens the app again.
+    // Reload, so that every tab starts from the stored state.
     location.reload();
     return;
   }
@@ -43,7 +45,7 @@ export async function lendHand(app: App, tab: number): Promise<void> {
     if (data.kind === "do" && data.tab === tab) void obey(app, open, data.deed, data.word);
   });
   const mine = `skein-lab-tab-${tab}`;
-  // Held for as long as the tab lives: whose locks are whose shows by it.
+  // Held for the tab's lifetime, so that `isLeading` can find this tab's client id.
   void navigator.locks.request(mine, () => new Promise(() => {}));
   const tell = async (): Promise<void> => {
     channel.postMessage({
@@ -105,7 +107,7 @@ async function obey(app: App, { note, channel }: Open, deed: TabDeed, word: stri
 }
 
 async function hashOf({ note, channel }: Open): Promise<string> {
-  // Without their keys: a tab has keys of its own for what was said in it.
+  // Hash only the text: a tab uses local keys for the messages that it posted.
   const messages = channel.messages.get().map(({ text }) => text);
   const said = new TextEncoder().encode(messages.join("\n"));
   const bytes = concatBytes(canonicalState(note.doc), said);

@@ -1,11 +1,13 @@
-/** What comes to somebody's mind in the lab, or what was typed for them, whatever they do with it. */
+/**
+ * Supplies the input for a simulated edit in the lab: text that the user typed, or random words.
+ */
 import type { Random } from "@skein/shared/env.ts";
 
 const words =
   "tide lamp north salt rope harbour light fog bell wind gull stone boat map star oar wave sand drift keel".split(
     " ",
   );
-/** Of what can be removed: so many stay readable at a glance. */
+/** At this many items, removals become more likely, so that the display stays readable. */
 const readableMany = 10;
 
 export const between = (dice: Random, least: number, most: number): number =>
@@ -33,12 +35,12 @@ export class Idea {
     return this.#typed ?? someWords(this.#dice, 2);
   }
 
-  /** Undefined unless somebody typed a whole number. */
+  /** Undefined unless the user typed an integer. */
   get number(): number | undefined {
     return /^-?\d{1,9}$/.test(this.#typed ?? "") ? Number(this.#typed) : undefined;
   }
 
-  /** `key: value`, or a key and whatever. */
+  /** Parses the input as `key: value`. A missing value is replaced with a random word. */
   get pair(): readonly [string, string] {
     const [key = "", ...value] = this.word.split(":");
     return [key.trim(), value.join(":").trim() || aWord(this.#dice)];
@@ -52,7 +54,7 @@ export class Idea {
     return this.#dice.fraction() < part;
   }
 
-  /** One that is to go: sometimes, and more often where there are many. */
+  /** Sometimes picks an item to remove, more often when there are many. */
   tired<T>(things: Iterable<T>): T | undefined {
     const all = [...things];
     if (this.#typed !== undefined || all.length === 0) return undefined;

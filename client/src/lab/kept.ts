@@ -1,7 +1,7 @@
 /**
- * `next`, in which everything that is as it was before is the very object that it was: whoever draws it need
- * not do so again. Of plain data, fresh and nobody else's, since it is changed; items of lists that have a
- * `key` are found by it wherever they have moved.
+ * Structural sharing: returns `next` with every unchanged part replaced by the same object from
+ * `before`, so that React can skip it. `next` is mutated, so it must be plain, unshared data. Array
+ * items with a `key` are matched by key, not position.
  */
 export function kept<T>(before: unknown, next: T): T {
   if (!isObject(before) || !isObject(next)) return next;

@@ -1,4 +1,4 @@
-/** The list of notes in the lab: Automerge behind the catalog that the app has. */
+/** The lab's list of notes, built on the app's Automerge catalog. */
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { Writer } from "@skein/shared/bytes/writer.ts";
 import type { WritingActor } from "@skein/shared/crdt/engine/automerge-document.ts";
@@ -85,7 +85,7 @@ export class LabCatalog implements LabDocument {
     this.#catalog.close();
   }
 
-  /** Makes a note, or renames, moves or trashes one. */
+  /** Creates a note, or renames, moves or trashes a random one. */
   #gesture(text: string | undefined): CatalogEdit<CatalogActor> | undefined {
     const { dice, env } = this.#ports;
     const open = this.#catalog;

@@ -1,4 +1,4 @@
-/** A channel in the lab, read page by page from the device's database as the app does it. */
+/** The lab's chat channel. Like the app, it reads pages of messages from the device's database. */
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { draftPost } from "@skein/shared/chat/post.ts";
 import type { KeptMessage } from "@skein/shared/device/message-rows.ts";
@@ -8,7 +8,7 @@ import { between, someWords } from "./idea.ts";
 import type { DocumentPorts, LabDocument, TextLine } from "./lab-document.ts";
 
 const channel = documentId(new Uint8Array(8).fill(0xc4));
-/** The newest: more than that nobody reads here. */
+/** The number of recent messages shown. */
 const shownMax = 24;
 
 export class LabChannel implements LabDocument {

@@ -1,4 +1,4 @@
-/** What can be done in the lab: to time, to devices that are chosen, to the network, and with whom to begin. */
+/** The lab's controls for time, the selected devices, the network and the initial scenario. */
 import {
   Copy,
   Download,
@@ -86,7 +86,7 @@ interface ChosenProps {
   readonly chosen: ReadonlySet<number>;
 }
 
-/** Who is chosen in the picture, devices and relays alike. */
+/** The devices and relays selected in the connection map. */
 function useChosen({ run, chosen }: ChosenProps): readonly PartyState[] {
   const devices = useShown(run, (state) => state.devices);
   const relays = useShown(run, (state) => state.relays);
@@ -178,12 +178,15 @@ export function LabChosen({ run, chosen }: ChosenProps) {
 }
 
 interface LabNetworkProps extends ChosenProps {
-  /** The only line that is meant, by its name. */
+  /** The name of the one connection to change, if any. */
   readonly line: string | undefined;
   readonly onLine: (line: string | undefined) => void;
 }
 
-/** Takes effect at once: on all lines, on those around who is chosen, or on one of these. */
+/**
+ * Network settings. They apply immediately to all connections, those of the selection, or one of
+ * those.
+ */
 export function LabNetwork({ run, chosen, line, onLine }: LabNetworkProps) {
   const parties = useChosen({ run, chosen });
   const lines = useShown(run, (state) => state.lines);
@@ -267,7 +270,7 @@ export function LabNetwork({ run, chosen, line, onLine }: LabNetworkProps) {
   );
 }
 
-/** Who is at the ends of a line. */
+/** Returns a function that names both ends of a connection. */
 function useNames(run: LabRun): (line: LineState) => string {
   const devices = useShown(run, (state) => state.devices);
   const relays = useShown(run, (state) => state.relays);
@@ -275,7 +278,7 @@ function useNames(run: LabRun): (line: LineState) => string {
   return ({ parties }) => namesInWords(parties.map((party) => names.get(party) ?? ""));
 }
 
-/** What they write in. */
+/** The label of each document kind. */
 const kindWords: Readonly<Record<DocumentKind, string>> = {
   note: "a note (Yjs)",
   rich: "a note with bold text",
@@ -298,7 +301,7 @@ const kindWords: Readonly<Record<DocumentKind, string>> = {
   tallies: "a map of counters",
 };
 
-/** Each choice begins a new world. */
+/** Scenario settings. Any change restarts the simulation. */
 export function LabBeginning({
   scenario,
   onBegin,
@@ -359,7 +362,7 @@ export function CopyScenario({ run }: { readonly run: LabRun }) {
   );
 }
 
-/** All that has happened, frame by frame, for other programs. */
+/** Downloads the trace of all frames as JSON Lines. */
 export function SaveTrace({ run }: { readonly run: LabRun }) {
   const save = (): void => {
     const { world, scenario } = run;

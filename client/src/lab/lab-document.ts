@@ -1,4 +1,7 @@
-/** What a replica of the lab has open: one of the kinds of documents that a space has. */
+/**
+ * The interface of the document that a simulated replica has open. Each document kind implements
+ * it.
+ */
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { Random } from "@skein/shared/env.ts";
 import type { Kv } from "@skein/shared/device/kv.ts";
@@ -8,7 +11,7 @@ import type { Tab } from "@skein/shared/simulated/party.ts";
 import type { Env } from "@skein/shared/env.ts";
 import type { VerifyingSuite } from "@skein/shared/log/suite.ts";
 
-/** A piece of what is shown: equal keys are the same on every replica. */
+/** A piece of displayed text. Equal keys identify the same piece on every replica. */
 export interface Unit {
   readonly key: string;
   readonly text: string;
@@ -16,26 +19,26 @@ export interface Unit {
 }
 
 export interface TextLine {
-  /** Which one it is, as long as it is there. */
+  /** Identifies the line for as long as it exists. */
   readonly key: string;
   readonly units: readonly Unit[];
-  /** Who wrote it, where that is shown: a log. */
+  /** The author's replica id, if authors are shown. */
   readonly by?: string;
-  /** How far it is indented. */
+  /** The indentation level. */
   readonly depth?: number;
 }
 
 export interface LabDocument {
-  /** Takes in what the device has applied since the last time. */
+  /** Loads the updates that the device has applied since the last call. */
   pull(): Promise<void>;
-  /** The device has applied everything anew: begins with nothing, and takes it in. */
+  /** Reloads from scratch. Called after the device has reapplied all entries. */
   reopen(): Promise<void>;
-  /** Somebody writes: this, or whatever comes to their mind. */
+  /** Makes an edit with `text`, or a random edit if it is undefined. */
   write(text: string | undefined): void;
   readonly lines: readonly TextLine[];
-  /** Equal exactly where two replicas hold and show the same. */
+  /** Equal on two replicas exactly when they hold and show the same state. */
   readonly digest: string;
-  /** How far it has what each device wrote, where that is no log: see lab-states.ts. */
+  /** The version held of each device's state, for documents that use no log (lab-states.ts). */
   readonly versions?: VersionVector;
   close(): void;
 }
@@ -45,13 +48,16 @@ export interface DocumentPorts {
   readonly suite: VerifyingSuite;
   readonly space: NewSpace;
   readonly actor: Actor;
-  /** Which of the devices it is. */
+  /** The device's index. */
   readonly index: number;
   readonly tab: Tab;
   readonly kv: Kv;
-  /** What people think of; not the network's, so that they write the same on any network. */
+  /**
+   * The random source for edits. It is separate from the network's, so network settings do not
+   * change the edits.
+   */
   readonly dice: Random;
-  /** Somebody has changed it here, outside of the log: so many bytes are new. */
+  /** Called after a local change that bypasses the log, with its size in bytes. */
   readonly onChanged: (bytes: number) => void;
   readonly onBug: (error: unknown) => void;
 }

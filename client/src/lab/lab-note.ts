@@ -1,4 +1,4 @@
-/** A note in the lab: Yjs behind the session that the editor has, and a hand that types. */
+/** The lab's note: the editor's Yjs session with a simulated typist. */
 import * as Y from "yjs";
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { canonicalState } from "@skein/shared/crdt/engine/yjs-canonical.ts";
@@ -19,11 +19,11 @@ import type { DocumentPorts, LabDocument, TextLine } from "./lab-document.ts";
 import { Tail } from "./tail.ts";
 
 const note = documentId(new Uint8Array(8).fill(0xd0));
-/** So that it can be read at a glance, however long somebody looks. */
+/** Size limits that keep the note readable however long the simulation runs. */
 const wordsMany = 36;
 const paragraphsMax = 4;
 
-/** What people write by themselves. */
+/** The kind of automatic edits. */
 type Writing = "words" | "bold words" | "recorded";
 
 export class LabNote implements LabDocument {
@@ -33,7 +33,7 @@ export class LabNote implements LabDocument {
   readonly #peers: NotePeers;
   #session: NoteSession<NotePeer>;
   readonly #writing: Writing;
-  /** What this device still has to type of a recording, and where. */
+  /** The recorded keystrokes that this device has yet to type, and its caret. */
   #keys: readonly string[];
   #caret: Y.RelativePosition | undefined;
 
@@ -107,7 +107,7 @@ export class LabNote implements LabDocument {
     });
   }
 
-  /** The next key of the recording, where this person's caret is by now. */
+  /** Types the next recorded key at the caret's current position. */
   #typeOn(doc: Y.Doc): void {
     const hand = hands[this.#ports.index];
     if (hand === undefined) return;
@@ -190,7 +190,7 @@ export class LabNote implements LabDocument {
 
 const wordsOf = (text: string): string[] => text.split(" ").filter((word) => word !== "");
 
-/** Where words begin. */
+/** The offsets at which words start. */
 const placesIn = (text: string): number[] => [
   0,
   ...[...text.matchAll(/ (?=\S)/g)].map(({ index }) => index + 1),

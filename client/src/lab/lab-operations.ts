@@ -1,6 +1,6 @@
 /**
- * A small data type in the lab whose changes travel as operations: in the log, like those of notes, which brings
- * each of them exactly once and after all that its author had seen.
+ * Runs an operation-based CRDT in the lab. Operations travel in the log, which delivers each
+ * exactly once and in causal order.
  */
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
@@ -24,9 +24,9 @@ export class LabOperations implements LabDocument {
   readonly #tail: Tail;
   readonly #newValue: () => OperationValue;
   #value: OperationValue;
-  /** So far own changes were applied when they were made. */
+  /** Local changes up to this sequence number were already applied when they were made. */
   #ownTo = 0;
-  /** One change after the other: each is made of what the one before has left. */
+  /** Serializes writes, because each is drafted from the result of the previous one. */
   #last: Promise<void> = Promise.resolve();
 
   constructor(ports: DocumentPorts, newValue: () => OperationValue) {
@@ -87,7 +87,7 @@ export class LabOperations implements LabDocument {
         .finish();
       return [{ kind: updateKind, payload }];
     });
-    // Everything was read anew meanwhile, this change included or still to come.
+    // The document was reopened meanwhile. It either includes this change or will pull it.
     if (value !== this.#value) return;
     const seq = head.to;
     if (seq <= this.#ownTo) return;

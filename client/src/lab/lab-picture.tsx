@@ -1,6 +1,6 @@
 /**
- * Who is connected with whom in the lab, with frames on their way. Lines are cut and healed by a click;
- * devices are chosen, to do something to them together.
+ * The lab's connection map, with frames in transit. A click cuts or restores a connection, or
+ * selects a device.
  */
 import { memo, useEffect, useRef } from "react";
 import { Power, Server, Snowflake } from "lucide-react";
@@ -13,9 +13,9 @@ import { useShown } from "./shown.ts";
 const size = 340;
 const middle = size / 2;
 const radius = 126;
-/** Of several relays, each near the devices that it has. */
+/** The radius of the inner circle, used when there are several relays. */
 const relaysRadius = 48;
-/** Names stand below. */
+/** Room for the name below each node. */
 const nameHeight = 18;
 
 interface Point {
@@ -26,7 +26,7 @@ interface Point {
 export interface LabPictureProps {
   readonly run: LabRun;
   readonly chosen: ReadonlySet<number>;
-  /** By its name: marked, since something is done to it alone. */
+  /** The name of the highlighted connection, which the network settings apply to. */
   readonly line: string | undefined;
   readonly onChoose: (party: number) => void;
 }
@@ -66,7 +66,7 @@ export function LabPicture({ run, chosen, line: marked, onChoose }: LabPicturePr
               }}
             >
               <line className="lab-line-target" {...ends} />
-              {/* An upright line alone has no width, and is not there for who asks how large it is. */}
+              {/* Gives a vertical line a non-empty bounding box. */}
               <circle className="lab-line-target" cx={halfway.x} cy={halfway.y} r="1" />
               <line className="lab-line-drawn" {...ends} />
               {line.isCut && <Cross {...halfway} />}
@@ -143,7 +143,7 @@ interface FlightsProps {
   readonly relays: number;
 }
 
-/** Drawn sixty times a second, and so not by React. */
+/** Draws the frames in transit on a canvas, because React is too slow for 60 updates a second. */
 function Flights({ run, devices, relays }: FlightsProps) {
   const canvas = useRef<HTMLCanvasElement>(null);
   useEffect(() => {
@@ -200,12 +200,12 @@ const Cross = ({ x, y }: Point) => (
   <path className="lab-cross" d={`M${x - 5} ${y - 5}l10 10m0-10l-10 10`} />
 );
 
-/** From the top, clockwise, with the relays in their midst. */
+/** Places devices clockwise from the top, with relays in the middle. */
 function placeOf(party: number, devices: number, relays: number): Point {
-  // An odd number of devices reaches less far down than up.
+  // An odd number of devices extends less far down than up.
   const lowest = radius * Math.cos(devices % 2 === 0 ? 0 : Math.PI / devices);
   const y = middle + (radius - lowest) / 2 - nameHeight / 2;
-  // Several relays stand each in front of the middle of those that it has.
+  // Each of several relays sits opposite the middle of its group of devices.
   const turns = isRelay(party)
     ? (relayParty - party + 0.5) / relays - 0.5 / devices
     : party / devices;
@@ -221,6 +221,6 @@ const between = (one: Point, two: Point): Point => ({
   y: (one.y + two.y) / 2,
 });
 
-/** Where there are many lines, the keyboard gets to those of who is chosen. */
+/** Whether a connection is focusable. With many connections, only those of the selection are. */
 const isNear = ({ parties }: LineState, chosen: ReadonlySet<number>, count: number): boolean =>
   count <= 16 || parties.some((party) => chosen.has(party));

@@ -1,6 +1,6 @@
 /**
- * Who is here, as one device of the lab believes it: the app's gossip over whatever connects it, put together as
- * client/src/runtime/peers/leader-presence.ts does it for people who also type and read.
+ * One simulated device's view of which devices are online. It wires up the app's gossip protocol as
+ * client/src/runtime/peers/leader-presence.ts does, without typing or read indicators.
  */
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import type { Suite } from "@skein/shared/crypto/suite.ts";
@@ -24,9 +24,9 @@ export interface LabPresencePorts {
   readonly env: Env;
   readonly suite: Suite;
   readonly tab: Tab;
-  /** Everybody's, as members know them. */
+  /** Looks up a replica's public key. */
   readonly keyOf: (replica: ReplicaId) => Uint8Array | undefined;
-  /** It has something to do at another time. */
+  /** Called when `wakeAtMs` may have changed. */
   readonly onChanged: () => void;
   readonly onBug: (error: unknown) => void;
 }

@@ -1,6 +1,6 @@
 /**
- * The lab's relays: the shipped relay.ts, as processes that can be ended and begun again. Several stand on one
- * store and tell each other over a bus what is new, as a fleet does.
+ * The lab's relays: the production relay.ts, run as simulated processes that can stop and restart.
+ * Several relays form a cluster that shares one store and a message bus.
  */
 import type { Suite } from "@skein/shared/crypto/suite.ts";
 import type { Env } from "@skein/shared/env.ts";
@@ -21,7 +21,7 @@ export interface RelaysPorts {
   readonly ground: Ground;
   readonly env: Env;
   readonly suite: Suite;
-  /** The bus, between two of them. */
+  /** The connection that carries bus messages between two relays. */
   readonly lineBetween: (one: number, two: number) => Line | undefined;
   readonly onBug: (error: unknown) => void;
 }
@@ -48,7 +48,7 @@ export class LabRelay {
     return this.#relay !== undefined;
   }
 
-  /** Undefined while it is off. */
+  /** Returns undefined while the relay is off. */
   connect(wire: Wire, toDevice: ConnectionWire): Connection | undefined {
     const connection = this.#relay?.connect(toDevice, relayName);
     if (connection === undefined) return undefined;
@@ -84,7 +84,7 @@ export class LabRelay {
     actor.after(tickMs, tick);
   }
 
-  /** As by a power cut: nothing is said to anybody. */
+  /** Simulates a power cut: no client is notified. */
   stop(): void {
     this.actor.dead = true;
     this.#relay = undefined;
@@ -94,7 +94,7 @@ export class LabRelay {
     this.#wires.clear();
   }
 
-  /** It may have missed what others published. */
+  /** Reports that this relay may have missed bus messages. */
   missed(): void {
     this.#bus?.missed();
   }
@@ -129,12 +129,12 @@ export class LabRelays {
     return this.#backup !== undefined;
   }
 
-  /** What there is now is what `restore` brings back. */
+  /** Marks the current state as the one that `restore` returns to. */
   backUp(): void {
     this.#backup = this.#kept.changes;
   }
 
-  /** They share a disk, so all of them begin again with what the backup has. */
+  /** Restarts all relays from the backup, since they share one store. */
   async restore(): Promise<void> {
     for (const relay of this.all) relay.stop();
     this.#kept = await this.#kept.before(this.#backup ?? 0);
@@ -157,7 +157,7 @@ const changing: ReadonlySet<PropertyKey> = new Set([
   "putRotation",
 ] satisfies (keyof MemoryRelayStore)[]);
 
-/** A store in memory that remembers what changed it, and so can be as it was. */
+/** An in-memory store that records its mutations, so that an earlier state can be replayed. */
 class KeptStore {
   readonly store: MemoryRelayStore;
   readonly #changes: Change[] = [];
@@ -195,7 +195,9 @@ interface Listener {
   readonly lost: () => void;
 }
 
-/** One relay's end: what it publishes goes along the lines to the others, and is lost where one is cut. */
+/**
+ * One relay's end of the bus. Messages travel over simulated connections and are lost on a cut one.
+ */
 class LabBus implements Bus {
   readonly health = { state: "up", sinceMs: 0 } as const;
   readonly #house: LabRelays;

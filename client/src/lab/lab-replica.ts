@@ -1,6 +1,6 @@
 /**
- * A device of the lab: a database in memory, one tab that leads, and connections to others. What runs in it
- * is the shipped core, put together as client/src/runtime does it; time and the network are simulated.
+ * A simulated device: an in-memory database, one leader tab and its connections. It runs the
+ * production core, composed as in client/src/runtime, with simulated time and network.
  */
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { SigningKey, SigningPair, Suite } from "@skein/shared/crypto/suite.ts";
@@ -17,12 +17,12 @@ import type { NewSpace } from "@skein/shared/space/new-space.ts";
 import type { DocumentPorts, LabDocument } from "./lab-document.ts";
 import { LabPresence } from "./lab-presence.ts";
 
-/** Timers of a browser come no closer than that. */
+/** The resolution of browser timers. */
 const alarmMsMin = 1;
 const alarmMsMax = 30_000;
 const nothing: VersionVector = new Map();
 
-/** A connection, as its device looks after it. */
+/** A connection whose timers the device drives. */
 export interface Link {
   wakeAtMs(): number;
   tick(): void;
@@ -35,11 +35,11 @@ export interface ReplicaPorts {
   readonly space: NewSpace;
   readonly dice: Random;
   readonly newDocument: (ports: DocumentPorts) => LabDocument;
-  /** Everybody's key; undefined where devices do not tell each other that they are here. */
+  /** Looks up a replica's public key. Undefined if presence is not simulated. */
   readonly keyOf: ((replica: ReplicaId) => Uint8Array | undefined) | undefined;
-  /** It has applied an entry of its own: so many bytes, without what is put around them to sign and send it. */
+  /** Called when the device applies its own entry. `bytes` excludes signatures and framing. */
   readonly onWritten: (log: ReplicaId, seq: number, bytes: number) => void;
-  /** The same of what has no log. */
+  /** Like `onWritten`, for documents that use no log. */
   readonly onChanged: (bytes: number) => void;
   readonly onBug: (error: unknown) => void;
 }
@@ -47,7 +47,7 @@ export interface ReplicaPorts {
 export interface Profile {
   readonly pair: SigningPair;
   readonly disk: MemoryDisk;
-  /** How far its clock is ahead of the right time. */
+  /** How far the device's clock is ahead of simulated time. */
   readonly aheadMs: number;
 }
 
@@ -62,15 +62,17 @@ export class LabReplica {
   readonly document: LabDocument;
   readonly presence: LabPresence | undefined;
   readonly links = new Set<Link>();
-  /** Counts what its document has taken in, so that nobody compares what has not changed. */
+  /**
+   * Incremented whenever the document may have changed, so that unchanged ones are not compared.
+   */
   version = 0;
   readonly #ports: ReplicaPorts;
   #pulling = false;
   #pullAgain: "pull" | "reopen" | undefined;
   #looking = false;
-  /** So much of its own log somebody else has. */
+  /** The sequence number up to which another party has stored this device's log. */
   #storedTo = 0;
-  /** What it had when it was switched off. */
+  /** The state at the moment the device was switched off. */
   #last: { readonly vector: VersionVector; readonly waiting: number } | undefined;
   #alarmAtMs = Number.POSITIVE_INFINITY;
 
@@ -97,7 +99,7 @@ export class LabReplica {
         const bytes = operations.reduce((sum, { payload }) => sum + payload.length, 0);
         ports.onWritten(replica, seq, bytes);
       }
-      // Tests want all of it; here somebody may look on for an hour.
+      // The tab records applied entries for tests. Clear them, since the lab may run for hours.
       tab.applied.length = 0;
       this.#pull(entries.length === 0 ? "reopen" : "pull");
     };
@@ -121,7 +123,7 @@ export class LabReplica {
     return this.#last === undefined;
   }
 
-  /** As by a power cut: what is on its disk is all that is left. */
+  /** Simulates a power cut: only the disk survives. */
   stop(): void {
     if (!this.isOn) return;
     this.#last = { vector: this.applied, waiting: this.waiting };
@@ -129,13 +131,13 @@ export class LabReplica {
     this.tab.close();
   }
 
-  /** How far each log is in what it shows, or each device's register. */
+  /** The applied position of each log, or the version of each device's register. */
   get applied(): VersionVector {
     const { versions } = this.document;
     return this.#last?.vector ?? versions ?? this.tab.replica?.applied.vector ?? nothing;
   }
 
-  /** Own entries that nobody else has. */
+  /** The number of this device's entries that no other party has stored. */
   get waiting(): number {
     const { replica } = this.tab;
     if (replica === undefined) return this.#last?.waiting ?? 0;
@@ -143,7 +145,7 @@ export class LabReplica {
     const others = [...exchange.sessions].filter(
       ({ durable, isFollowing }) => durable && isFollowing,
     );
-    // What they had when the line was cut they still have.
+    // Keep the last value while disconnected, because the other parties still hold those entries.
     if (others.length > 0)
       this.#storedTo = Math.max(...others.map((each) => each.storedTo(ownLog)));
     return Math.max(0, exchange.holdings.to(ownLog) - this.#storedTo);
@@ -163,13 +165,13 @@ export class LabReplica {
     return this.tab.access(writeKey);
   }
 
-  /** Everything on its disk, as somebody copies a browser's profile. */
+  /** Copies the whole disk, like copying a browser profile. */
   async copyProfile(): Promise<Profile> {
     const { pair, disk } = this.profile;
     return { pair, disk: await copyOf(disk), aheadMs: this.aheadMs };
   }
 
-  /** Something happened after which the alarm may have to ring at another time. */
+  /** Schedules a recomputation of the next wake-up time. */
   look(): void {
     if (this.#looking) return;
     this.#looking = true;
@@ -233,10 +235,10 @@ export async function copyOf(original: MemoryDisk): Promise<MemoryDisk> {
   return copy;
 }
 
-/** Numbers come first, arrays last. */
+/** A range that covers all keys: numbers sort first and arrays last. */
 const everyKey = { from: Number.NEGATIVE_INFINITY, before: ["\uffff"] } as const;
 
-/** The device has one tab: whoever wants to append waits for who came before. */
+/** A FIFO mutex. It is enough because the device has only one tab. */
 function newLock(): Lock {
   let last: Promise<unknown> = Promise.resolve();
   return (body) => {

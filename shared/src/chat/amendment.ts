@@ -1,7 +1,8 @@
 /**
- * The bytes of what changes messages after they were said: docs/protocol.md section 4.2, kinds `0x31` to
- * `0x37`, `0x39` and `0x3a`. What they mean, also at the same time, is told in crdt/op/amendment.ts. Versions that know none
- * of them park them, and show the messages as they were first said.
+ * Encodes and decodes amendments to messages, such as edits, deletions and reactions
+ * (docs/protocol.md section 4.2, kinds `0x31` to `0x37`, `0x39` and `0x3a`). crdt/op/amendment.ts
+ * defines their meaning and how conflicts resolve. Versions that do not know these kinds park them
+ * and show the original message.
  */
 import { fromHex } from "../bytes/bytes.ts";
 import { isMalformed, Malformed } from "../bytes/malformed.ts";
@@ -29,12 +30,17 @@ const kinds = {
 export const isAmendment = (kind: number): boolean =>
   (kind >= kinds.edit && kind <= kinds.unpin) || kind === kinds.expire || kind === kinds.erase;
 
-/** Reactions of one member with one emoji that a removal can name: one for each device, and some. */
+/**
+ * How many of a member's additions of one emoji a removal can list: one per device, with a margin.
+ */
 export const observedMax = 64;
 
 export type EditDraft = { readonly kind: "ready"; readonly operation: RawOperation } | TextRefusal;
 
-/** The operation that says `text` instead. `timeMs` is the author's wall clock, for display only. */
+/**
+ * Builds the operation that replaces a message's text. `timeMs` is the author's wall clock, for
+ * display only.
+ */
 export function draftEdit(message: Stamp, text: string, timeMs: number): EditDraft {
   const utf8 = encodeText(text);
   if ("kind" in utf8) return utf8;
@@ -55,20 +61,20 @@ export function encodeAmendment(op: Amendment): RawOperation {
   return { kind: kinds[op.kind], payload: writer.finish() };
 }
 
-/** How long the entry of this operation stays, if that is what it says. */
+/** The expiry of the operation's entry, if this is a valid *expire* operation. */
 export function expiryOf(raw: RawOperation): Expiry | undefined {
   if (raw.kind !== kinds.expire) return undefined;
   const { op } = { op: undefined, ...understandAmendment(raw) };
   return op?.kind === "expire" ? op : undefined;
 }
 
-/** Of kinds that `isAmendment`. */
+/** Decodes an operation whose kind satisfies `isAmendment`. */
 export function understandAmendment(raw: RawOperation): Understood<Amendment> {
   const op = decode(raw.payload, (reader) => readAmendment(raw.kind, reader));
   return isMalformed(op) ? { kind: "void", reason: op.message } : { kind: "known", op };
 }
 
-/** Undefined for an operation of another kind, and for one that is void. */
+/** Returns undefined unless the operation is a valid amendment. */
 export function amendmentOf(raw: RawOperation): Amendment | undefined {
   const understood = isAmendment(raw.kind) ? understandAmendment(raw) : undefined;
   return understood?.kind === "known" ? understood.op : undefined;
@@ -135,10 +141,10 @@ function readEmoji(reader: Reader): string {
   return emoji;
 }
 
-/** The longest there are, families and flags of regions, have about 40. */
+/** The longest emoji, families and regional flags, take about 40 bytes. */
 const emojiBytesMax = 64;
 
-/** First and last code point of what emoji are made of: signs, joiners, tags. */
+/** Inclusive code point ranges of emoji components: keycap characters, joiners and tags. */
 const partRanges: readonly (readonly [number, number])[] = [
   [0x23, 0x23],
   [0x2a, 0x2a],
@@ -163,8 +169,8 @@ const signRanges: readonly (readonly [number, number])[] = [
 ];
 
 /**
- * Whether somebody may react with it. By ranges that never change, not by what an engine's Unicode tables
- * call an emoji: all devices must say the same, also of one that was invented yesterday.
+ * Whether `text` is allowed as a reaction. It uses fixed ranges instead of the engine's Unicode
+ * tables, because all devices must agree, even about a newly added emoji.
  */
 export function isEmoji(text: string): boolean {
   const points = Array.from(text, (character) => character.codePointAt(0) ?? 0);

@@ -20,26 +20,32 @@ const steps = ["open", "restrict", "cut"] as const;
 const baselineStep = 3;
 const changeStep = 4;
 const prefixBytes = 8;
-/** So that one setting's value holds them. Further logs go into further operations. */
+/** The number that fits in one setting's value. Further logs go into further operations. */
 const logsPerOperationMax = 1_000;
 
 export type AnnouncementStep = (typeof steps)[number];
 
-/** Seqs by the prefix of a log's signer. */
+/** Sequence numbers, keyed by the id prefix of each log's signer. */
 type Positions = Map<string, number>;
 
 /** A time during which a channel was announcement-only. */
 export interface Restriction {
-  /** Posts up to here came in time. Undefined until an owner's device has been in sync. */
+  /**
+   * Posts up to these positions predate the restriction. Undefined until an owner's device has been
+   * in sync.
+   */
   cut?: Positions;
-  /** Posts beyond here came after the channel was opened again. Undefined while it is restricted. */
+  /**
+   * Posts after these positions came after the channel was reopened. Undefined while it is
+   * restricted.
+   */
   end?: Positions;
-  /** What applies instead of the catalog. The baseline's values have the Lamport time 0. */
+  /** Channel fields that override the catalog. Baseline values have Lamport time 0. */
   fields?: Map<ChannelField, { readonly value: string; readonly lamport: number }>;
   hasBaseline?: true;
 }
 
-/** The operations of one entry. `applied` is keyed by signer. */
+/** Encodes a step as the operations of one entry. `applied` is keyed by signer. */
 export function encodeAnnouncement(
   channel: DocumentId,
   step: AnnouncementStep,

@@ -1,8 +1,8 @@
 /**
- * A file in a message: docs/protocol.md section 4.2, kind `0x38`. The message is an ordinary post, so that
- * versions which know of no files show something; the file is a sealed object (crypto/sealed-object.ts) that
- * each device fetches when somebody looks at it. Nothing here says what kind of file it is: who receives it
- * looks at its bytes.
+ * Encodes file attachments (docs/protocol.md section 4.2, kind `0x38`). The message itself is an
+ * ordinary post, so that versions without file support show something. The file is an encrypted
+ * object (crypto/sealed-object.ts) that each device fetches on demand. No file type is sent: the
+ * recipient detects it from the bytes.
  */
 import { concatBytes } from "../bytes/bytes.ts";
 import { isMalformed, Malformed } from "../bytes/malformed.ts";
@@ -22,16 +22,19 @@ import { getOrInsert } from "../bytes/maps.ts";
 export const fileKind = 0x38;
 export const fileBytesMax = 250_000_000;
 const fileNameBytesMax = 255;
-/** What fits into one entry beside a message of any length: files, and the pieces of all of them together. */
+/**
+ * The number of files, and of their chunks in total, that fit in one entry with the longest
+ * message.
+ */
 export const filesMax = 10;
 export const filePiecesMax = 1_300;
 
-/** A picture of the file, small enough to be fetched unasked. */
+/** A thumbnail, small enough to be fetched automatically. */
 export interface Preview {
-  /** Of the picture itself, so that there is room for it before it has come. */
+  /** The image's dimensions, so that space can be reserved before it loads. */
   readonly width: number;
   readonly height: number;
-  /** Of one piece. */
+  /** At most one chunk. */
   readonly object: ObjectRef;
 }
 
@@ -41,20 +44,20 @@ export interface AttachedFile {
   readonly preview: Preview | undefined;
 }
 
-/** The file as its message names it. */
+/** The operation that attaches a file to a post. */
 export interface FileOperation extends AttachedFile {
-  /** How many operations before this one its post stands. */
+  /** How many operations before this one its post is. */
   readonly back: number;
-  /** Nobody said the post's text: it is there for versions that know of no files. */
+  /** Whether the post's text is only a fallback for versions without file support. */
   readonly standsIn: boolean;
 }
 
-/** What a device keeps of an operation: where it stands, and what it says. */
+/** A file operation with its stamp, as a device stores it. */
 export interface PlacedFile extends Stamp {
   readonly file: FileOperation;
 }
 
-/** As a message can have it: a long one is cut in the middle, since the end tells what the file is. */
+/** Fits a name to the size limit. It is cut in the middle, to preserve the extension. */
 export function fileNameOf(name: string): string {
   const letters = Array.from(name.toWellFormed().trim() || "File");
   const isLong = () => new TextEncoder().encode(letters.join("")).length > fileNameBytesMax;
@@ -65,8 +68,8 @@ export function fileNameOf(name: string): string {
 const names = new WeakMap<readonly BlobId[], BlobId>();
 
 /**
- * What a device knows an object by: a hash of its pieces' ids, or the id of the only one. Honest objects have
- * no piece in common; but any member can send a file that names pieces of another's.
+ * An object's local id: the hash of its chunk ids, or the id of its only chunk. The first chunk
+ * would not be unique, because any member can send a file that lists another file's chunks.
  */
 export function nameOfObject({ chunks }: Pick<ObjectRef, "chunks">): BlobId {
   const [first] = chunks;
@@ -75,7 +78,7 @@ export function nameOfObject({ chunks }: Pick<ObjectRef, "chunks">): BlobId {
   return getOrInsert(names, chunks, () => blobId(sha256(concatBytes(...chunks.map(bytesOfId)))));
 }
 
-/** All that is to be had of a file, the smallest first. */
+/** The objects to download for a file, preview first. */
 export const objectsOf = ({ object, preview }: AttachedFile): readonly ObjectRef[] =>
   preview === undefined ? [object] : [preview.object, object];
 
@@ -94,7 +97,7 @@ export function encodeFile({ back, standsIn, name, object, preview }: FileOperat
 export const decodeFile = (payload: Uint8Array): FileOperation | Malformed =>
   decode(payload, readFile);
 
-/** Undefined for an operation that is void. */
+/** Returns undefined if the operation is malformed. */
 export function fileOf({ payload }: RawOperation): FileOperation | undefined {
   const file = decodeFile(payload);
   return isMalformed(file) ? undefined : file;
@@ -117,10 +120,13 @@ function readPreview(reader: Reader): Preview {
   return { width, height, object: readObjectRef(reader, pieceBytes) };
 }
 
-/** The text of a message whose author says nothing beside its files. */
+/** The fallback text of a message that has only files. */
 export const namesOf = (files: readonly AttachedFile[]): string =>
   files.map(({ name }) => name).join(", ");
 
-/** What its author said by a version of a message, 0 for its post: nothing where the names of its files stand in. */
+/**
+ * The text that the author wrote in a version of a message (0 is the post). Empty if it is only the
+ * fallback text.
+ */
 export const wordsSaid = (text: string, version: number, files: readonly FileOperation[]): string =>
   (version === 0 ? files.some(({ standsIn }) => standsIn) : text === namesOf(files)) ? "" : text;

@@ -12,7 +12,7 @@ export interface MentionBinding {
   readonly to: number;
   /** A member id. Only its first eight digits are stored. */
   readonly member: string;
-  /** The name alone would mean somebody else too. Not stored. */
+  /** Whether the name alone is ambiguous. Not stored. */
   readonly isRequired?: boolean;
 }
 

@@ -1,16 +1,16 @@
-/** What may be said in a message, first and when it is edited: the reasons that a composer gives. */
+/** Validates the text of a new or edited message. The composer shows the reason for a refusal. */
 import { limits } from "../protocol/limits.ts";
 
 export interface TextRefusal {
   readonly kind: "refused";
-  /** `empty`: nothing but white space. `not text`: half a surrogate pair, no such character. */
+  /** `empty`: only white space. `not text`: it contains a lone surrogate. */
   readonly reason: "empty" | "too long" | "not text";
-  /** In UTF-8, as counted against `bytesMax`. */
+  /** The text's length in UTF-8. */
   readonly bytes: number;
   readonly bytesMax: number;
 }
 
-/** The text in UTF-8, or why it cannot be said. */
+/** Returns the text as UTF-8, or the reason why it cannot be sent. */
 export function encodeText(text: string): Uint8Array<ArrayBuffer> | TextRefusal {
   const utf8 = new TextEncoder().encode(text);
   const refused = (reason: TextRefusal["reason"]): TextRefusal => ({
@@ -20,7 +20,7 @@ export function encodeText(text: string): Uint8Array<ArrayBuffer> | TextRefusal 
     bytesMax: limits.postBytesMax,
   });
   if (text.trim() === "") return refused("empty");
-  // Encoded, it would come back as another character: others would read what nobody wrote.
+  // UTF-8 would replace a lone surrogate, so recipients would see different text.
   if (!text.isWellFormed()) return refused("not text");
   if (utf8.length > limits.postBytesMax) return refused("too long");
   return utf8;

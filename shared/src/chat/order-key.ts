@@ -1,6 +1,6 @@
 /**
- * The order of messages as text, because a database compares keys and knows no stamps: comparing two
- * keys as strings (by UTF-16 unit, as JavaScript and IndexedDB both do) is comparing their stamps.
+ * Encodes message stamps as sortable database keys. Comparing two keys as strings (by UTF-16 unit,
+ * as JavaScript and IndexedDB do) gives the same result as comparing their stamps.
  */
 import type { Stamp } from "../crdt/crdt.ts";
 import { idBytes, type ReplicaId } from "../id/id.ts";
@@ -8,10 +8,10 @@ import { idBytes, type ReplicaId } from "../id/id.ts";
 declare const brand: unique symbol;
 export type OrderKey = string & { readonly [brand]: "OrderKey" };
 
-/** Before every message. */
+/** Sorts before every message. */
 export const firstKey = "" as OrderKey;
 
-/** 2^53 − 1 in hexadecimal; an entry holds at most 256 operations. */
+/** 14 hex digits hold 2^53 − 1. Two hold the index, since an entry has at most 256 operations. */
 const timeDigits = 14;
 const indexDigits = 2;
 
@@ -24,10 +24,10 @@ export const orderKey = ({ id, lamport }: Stamp): OrderKey =>
     hex(id.seq, timeDigits) +
     hex(id.index, indexDigits)) as OrderKey;
 
-/** What the keys of all messages of that Lamport time begin with, and those of no earlier one. */
+/** The prefix of all keys with this Lamport time. It sorts after all earlier keys. */
 export const timeKey = (lamport: number): string => hex(lamport, timeDigits);
 
-/** What the key was made of. Only for keys of messages: `firstKey` is none. */
+/** The inverse of `orderKey`. Throws for `firstKey`. */
 export function stampOfKey(key: OrderKey): Stamp {
   const replicaAt = timeDigits;
   const seqAt = replicaAt + 2 * idBytes.replica;

@@ -56,7 +56,7 @@ export function withoutPollFooter(text: string): string {
   return pollOf(copied.slice(copied.indexOf(heading))) ? text.slice(0, end) : text;
 }
 
-/** Makes a poll of the result of `withoutPollFooter` again. */
+/** The inverse of `withoutPollFooter`. */
 export const withPollFooter = (text: string): string => `${text}\n${footer}`;
 
 export const isVote = (poll: Poll | undefined, emoji: string): boolean =>

@@ -1,7 +1,7 @@
 /**
- * The bytes of a channel's operations: docs/protocol.md section 4.2, kind `0x30`; what changes messages
- * later has its bytes in amendment.ts. What `post` refuses here no version of the app ever sends, so all
- * devices see the same messages and treat malformed ones alike; what it refuses the composer keeps, with
+ * Encodes and decodes chat posts (docs/protocol.md section 4.2, kind `0x30`). Later changes to a
+ * message are in amendment.ts. No app version sends text that `draftPost` refuses, so all devices
+ * see the same messages and treat malformed ones alike. The composer keeps refused text and shows
  * the reason.
  */
 import { isMalformed } from "../bytes/malformed.ts";
@@ -17,7 +17,9 @@ export const postKind = 0x30;
 
 export type PostDraft = { readonly kind: "ready"; readonly operation: RawOperation } | TextRefusal;
 
-/** The operation that says `text`. `timeMs` is the author's wall clock, for display only. */
+/**
+ * Builds the operation that posts `text`. `timeMs` is the author's wall clock, for display only.
+ */
 export function draftPost(text: string, timeMs: number): PostDraft {
   const utf8 = encodeText(text);
   if ("kind" in utf8) return utf8;
@@ -25,7 +27,7 @@ export function draftPost(text: string, timeMs: number): PostDraft {
   return { kind: "ready", operation: { kind: postKind, payload } };
 }
 
-/** What an operation of a channel document means to this version. */
+/** Decodes any operation of a channel. */
 export function understandChannel(raw: RawOperation): Understood<ChannelOperation> {
   if (isAmendment(raw.kind)) return understandAmendment(raw);
   if (raw.kind !== postKind) return { kind: "parked", raw };
@@ -39,7 +41,7 @@ export function understandChannel(raw: RawOperation): Understood<ChannelOperatio
   return { kind: "known", op: post };
 }
 
-/** Undefined for what is no post, or a void one. */
+/** Returns undefined unless the operation is a valid post. */
 export function postOf(raw: RawOperation): Post | undefined {
   if (raw.kind !== postKind) return undefined;
   const understood = understandChannel(raw);

@@ -1,4 +1,7 @@
-/** What a push says about a message. It is sealed to one device, and all previews have the same length. */
+/**
+ * The message preview in a push notification. It is encrypted to one device, and padded to a fixed
+ * length.
+ */
 import { concatBytes, fromHex, toHex } from "../bytes/bytes.ts";
 import { isMalformed, Malformed } from "../bytes/malformed.ts";
 import { decode } from "../bytes/reader.ts";
@@ -58,7 +61,7 @@ export async function sealPreview(
   return box && concatBytes(box.ephemeral, box.sealed);
 }
 
-/** Undefined if it was not sealed to the key of `seed`, or is malformed. */
+/** Returns undefined if it was not encrypted to the key of `seed`, or is malformed. */
 export async function openPreview(
   suite: Suite,
   seed: Uint8Array,

@@ -1,16 +1,17 @@
 /**
- * A channel's messages packed in segments of about a hundred, the unit in which a device stores and
- * loads them: a million rows fill twenty times faster this way and open three times faster. These
- * functions say which segments change when messages arrive; reading and writing them is the
- * store's part. Segments are plain objects (structured clone).
+ * Packs a channel's messages into segments of about a hundred, the unit in which a device stores
+ * and loads them. Compared with a row per message, a million messages are written twenty times
+ * faster and open three times faster. These functions compute which segments change, and the store
+ * does the I/O. Segments are safe for structured cloning.
  *
  * Invariants (tests cite the numbers):
- *  1. A segment holds the messages from its key up to the key of the next one, sorted.
- *  2. The first segment's key is `firstKey`, and no segment's key ever changes: a message older than
- *     all others finds its place without one being renamed.
- *  3. Inserting what is held already changes nothing: a replayed batch counts nothing twice.
- *  4. No segment grows beyond `messagesMax` messages, nor beyond `textUnitsMax` of text unless it
- *     is a single message.
+ * 1. A segment holds the sorted messages from its key up to the next segment's key.
+ * 2. The first segment's key is `firstKey`, and keys never change. So inserting a message older
+ *    than all others renames no segment.
+ * 3. Inserting a message that is already stored changes nothing, so a replayed batch is not counted
+ *    twice.
+ * 4. A segment has at most `messagesMax` messages. It has at most `textUnitsMax` of text, unless it
+ *    holds a single message.
  */
 import { compareStamps } from "../crdt/crdt.ts";
 import type { Message } from "../crdt/op/channel.ts";
@@ -21,10 +22,10 @@ export interface Segment {
   readonly messages: readonly Message[];
 }
 
-/** A segment is rewritten for every message that joins it, so its size is the price of a message. */
+/** Each insertion rewrites a whole segment, so these limits bound the cost of a message. */
 export const segmentLimits = {
   messagesMax: 200,
-  /** What is split off is this large: the room above it is for what comes later. */
+  /** The size of a segment after a split, which leaves room for later insertions. */
   messagesCut: 128,
   /** UTF-16 units of text, at two bytes each when stored. */
   textUnitsMax: 65_536,
@@ -32,16 +33,16 @@ export const segmentLimits = {
 } as const;
 
 export interface Insertion {
-  /** To put under their keys: those that changed and those that are new. In order, never empty. */
+  /** The changed and new segments to store, in order. No segment is empty. */
   readonly changed: readonly Segment[];
-  /** The messages that were not held before, in order: what to count and announce. */
+  /** The messages that were not stored before, in order. The caller counts and announces these. */
   readonly added: readonly Message[];
 }
 
-/** What a channel begins with. */
+/** The initial segment of a channel. */
 export const emptySegment: Segment = { key: firstKey, messages: [] };
 
-/** The messages of `batch` in order, each once. */
+/** Sorts `batch` and removes duplicates. */
 export function sortBatch(batch: readonly Message[]): Message[] {
   const sorted = [...batch].sort(compareStamps);
   return sorted.filter((message, at) => {
@@ -51,15 +52,15 @@ export function sortBatch(batch: readonly Message[]): Message[] {
 }
 
 /**
- * Puts messages into the one segment that has room for them by invariant 1. `batch` is sorted,
- * each message once (`sortBatch`). An empty list of `changed` means that all were held already.
+ * Inserts messages that all belong in `segment` by invariant 1. `batch` must come from `sortBatch`.
+ * If `changed` is empty, all of them were already stored.
  */
 export function insertIntoSegment(segment: Segment, batch: readonly Message[]): Insertion {
   const first = batch[0];
   const last = segment.messages[segment.messages.length - 1];
   const isLarge = segment.messages.length >= segmentLimits.messagesCut;
   if (first && last && isLarge && compareStamps(last, first) < 0) {
-    // Cut now rather than when there is no more room: what is held already is not written again.
+    // Start a new segment early when appending, so that the stored messages are not rewritten.
     return { changed: split(orderKey(first), batch), added: batch };
   }
   const added: Message[] = [];
@@ -83,10 +84,9 @@ export function insertIntoSegment(segment: Segment, batch: readonly Message[]): 
 }
 
 /**
- * Puts messages into a whole list of segments, sorted by key and beginning with `firstKey` (or
- * empty), in any order. A store that holds its segments on disk does the same piece by piece: it
- * sorts the batch, loads the segment with the greatest key not above the first message's and the key
- * after it, hands over the messages below that, and goes on with the rest.
+ * Inserts unordered messages into a complete list of segments, which is empty or sorted from
+ * `firstKey`. A disk store does the same incrementally: it sorts the batch, loads the first
+ * message's segment and the next key, inserts the messages below that key, and repeats.
  */
 export function insertMessages(segments: readonly Segment[], batch: readonly Message[]): Insertion {
   const held = segments.length === 0 ? [emptySegment] : segments;
@@ -121,7 +121,10 @@ function segmentAt(segments: readonly Pick<Segment, "key">[], key: OrderKey): nu
   return low;
 }
 
-/** Where in a sorted batch, from `at` on, the messages reach `before` (undefined: never). */
+/**
+ * The index of the first message from `at` on whose key is at least `before`. Undefined means no
+ * bound.
+ */
 export function countBelow(
   sorted: readonly Message[],
   at: number,
@@ -139,7 +142,7 @@ function orderKeyAt(messages: readonly Message[], at: number): OrderKey {
   return orderKey(message);
 }
 
-/** Cuts full segments off the front; what stays at the end has room for what comes next. */
+/** Splits oversized input into segments from the front. The last one has room for new messages. */
 function split(key: OrderKey, messages: readonly Message[]): Segment[] {
   const { messagesMax, messagesCut, textUnitsMax, textUnitsCut } = segmentLimits;
   let units = 0;

@@ -1,14 +1,15 @@
 /**
- * The two contracts every replicated value in Skein keeps, our own types and the engines (Yjs,
- * Automerge) alike. Both come from Shapiro, Preguiça, Baquero and Zawirski, "Conflict-free
- * Replicated Data Types" (SSS 2011), which proves that either is enough for strong eventual
- * convergence: replicas that have seen the same things are equal, whatever the order.
+ * The two contracts, state-based and operation-based, that every replicated value in Skein
+ * implements, including Yjs and Automerge documents. Shapiro, Preguiça, Baquero and Zawirski,
+ * "Conflict-free Replicated Data Types" (SSS 2011), prove that either gives strong eventual
+ * consistency: replicas that have received the same updates are equal, in whatever order they
+ * arrived.
  *
- * `crdt.laws.ts` beside this file holds every implementation to them.
+ * `crdt.laws.ts` tests every implementation against them.
  */
 import type { ReplicaId } from "../id/id.ts";
 
-/** Which operation: the entry that carries it and its place in that entry, from 0. */
+/** Identifies an operation by its entry and its zero-based index in that entry. */
 export interface OpId {
   readonly replica: ReplicaId;
   readonly seq: number;
@@ -16,21 +17,21 @@ export interface OpId {
 }
 
 /**
- * Which operation and when in Lamport time (Lamport, "Time, clocks, and the ordering of events in
- * a distributed system", CACM 1978). All operations of one entry share seq and `lamport`. If one
- * operation happened before another, its stamp compares smaller; the reverse does not follow.
+ * An operation's id and Lamport time (Lamport, "Time, clocks, and the ordering of events in a
+ * distributed system", CACM 1978). All operations of an entry share seq and `lamport`. If one
+ * operation happened before another, its stamp is smaller. The converse does not hold.
  */
 export interface Stamp {
   readonly id: OpId;
   readonly lamport: number;
 }
 
-/** An operation as causal delivery hands it over. */
+/** An operation with its stamp, as causal delivery provides it. */
 export interface Delivered<Op> extends Stamp {
   readonly op: Op;
 }
 
-/** By author, then in the order they wrote. */
+/** Orders by replica, then by position in its log. */
 export function compareIds(a: OpId, b: OpId): number {
   if (a.replica !== b.replica) return a.replica < b.replica ? -1 : 1;
   return a.seq - b.seq || a.index - b.index;
@@ -41,53 +42,54 @@ export const keyOfId = ({ replica, seq, index }: OpId): string => `${replica}:${
 
 /**
  * The total order of docs/protocol.md section 4.1: (lamport, replica, seq, index). It extends
- * causal order, is the same everywhere and asks no wall clock. Zero only for the same operation.
+ * causal order, is the same on every device and uses no wall clock. Returns zero only for the same
+ * operation.
  */
 export function compareStamps(a: Stamp, b: Stamp): number {
   return a.lamport - b.lamport || compareIds(a.id, b.id);
 }
 
 /**
- * A value that travels as whole states. `merge` is commutative, associative and idempotent, so
- * states may be lost, repeated and reordered: the newest that arrives makes up for all others.
- * `merge` never fails: a state from outside was checked by its decoder.
+ * A value that is replicated by sending whole states. `merge` is commutative, associative and
+ * idempotent, so states may be lost, duplicated and reordered: a newer one includes the older ones.
+ * `merge` never fails, because remote states are validated when they are decoded.
  */
 export interface StateBased<State, Value> {
-  /** What a person or the code above means by it. */
+  /** The value that the application sees. */
   readonly value: Value;
-  /** What to send. The caller does not change it, and it does not change under the caller. */
+  /** The state to send. Neither the caller nor the implementation may mutate it. */
   readonly state: State;
   merge(state: State): void;
 }
 
 /**
- * A value that travels as operations. The caller promises causal, exactly-once delivery: every
- * operation once, after all that its author had applied when writing it, the author's own ones
- * included. In return concurrent operations commute, so every order the promise allows ends in the
- * same value. Nothing in here looks for duplicates or holds anything back until its past arrives;
- * the log above does both, for all documents of a space at once.
+ * A value that is replicated by sending operations. The caller guarantees causal, exactly-once
+ * delivery: each operation, including local ones, is applied once, after everything that its author
+ * had applied. Concurrent operations commute, so every such order gives the same value.
+ * Implementations neither deduplicate nor buffer, because the log does both for all documents of a
+ * space.
  *
- * `apply` never fails: payloads were decoded before, those that cannot be are void.
+ * `apply` never fails, because payloads are decoded beforehand and malformed ones are void.
  */
 export interface OpBased<Op, Value> {
   readonly value: Value;
   apply(delivered: Delivered<Op>): void;
 }
 
-/** An operation as a log carries it: docs/protocol.md section 4.2. */
+/** An undecoded operation from a log (docs/protocol.md section 4.2). */
 export interface RawOperation {
   readonly kind: number;
-  /** A view into the opened entry. Copy what outlives it. */
+  /** A view into the decrypted entry. Copy it to keep it longer than the entry. */
   readonly payload: Uint8Array;
 }
 
 /**
- * What a decoder of one kind of document makes of a raw operation, the same on every device:
+ * The result of decoding a raw operation, which is the same on every device:
  *
- *  - `known`: apply it.
- *  - `parked`: a kind this version does not know. Kept as it is and decoded again after an update;
- *    kinds added later therefore commute with all older ones, also with those that follow them.
- *  - `void`: a known kind whose payload breaks its form. Does nothing, for ever.
+ * - `known`: apply it.
+ * - `parked`: this version does not know the kind. It is stored and decoded again after an upgrade,
+ *   so new kinds must commute with all older kinds, even with causally later operations.
+ * - `void`: the kind is known but the payload is malformed. It is ignored permanently.
  */
 export type Understood<Op> =
   | { readonly kind: "known"; readonly op: Op }

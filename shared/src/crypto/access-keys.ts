@@ -1,7 +1,7 @@
 /**
- * The keys that open a space at a relay, by role: a reader holds the read seed, an editor the write
- * seed too, an owner all three. They are handed on in invites and epoch records, so they are seeds
- * and not handles; docs/protocol.md sections 3, 9 and 10.
+ * The keys that authorize access to a space on a relay (docs/protocol.md sections 3, 9 and 10). A
+ * reader holds the read seed, an editor also the write seed, and an owner all three. They are raw
+ * seeds instead of key handles, because invites and epoch records pass them on.
  */
 import { Malformed } from "../bytes/malformed.ts";
 import type { Reader } from "../bytes/reader.ts";
@@ -10,7 +10,7 @@ export type Role = "reader" | "editor" | "owner";
 
 export const seedBytes = 32;
 
-/** The byte of a role; a greater one may do all that a smaller one may. */
+/** The byte that encodes each role. A higher role has all permissions of a lower one. */
 export const numberOfRole: Readonly<Record<Role, number>> = { reader: 1, editor: 2, owner: 3 };
 
 const roleByNumber = new Map<number, Role>([
@@ -28,13 +28,13 @@ export function readRole(reader: Reader): Role {
 }
 
 interface Seeds {
-  /** 32 bytes each, of Ed25519 pairs. */
+  /** Ed25519 seeds of 32 bytes each. */
   readonly read: Uint8Array;
   readonly write: Uint8Array;
   readonly admin: Uint8Array;
 }
 
-/** What a member of the role holds. */
+/** The seeds that a member of each role holds. */
 export type AccessSeeds =
   | ({ readonly role: "reader" } & Pick<Seeds, "read">)
   | ({ readonly role: "editor" } & Pick<Seeds, "read" | "write">)
@@ -42,7 +42,7 @@ export type AccessSeeds =
 
 export type OwnerSeeds = Extract<AccessSeeds, { role: "owner" }>;
 
-/** Of the seeds that `from` holds, those of `role`. Nobody can hand on more than they hold. */
+/** Narrows `from` to the seeds of `role`. Throws if `role` is higher than that of `from`. */
 export function seedsForRole(from: AccessSeeds, role: Role): AccessSeeds {
   const { read } = from;
   if (role === "reader") return { role, read };

@@ -1,8 +1,8 @@
 export const nonceBytes = 12;
 
 /**
- * The AES-GCM nonce that is a count: `u32 0 ‖ count u64`.
- * @param nonce where it is written: zeros, or an earlier one.
+ * Builds an AES-GCM nonce from a counter: `u32 0 ‖ count u64`.
+ * @param nonce the output buffer. It must hold zeros or an earlier result.
  */
 export function countedNonce(
   count: number,

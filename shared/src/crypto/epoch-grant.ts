@@ -1,6 +1,7 @@
 /**
- * What an epoch record hands to each device that stays: the next content key and the access keys of
- * its role, sealed to its agreement key (docs/protocol.md section 9).
+ * The keys that an epoch record grants to each remaining device: the next content key and the
+ * access keys of its role. They are encrypted to the device's agreement key (docs/protocol.md
+ * section 9).
  */
 import { isMalformed } from "../bytes/malformed.ts";
 import { decode, type Reader } from "../bytes/reader.ts";
@@ -17,7 +18,7 @@ export interface EpochGrant {
   readonly seeds: AccessSeeds;
 }
 
-/** Undefined for a recipient's key that agrees with nobody. */
+/** Encrypts a grant. Returns undefined if the recipient's key is invalid. */
 export const sealGrant = (
   suite: Suite,
   space: SpaceTag,
@@ -26,7 +27,7 @@ export const sealGrant = (
 ): Promise<SealedToKey | undefined> =>
   sealToKey(suite, recipient, encodeGrant(grant), bytesOfId(space));
 
-/** Undefined when it was meant for somebody else, for another space, or makes no sense. */
+/** Decrypts a grant. Returns undefined if it is for another recipient or space, or is malformed. */
 export async function openGrant(
   suite: Suite,
   space: SpaceTag,

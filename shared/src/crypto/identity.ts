@@ -1,10 +1,10 @@
 /**
- * Who writes a log (docs/protocol.md section 3): a member certifies a device, the device certifies a
- * replica, and the replica signs the log whose first entry shows both certificates. Whoever verifies
- * an introduction has the chain in both directions, so that no member can pass off another's device
- * or log as theirs, nor theirs as another's.
+ * The certificates that prove who writes a log (docs/protocol.md section 3). A member certifies a
+ * device, the device certifies a replica, and the replica signs a log whose first entry, the
+ * introduction, holds both certificates. The chain binds in both directions: a member can neither
+ * claim another's device or log, nor attribute their own to someone else.
  *
- *   member key ──signs──▶ device key ──signs──▶ replica key ──signs──▶ the log that says so
+ *   member key ──signs──▶ device key ──signs──▶ replica key ──signs──▶ log with the certificates
  */
 import { concatBytes, equalBytes } from "../bytes/bytes.ts";
 import { isMalformed, Malformed } from "../bytes/malformed.ts";
@@ -114,14 +114,14 @@ export async function makeReplicaCertificate(
   return concatBytes(statement, signature);
 }
 
-/** Parts are views of `bytes`. Nothing but the form is checked. */
+/** Checks only the encoding, not the signature. The fields are views into `bytes`. */
 export const parseDeviceCertificate = (bytes: Uint8Array): DeviceCertificate | Malformed =>
   decode(bytes, readDeviceCertificate);
 
 export const parseReplicaCertificate = (bytes: Uint8Array): ReplicaCertificate | Malformed =>
   decode(bytes, readReplicaCertificate);
 
-/** Whether the member it names has signed it. */
+/** Whether the certificate is signed by the member that it names. */
 export const verifyDeviceCertificate = (
   suite: VerifyingSuite,
   { suite: id, member, device, signature }: DeviceCertificate,
@@ -133,7 +133,7 @@ export const verifyDeviceCertificate = (
     signature,
   );
 
-/** Whether the device it names has signed it. */
+/** Whether the certificate is signed by the device that it names. */
 export const verifyReplicaCertificate = (
   suite: VerifyingSuite,
   { suite: id, space, deviceKey, replicaKey, signature }: ReplicaCertificate,
@@ -147,7 +147,7 @@ export const verifyReplicaCertificate = (
 
 // Introductions
 
-/** Who the writer of a log is, once it is certain. Keys are copies. */
+/** The verified writer of a log. The keys are copies. */
 export interface Introduction {
   readonly kind: "introduction";
   readonly replica: ReplicaId;
@@ -168,9 +168,9 @@ export const introductionPayload = (
     .finish();
 
 /**
- * Judges the introduction found in the first entry of `replica`'s log. The entry itself must have
- * been verified: it is what proves that the replica agrees. A log with a refused introduction is
- * parked, for its writer may be anybody.
+ * Verifies the introduction in the first entry of `replica`'s log. The caller must have verified
+ * the entry itself, which proves the replica's consent. A log with a refused introduction is
+ * parked, because its writer is unknown.
  */
 export async function verifyIntroduction(
   suite: VerifyingSuite,

@@ -1,8 +1,8 @@
 /**
- * The keys of one space: the content key of every epoch this device was given, and the keys derived
- * from them for logs, registers and whispers. Deriving costs two trips into the cipher, opening an
- * entry one, so what was derived is kept a while; the caches are bounded because others choose the
- * nonces that fill them.
+ * The keys of one space: the content key of every epoch that this device has received, and the keys
+ * derived from them for logs, registers and ephemeral messages ("whispers"). Deriving a key costs
+ * two cipher calls and decrypting an entry only one, so derived keys are cached. The caches are
+ * bounded, because remote peers choose the nonces that fill them.
  */
 import { concatBytes, toHex } from "../bytes/bytes.ts";
 import { RecentMap } from "../bytes/recent-map.ts";
@@ -30,9 +30,9 @@ const keyLabels = {
   whisper: "skein/whisper/1",
 } as const;
 
-/** A writer session lasts as long as a tab; a catch-up meets them log by log. */
+/** There is one key per writer session (a tab's lifetime). A catch-up uses them log by log. */
 const logKeysMax = 4_096;
-/** Two or three registers of every replica. */
+/** Each replica has two or three registers. */
 const registerKeysMax = 8_192;
 const whisperKeysMax = 2_048;
 /** `clock`, `profile`, and a read mark for each document that was read. */
@@ -63,12 +63,12 @@ export class Keyring {
     this.#current = this.add(firstKey);
   }
 
-  /** The epoch under which this device seals. */
+  /** The epoch that this device encrypts with. */
   get current(): EpochId {
     return this.#current;
   }
 
-  /** Content keys in the order they were given, `K_0` first: what an invite hands on. */
+  /** The content keys in the order they were added, `K_0` first. An invite passes these on. */
   get keys(): readonly Uint8Array[] {
     return [...this.#keys.values()];
   }
@@ -77,7 +77,7 @@ export class Keyring {
     return this.#keys.has(epoch);
   }
 
-  /** Entries of this epoch can be opened from now on. Adding a key again changes nothing. */
+  /** Adds an epoch's key for decryption. Idempotent. */
   add(key: Uint8Array): EpochId {
     if (key.length !== contentKeyBytes) throw new RangeError(`a key of ${key.length} bytes`);
     const epoch = epochIdOf(this.suite, key);
@@ -85,7 +85,7 @@ export class Keyring {
     return epoch;
   }
 
-  /** Seals under this epoch from now on. */
+  /** Encrypts with this epoch from now on. */
   use(epoch: EpochId): void {
     if (!this.#keys.has(epoch)) throw new Error(`the key of epoch ${epoch} is not known`);
     this.#current = epoch;
@@ -119,7 +119,7 @@ export class Keyring {
     return this.#derived(this.#whisperKeys, keyLabels.whisper, epoch, from, sessionNonce);
   }
 
-  /** What a relay sees in place of `name`; the same in every epoch. */
+  /** The opaque id that a relay sees instead of `name`. It is the same in every epoch. */
   registerName(name: string): Promise<RegisterName> {
     let tag = this.#registerNames.get(name);
     if (tag === undefined) {

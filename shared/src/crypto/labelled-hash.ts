@@ -1,6 +1,6 @@
 /**
- * `H(label, x)` of suite 1 in JavaScript. WebCrypto hashes asynchronously only, and a chain of small
- * headers is done sooner here than the promises would take.
+ * `H(label, x)` of suite 1 in JavaScript. WebCrypto only hashes asynchronously, and for small
+ * headers its promises cost more than hashing here.
  */
 import { sha256 } from "./sha256.ts";
 
@@ -15,7 +15,7 @@ export function labelledSha256(
   const prefix = prefixOf(label);
   let length = prefix.length;
   for (const part of parts) length += part.length;
-  // Small inputs, which are nearly all, are joined where no memory is taken for them.
+  // Nearly all inputs are small, and are concatenated in the scratch buffer without allocating.
   const input = length <= scratch.length ? scratch : new Uint8Array(length);
   input.set(prefix);
   let at = prefix.length;

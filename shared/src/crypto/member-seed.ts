@@ -1,6 +1,7 @@
 /**
- * A person's member keys from 16 random bytes (docs/protocol.md section 3.1). All their devices have these, and
- * people can write them down as twelve words. Identities that are older than that have keys without a seed.
+ * Derives a member's keys from a 16-byte seed (docs/protocol.md section 3.1). All their devices
+ * hold the seed, and it can be written down as twelve words. Older identities have keys without a
+ * seed.
  */
 import { type Identity, type IdentityKeys, memberIdOf, publicKeysOf } from "./identity.ts";
 import type { Random } from "../env.ts";
@@ -8,7 +9,10 @@ import type { Suite } from "./suite.ts";
 
 export const memberSeedBytes = 16;
 
-/** The first bit is zero: of what people carry as twelve words it tells seeds from links (space/linking-secret.ts). */
+/**
+ * The first bit is zero, which distinguishes a seed's twelve words from a linking secret's
+ * (space/linking-secret.ts).
+ */
 export function newMemberSeed(random: Random): Uint8Array<ArrayBuffer> {
   const seed = random.bytes(memberSeedBytes);
   seed[0] = (seed[0] ?? 0) & 0x7f;
@@ -18,7 +22,7 @@ export function newMemberSeed(random: Random): Uint8Array<ArrayBuffer> {
 export const memberLabels = {
   signing: "skein/member-signing/1",
   agreement: "skein/member-agreement/1",
-  /** Of the space that a person's devices have among themselves. */
+  /** For the personal space, which only the member's own devices share. */
   personal: "skein/personal-space/1",
 } as const;
 
@@ -33,7 +37,7 @@ export async function memberOfSeed(suite: Suite, seed: Uint8Array): Promise<Iden
   };
 }
 
-/** Whether these are the keys that follow from the seed. */
+/** Whether `keys` are derived from `seed`. */
 export const isSeedOf = async (
   suite: Suite,
   seed: Uint8Array,

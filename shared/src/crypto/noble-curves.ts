@@ -1,7 +1,7 @@
 /**
- * Ed25519 and X25519 in JavaScript, on raw bytes: for suites that run where the platform has no such
- * curve. Verification takes the strict rules and the equation without cofactor, as native libraries
- * do; @noble/curves' own `verify` multiplies by the cofactor and would accept more.
+ * Ed25519 and X25519 in JavaScript on raw bytes, for platforms that lack these curves. Verification
+ * uses the strict rules and the cofactorless equation, as native libraries do. The `verify` of
+ * @noble/curves multiplies by the cofactor and would accept more signatures.
  */
 import { ed25519, x25519 } from "@noble/curves/ed25519.js";
 import { sha512 } from "@noble/hashes/sha2.js";
@@ -46,7 +46,7 @@ export function agree(
   try {
     return x25519.getSharedSecret(secret, publicKey);
   } catch {
-    // With the lengths right, small order is all that is left to refuse.
+    // The lengths are valid, so the key must have small order.
     return undefined;
   }
 }

@@ -1,7 +1,7 @@
 /**
- * Suite 1 in pure JavaScript (@noble): for tests, for headless devices, and wherever there is no
- * WebCrypto. It gives the same bytes as the native suites, some ten times slower. AES by tables is
- * not constant in time, so a browser prefers its own.
+ * Cipher suite 1 in pure JavaScript (@noble), for tests, headless devices and platforms without
+ * WebCrypto. It produces the same bytes as the native suites, about ten times slower. Its
+ * table-based AES is not constant-time, so browsers use WebCrypto instead.
  */
 import { gcm } from "@noble/ciphers/aes.js";
 import { hkdf } from "@noble/hashes/hkdf.js";
@@ -22,7 +22,7 @@ import type {
 const secretBytes = 32;
 const tagBytes = 16;
 
-/** Handles are the secret's own bytes, which nothing outside this file looks into. */
+/** In this suite a key handle is the raw secret. No other file may rely on that. */
 const bytesOf = (key: SigningKey | AgreementKey | SealingKey): Uint8Array =>
   key as unknown as Uint8Array;
 
@@ -53,7 +53,8 @@ export function nobleSuite(random: Random): Suite {
       try {
         return cipher.decrypt(sealed);
       } catch {
-        // The arguments were checked when the cipher was made: what is left is a wrong tag.
+        // Creating the cipher validated the arguments, so this can only be an authentication
+        // failure.
         return undefined;
       }
     },

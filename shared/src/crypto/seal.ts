@@ -1,7 +1,8 @@
 /**
- * From what an entry says to its bytes and back (docs/protocol.md section 4). Sealing chains, seals
- * and signs; opening undoes the seal alone, since the chain and its one signature were verified for
- * the whole run before. What cannot be opened is a value that every device comes to alike.
+ * Encrypts and decrypts log entries (docs/protocol.md section 4). "Sealing" an entry encrypts it,
+ * adds it to the hash chain and signs it. "Opening" only decrypts, because the chain and signature
+ * were already verified for the whole run. A decryption failure is returned as a value, and is the
+ * same on every device.
  */
 import { isMalformed } from "../bytes/malformed.ts";
 import type { EpochId, ReplicaId, SpaceTag } from "../id/id.ts";
@@ -23,12 +24,12 @@ import type { HashedEntries, OpenedBody, SealingKey, SigningKey, Suite } from ".
 
 export const tagBytes = 16;
 
-/** Who writes: one replica with the keys of its space. */
+/** The writing replica and the keys of its space. */
 export interface EntrySealer {
   readonly keyring: Keyring;
   readonly space: SpaceTag;
   readonly replica: ReplicaId;
-  /** 32 bytes; hashes to `replica`. */
+  /** 32 bytes. Its hash is `replica`. */
   readonly publicKey: Uint8Array;
   readonly secret: SigningKey;
 }
@@ -38,7 +39,7 @@ export interface EntryDraft {
   /** Hash of entry seq − 1; zeros for seq 1. */
   readonly previous: Uint8Array;
   readonly writer: WriterSession;
-  /** The writer session's nonce, whether this entry opens it or not. */
+  /** The nonce of the entry's writer session, even if an earlier entry started that session. */
   readonly nonce: Uint8Array;
   readonly plain: Plain;
 }
@@ -46,13 +47,13 @@ export interface EntryDraft {
 export interface SealedEntry {
   readonly entry: Entry;
   readonly hash: Uint8Array<ArrayBuffer>;
-  /** The head signature, as if the log ended here. */
+  /** The signature of the log with this entry as its head. */
   readonly signature: Uint8Array<ArrayBuffer>;
 }
 
 /**
- * Seals under the current epoch. The same seq and session nonce must never meet two plains: what
- * was sealed once is committed as it is or not at all.
+ * Encrypts and signs an entry under the current epoch. A seq and session nonce must never be reused
+ * with another plaintext, so commit the result unchanged or not at all.
  */
 export async function sealEntry(sealer: EntrySealer, draft: EntryDraft): Promise<SealedEntry> {
   const { keyring, space, replica, secret } = sealer;
@@ -80,17 +81,19 @@ export async function sealEntry(sealer: EntrySealer, draft: EntryDraft): Promise
   return { entry: { epoch, writer, body: { kind: "sealed", sealed } }, hash, signature };
 }
 
-/** What opening takes of a keyring. */
+/** The part of a keyring that decryption needs. */
 export type EntryOpener = Pick<Keyring, "suite" | "space" | "logKey">;
 
 export type Opened =
   | Plain
-  /** To be tried again when a key arrives. */
+  /** The epoch's key is missing. Retry when a key arrives. */
   | "unknown epoch"
-  /** It does nothing, the same for everybody: wrong tag or form, no such session, body dropped. */
+  /**
+   * All devices ignore the entry: its tag, encoding or session is invalid, or its body was erased.
+   */
   | "void";
 
-/** Where a verified entry stands, which its seal covers too. */
+/** A verified entry's position in its log, which is part of the authenticated data. */
 export interface EntryPlace {
   readonly replica: ReplicaId;
   readonly seq: number;
@@ -99,8 +102,9 @@ export interface EntryPlace {
 }
 
 /**
- * What the entry says. Payloads are views of memory that is the caller's.
- * @param nonce of the writer session the entry belongs to; undefined if the entry it names opens none.
+ * Decrypts one entry. The payloads are views into a buffer that the caller owns.
+ * @param nonce the nonce of the entry's writer session, or undefined if its session reference is
+ * invalid.
  */
 export async function openEntry(
   opener: EntryOpener,
@@ -116,9 +120,10 @@ export async function openEntry(
 }
 
 /**
- * Opens all entries of a verified run at once: the ciphers' trips to other threads overlap.
- * @param nonceAt the session nonce by the seq of the entry that opened the session; asked only about
- *   entries before this run.
+ * Decrypts all entries of a verified run concurrently, so that the asynchronous cipher calls
+ * overlap.
+ * @param nonceAt returns the nonce of the session that started at `seq`. Called only for entries
+ * before this run.
  */
 export async function openRun(
   opener: EntryOpener,
@@ -127,7 +132,7 @@ export async function openRun(
 ): Promise<Opened[]> {
   const { first, entries, previous, hashes } = checked;
   const replica = signerOf(checked);
-  // Neighbours share their session: a key is looked up once for each stretch.
+  // Consecutive entries usually share a session, so look up the key only when it changes.
   let epoch: EpochId | undefined;
   let nonce: Uint8Array | undefined;
   let key: Promise<SealingKey> | undefined;
@@ -163,10 +168,10 @@ function openLong(
   return bulk?.open(entries, keys) ?? openBodies(suite, entries, keys);
 }
 
-/** So many are under way at a time: enough to overlap, few enough to be garbage while they are young. */
+/** Concurrent decryptions: enough to overlap, few enough that their garbage is collected young. */
 const openedAtOnce = 128;
 
-/** Each body under the key that stands at its place. */
+/** Decrypts each body with the key at the same index in `keys`. */
 export async function openBodies(
   suite: Suite,
   { space, run, previous, hashes }: HashedEntries,
@@ -191,7 +196,9 @@ export async function openBodies(
 
 const nothing: Promise<undefined> = Promise.resolve(undefined);
 
-/** Where nonce and header of one entry after the other are written, since `open` takes them at once. */
+/**
+ * Reusable buffers for the nonce and header. This is safe because `open` reads them synchronously.
+ */
 interface Scratch {
   readonly nonce: Uint8Array<ArrayBuffer>;
   readonly aad: Uint8Array<ArrayBuffer>;

@@ -1,9 +1,10 @@
 /**
- * A sealed object: bytes of any length as blobs that strangers keep and cannot read. Each object has a
- * random key of its own, which travels with the reference: whoever is given the reference can open the
- * object and no other. Pieces are sealed as in STREAM (Hoang, Reyhanitabar, Rogaway and Vizár, "Online
- * authenticated-encryption and its nonce-reuse misuse-resistance", CRYPTO 2015): the nonce counts them
- * and marks the last, so none can be moved, left out or cut off.
+ * Encrypts data of any length into blobs that untrusted servers can store. Each object has its own
+ * random key, which is part of its reference, so a reference gives access to that object only.
+ *
+ * Chunks are encrypted as in STREAM (Hoang, Reyhanitabar, Rogaway and Vizár, "Online
+ * authenticated-encryption and its nonce-reuse misuse-resistance", CRYPTO 2015). The nonce holds
+ * the chunk's index and marks the last chunk, which prevents reordering, omission and truncation.
  */
 import { Malformed } from "../bytes/malformed.ts";
 import type { Reader } from "../bytes/reader.ts";
@@ -12,13 +13,13 @@ import { blobId, type BlobId, bytesOfId, idBytes } from "../id/id.ts";
 import { blobIdOf, framedBlobBytesMax, pieceIdOf } from "../log/blob.ts";
 import type { SealingKey, Suite } from "./suite.ts";
 
-/** Where an object is and what opens it: as secret as what it holds. */
+/** An object's blob ids and key. It is as secret as the object's content. */
 export interface ObjectRef {
-  /** 32 bytes, for this object alone. */
+  /** 32 bytes, used for this object only. */
   readonly key: Uint8Array;
-  /** Of the plain, in bytes. */
+  /** The plaintext length in bytes. */
   readonly size: number;
-  /** The sealed pieces in order, never none: an empty object has an empty one. */
+  /** The encrypted chunks in order. Even an empty object has one chunk. */
   readonly chunks: readonly BlobId[];
 }
 
@@ -27,16 +28,16 @@ export interface Blob {
   readonly bytes: Uint8Array<ArrayBuffer>;
 }
 
-/** What keeps an object from being read now: these blobs are not here, or not as they were. */
+/** The object cannot be read yet, because these blobs are missing or corrupted. */
 export interface Lacking {
   readonly kind: "lacking";
   readonly ids: readonly BlobId[];
 }
 
 export const objectKeyBytes = 32;
-/** What a piece holds; its seal adds a tag (`framedBlobBytesMax`). */
+/** Plaintext bytes per chunk. Encryption adds a tag (`framedBlobBytesMax`). */
 export const pieceBytes = 196_608;
-/** Whoever opens an object holds it whole. */
+/** Limited because `openObject` holds the whole object in memory. */
 export const objectBytesMax = 64 * 1024 * 1024;
 
 const keyLabel = "skein/object/1";
@@ -46,8 +47,8 @@ const nothing = new Uint8Array();
 export const piecesOf = (size: number): number => Math.max(1, Math.ceil(size / pieceBytes));
 
 /**
- * Seals pieces one by one, for what nobody holds whole.
- * @param key32 32 fresh random bytes: under one key nothing else may ever be sealed.
+ * Returns a function that encrypts one chunk at a time, for streaming.
+ * @param key32 32 fresh random bytes. The key must never encrypt anything else.
  */
 export async function pieceSealer(
   suite: Suite,
@@ -63,7 +64,10 @@ export async function pieceSealer(
   };
 }
 
-/** Opens pieces one by one; undefined for what is not that piece of the object. */
+/**
+ * Returns a function that decrypts one chunk, or returns undefined if it is not that chunk of the
+ * object.
+ */
 export async function pieceOpener(
   suite: Suite,
   { key: key32, size }: ObjectRef,
@@ -89,9 +93,9 @@ export async function sealObject(
 }
 
 /**
- * What the object holds; the caller's. `void`: no honest party has sealed this, and no other blobs can
- * help. Holds one sealed piece at a time beside the plain.
- * @param blobs a piece from wherever it is kept, believed only if it has this id's hash.
+ * Decrypts an object into a new buffer, one chunk at a time. `void` means that the object is
+ * invalid and no other blobs would help.
+ * @param blobs loads an encrypted chunk. The result is verified against the id's hash.
  */
 export async function openObject(
   suite: Suite,
@@ -110,7 +114,7 @@ export async function openObject(
       ids.push(id);
       continue;
     }
-    // All that is asked from here on is which others are lacking.
+    // Once a blob is missing, only collect the ids of other missing ones.
     if (ids.length > 0) continue;
     const piece = await open(index, sealed);
     if (piece === undefined) return "void";
@@ -154,7 +158,7 @@ export const writeObjectRef = (writer: Writer, { key, size, chunks }: ObjectRef)
     .varint(size)
     .list(chunks, (to, id) => to.raw(bytesOfId(id)));
 
-/** Throws `Malformed`, like every read inside a decoder. Keeps nothing of the reader's buffer. */
+/** Throws `Malformed` for invalid input. The result does not alias the reader's buffer. */
 export function readObjectRef(reader: Reader, bytesMax = objectBytesMax): ObjectRef {
   const key = reader.raw(objectKeyBytes).slice();
   const size = reader.varint();

@@ -1,6 +1,6 @@
 /**
- * A register's value to its sealed, signed bytes and back (docs/protocol.md section 5). Newer
- * versions are sealed under the same key as older ones, so each takes a random nonce.
+ * Encrypts, signs and decrypts register values (docs/protocol.md section 5). All versions of a
+ * register use the same key, so each needs a random nonce.
  */
 import { isMalformed } from "../bytes/malformed.ts";
 import type { RegisterName } from "../id/id.ts";
@@ -18,20 +18,20 @@ import type { StoredRegister } from "../log/store.ts";
 import type { Keyring } from "./keyring.ts";
 import { type EntrySealer, tagBytes } from "./seal.ts";
 
-/** A sealed body of 65,536 bytes less its tag. */
+/** The 65,536-byte limit of an encrypted body, minus the tag. */
 export const registerPlainBytesMax = 65_520;
 
 export interface RegisterDraft {
   readonly name: RegisterName;
-  /** Above every number this replica has used for the register. */
+  /** The version. It must exceed every number that this replica has used for the register. */
   readonly number: number;
   /** 12 fresh random bytes. */
   readonly nonce: Uint8Array;
-  /** Says its own length: zeros follow it. */
+  /** The plaintext. It must encode its own length, because it is padded with zeros. */
   readonly plain: Uint8Array;
 }
 
-/** Seals under the current epoch. */
+/** Encrypts and signs a value under the current epoch. */
 export async function sealRegister(
   sealer: EntrySealer,
   { name, number, nonce, plain }: RegisterDraft,
@@ -53,8 +53,9 @@ export async function sealRegister(
 }
 
 /**
- * The plain of a verified register, with its padding. `unknown epoch`: to be tried again when a key
- * arrives. `void`: its tag is wrong, or it is of another space.
+ * Decrypts a verified register. The result includes the padding. Returns `unknown epoch` if the key
+ * is missing (retry when one arrives), and `void` if the tag is wrong or the register belongs to
+ * another space.
  */
 export async function openRegister(
   keyring: Keyring,

@@ -1,7 +1,7 @@
 /**
- * Sealing to somebody's X25519 key, so that nobody else can open it and its author needs no key of
- * their own (docs/protocol.md section 9; the construction of libsodium's sealed boxes, with HKDF and
- * AES-GCM). The key is derived from a pair that is used once, so the nonce can be zero.
+ * Anonymous public-key encryption to an X25519 key (docs/protocol.md section 9). It is the
+ * construction of libsodium's sealed boxes, with HKDF and AES-GCM. The key is derived from a
+ * single-use pair, so the nonce can be zero.
  */
 import { concatBytes } from "../bytes/bytes.ts";
 import type { AgreementPair, Suite } from "./suite.ts";
@@ -11,12 +11,12 @@ const sealedLabel = "skein/sealed/1";
 const zeroNonce = new Uint8Array(12);
 
 export interface SealedToKey {
-  /** Public key of the pair that was made for this, 32 bytes. */
+  /** The public key of the single-use pair, 32 bytes. */
   readonly ephemeral: Uint8Array<ArrayBuffer>;
   readonly sealed: Uint8Array<ArrayBuffer>;
 }
 
-/** Undefined for a recipient's key that agrees with nobody (small order). */
+/** Returns undefined if the recipient's key is invalid (small order). */
 export async function sealToKey(
   suite: Suite,
   recipient: Uint8Array,
@@ -34,7 +34,7 @@ export async function sealToKey(
   };
 }
 
-/** Undefined when it was sealed to another key, or is not what was sealed. */
+/** Returns undefined if the data was encrypted to another key, or was modified. */
 export async function openWithKey(
   suite: Suite,
   recipient: AgreementPair,

@@ -1,8 +1,8 @@
 /**
- * SHA-256 (FIPS 180-4) for many short inputs, synchronously: every entry is hashed twice, and what
- * hashing costs decides how long a device takes to catch up. @noble's, which is written for all
- * hashes alike, takes two and a half times as long in Chromium, and compiled to WebAssembly it gains
- * less than that, because each call crosses over. The test beside holds this one to @noble's bytes.
+ * Synchronous SHA-256 (FIPS 180-4), tuned for many short inputs. Every entry is hashed twice, so
+ * hashing dominates catch-up time. The generic @noble version takes 2.5 times as long in Chromium,
+ * and WebAssembly gains less because of its call overhead. A test compares the output with
+ * @noble's.
  */
 
 /** The first 32 bits of the fractions of the cube roots of the first 64 primes. */
@@ -21,11 +21,14 @@ const constants = Int32Array.of(
 const blockBytes = 64;
 const state = new Int32Array(8);
 const schedule = new Int32Array(64);
-/** The last block or two: what is left of the input, its padding and length. */
+/** The last one or two blocks: the rest of the input, the padding and the length. */
 const ending = new Uint8Array(2 * blockBytes);
 const endingView = new DataView(ending.buffer);
 
-/** 32 bytes, the caller's own. @param length of `input` that counts: a view of it costs as much as a block. */
+/**
+ * Returns a new 32-byte digest. @param length how much of `input` to hash. This avoids a subarray,
+ * which costs as much as a block.
+ */
 export function sha256(input: Uint8Array, length = input.length): Uint8Array<ArrayBuffer> {
   state[0] = 0x6a09e667;
   state[1] = 0xbb67ae85;
@@ -54,7 +57,7 @@ export function sha256(input: Uint8Array, length = input.length): Uint8Array<Arr
     digest[to++] = value >>> 8;
     digest[to++] = value;
   }
-  // Nothing of the input is left behind, which may have been a key.
+  // Clear the buffers, because the input may have been a key.
   ending.fill(0);
   schedule.fill(0);
   return digest;
@@ -109,6 +112,6 @@ function compress(input: Uint8Array, from: number): void {
   state[7] = wordAt(state, 7) + h;
 }
 
-// The bounds are known; the defaults are for the compiler alone.
+// Indexes are always in bounds. The defaults only satisfy the compiler.
 const byteAt = (bytes: Uint8Array, index: number): number => bytes[index] ?? 0;
 const wordAt = (words: Int32Array, index: number): number => words[index] ?? 0;

@@ -1,8 +1,8 @@
 /**
- * Everything that needs a secret, behind one port: AES-256-GCM, HKDF, Ed25519, X25519. The
- * browser's adapter is WebCrypto (native, off the main thread), with @noble where a browser lacks
- * a curve; the simulator passes a toy (suite 0). Keys are opaque handles, so that a browser can
- * keep them non-extractable.
+ * The interface for all cryptography that needs a secret: AES-256-GCM, HKDF, Ed25519 and X25519.
+ * Browsers implement it with WebCrypto, and with @noble for any missing curve. The simulator uses
+ * an insecure fake (suite 0). Keys are opaque handles, so that a browser can keep them
+ * non-extractable.
  */
 import type { BulkChecking, PlacedRun, SuiteId, VerifyingSuite } from "../log/suite.ts";
 
@@ -31,18 +31,18 @@ export interface AgreementPair {
 export interface Suite extends VerifyingSuite {
   readonly id: SuiteId;
 
-  /** A fresh pair whose secret the platform keeps to itself where it can. */
+  /** Generates a pair whose secret is non-extractable where the platform allows. */
   newSigningPair(): Promise<SigningPair>;
   newAgreementPair(): Promise<AgreementPair>;
-  /** A pair from a 32-byte seed: access keys and invite keys, which are handed on. */
+  /** Derives a pair from a 32-byte seed. Used for access keys and invite keys, which are shared. */
   signingPairFromSeed(seed: Uint8Array): Promise<SigningPair>;
-  /** A pair whose secret is these 32 bytes: a member's, which all their devices have. */
+  /** Builds a pair from a 32-byte secret. Used for a member's key, which all their devices hold. */
   agreementPairFromSeed(seed: Uint8Array): Promise<AgreementPair>;
 
   /** `S(key, label, x)`, 64 bytes. */
   sign(key: SigningKey, label: string, message: Uint8Array): Promise<Uint8Array<ArrayBuffer>>;
 
-  /** `KDF(secret, label, x)` as a key for seal and open. */
+  /** `KDF(secret, label, x)` as a key for `seal` and `open`. */
   deriveKey(secret: Uint8Array, label: string, context: Uint8Array): Promise<SealingKey>;
   /** `KDF(secret, label, x)` as 32 bytes, for names and nested secrets. */
   deriveBytes(
@@ -53,7 +53,7 @@ export interface Suite extends VerifyingSuite {
   /** X25519; undefined for a small-order key or an all-zero result. */
   agree(key: AgreementKey, publicKey: Uint8Array): Promise<Uint8Array<ArrayBuffer> | undefined>;
 
-  /** Ciphertext with its 16-byte tag. `nonce` is 12 bytes and never repeats under a key. */
+  /** Encrypts, and appends a 16-byte tag. `nonce` is 12 bytes and must never repeat under a key. */
   seal(
     key: SealingKey,
     nonce: Uint8Array,
@@ -61,8 +61,8 @@ export interface Suite extends VerifyingSuite {
     aad: Uint8Array,
   ): Promise<Uint8Array<ArrayBuffer>>;
   /**
-   * The plain, or undefined when the tag does not fit. `nonce` and `aad` are taken before it returns:
-   * the caller may write the next ones into their place.
+   * Decrypts, or returns undefined if authentication fails. `nonce` and `aad` are read
+   * synchronously, so the caller may reuse their buffers immediately.
    */
   open(
     key: SealingKey,
@@ -73,18 +73,21 @@ export interface Suite extends VerifyingSuite {
   readonly bulk?: Bulk;
 }
 
-/** Consecutive entries whose chain was checked. */
+/** Consecutive entries whose hash chain has been verified. */
 export interface HashedEntries extends Omit<PlacedRun, "run"> {
   readonly run: Omit<PlacedRun["run"], "signature">;
-  /** Of each entry, in order. */
+  /** The hash of each entry, in order. */
   readonly hashes: readonly Uint8Array[];
 }
 
-/** What was in a body; undefined where there is no body or no key, or the tag does not fit. */
+/** A decrypted body. Undefined if the body or key is missing, or authentication failed. */
 export type OpenedBody = Uint8Array | undefined;
 
 export interface Bulk extends BulkChecking {
-  /** The bodies, each under the key that stands at its place. Undefined as with `check`. */
+  /**
+   * Decrypts each body with the key at the same index. Returns undefined in the same cases as
+   * `check`.
+   */
   open(
     entries: HashedEntries,
     keys: readonly (SealingKey | undefined)[],

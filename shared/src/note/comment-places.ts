@@ -1,13 +1,13 @@
 /**
- * Where comments on a note stand (docs/protocol.md section 4.4). What they say is a channel of its own
- * (comments-channel.ts); the words they are about are named in the note's document, in the root map `comments`, so
- * that a place moves with its text.
+ * The anchors of a note's comments (docs/protocol.md section 4.4). Comment messages live in a
+ * separate channel (comments-channel.ts). The ranges that they refer to are stored in the note's
+ * root map `comments`, so that they move with the text.
  */
 import type * as Y from "yjs";
 
-/** From one letter to another, and what stood there. */
+/** The commented range, and the text that it held when it was anchored. */
 export interface CommentPlace {
-  /** Yjs relative positions, encoded: input of others, to be decoded with care. */
+  /** Encoded Yjs relative positions. They are untrusted input. */
   readonly from: Uint8Array;
   readonly to: Uint8Array;
   readonly quote: string;
@@ -21,14 +21,14 @@ export interface CommentMark {
   readonly isResolved: boolean;
 }
 
-/** The form of a place; another one is a later version's, and counts as none. */
+/** The format version of an anchor. Anchors of any other version are ignored. */
 const placeForm = 1;
 const quoteUnitsMax = 500;
 
 const marksOf = (doc: Y.Doc): Y.Map<unknown> => doc.getMap("comments");
 const resolvedKey = (comment: string): string => `resolved ${comment}`;
 
-/** Of all comments that have one, by the name of the message that began the thread. */
+/** The stored state of each comment thread, keyed by the name of its first message. */
 export function commentMarks(doc: Y.Doc): ReadonlyMap<string, CommentMark> {
   const marks = new Map<string, CommentMark>();
   for (const [key, value] of marksOf(doc)) {
@@ -53,14 +53,17 @@ export function resolveComment(doc: Y.Doc, comment: string, isResolved: boolean)
   else marksOf(doc).delete(resolvedKey(comment));
 }
 
-/** Nobody reads it any more. */
+/** Deletes a comment's anchor and resolved state. */
 export function forgetComment(doc: Y.Doc, comment: string): void {
   for (const key of [comment, resolvedKey(comment)]) {
     if (marksOf(doc).has(key)) marksOf(doc).delete(key);
   }
 }
 
-/** Told of every change to them. Returns its own end. */
+/**
+ * Calls `onChange` whenever an anchor or resolved state changes. Returns a function that
+ * unsubscribes.
+ */
 export function watchComments(doc: Y.Doc, onChange: () => void): () => void {
   const marks = marksOf(doc);
   marks.observe(onChange);

@@ -1,4 +1,7 @@
-/** In which channel people comment on a note: under an id that nobody needs to be told. */
+/**
+ * Derives the id of a note's comment channel from the note's id, so that it never has to be
+ * announced.
+ */
 import { bytesOfId, type DocumentId, documentId, idBytes } from "../id/id.ts";
 import type { VerifyingSuite } from "../log/suite.ts";
 

@@ -33,7 +33,7 @@ function named<const Name extends string>(
   ...names: readonly Name[]
 ): (type: unknown) => type is Named<Name> {
   const all = new Set<unknown>(names);
-  // The name first: it is faster, and rules out most.
+  // Check the name first, because it is faster and rules out most values.
   return (type): type is Named<Name> =>
     all.has((type as Y.XmlElement | undefined)?.nodeName) && isElement(type);
 }
@@ -41,7 +41,9 @@ function named<const Name extends string>(
 export const isLine = named(lineElement);
 export const isSlot = named(slotName);
 export const isTextBlock = named("paragraph", "heading", "codeBlock", "detailsSummary");
-/** Nobody can type in these, so they are deleted like anything else in Yjs. */
+/**
+ * Elements that hold no editable text. They are deleted normally instead of being marked `gone`.
+ */
 export const isLeaf = named("hardBreak", "horizontalRule", "noteLink", "file", lineElement);
 export const isTask = named("taskItem");
 export const isTable = named("table");

@@ -1,18 +1,20 @@
 /**
- * Words outlive the blocks they stand in. In Yjs nothing can be moved, and whoever deletes an element takes along what
- * somebody else is writing in it, unheard. So in a note no element that can hold words is ever deleted (docs/protocol.md
- * section 4.4):
+ * Preserves concurrently typed text when blocks are deleted, joined or converted. Yjs cannot move
+ * content, and deleting an element also deletes what others are typing in it. A note therefore
+ * never deletes an element that can hold text (docs/protocol.md section 4.4):
  *
- * 1. What is taken away loses its letters and stays behind as an empty shell, marked `gone`. Nobody sees it unless
- *    words are in it that came later.
- * 2. Who makes another block of a line (a heading, an item of a list, the end of the line before) copies no letters:
- *    an element `line` in the new block names the block whose line now stands there. The letters stay where they are,
- *    and with them what others write in between.
- * 3. Where a line stands follows from the document alone. Of several blocks that claim one line at once one has it, and
- *    the others are not seen.
- * 4. Other blocks move as a whole (moves.ts), and a cell belongs to a row and a column (table-grid.ts).
+ * 1. A deleted element loses its characters and remains as an empty "shell", marked `gone`. It is
+ *    hidden unless concurrent text arrives in it.
+ * 2. Converting a line to another block (a heading, a list item, the end of the previous line)
+ *    copies no characters. A `line` element in the new block refers to the old block, whose text is
+ *    shown there. The characters stay in place, and so do concurrent insertions between them.
+ * 3. A line's position depends only on the document. If several blocks claim one line concurrently,
+ *    one wins and the others are hidden.
+ * 4. Other blocks move as a whole (moves.ts), and a cell belongs to a row and a column
+ *    (table-grid.ts).
  *
- * Yjs' own methods for children answer and change what is seen, for all who read or write a note.
+ * The Yjs methods for children are patched, so all readers and writers of a note work on the
+ * visible tree.
  */
 import * as Y from "yjs";
 import { omissionOrigin } from "../crdt/engine/omission.ts";
@@ -61,13 +63,15 @@ import { MissingCell, type TableLayout } from "./table-layout.ts";
 import { Tables } from "./tables.ts";
 
 export { goneAttribute, lineElement };
-/** Of transactions that put right what two did to a line at once: nobody writes in them. */
+/**
+ * The origin of transactions that repair concurrent edits to a line. They contain no user input.
+ */
 export const mendingOrigin = Symbol("mending");
 
-/** Far beyond what people nest and join, below what recursion bears. */
+/** Far deeper than real documents nest, and shallow enough for the call stack. */
 const depthMax = 1_500;
 
-/** What is seen of one note, and where. */
+/** Computes one note's visible tree from its stored tree. */
 class Lines implements TreeView {
   readonly moves = new Moves();
   readonly tables = new Tables((type) => this.#hasWords(type));
@@ -75,14 +79,14 @@ class Lines implements TreeView {
   readonly structural = new WeakSet<Y.Transaction>();
   #arrangement: object | undefined;
   readonly #elements = new Set<Y.XmlElement>();
-  /** By block the `line` that shows its line elsewhere; undefined until somebody asks. */
+  /** Maps each relocated block to the `line` element that shows its text. Computed lazily. */
   #elsewhere: ReadonlyMap<unknown, Y.XmlElement> | undefined;
-  /** A `line` names a block that is not there. */
+  /** Whether some `line` refers to a missing block. */
   #isIncomplete = false;
   #seen: WeakMap<Y.XmlFragment, Child[]> | undefined;
   #depth = 0;
 
-  /** `item` has come or gone. */
+  /** Invalidates caches after `item` was added or deleted. */
   changed(item: Y.Item, transaction?: Y.Transaction): void {
     const { parent, parentSub } = item;
     if (parent === null) return;
@@ -90,7 +94,7 @@ class Lines implements TreeView {
       this.#arrangement = undefined;
     }
     if (parentSub !== null && !isStructural(parentSub)) return;
-    // A letter more or less changes nothing but that there are any.
+    // A text edit affects the structure only if the text was or becomes empty.
     const isLetter = parentSub === null && parent instanceof Y.XmlText;
     if (isLetter && parent.length > (item.deleted ? 0 : item.length)) return;
     this.#seen = undefined;
@@ -117,7 +121,9 @@ class Lines implements TreeView {
     return this.#elsewhere?.has(childrenOf(task)[0]) ?? true;
   }
 
-  /** Another map whenever lines may stand elsewhere than before. */
+  /**
+   * Maps relocated blocks to their `line` elements. It is a new map whenever lines may have moved.
+   */
   get elsewhere(): ReadonlyMap<unknown, Y.XmlElement> {
     if (this.#elsewhere !== undefined) return this.#elsewhere;
     const elsewhere = new Map<unknown, Y.XmlElement>();
@@ -126,7 +132,7 @@ class Lines implements TreeView {
       const block = blockOf(line);
       this.#isIncomplete ||= block === undefined;
       if (block === undefined || elsewhere.has(block)) continue;
-      // Of two lines that were joined to each other at once neither would be seen.
+      // Skip cycles: two lines concurrently joined to each other would both be hidden.
       let holder: unknown = line._item?.parent;
       while (holder !== block && elsewhere.has(holder)) {
         holder = elsewhere.get(holder)?._item?.parent;
@@ -137,13 +143,16 @@ class Lines implements TreeView {
     return elsewhere;
   }
 
-  /** The block whose line stands where `line` does; undefined if it stands elsewhere. */
+  /** The block whose text `line` shows. Undefined if another `line` won the claim. */
   blockAt(line: Y.XmlElement): Y.XmlElement | undefined {
     const block = blockOf(line);
     return this.elsewhere.get(block) === line ? block : undefined;
   }
 
-  /** The block whose line is all that `block` has, unless others claim it as well. */
+  /**
+   * If the only child of `block` is a `line`, the block that it refers to, unless others claim that
+   * too.
+   */
   onlyBlockOf(block: Y.XmlElement): Y.XmlElement | undefined {
     const [only] = childrenOf(block);
     const named = isLine(only) ? this.blockAt(only) : undefined;
@@ -151,7 +160,7 @@ class Lines implements TreeView {
     return claims.length === 1 ? named : undefined;
   }
 
-  /** What holds this: of the block of a line that stands elsewhere the block that it stands in. */
+  /** The element one level up. For a relocated block, that is the block that shows its text. */
   above(type: unknown): unknown {
     return this.shownAs(storedParent(this.elsewhere.get(type) ?? this.moves.placeOf(type)) ?? null);
   }
@@ -162,7 +171,7 @@ class Lines implements TreeView {
     return parent;
   }
 
-  /** The cell that shows what is in this one, or else what was given. */
+  /** For a cell, the cell that displays its content. Any other value is returned unchanged. */
   shownAs(type: unknown): unknown {
     return (isCell(type) && leadingCell(this.tables.cellsWith(type))) || type;
   }
@@ -205,7 +214,7 @@ class Lines implements TreeView {
     this.#seen ??= new WeakMap();
     const known = this.#seen.get(type);
     if (known !== undefined) return known;
-    // No editor holds so much, and it must not throw.
+    // No editor nests this deep, and reading must not throw.
     if (this.#depth > depthMax) return [];
     this.#depth++;
     const seen: Child[] = [];
@@ -232,20 +241,20 @@ class Lines implements TreeView {
       return children.length === 0 || this.#depth > depthMax || this.children(type).length > 0;
     }
     if (!children.some(isLine)) return true;
-    // Nothing is left where a line went elsewhere, or back to where it was.
+    // Hide a block whose lines have all been claimed elsewhere or deleted.
     return children.some((child) => {
       const part = isLine(child) ? this.blockAt(child) : child;
       return part !== undefined && !this.isShell(part);
     });
   }
 
-  /** Taken away, and nobody wrote in it who had not heard of that. */
+  /** Whether `type` is marked as deleted and holds no concurrently written text. */
   isShell(type: Child): boolean {
     return markOf(type) !== undefined && !this.#hasWords(type);
   }
 
   #hasWords(type: unknown, depth = 0): boolean {
-    // Rather seen than lost.
+    // When unsure, keep the text visible.
     if (depth > depthMax) return true;
     if (type instanceof Y.XmlText) return type.length > 0;
     if (!isElement(type)) return false;
@@ -258,9 +267,12 @@ class Lines implements TreeView {
     return false;
   }
 
-  /** Takes away what is there, and leaves what holds it to who has not heard of that. */
+  /**
+   * Soft-deletes `type`: removes its content and marks it, but keeps the element for concurrent
+   * edits.
+   */
   layAside(type: Child, transaction: Y.Transaction): void {
-    // Who undoes takes back their own letters one by one, and none of others'.
+    // Undo deletes the user's own characters individually, and must keep those of others.
     if (!(transaction.origin instanceof Y.UndoManager)) {
       for (const each of this.tables.cellsWith(type) ?? [type]) this.#empty(each, transaction);
     }
@@ -275,7 +287,7 @@ class Lines implements TreeView {
     for (const child of this.moves.childrenOf(type)) {
       const block = isLine(child) ? this.blockAt(child) : undefined;
       if (block !== undefined) this.layAside(block, transaction);
-      // A row that is there again has all of them.
+      // Cells are only emptied, so that a restored row has all of them.
       else if (isCell(child)) this.#empty(child, transaction);
       else if (!isLine(child) && !this.elsewhere.has(child) && !this.isShell(child)) {
         child._item?.delete(transaction);
@@ -287,7 +299,7 @@ class Lines implements TreeView {
 const isStructural = (name: string): boolean =>
   name === goneAttribute || name === ofAttribute || isSpan(name) || isIdentityAttribute(name);
 
-/** What gives others' text its place, and so must survive an undo. */
+/** Whether `item` positions other people's text, and so must survive an undo. */
 function isPermanent(item: Y.Item): boolean {
   const { parent, parentSub: name } = item;
   const type = typeIn(item);
@@ -309,7 +321,7 @@ function tickOf(task: Y.XmlElement): unknown {
 
 function blockOf(line: Y.XmlElement): Y.XmlElement | undefined {
   const holder = storedParent(line);
-  // A block within a line could be what it stands in.
+  // Ignore blocks nested inside a line, which could form a cycle.
   if (!isTextBlock(holder) || isInTextBlock(holder)) return undefined;
   const type = typeWithId(line, attributeOf(line, ofAttribute));
   return isTextBlock(type) ? type : undefined;
@@ -319,7 +331,7 @@ const linesByNote = new WeakMap<Y.Doc, Lines>();
 const linesOf = ({ doc }: { readonly doc: Y.Doc | null }): Lines | undefined =>
   doc === null ? undefined : linesByNote.get(doc);
 
-/** Another value whenever lines or blocks may have moved: what was read before is then stale. */
+/** A token that changes whenever lines or blocks may have moved. Use it to invalidate caches. */
 export const arrangementOf = (type: Y.XmlFragment): unknown => linesOf(type)?.arrangement;
 
 /** Undefined outside a note, and for a table that is malformed or has too many gaps. */
@@ -351,17 +363,20 @@ export function affectedBy(transaction: Y.Transaction): ReadonlySet<object> {
   return affected;
 }
 
-/** What shows the children of `type`: of several cells at one position, the leading one. @public */
+/**
+ * The element that shows the children of `type`: of several cells at one position, the leading one.
+ * @public
+ */
 export const holderShown = (type: unknown): unknown =>
   linesOf(type as Child)?.shownAs(type) ?? type;
 
-/** Whether to delete it would change nothing that anybody sees. */
+/** Whether `item` is already a hidden shell, so that deleting it would change nothing visible. */
 export function isTakenAway(item: Y.Item): boolean {
   const type = typeIn(item) as Child | undefined;
   return type !== undefined && linesOf(type)?.isShell(type) === true;
 }
 
-/** Shows the line of `from` at the end of `into`, wherever it stood. Both are in the note. */
+/** Shows the text of `from` at the end of `into`. Both must be in the note. */
 export function takeOverLine(into: Y.XmlElement, from: Y.XmlElement): void {
   into.doc?.transact((transaction) => {
     const before = standInsOf(from) < standInsMax ? undefined : linesOf(from)?.onlyBlockOf(from);
@@ -375,7 +390,10 @@ export function takeOverLine(into: Y.XmlElement, from: Y.XmlElement): void {
   });
 }
 
-/** Whoever moves a line puts one more block between it and its letters: from so many on in place of the last. */
+/**
+ * Each move adds a level of indirection to a line. From this many on, a move replaces the last
+ * level.
+ */
 const standInsMax = 20;
 
 function standInsOf(block: Y.XmlElement): number {
@@ -388,20 +406,23 @@ function standInsOf(block: Y.XmlElement): number {
   return count;
 }
 
-/** Whoever writes on in a block that was taken away has it there again, and first: it may be empty in between. */
+/**
+ * Clears the deletion marks of a block and its children. Call it before editing, which may empty
+ * the block temporarily.
+ */
 export function bringBack(block: Y.XmlElement): void {
   for (const type of [block, ...(block.toArray() as Child[])]) {
     if (markOf(type) !== undefined) unmark(type);
   }
 }
 
-/** Has `doc` keep its words. */
+/** Installs the behaviour described at the top of this file on `doc`. */
 export function keepWords(doc: Y.Doc): void {
   if (linesByNote.has(doc)) return;
   const lines = new Lines();
   linesByNote.set(doc, lines);
   patchDocument(doc, lines);
-  // A view for readers is filled before it is a note.
+  // A reading view already has content at this point.
   for (const item of [...doc.store.clients.values()].flat()) {
     if (item instanceof Y.Item && !item.deleted) lines.changed(item);
   }
@@ -415,7 +436,10 @@ export function keepWords(doc: Y.Doc): void {
   });
 }
 
-/** Where somebody writes on in what was taken away, it is there again, also once it is empty. */
+/**
+ * The soft-deleted elements that this transaction wrote in. The caller restores them, so they stay
+ * visible when emptied.
+ */
 function usedShells({ changed, beforeState }: Y.Transaction, lines: Lines): ReadonlySet<Child> {
   const used = new Set<Child>();
   for (const [changedType, keys] of changed) {
@@ -423,7 +447,7 @@ function usedShells({ changed, beforeState }: Y.Transaction, lines: Lines): Read
     let type = lines.shownAs(changedType);
     while (type instanceof Y.XmlElement || type instanceof Y.XmlText) {
       const mark = markOf(type as Child);
-      // It has just been taken away.
+      // This transaction deleted it.
       if (mark && mark.id.clock >= (beforeState.get(mark.id.client) ?? 0)) break;
       if (mark && !isCell(type)) used.add(type as Child);
       type = lines.above(type);
@@ -433,8 +457,9 @@ function usedShells({ changed, beforeState }: Y.Transaction, lines: Lines): Read
 }
 
 /**
- * Yjs puts letters behind those that were taken away before them, as if somebody had written there unheard. Who had not
- * heard of it can only be told by that (client/src/features/notes/aids/left-words.ts).
+ * Inserts typed text directly after the last visible character. Yjs would put it after adjacent
+ * deleted characters, where it looks like a concurrent edit inside the deleted range. That position
+ * is the only way to detect such edits (client/src/features/notes/aids/left-words.ts).
  */
 function putBehindSeen(item: Y.Item, { local, origin }: Y.Transaction): void {
   const { parent, content, left } = item;

@@ -27,7 +27,7 @@ import {
 interface Resolved {
   readonly slots: Map<unknown, Y.XmlElement>;
   readonly blocks: Map<unknown, Y.XmlElement>;
-  /** Blocks whose move does not count. */
+  /** Blocks whose move is ignored, because it conflicts or forms a cycle. */
   readonly ignored: Y.XmlElement[];
 }
 

@@ -1,9 +1,11 @@
 /**
- * A version of a note that somebody has given a name: docs/protocol.md section 4.2, kind `0x41`. It carries what
- * the note said, since devices forget that and apply concurrent changes in orders of their own. So it is the same
- * for everybody, and there for as long as the space's history. In pieces, each an operation, as a note may be
- * longer than an entry. It can be given another name, or none any more (kind `0x42`): the last word counts, and
- * nothing is lost by it.
+ * Named versions of a note (docs/protocol.md section 4.2, kind `0x41`). A version includes the
+ * note's content, because devices prune old states and apply concurrent changes in different
+ * orders. It is therefore the same for everyone, and lasts as long as the space's history.
+ *
+ * A note can be larger than an entry, so a version is split into a "series" of chunks, one per
+ * operation. Kind `0x42` renames a version or clears its name. The last writer wins, and the
+ * content is kept.
  */
 import { namedVersionKind, versionNameKind } from "./note-kinds.ts";
 import { concatBytes, toHex } from "../bytes/bytes.ts";
@@ -13,20 +15,20 @@ import { Writer } from "../bytes/writer.ts";
 import { compareStamps, type RawOperation, type Stamp } from "../crdt/crdt.ts";
 
 export const versionNameBytesMax = 200;
-/** Each in an entry of its own. */
+/** Each chunk goes in its own entry. */
 const pieceBytesMax = 49_152;
 const piecesMax = 256;
 const seriesBytes = 8;
 
 export interface NamedVersion {
   readonly name: string;
-  /** When the note said this, by the clock of whoever named it. */
+  /** When the note had this content, by the clock of the device that named it. */
   readonly atMs: number;
   /** A JSON list of ProseMirror nodes. */
   readonly content: string;
 }
 
-/** Undefined for a note that is too long. @param series 8 random bytes. */
+/** Returns undefined if the note is too long. @param series 8 random bytes. */
 export function encodeNamedVersion(
   { name, atMs, content }: NamedVersion,
   series: Uint8Array,
@@ -44,7 +46,7 @@ export function encodeNamedVersion(
   });
 }
 
-/** @param name empty where it is to have none. @param series 8 bytes, those of its pieces. */
+/** @param name empty to clear the name. @param series the version's 8-byte id. */
 export const encodeVersionName = (series: Uint8Array, name: string): RawOperation => ({
   kind: versionNameKind,
   payload: new Writer(name.length + 16).fixed(series, seriesBytes).text(name).finish(),
@@ -52,9 +54,9 @@ export const encodeVersionName = (series: Uint8Array, name: string): RawOperatio
 
 export interface FoundVersion<Operation> extends NamedVersion {
   readonly series: Uint8Array;
-  /** Its first piece. */
+  /** The operation with its first chunk. */
   readonly operation: Operation;
-  /** What gave it the name that it has. */
+  /** The operation that set its current name. */
   readonly naming: Operation;
 }
 
@@ -64,7 +66,7 @@ interface Series<Operation> {
   readonly pieces: (Uint8Array | undefined)[];
 }
 
-/** Those of which all has come and that have a name, in the order of `operations`. */
+/** The versions that are complete and have a name, in the order of `operations`. */
 export function namedVersionsIn<Operation extends RawOperation & Stamp>(
   operations: readonly Operation[],
 ): readonly FoundVersion<Operation>[] {
@@ -79,7 +81,7 @@ export function namedVersionsIn<Operation extends RawOperation & Stamp>(
       return { id, index, count, bytes: reader.rest() };
     });
     if (isMalformed(piece)) continue;
-    // Nobody adds to what somebody else has named.
+    // The key includes the replica, so that nobody can add chunks to another author's version.
     const key = `${operation.id.replica} ${toHex(piece.id)} ${piece.count}`;
     const series = all.get(key) ?? {
       id: piece.id,
@@ -103,7 +105,7 @@ interface Naming<Operation> {
   readonly naming: Operation;
 }
 
-/** The last word on each series, by whomever. */
+/** The latest rename of each series, by any author. */
 function namesIn<Operation extends RawOperation & Stamp>(
   operations: readonly Operation[],
 ): ReadonlyMap<string, Naming<Operation>> {

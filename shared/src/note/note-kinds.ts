@@ -1,6 +1,9 @@
-/** Kinds of operations that a note has beside its text, for whoever only sorts them. */
+/**
+ * The kinds of a note's non-text operations, for code that classifies operations without decoding
+ * them.
+ */
 
-/** A version that somebody has named (named-version.ts). */
+/** A chunk of a named version (named-version.ts). */
 export const namedVersionKind = 0x41;
-/** Another name for one, or none any more. */
+/** Renames a version, or clears its name. */
 export const versionNameKind = 0x42;

@@ -1,6 +1,6 @@
 /**
- * The payload of operation `0x40` *update* (docs/protocol.md section 4.2): under which peer a note
- * was edited, and what changed.
+ * The payload of operation `0x40` *update* (docs/protocol.md section 4.2): a Yjs update and the
+ * peer that wrote it.
  */
 import { decode } from "../bytes/reader.ts";
 import type { Malformed } from "../bytes/malformed.ts";
@@ -18,6 +18,6 @@ export const encodeNoteUpdate = ({ peer, update }: NoteUpdate): Uint8Array<Array
     .raw(update)
     .finish();
 
-/** The update shares the payload's buffer; it is checked when the document takes it. */
+/** The update aliases the payload's buffer. It is validated later, when the document applies it. */
 export const decodeNoteUpdate = (payload: Uint8Array): NoteUpdate | Malformed =>
   decode(payload, (reader) => ({ peer: readPeer(reader), update: reader.rest() }));

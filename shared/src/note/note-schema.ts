@@ -1,23 +1,23 @@
 /**
- * What a note's Yjs document is agreed to hold (docs/protocol.md section 4.4): the root `content`,
- * an XML fragment that the editor binds to, and the root maps `meta`, `comments` and `copies`. A note's title stands in the
- * catalog, so that a list of notes opens no note.
+ * The structure and schema version of a note's Yjs document (docs/protocol.md section 4.4). Its
+ * roots are `content`, an XML fragment that the editor binds to, and the maps `meta`, `comments`
+ * and `copies`. The title is stored in the catalog, so that listing notes opens none of them.
  */
 import * as Y from "yjs";
 import { isIdentityAttribute } from "./elements.ts";
 import { goneAttribute, keepWords, lineElement } from "./lines.ts";
 
-/** The newest form of `content` this version understands. */
+/** The newest schema version that this code understands. */
 export const noteSchemaVersion = 6;
 
-/** The elements that version 2 brought, by the names that Tiptap gives them where it has them. */
+/** The elements added in schema version 2, under their Tiptap names where those exist. */
 const broughtBy2: ReadonlySet<string> = new Set([
   ...["table", "tableRow", "tableHeader", "tableCell"],
   ...["details", "detailsSummary", "detailsContent"],
   ...["callout", "noteLink", "file"],
 ]);
 
-/** Likewise what version 4 brought for words in a line. */
+/** The inline marks added in schema version 4. */
 const marksBroughtBy4: ReadonlySet<string> = new Set(["underline", "highlight", "textStyle"]);
 
 /** Names that schema version 6 added. An attribute is listed as `element.attribute`. */
@@ -33,16 +33,20 @@ const attributesAddedIn6: ReadonlySet<string> = new Set([
 
 const copiesRoot = "copies";
 
-/** Which letters stand for others that a new line was made of (client/src/features/notes/aids/cut-lines.ts). */
+/**
+ * Maps characters copied by a line split to their originals
+ * (client/src/features/notes/aids/cut-lines.ts).
+ */
 export const noteCopies = (doc: Y.Doc): Y.Map<unknown> => doc.getMap(copiesRoot);
 
-/** The form that `item` belongs to. */
+/** The lowest schema version that supports `item`. */
 function formOf(item: Y.Item): number {
   if (item.content instanceof Y.ContentFormat) {
     if (marksAddedIn6.has(item.content.key)) return 6;
     return marksBroughtBy4.has(item.content.key) ? 4 : 1;
   }
-  // Who does not know of these writes letters where they would be taken for others (lines.ts, `putBehindSeen`).
+  // Older versions would insert text where it is mistaken for copied text (lines.ts,
+  // `putBehindSeen`).
   const { parent } = item;
   const isCopies = parent instanceof Y.Map && parent === parent.doc?.getMap(copiesRoot);
   if (isCopies) return 5;
@@ -50,7 +54,7 @@ function formOf(item: Y.Item): number {
     if (isIdentityAttribute(item.parentSub)) return 6;
     if (attributesAddedIn6.has(`${parent.nodeName}.${item.parentSub}`)) return 6;
   }
-  // Lines that outlive their blocks (lines.ts).
+  // Soft-deleted blocks (lines.ts).
   if (item.parentSub === goneAttribute) return 3;
   const type = item.content instanceof Y.ContentType ? item.content.type : undefined;
   if (!(type instanceof Y.XmlElement)) return 1;
@@ -64,9 +68,9 @@ export const noteContent = (doc: Y.Doc): Y.XmlFragment => doc.getXmlFragment("co
 const meta = (doc: Y.Doc): Y.Map<unknown> => doc.getMap("meta");
 
 /**
- * The form `content` was written in. Absent means 1, so that nobody has to write it first; who
- * begins to use a newer form sets it. Above `noteSchemaVersion` a note opens read-only, in a
- * reading view, so that nothing this version does not know is lost.
+ * The note's schema version. It defaults to 1, and the first writer to use a newer feature raises
+ * it. A note above `noteSchemaVersion` opens in a read-only view, so that unknown content is not
+ * lost.
  */
 export function schemaOf(doc: Y.Doc): number {
   const version = meta(doc).get("schema");
@@ -74,8 +78,9 @@ export function schemaOf(doc: Y.Doc): number {
 }
 
 /**
- * Has a note say which form it is in as soon as something is written here that needs a newer one, whoever
- * writes it: an editor, an import, the bridge to a published copy. It goes out with what was written.
+ * Raises the note's schema version whenever a local transaction needs a newer one, whether it comes
+ * from the editor, an import or the bridge to a published copy. The new version is sent with that
+ * change.
  */
 export function keepSchema(doc: Y.Doc): void {
   doc.on("afterTransaction", (transaction) => {
@@ -85,7 +90,7 @@ export function keepSchema(doc: Y.Doc): void {
     const from = transaction.beforeState.get(clientID) ?? 0;
     const structs = store.clients.get(clientID) ?? [];
     let form = said;
-    // From the newest back: a key that somebody presses is one struct.
+    // Scan backwards, since a keystroke adds only one struct.
     for (let at = structs.length - 1; at >= 0 && form < noteSchemaVersion; at--) {
       const struct = structs[at];
       if (struct === undefined || struct.id.clock < from) break;
@@ -95,14 +100,17 @@ export function keepSchema(doc: Y.Doc): void {
   });
 }
 
-/** The roots by their kinds. Yjs gives a root its kind at first use: before anything is applied. */
+/**
+ * Declares the root types. Yjs fixes a root's type on first use, so call this before applying
+ * updates.
+ */
 export function defineNote(doc: Y.Doc): void {
   keepWords(doc);
   noteContent(doc);
   meta(doc);
-  // Where comments stand (comment-places.ts).
+  // Comment anchors (comment-places.ts).
   doc.getMap("comments");
   noteCopies(doc);
-  // The same from before form 5: nobody can go by it.
+  // The equivalent of `copies` before schema version 5. Its content is unreliable.
   doc.getMap("cuts");
 }

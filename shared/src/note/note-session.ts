@@ -1,7 +1,7 @@
 /**
- * One open note in one tab: what is typed becomes operations, a few a second, and waits here until
- * the device has it on disk. Time comes in through the clock and `woke`, results of the disk through
- * `persisted` and `failed`; everything the session wants is an effect.
+ * One open note in one tab. It batches edits into a few operations a second and queues them until
+ * they are on disk. It does no I/O: it emits effects, and the host replies through `woke`,
+ * `persisted` and `failed`.
  *
  *             edited and due                 persisted, queue empty
  *   resting ──────────────────▶ persisting ──────────────────────────▶ resting
@@ -12,11 +12,11 @@
  *
  *   any state ── close, or a document beyond repair ──▶ ended
  *
- * 1. Operations reach the disk in the order in which they were taken; one that failed stays before
- *    all later ones, unchanged.
- * 2. At most one `persist` is open.
- * 3. `snapshot` and `resumable` answer only while nothing is unpersisted: the document in memory is
- *    then what the log says.
+ * 1. Operations reach the disk in queue order. A failed one is retried unchanged, before all later
+ *    ones.
+ * 2. At most one `persist` is in flight.
+ * 3. `snapshot` and `resumable` return a value only when everything is persisted, so that the
+ *    document in memory matches the log.
  */
 import type * as Y from "yjs";
 import type { Applied } from "../crdt/engine/applied.ts";
@@ -25,7 +25,7 @@ import type { Clock } from "../env.ts";
 import { limits } from "../protocol/limits.ts";
 import { defineNote, keepSchema } from "./note-schema.ts";
 
-/** An operation to come: the host adds the distance to the writer session when it appends it. */
+/** An operation that is not yet appended. The host adds the distance to the writer session. */
 export interface NoteOperation<Peer extends WritingPeer> {
   readonly peer: Peer;
   /** Interned Yjs update, at most `noteUpdateBytesMax`. */
@@ -33,42 +33,47 @@ export interface NoteOperation<Peer extends WritingPeer> {
 }
 
 export type NoteEffect<Peer extends WritingPeer> =
-  /** Append these, in order, in one strict commit; answer `persisted` or `failed`. */
+  /** Append these in order in one strict commit, then call `persisted` or `failed`. */
   | { readonly kind: "persist"; readonly operations: readonly NoteOperation<Peer>[] }
-  /** Call `woke` then; replaces an earlier wish. */
+  /** Call `woke` at this time. Replaces any earlier `wake`. */
   | { readonly kind: "wake"; readonly at: number }
-  /** Something no operation can carry was taken out of the note again; tell the person. */
+  /** Content that no operation can encode was removed from the note. Tell the user. */
   | { readonly kind: "omitted"; readonly reasons: readonly string[] }
-  /** An editor's observer threw; the note is whole. */
+  /** An editor's observer threw. The note is intact. */
   | { readonly kind: "observer failed"; readonly error: unknown }
-  /** The document is beyond use: discard this session and open the note anew from its log. */
+  /** The document is corrupted. Discard this session and reopen the note from its log. */
   | { readonly kind: "ended"; readonly reason: string };
 
 export interface NoteSessionOptions<Peer extends WritingPeer> {
   readonly clock: Clock;
   readonly emit: (effect: NoteEffect<Peer>) => void;
   /**
-   * The peer to write under, and the next whenever one turns out to be taken: a fresh one
-   * (`clock` 0), or first one to continue. Left out, the note can only be read.
+   * Returns the peer to write as, and is called again whenever that peer turns out to be in use.
+   * The first may be a resumed peer; later ones are fresh (`clock` 0). Omit it for a read-only
+   * note.
    */
   readonly nextPeer?: () => Peer;
-  /** `YjsDocument.snapshot` of an earlier time, and the updates it does not cover, in order. */
+  /**
+   * An earlier `YjsDocument.snapshot`. `tail` holds the updates that it does not cover, in order.
+   */
   readonly snapshot?: Uint8Array | undefined;
   readonly tail?: readonly AuthoredUpdate[];
 }
 
-/** While somebody types, an entry each 400 ms: three keys at least share a signature. */
+/**
+ * While the user types, one entry is written every 400 ms, so several keystrokes share a signature.
+ */
 export const flushIntervalMs = 400;
-/** After a failed commit; the person may make room meanwhile. */
+/** The delay after a failed commit. The user may free disk space meanwhile. */
 export const retryIntervalMs = 2_000;
 
 /**
- * Room for dependencies, peer and padding in a body. Yjs' form of an update is held to 48 KiB:
- * where each struct names another author, interning makes it up to a fifth longer.
+ * Leaves room in a body for dependencies, peer and padding. The raw Yjs update is limited to 48
+ * KiB, because interning adds up to a fifth when each struct has a different author.
  */
 export const noteUpdateBytesMax = limits.bodyBytesMax - 4_096;
 const takenBytesMax = 49_152;
-/** Operations of one commit, so that a paste of many megabytes is not one transaction. */
+/** Limits one commit, so that a paste of many megabytes is not a single transaction. */
 const commitOperationsMax = 64;
 
 export class NoteSession<Peer extends WritingPeer> {
@@ -77,11 +82,11 @@ export class NoteSession<Peer extends WritingPeer> {
   readonly #document: YjsDocument<Peer>;
   #state: "resting" | "persisting" | "stalled" | "ended" = "resting";
   #queue: NoteOperation<Peer>[] = [];
-  /** How many from the front of the queue are being persisted. */
+  /** The number of operations at the front of the queue that are being persisted. */
   #open = 0;
   #flushedAt = Number.NEGATIVE_INFINITY;
   #waking = false;
-  /** The document is beyond use, or was never read. */
+  /** Whether the document is corrupted or failed to load. */
   #broken = false;
 
   constructor(options: NoteSessionOptions<Peer>) {
@@ -98,39 +103,45 @@ export class NoteSession<Peer extends WritingPeer> {
     }
     this.receive(options.tail ?? []);
     if (!options.nextPeer || this.#state === "ended") return;
-    // Only now is it known which peers are taken.
+    // The peers in use are known only after the tail is applied.
     this.#document.write(options.nextPeer);
     keepSchema(this.#document.doc);
   }
 
-  /** What the editor binds to. Without peers bind to a `readingView`: an edit here is an error. */
+  /**
+   * The document that the editor binds to. Editing it without `nextPeer` is an error, so use
+   * `readingView` then.
+   */
   get doc(): Y.Doc {
     return this.#document.doc;
   }
 
-  /** A document for an editor that only shows the note; destroy it when done. */
+  /** Creates a document for a read-only editor. Destroy it when done. */
   readingView(): Y.Doc {
     const view = this.#document.readingView();
     defineNote(view);
     return view;
   }
 
-  /** The peer that is written under: its client id is also that of cursors. */
+  /** The peer that local edits are written as. Cursors use the same client id. */
   get peer(): Peer | undefined {
     return this.#document.peer;
   }
 
-  /** Whether all that was typed is on this device's disk. */
+  /** Whether all local edits are on this device's disk. */
   get saved(): boolean {
     return this.#queue.length === 0 && !this.#document.hasEdits;
   }
 
-  /** How many updates wait for structs outside their causal past: 0 among honest members. */
+  /**
+   * The number of updates that wait for structs outside their causal past. It is 0 among honest
+   * members.
+   */
   get waiting(): number {
     return this.#document.waiting;
   }
 
-  /** Updates from the log, own ones among them, in an order that respects causality. */
+  /** Applies updates from the log, including local ones. They must be in causal order. */
   receive(updates: readonly AuthoredUpdate[]): readonly Applied[] {
     const outcomes = this.#document.apply(updates);
     if (this.#document.damage !== undefined) this.#end(this.#document.damage);
@@ -138,8 +149,8 @@ export class NoteSession<Peer extends WritingPeer> {
   }
 
   /**
-   * A snapshot by another tab, which may hold more than this one has received. False if it could not
-   * be taken in: then what it covers has not arrived.
+   * Merges another tab's snapshot, which may be ahead of this session. If it returns false, do not
+   * count the snapshot's entries as received.
    */
   merge(snapshot: Uint8Array): boolean {
     const merged = this.#document.load(snapshot);
@@ -147,13 +158,13 @@ export class NoteSession<Peer extends WritingPeer> {
     return merged;
   }
 
-  /** The time of the last `wake` has come. */
+  /** Called when the time of the last `wake` effect is reached. */
   woke(): void {
     this.#waking = false;
     this.flush();
   }
 
-  /** The open `persist` is committed. */
+  /** Called when the pending `persist` has been committed. */
   persisted(): void {
     if (this.#open === 0) throw new Error(`persisted while ${this.#state}`);
     this.#queue.splice(0, this.#open);
@@ -163,7 +174,9 @@ export class NoteSession<Peer extends WritingPeer> {
     else if (this.#document.hasEdits) this.#edited();
   }
 
-  /** Nothing of the open `persist` is committed. It is asked for again, with what came since. */
+  /**
+   * Called when the pending `persist` committed nothing. It is retried together with later edits.
+   */
   failed(): void {
     if (this.#open === 0) throw new Error(`failed while ${this.#state}`);
     this.#open = 0;
@@ -172,22 +185,22 @@ export class NoteSession<Peer extends WritingPeer> {
     this.#wakeAt(this.#clock.now() + retryIntervalMs);
   }
 
-  /** Takes what was typed since the last flush at once: before a page is hidden, say. */
+  /** Persists pending edits immediately, for example before the page is hidden. */
   flush(): void {
     if (this.#state === "resting" || this.#state === "stalled") this.#flush();
   }
 
   /**
-   * The note as bytes for this device's storage, to be kept with the vector of the entries received
-   * so far; undefined while something here is in no log yet.
+   * Serializes the note for local storage. Store it with the version vector of the entries received
+   * so far. Returns undefined while there are unsaved edits.
    */
   snapshot(): Uint8Array<ArrayBuffer> | undefined {
     return this.saved && !this.#broken ? this.#document.snapshot() : undefined;
   }
 
   /**
-   * Where a later session of this replica may continue this peer; undefined if it never may,
-   * because something was written under it that no log holds.
+   * The peer and clock from which a later session of this replica may continue. Undefined if the
+   * peer wrote something that no log holds.
    */
   resumable(): { readonly peer: Peer; readonly clock: number } | undefined {
     const { peer } = this.#document;
@@ -196,8 +209,8 @@ export class NoteSession<Peer extends WritingPeer> {
   }
 
   /**
-   * Takes the last edits and lets go of the document. The last `persist` may still be answered, and
-   * `resumable` be asked after that.
+   * Flushes the last edits and releases the document. The host may still reply to the last
+   * `persist`, and call `resumable` afterwards.
    */
   close(): void {
     if (this.#state === "ended") return;
@@ -211,7 +224,7 @@ export class NoteSession<Peer extends WritingPeer> {
     if (this.#state !== "resting") return;
     const now = this.#clock.now();
     const elapsed = now - this.#flushedAt;
-    // A clock that jumped back must not hold the next flush for years.
+    // Flush if the clock jumped back. Otherwise the next flush could be delayed for years.
     if (elapsed >= flushIntervalMs || elapsed < 0) this.#flush();
     else if (!this.#waking) this.#wakeAt(this.#flushedAt + flushIntervalMs);
   }
@@ -224,7 +237,7 @@ export class NoteSession<Peer extends WritingPeer> {
     if (this.#queue.length > 0) this.#persist();
   }
 
-  /** Moves edits from the document to the queue; false if the document is beyond use. */
+  /** Moves edits from the document to the queue. Returns false if the document is corrupted. */
   #take(): boolean {
     if (this.#document.damage !== undefined) {
       this.#end(this.#document.damage);

@@ -1,4 +1,4 @@
-/** Where the cells of a table are by position alone, as HTML places them. */
+/** Computes the grid positions of a table's cells from their order and spans, as HTML does. */
 
 export interface Area {
   readonly row: number;
@@ -13,7 +13,10 @@ export interface Placed<Cell> {
   readonly areas: readonly (Area & { readonly cell: Cell })[];
 }
 
-/** Positions without a cell of their own. One long row and many short ones would make millions. */
+/**
+ * The limit on positions without their own cell. One long row and many short ones would create
+ * millions.
+ */
 export const gapsMax = 20_000;
 export const spanMax = 100;
 

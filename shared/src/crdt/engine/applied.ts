@@ -1,12 +1,12 @@
-/** What became of an update or change of the log in a document of an engine. */
+/** The outcome of applying a logged update to a Yjs or Automerge document. */
 export type Applied =
-  /** The document is another than before. */
+  /** The document changed. */
   | { readonly kind: "applied" }
-  /** It was in the document before: written here, or covered by the snapshot. */
+  /** The document already had it, from a local edit or the snapshot. */
   | { readonly kind: "known" }
-  /** It names what lies outside its causal past; held until that comes, the same way by everybody. */
+  /** It refers to something outside its causal past. Every replica holds it until that arrives. */
   | { readonly kind: "waiting" }
-  /** Malformed, under a foreign id or out of turn: skipped, the same way by everybody. */
+  /** It is malformed, uses another author's id or is out of sequence. Every replica skips it. */
   | { readonly kind: "void"; readonly reason: string }
-  /** The engine failed in the middle of it: the document must be loaded anew. */
+  /** The engine failed while applying it. The document must be reloaded. */
   | { readonly kind: "damaged"; readonly reason: string };

@@ -1,9 +1,8 @@
 /**
- * The border guard of the Automerge engine (docs/protocol.md section 4.5). Automerge's own reader
- * takes changes from friends: 60 bytes of run lengths become millions of operations, a change that
- * names a key's predecessors wrongly is accepted and then the document can never be loaded again,
- * others end in a panic. What is read here is at most as much as it looks, in the one form that
- * Automerge writes, and does no more than set and delete keys of maps.
+ * Validates untrusted Automerge changes (docs/protocol.md section 4.5). Automerge trusts its input:
+ * 60 bytes of run lengths can expand to millions of operations, wrong predecessors make a document
+ * unloadable, and other changes cause a panic. A change passes only if its size is bounded, its
+ * encoding is canonical, and it only sets and deletes map keys.
  *
  * The format: automerge.org/automerge-binary-format-spec.
  */
@@ -12,7 +11,7 @@ import { equalBytes } from "../../bytes/bytes.ts";
 import { Malformed } from "../../bytes/malformed.ts";
 import { decode, Reader } from "../../bytes/reader.ts";
 
-/** An operation on a key of a map. `pred` are the values it replaces, by the ids of their operations. */
+/** An operation on a map key. `pred` lists the ids of the operations whose values it replaces. */
 export interface MapOperation {
   readonly action: "makeMap" | "set" | "del";
   /** `counter@actor` of the operation that made the map, or `_root`. */
@@ -21,7 +20,7 @@ export interface MapOperation {
   readonly pred: readonly string[];
 }
 
-/** A change that was read to its end; whether it fits a document is for the document to say. */
+/** A well-formed change. The document still has to check it against its own state. */
 export interface ReadChange {
   readonly actor: string;
   /** The author's changes are numbered from 1. */
@@ -33,7 +32,7 @@ export interface ReadChange {
   readonly operations: readonly MapOperation[];
 }
 
-/** Operations of one change: a gesture has a dozen; more than this is several changes. */
+/** The limit per change. A user action takes about a dozen, and larger edits must be split. */
 export const changeOperationsMax = 4_096;
 
 const magic = Uint8Array.of(0x85, 0x6f, 0x4a, 0x83);
@@ -45,13 +44,14 @@ const depsMax = 1_024;
 const actorsMax = changeOperationsMax;
 const columnsMax = 32;
 
-/** What `bytes` say, or why everybody skips them. Never throws on hostile input. */
+/** Parses a change, or returns why every replica skips it. Never throws on hostile input. */
 export function readChange(bytes: Uint8Array): ReadChange | Malformed {
   const bounded = decode(bytes, checkChunk);
   if (bounded instanceof Malformed) return bounded;
   try {
     const change = decodeChange(bytes);
-    // The table of actors, the order of columns, bytes behind them: one form alone is loaded again.
+    // Require the canonical actor table, column order and length, since only that encoding loads
+    // again.
     if (!equalBytes(encodeChange(change), bytes)) return new Malformed("not in Automerge's form");
     return {
       actor: change.actor,
@@ -63,7 +63,7 @@ export function readChange(bytes: Uint8Array): ReadChange | Malformed {
     };
   } catch (error) {
     if (error instanceof Malformed) return error;
-    // Whatever Automerge threw, it is a decoder's answer: nothing has touched a document.
+    // Any error here is a decoding error, since no document was touched.
     return new Malformed(error instanceof Error ? error.message : String(error));
   }
 }
@@ -86,15 +86,16 @@ function readOperation(operation: DecodedOperation): MapOperation {
   if (typeof key !== "string" || "elemId" in operation || "insert" in operation) {
     throw new Malformed("operation on something else than a map");
   }
-  // Automerge reads a map by assignment, which here would change the prototype and hide all else in it.
+  // Automerge builds a map by assignment, so this key would change its prototype and hide the other
+  // keys.
   if (key === "__proto__") throw new Malformed("key __proto__");
   if (!scalarTypes.has(datatype)) throw new Malformed(`value of type ${datatype}`);
-  // A deletion is only kept with what it deleted.
+  // Automerge stores a deletion only on the values that it deleted.
   if (action === "del" && pred.length === 0) throw new Malformed("deletion of nothing");
   return { action, object: obj, key, pred };
 }
 
-/** Reads a chunk's frame, and of each column no more than how many rows it claims. */
+/** Checks a chunk's framing and the row count of each column, without expanding the columns. */
 function checkChunk(reader: Reader): void {
   if (!equalBytes(reader.raw(magic.length), magic)) throw new Malformed("not an Automerge chunk");
   reader.raw(checksumBytes);
@@ -142,7 +143,7 @@ function checkColumn(spec: number, column: Reader): void {
   }
 }
 
-/** Passes one run of a run-length encoded column; returns the rows it stands for. */
+/** Skips one run of a run-length encoded column. Returns its number of rows. */
 function rowsOfRun(type: number, column: Reader): number {
   const length = signed(column);
   if (length === 0) return column.varint(); // nulls
@@ -156,7 +157,7 @@ function rowsOfRun(type: number, column: Reader): number {
   return Math.abs(length);
 }
 
-/** Signed LEB128, as far as a number holds it. */
+/** Reads a signed LEB128 integer, up to the range of a number. */
 function signed(reader: Reader): number {
   let value = 0;
   let scale = 1;

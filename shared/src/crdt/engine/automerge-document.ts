@@ -1,20 +1,19 @@
 /**
- * One Automerge document as an op-based CRDT over the logs: changes of known authors go in, what is
- * edited here comes out as changes. Like its sibling for Yjs it guards what the engine takes on
- * trust; a change that Automerge itself would not have written at that place is void.
+ * Wraps one Automerge document as an operation-based CRDT over the logs. It applies changes from
+ * known authors and turns local edits into changes. Like yjs-document.ts, it validates what the
+ * engine trusts: a change that Automerge itself would not have written at that point is void.
  *
- * 1. Changes of one actor are applied without gap, in the order of its log.
- * 2. A change names the values it replaces as they stood in its causal past: all of them when it
- *    sets a key, some or all when it deletes (of a conflict, who sets the winning value again keeps
- *    it and deletes the others). Automerge does not check that, and cannot load a document again
- *    in which it is not so.
- * 3. Changes wait here, not inside Automerge, until their past is known.
+ * Invariants:
+ * 1. An actor's changes are applied in log order, without gaps.
+ * 2. A change lists the values that it replaces as of its causal past: all of them for a set, some
+ *    or all for a delete. (Setting the winner of a conflict again deletes only the losers.)
+ *    Automerge does not check this, and cannot load a document that violates it.
+ * 3. Changes with missing dependencies wait here, not inside Automerge.
  *
- * It works on Automerge's handle (`getBackend`), not on the JavaScript mirror of the document: that
- * costs most of the time it takes to load, and nobody here wants all of it.
+ * This class uses Automerge's low-level handle (`getBackend`). The JavaScript mirror of the
+ * document would take most of the load time and is not needed.
  *
- * `initializeWasm` of `@automerge/automerge/slim` must have been awaited before: the platform knows
- * where the WebAssembly lies.
+ * The platform code must first await `initializeWasm` of `@automerge/automerge/slim`.
  */
 import { getBackend, init, isImmutableString, type Patch } from "@automerge/automerge/slim";
 import { fromHex, toHex } from "../../bytes/bytes.ts";
@@ -24,34 +23,42 @@ import type { Applied } from "./applied.ts";
 import { changeOperationsMax, type ReadChange, readChange } from "./automerge-change.ts";
 import { keptBytes, readKept } from "./kept-bytes.ts";
 
-/** Automerge's own document: `put`, `putObject`, `delete`, `getAll`, … by object ids. */
+/**
+ * Automerge's low-level API (`put`, `putObject`, `delete`, `getAll`, …), which takes object ids.
+ */
 export type Handle = ReturnType<typeof getBackend>;
 export type { Patch } from "@automerge/automerge/slim";
 
-/** A change as it stands in a log, with the actor derived from its peer. */
+/** A change from a log, with the actor derived from its peer. */
 export interface AuthoredChange {
   /** 32 hexadecimal digits. */
   readonly actor: string;
   readonly change: Uint8Array;
 }
 
-/** Under which actor this document is edited, and how many changes it has made in it. */
+/** The actor for local edits, and how many changes it has made to this document. */
 export interface WritingActor {
   readonly actor: string;
   readonly seq: number;
 }
 
-/** What a new document begins with, the same for everybody. */
+/** The initial state of a new document, which is the same on every replica. */
 export interface Genesis {
-  /** A change by the actor of zeros. */
+  /** A change by the all-zero actor. */
   readonly change: Uint8Array;
-  /** Objects that keep the keys genesis gave them: a change that sets one of theirs is void. */
+  /** Read-only objects. A change that writes to one is void. */
   readonly sealed: ReadonlySet<string>;
-  /** The objects in which maps may be made: what a document nests, Automerge reads by recursion. */
+  /**
+   * The only objects in which maps may be created. This bounds nesting, which Automerge reads
+   * recursively.
+   */
   readonly shelves: ReadonlySet<string>;
 }
 
-/** A map of the document: scalars, and on a shelf records of scalars. */
+/**
+ * A map in the document. Its values are scalars or, for objects in `Genesis.shelves`, records of
+ * scalars.
+ */
 export type Fields = Readonly<Record<string, unknown>>;
 
 interface Author {
@@ -61,7 +68,7 @@ interface Author {
 
 const actorsTriedMax = 16;
 const actorBytes = 16;
-/** Reads, and never writes. */
+/** The actor of a document that is only read. */
 const nobody = "00".repeat(actorBytes);
 
 export class AutomergeDocument<Actor extends WritingActor = WritingActor> {
@@ -69,16 +76,16 @@ export class AutomergeDocument<Actor extends WritingActor = WritingActor> {
   #handle: Handle;
   #heads: readonly string[];
   readonly #authors = new Map<string, Author>();
-  /** Held changes by actor, each queue in the order of its log. */
+  /** Changes with missing dependencies, queued per actor in log order. */
   readonly #waiting = new Map<string, ReadonlyHeld[]>();
   #nextActor: (() => Actor) | undefined;
   #actor: Actor | undefined;
   readonly #formerActors = new Set<string>();
-  /** Hashes of changes made here that have not come back from the log. */
+  /** Hashes of local changes that have not come back from the log. */
   readonly #unlogged = new Set<string>();
   #damage: string | undefined;
 
-  /** `snapshot` as `snapshot()` gave it; if it is not readable the document is damaged. */
+  /** `snapshot` is a result of `snapshot()`. If it is unreadable, `damage` is set. */
   constructor(genesis: Genesis, snapshot?: Uint8Array) {
     this.#genesis = genesis;
     this.#handle = getBackend(init({ actor: nobody }));
@@ -98,7 +105,7 @@ export class AutomergeDocument<Actor extends WritingActor = WritingActor> {
     return this.#handle;
   }
 
-  /** Hashes of the newest changes, ascending: equal heads, equal documents. */
+  /** Sorted hashes of the newest changes. Documents with equal heads are equal. */
   get heads(): readonly string[] {
     return this.#heads;
   }
@@ -107,7 +114,7 @@ export class AutomergeDocument<Actor extends WritingActor = WritingActor> {
     return this.#damage;
   }
 
-  /** How many changes wait for their past: 0 among honest members. */
+  /** The number of changes with missing dependencies. It is 0 among honest members. */
   get waiting(): number {
     let count = 0;
     for (const queue of this.#waiting.values()) count += queue.length;
@@ -115,9 +122,9 @@ export class AutomergeDocument<Actor extends WritingActor = WritingActor> {
   }
 
   /**
-   * Equal bytes for equal documents: `list(head 32) ‖ list(actor 16 ‖ seq varint ‖ last operation
-   * varint) ‖ list(waiting actor 16 ‖ change bytes)`, each ascending; what waits of one actor in the
-   * order of its log.
+   * An encoding that is equal for equal documents: `list(head 32) ‖ list(actor 16 ‖ seq varint ‖
+   * last operation varint) ‖ list(waiting actor 16 ‖ change bytes)`. Each list is ascending, and an
+   * actor's waiting changes are in log order.
    */
   canonicalState(): Uint8Array<ArrayBuffer> {
     const waiting = [...this.#waiting].sort(byActor).flatMap(([, queue]) => queue);
@@ -128,7 +135,7 @@ export class AutomergeDocument<Actor extends WritingActor = WritingActor> {
       .finish();
   }
 
-  /** Changes made here that are in no log as far as this document has heard. */
+  /** The number of local changes that have not come back from the log. */
   get unlogged(): number {
     return this.#unlogged.size;
   }
@@ -137,20 +144,20 @@ export class AutomergeDocument<Actor extends WritingActor = WritingActor> {
     return this.#actor;
   }
 
-  /** The map `object` as it stands: text as strings, numbers, booleans; of a conflict the winner. */
+  /** Reads the map `object` as plain values. For a conflict it returns the winner. */
   read(object: string): Fields {
     const value = plain(this.#handle.materialize(object));
     return isRecord(value) ? value : {};
   }
 
-  /** What has changed since the last call, as seen from the root. */
+  /** The patches since the last call, with paths from the root. */
   takePatches(): readonly Patch[] {
     return this.#handle.diffIncremental();
   }
 
-  // ── what comes from the log ────────────────────────────────────────────────────────────────
+  // Changes from the log
 
-  /** Applies changes in the order given, which must respect causality. One outcome each. */
+  /** Applies causally ordered changes, and returns an outcome for each. */
   apply(changes: readonly AuthoredChange[]): readonly Applied[] {
     const outcomes = changes.map((authored) => this.#admit(authored));
     this.#heads = this.#handle.getHeads();
@@ -189,7 +196,10 @@ export class AutomergeDocument<Actor extends WritingActor = WritingActor> {
     return { kind: "applied" };
   }
 
-  /** Whether this is what Automerge would have written there; undefined if so. */
+  /**
+   * Validates a change against the document. Returns undefined if valid, `waits`, or why it is
+   * void.
+   */
   #judge(read: ReadChange): string | typeof waits | undefined {
     const author = this.#authors.get(read.actor) ?? { seq: 0, maxOp: 0 };
     if (read.seq !== author.seq + 1) return `change ${read.seq} of its actor, after ${author.seq}`;
@@ -231,7 +241,10 @@ export class AutomergeDocument<Actor extends WritingActor = WritingActor> {
     return undefined;
   }
 
-  /** Ids of the values of `key`, several after a conflict; undefined if nobody made the object yet. */
+  /**
+   * The ids of the values of `key` (several after a conflict). Undefined if the object does not
+   * exist.
+   */
   #values(object: string, key: string, past: string[] | undefined): readonly string[] | undefined {
     try {
       return this.#handle.getAll(object, key, past).map((value) => String(value.at(-1)));
@@ -240,7 +253,7 @@ export class AutomergeDocument<Actor extends WritingActor = WritingActor> {
     }
   }
 
-  /** Whether the operation of this id was applied, so that no later one can be it. */
+  /** Whether this operation id is already used, so that no future operation can have it. */
   #isTaken(operation: string): boolean {
     const [counter, actor] = operation.split("@");
     return (this.#authors.get(actor ?? "")?.maxOp ?? 0) >= Number(counter);
@@ -256,7 +269,7 @@ export class AutomergeDocument<Actor extends WritingActor = WritingActor> {
     }
   }
 
-  /** Applies what waited and has its past now, until nothing more follows from it. */
+  /** Applies waiting changes whose dependencies have arrived, until none is ready. */
   #release(): void {
     let progress = true;
     while (progress) {
@@ -281,9 +294,9 @@ export class AutomergeDocument<Actor extends WritingActor = WritingActor> {
     return { kind: "damaged", reason: this.#damage ?? "unknown" };
   }
 
-  // ── what is edited here ────────────────────────────────────────────────────────────────────
+  // Local edits
 
-  /** Lets the document be edited under the actor that `nextActor` answers, or the next free one. */
+  /** Enables editing as the first unused actor that `nextActor` returns. */
   write(nextActor: () => Actor): void {
     this.#nextActor = nextActor;
     this.#changeActor();
@@ -306,9 +319,9 @@ export class AutomergeDocument<Actor extends WritingActor = WritingActor> {
   }
 
   /**
-   * One change from what `edit` does to the handle, at `timeMs`; undefined if it did nothing. The
-   * bytes follow from the document, actor, time and edit alone. The change is in the document at
-   * once: its bytes must reach the log, in the order of the changes, however often that is tried.
+   * Runs `edit` on the handle and returns the resulting change, or undefined if nothing changed.
+   * The bytes depend only on the document, actor, time and edit. The change applies immediately, so
+   * the caller must append changes to the log in order and retry until that succeeds.
    */
   edit(timeMs: number, edit: (handle: Handle) => void): Uint8Array<ArrayBuffer> | undefined {
     if (this.#damage !== undefined) throw new Error(`edit of a damaged document: ${this.#damage}`);
@@ -338,14 +351,13 @@ export class AutomergeDocument<Actor extends WritingActor = WritingActor> {
     return Uint8Array.from(change);
   }
 
-  // ── keeping it ─────────────────────────────────────────────────────────────────────────────
+  // Snapshots
 
   /**
-   * The document as devices keep it and give it to one another, wrapped (`kept-bytes.ts`):
+   * Serializes the document for storage and transfer, inside the envelope of `kept-bytes.ts`:
    * `list(actor 16 ‖ seq varint ‖ last operation varint) ‖ list(waiting actor 16 ‖ change bytes) ‖
-   * Automerge document`.
-   * Throws while a change made here has not come back from the log: a snapshot may hold nothing
-   * that is in no log.
+   * Automerge document`. Throws while a local change has not come back from the log, because a
+   * snapshot may hold only what is in a log.
    */
   snapshot(): Uint8Array<ArrayBuffer> {
     if (this.#damage !== undefined) throw new Error("snapshot of a damaged document");
@@ -386,7 +398,7 @@ export class AutomergeDocument<Actor extends WritingActor = WritingActor> {
     this.apply(read.waiting);
   }
 
-  /** Gives the engine's memory back; the document must not be used afterwards. */
+  /** Frees the WebAssembly memory. The document must not be used afterwards. */
   close(): void {
     this.#handle.free();
   }
@@ -409,8 +421,8 @@ interface ReadonlyHeld {
 }
 
 /**
- * Automerge hands scalar text out in wrappers, to tell it from text that is edited. The value is
- * fresh, so it is changed where it is: a catalog has tens of thousands of fields.
+ * Unwraps Automerge's immutable strings. It mutates the freshly created value instead of copying
+ * it, because a catalog has tens of thousands of fields.
  */
 function plain(value: unknown): unknown {
   if (isImmutableString(value)) return value.val;
@@ -420,18 +432,18 @@ function plain(value: unknown): unknown {
   return fields;
 }
 
-/** Whether Automerge means a map by it, not a timestamp or bytes. */
+/** Whether the value is an Automerge map, as opposed to a timestamp or bytes. */
 export const isRecord = (value: unknown): value is Fields =>
   typeof value === "object" && value !== null && Object.getPrototypeOf(value) === Object.prototype;
 
-/** The past of a change is not known yet. */
+/** The verdict for a change whose dependencies are missing. */
 const waits = Symbol("waits");
 
 const voided = (reason: string): Applied => ({ kind: "void", reason });
 
 const maxOpOf = (read: ReadChange): number => read.startOp + read.operations.length - 1;
 
-/** What is wrong with a change whatever the document; undefined if nothing. */
+/** Checks that need no document state. Returns why the change is void, or undefined. */
 function faultOf(read: ReadChange, { sealed, shelves }: Genesis): string | undefined {
   for (const [index, { action, object }] of read.operations.entries()) {
     if (sealed.has(object)) return "sets a key that everybody keeps as it is";

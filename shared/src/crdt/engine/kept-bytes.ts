@@ -1,8 +1,8 @@
 /**
- * The wrapping of what an engine keeps on devices, and in snapshots of spaces: `version u8 ‖ CRC-32 of the rest u32 ‖ rest`. A
- * disk may damage what it holds, and the engines' readers trust what they read: a wrong count in a Yjs
- * snapshot runs for ever (github.com/yjs/yjs/issues/687). Bytes that differ from those written never
- * reach them.
+ * The checksummed envelope around stored Yjs and Automerge snapshots, on devices and in space
+ * snapshots: `version u8 ‖ CRC-32 of the rest u32 ‖ rest`. It keeps disk corruption away from the
+ * engines, which trust their input. For example, a wrong count in a Yjs snapshot loops forever
+ * (github.com/yjs/yjs/issues/687).
  */
 import { crc32 } from "../../bytes/crc32.ts";
 import { Malformed } from "../../bytes/malformed.ts";
@@ -12,7 +12,7 @@ import { Writer } from "../../bytes/writer.ts";
 const version = 2;
 const headBytes = 5;
 
-/** @param write puts what is to be kept behind the wrapping. */
+/** @param write writes the content after the header. */
 export function keptBytes(write: (to: Writer) => unknown): Uint8Array<ArrayBuffer> {
   const writer = new Writer(4_096).u8(version).u32(0);
   write(writer);
@@ -21,7 +21,10 @@ export function keptBytes(write: (to: Writer) => unknown): Uint8Array<ArrayBuffe
   return bytes;
 }
 
-/** What was kept; views of `bytes`. Malformed if they are not those that were written. */
+/**
+ * Verifies the checksum and reads the content, as views into `bytes`. Returns `Malformed` on a
+ * mismatch.
+ */
 export const readKept = <Kept>(bytes: Uint8Array, read: (from: Reader) => Kept): Kept | Malformed =>
   decode(bytes, (reader) => {
     if (reader.u8() !== version) throw new Malformed("unknown version of a snapshot");

@@ -1,2 +1,2 @@
-/** The origin of the transaction that takes out of a document again what no operation can carry. */
+/** The origin of the Yjs transaction that deletes content which no operation can encode. */
 export const omissionOrigin = "skein/omission";

@@ -1,7 +1,7 @@
 /**
- * Peer ids (docs/protocol.md section 4.3): the id under which an editing session writes inside a
- * Yjs or Automerge document. It is derived from the replica, the document and the nonce of a writer
- * session, so that no member can write under another's and no restored profile repeats one.
+ * Derives peer ids (docs/protocol.md section 4.3): the Yjs client id or Automerge actor of an
+ * editing session. An id depends on the replica, the document and the writer session's nonce. So no
+ * member can write under another's id, and a restored profile never reuses one.
  */
 import { Malformed } from "../../bytes/malformed.ts";
 import type { Reader } from "../../bytes/reader.ts";
@@ -9,23 +9,23 @@ import { toHex } from "../../bytes/bytes.ts";
 import { Writer } from "../../bytes/writer.ts";
 import { bytesOfId, type DocumentId, type ReplicaId } from "../../id/id.ts";
 
-/** The one verb of a cipher suite that derivation needs: `H(label, x)`. */
+/** The part of a cipher suite that derivation needs: `H(label, x)`. */
 export interface LabelledHash {
   hash(label: string, ...parts: readonly Uint8Array[]): Uint8Array;
 }
 
-/** What a payload says of its peer; with the log it is found in, that names the peer's seed. */
+/** How a payload refers to its peer. Together with the log, it determines the peer's seed. */
 export interface PeerReference {
-  /** From the payload's entry back to the one that opened the writer session; 0 = this one. */
+  /** The number of entries back to the one that opened the writer session, or 0 for this entry. */
   readonly distance: number;
-  /** Which of that session's peers of the document, from 0. */
+  /** The zero-based index among that session's peers for the document. */
   readonly counter: number;
 }
 
 const label = "skein/peer/1";
 const u32Max = 0xffff_ffff;
 
-/** 32 bytes from which both engines' ids are cut. `sessionNonce` is 16 bytes. */
+/** The 32 bytes from which both engines' ids are taken. `sessionNonce` is 16 bytes. */
 export function peerSeed(
   suite: LabelledHash,
   replica: ReplicaId,
@@ -37,7 +37,7 @@ export function peerSeed(
   return suite.hash(label, bytesOfId(replica), bytesOfId(document), sessionNonce, counted);
 }
 
-/** The first 53 bits: the most a number holds exactly, and all that Yjs' varints carry. */
+/** The seed's first 53 bits, the most that a number and a Yjs varint hold exactly. */
 export function yjsClientId(seed: Uint8Array): number {
   const view = new DataView(seed.buffer, seed.byteOffset, seed.byteLength);
   return view.getUint32(0) * 0x20_0000 + (view.getUint32(4) >>> 11);
@@ -49,7 +49,7 @@ export const automergeActor = (seed: Uint8Array): string => toHex(seed.subarray(
 export const writePeer = (writer: Writer, peer: PeerReference): Writer =>
   writer.varint(peer.distance).varint(peer.counter);
 
-/** Throws `Malformed`, like every read inside a decoder. */
+/** Throws `Malformed` for invalid input. */
 export function readPeer(reader: Reader): PeerReference {
   const distance = reader.varint();
   const counter = reader.varint();

@@ -1,19 +1,21 @@
 /**
- * The canonical state of a Yjs document: equal bytes exactly when two replicas hold and show the
- * same. Yjs' own encoding is no measure: how structs are merged, and what of a deleted struct is
- * left, depends on the order in which updates came.
+ * A canonical encoding of a Yjs document: the bytes are equal exactly when two replicas hold and
+ * show the same state. The normal Yjs encoding cannot be compared, because struct merging and the
+ * remains of deleted structs depend on the order of updates.
  */
 import * as Y from "yjs";
 import { compareBytes } from "../../bytes/bytes.ts";
 import { Writer } from "../../bytes/writer.ts";
 import type { YjsDocument } from "./yjs-document.ts";
 
-/** Only what every kind of shared type has; Yjs declares the events they emit as anything. */
+/**
+ * The fields common to all shared types. It avoids Yjs' base type, whose events are typed `any`.
+ */
 type AnyType = Pick<Y.XmlFragment, "_start" | "_map">;
 
 /**
  * `list(client u64 ‖ state) ‖ list(client u64 ‖ list(deleted clock ‖ length)) ‖ list(root)`, each
- * in ascending order; a root is its name and its living content in the order of the document.
+ * in ascending order. A root is its name and its undeleted content in document order.
  */
 export function canonicalState(doc: Y.Doc): Uint8Array<ArrayBuffer> {
   const writer = new Writer(4096);
@@ -36,8 +38,8 @@ export function canonicalState(doc: Y.Doc): Uint8Array<ArrayBuffer> {
 }
 
 /**
- * That of a document over logs: `bytes` of the state above ‖ `list(waiting client u64 ‖ update bytes)`.
- * What waits may come to be seen later, so that two documents that differ in it alone are two.
+ * The canonical state as `bytes` ‖ `list(waiting client u64 ‖ update bytes)`. Waiting updates are
+ * included because they may become visible later.
  */
 export const canonicalDocument = ({
   doc,
@@ -67,7 +69,7 @@ function contentOf(type: AnyType): Uint8Array {
     .finish();
 }
 
-/** Living units with consecutive ids that hold text are one run, however Yjs has split them. */
+/** Undeleted text with consecutive ids forms one run, however Yjs has split it. */
 interface Run {
   readonly client: number;
   readonly clock: number;
@@ -96,7 +98,8 @@ function runsOf(type: AnyType): Run[] {
 function unitsOf(item: Y.Item): Run[] {
   const { client, clock } = item.id;
   const { content } = item;
-  // Before runs are joined: two halves that were cut apart stay two, as they do when stored.
+  // Replace lone surrogates before joining runs, so that a split pair stays two characters, as when
+  // stored.
   if (content instanceof Y.ContentString)
     return [{ client, clock, content: { text: content.str.toWellFormed() } }];
   if (content instanceof Y.ContentAny) {

@@ -1,12 +1,14 @@
 /**
- * One Yjs document as an op-based CRDT over the logs: updates of known authors go in, what was
- * edited here comes out as updates that everybody accepts. It guards what Yjs takes on trust.
+ * Wraps one Yjs document as an operation-based CRDT over the logs. It validates updates from known
+ * authors before Yjs sees them, and turns local edits into updates that every replica accepts.
  *
- * 1. A document never holds structs whose origins it lacks, so Yjs never keeps anything pending.
- * 2. Structs of one client are applied without gap and overlap, in the order of its log; every
- *    replica therefore skips the same updates.
- * 3. Formatting marks are deleted by their authors alone (see `newDocument`).
- * 4. What is edited here is written under the client id that was handed out, or not sent at all.
+ * Invariants:
+ * 1. The document never holds structs whose origins are missing, so Yjs never has pending updates.
+ * 2. A client's structs are applied in log order, without gaps or overlaps. Every replica therefore
+ *    skips the same updates.
+ * 3. Formatting marks are deleted only by an author's edit, never by automatic cleanup (see
+ *    `newDocument`).
+ * 4. Local edits are written under the assigned client id, or are not sent at all.
  */
 import * as Y from "yjs";
 import { concatBytes } from "../../bytes/bytes.ts";
@@ -23,14 +25,18 @@ import {
   resolveUpdate,
 } from "./yjs-update.ts";
 
-/** The origin of transactions that bring in what others wrote: never this tab's undo history. */
+/**
+ * The origin of transactions that apply remote updates. They stay out of this tab's undo history.
+ */
 export const remoteOrigin = "skein/remote";
 
 /**
- * A Y.Doc that converges. Yjs deletes "redundant" formatting marks after remote transactions, each
- * replica by what it happens to see, and three updates in two valid causal orders then end up
- * visibly different. `afterTransaction` is emitted after the observers that ask for that clean-up
- * and before the clean-up itself, so it is called off there. Every Y.Doc is made here.
+ * Creates a Y.Doc that converges. Use it for every Y.Doc.
+ *
+ * After a remote transaction, Yjs deletes "redundant" formatting marks based on each replica's
+ * current state. Three updates applied in two valid causal orders can then give visibly different
+ * results. The cleanup is cancelled in `afterTransaction`, which fires after observers request it
+ * and before it runs.
  */
 export function newDocument(options: { readonly gc?: boolean } = {}): Y.Doc {
   const doc = new Y.Doc({ guid: "", gc: options.gc ?? true });
@@ -41,13 +47,13 @@ export function newDocument(options: { readonly gc?: boolean } = {}): Y.Doc {
   return doc;
 }
 
-/** An update as it stands in a log: interned, with the client id derived from its peer. */
+/** An interned update from a log, with the client id derived from its peer. */
 export interface AuthoredUpdate {
   readonly client: number;
   readonly update: Uint8Array;
 }
 
-/** Under which client id this document is edited, and the clock its next struct must get. */
+/** The client id for local edits, and the clock that its next struct must have. */
 export interface WritingPeer {
   readonly client: number;
   readonly clock: number;
@@ -56,7 +62,7 @@ export interface WritingPeer {
 export interface Taken<Peer extends WritingPeer> {
   /** In causal order; each is one operation. */
   readonly updates: readonly { readonly peer: Peer; readonly update: Uint8Array<ArrayBuffer> }[];
-  /** Why a piece of content was taken out of the document instead of being sent. */
+  /** The reason for each piece of content that was deleted because it could not be sent. */
   readonly omitted: readonly string[];
 }
 
@@ -66,7 +72,7 @@ type Struct = Y.Item | Y.GC;
 interface Batch {
   readonly client: number;
   readonly updates: ResolvedUpdate[];
-  /** The client's state once they are integrated. */
+  /** The client's clock after these updates are integrated. */
   end: number;
 }
 
@@ -78,9 +84,9 @@ interface Waiting {
 export interface YjsDocumentOptions {
   /** False keeps deleted content, for views of the past. */
   readonly gc?: boolean;
-  /** Called after each local change, once the document is at rest. */
+  /** Called after each local change, once all transactions have finished. */
   readonly edited?: () => void;
-  /** Called when an observer of the document (an editor) threw; the document itself is whole. */
+  /** Called when an observer (an editor) throws. The document is intact. */
   readonly observerFailed?: (error: unknown) => void;
 }
 
@@ -92,19 +98,21 @@ export class YjsDocument<Peer extends WritingPeer = WritingPeer> {
   readonly #observerFailed: (error: unknown) => void;
   #damage: string | undefined;
 
-  /** Admitted updates of one client that Yjs gets together, which costs a fifth of one by one. */
+  /**
+   * Accepted updates of one client. Applying them together is five times faster than one by one.
+   */
   #batch: Batch | undefined;
 
-  /** Held updates by client, each queue in the order of its log. */
+  /** Updates with missing dependencies, queued per client in log order. */
   readonly #waiting = new Map<number, Waiting[]>();
 
   #nextPeer: (() => Peer) | undefined;
   #peer: Peer | undefined;
-  /** Own structs below this clock have been taken. */
+  /** `take` has returned all local structs below this clock. */
   #takenTo = 0;
-  /** Clients this document has written under before. */
+  /** Client ids that this document used earlier. */
   readonly #formerClients = new Set<number>();
-  /** Deletions of local transactions that have not been taken. */
+  /** Local deletions that `take` has not returned yet. */
   #deletions: DeleteSet[] = [];
 
   constructor(options: YjsDocumentOptions = {}) {
@@ -120,44 +128,49 @@ export class YjsDocument<Peer extends WritingPeer = WritingPeer> {
     });
   }
 
-  /** Why the document can no longer be used; the caller loads a new one from the log. */
+  /**
+   * Set if the document is corrupted, to the reason. The caller must then reload it from the log.
+   */
   get damage(): string | undefined {
     return this.#damage;
   }
 
-  /** How many updates wait for structs outside their causal past: 0 among honest members. */
+  /**
+   * The number of updates that wait for structs outside their causal past. It is 0 among honest
+   * members.
+   */
   get waiting(): number {
     let count = 0;
     for (const queue of this.#waiting.values()) count += queue.length;
     return count;
   }
 
-  /** The updates that wait, by client, those of each in the order of its log. */
+  /** The waiting updates, sorted by client and then in log order. */
   get held(): readonly AuthoredUpdate[] {
     const queues = [...this.#waiting].sort(([a], [b]) => a - b);
     return queues.flatMap(([, queue]) => queue.map(({ authored }) => authored));
   }
 
-  /** Whether something was edited here that `take` has not handed out yet. */
+  /** Whether there are local edits that `take` has not returned yet. */
   get hasEdits(): boolean {
     return this.#deletions.length > 0 || this.#ownState() > this.#takenTo;
   }
 
-  /** Under which peer edits are written now; undefined as long as nobody writes. */
+  /** The peer that local edits are written as. Undefined until `write` is called. */
   get peer(): Peer | undefined {
     return this.#peer;
   }
 
-  /** The clock behind the last struct that `take` handed out under the present peer. */
+  /** The clock after the last struct that `take` returned for the current peer. */
   get clock(): number {
     return this.#takenTo;
   }
 
-  // ── what others wrote ──────────────────────────────────────────────────────────────────────
+  // Remote updates
 
   /**
-   * Applies updates in the order given, which must respect causality, in one transaction. Answers
-   * one outcome each. Must not be called from within a transaction.
+   * Applies causally ordered updates in one transaction, and returns an outcome for each. Must not
+   * be called inside a transaction.
    */
   apply(updates: readonly AuthoredUpdate[], origin: unknown = remoteOrigin): readonly Applied[] {
     if (this.doc._transaction !== null) throw new Error("apply within a transaction");
@@ -170,7 +183,9 @@ export class YjsDocument<Peer extends WritingPeer = WritingPeer> {
     return this.#damage === undefined ? outcomes : updates.map(() => this.#damaged());
   }
 
-  /** Runs `change` as one remote transaction, and tells Yjs' failures from those of observers. */
+  /**
+   * Runs `change` as one remote transaction, and distinguishes Yjs failures from observer failures.
+   */
   #guarded(change: () => void, origin: unknown): void {
     let done = false;
     const body = (): void => {
@@ -182,8 +197,8 @@ export class YjsDocument<Peer extends WritingPeer = WritingPeer> {
       const { pendingStructs, pendingDs } = this.doc.store;
       if (pendingStructs || pendingDs) this.#damage ??= "Yjs keeps an update pending";
     } catch (error) {
-      // Observers run behind the change; an exhausted stack is Yjs' own, in a tree too deep. So is
-      // what fails once it has: it trips over what it left half done.
+      // Observers run after the change. A stack overflow comes from Yjs itself, on a tree that is
+      // too deep. So does any error once the document is corrupted.
       const isOfObserver = done && this.#damage === undefined && !isStackExhausted(error);
       if (isOfObserver) this.#observerFailed(error);
       else this.#damage ??= reasonOf(error);
@@ -225,12 +240,12 @@ export class YjsDocument<Peer extends WritingPeer = WritingPeer> {
       const span = queue?.[at]?.resolved.span;
       if (span) return span.end;
     }
-    // Own structs that were not taken are in nobody's log.
+    // Local structs that were not taken are in no log yet.
     if (client === this.#peer?.client) return this.#takenTo;
     return this.#stateOf(client);
   }
 
-  /** The clock behind the last struct of `client`, admitted ones included. */
+  /** The clock after the last struct of `client`, including the pending batch. */
   #stateOf(client: number): number {
     const { store } = this.doc;
     return this.#batch?.client === client ? this.#batch.end : Y.getState(store, client);
@@ -267,10 +282,10 @@ export class YjsDocument<Peer extends WritingPeer = WritingPeer> {
   }
 
   /**
-   * Editors put one unit under a key (of a map, of an element's attributes), but an update may put a
-   * run of them there. Yjs lets the earlier ones live until something cuts the run: then a document
-   * that is loaded again is another, and Yjs throws when their parent goes. Only the last unit can
-   * ever be read, so those before it are deleted at once, by everybody.
+   * Editors store one value under a map key or attribute, but an update may store a run of several.
+   * Yjs keeps the earlier ones alive until the run is split. A reloaded document then differs, and
+   * Yjs throws when their parent is deleted. Only the last value is readable, so every replica
+   * deletes the others immediately.
    */
   #keepLastUnderKeys(transaction: Y.Transaction): void {
     for (const { client, clock, end } of runsUnderKeys.get(transaction) ?? []) {
@@ -279,14 +294,14 @@ export class YjsDocument<Peer extends WritingPeer = WritingPeer> {
         const item = structs[at];
         if (!(item instanceof Y.Item) || item.id.clock >= end) break;
         if (item.deleted) continue;
-        // Cut off from the last unit, the others have something to their right.
+        // Split off the last value, so that the others have a right neighbour and are deleted.
         if (item.length > 1) Y.getItemCleanStart(transaction, item.lastId);
         if (item.right !== null) item.delete(transaction);
       }
     }
   }
 
-  /** Applies what waited and has all it needs now, until nothing more follows from it. */
+  /** Applies waiting updates whose dependencies have arrived, until none is ready. */
   #release(): void {
     let progress = true;
     while (progress) {
@@ -310,11 +325,11 @@ export class YjsDocument<Peer extends WritingPeer = WritingPeer> {
     return { kind: "damaged", reason: this.#damage ?? "unknown" };
   }
 
-  // ── what is edited here ────────────────────────────────────────────────────────────────────
+  // Local edits
 
   /**
-   * Lets the document be edited under the peer that `nextPeer` answers; it is asked again whenever
-   * that peer turns out to be in use elsewhere. Without peers every edit is an error.
+   * Enables editing as the peer that `nextPeer` returns. It is called again whenever that peer
+   * turns out to be in use elsewhere. Editing before this call is an error.
    */
   write(nextPeer: () => Peer): void {
     this.#nextPeer = nextPeer;
@@ -336,7 +351,7 @@ export class YjsDocument<Peer extends WritingPeer = WritingPeer> {
     throw new Error(`no usable peer among ${peersTriedMax}`);
   }
 
-  /** Somebody else wrote where this document holds structs of its own that were never sent. */
+  /** Another session used clocks at which this document has unsent local structs. */
   #collide(): Applied {
     this.#damage = "another session writes under the same peer";
     return this.#damaged();
@@ -361,9 +376,9 @@ export class YjsDocument<Peer extends WritingPeer = WritingPeer> {
   }
 
   /**
-   * Yjs takes a random client id, and says so on the console alone, when a remote transaction
-   * brings structs of its own id. `apply` changes the peer beforehand; this finds updates that were
-   * applied past it.
+   * When a remote transaction contains structs with the local client id, Yjs switches to a random
+   * id and only logs a warning. `apply` prevents that by changing the peer first. This check
+   * detects updates that bypassed `apply`.
    */
   #keepPeer(): void {
     if (!this.#peer || this.doc.clientID === this.#peer.client) return;
@@ -371,9 +386,9 @@ export class YjsDocument<Peer extends WritingPeer = WritingPeer> {
   }
 
   /**
-   * Hands out everything edited since the last call as updates of at most about `bytesMax`, in
-   * causal order. Long text is cut between characters; a single value that no update can carry
-   * (too large, nested too deeply) is deleted from the document and reported.
+   * Returns all edits since the last call as causally ordered updates of at most about `bytesMax`.
+   * Long text is split between characters. A value that no update can hold (too large or too deeply
+   * nested) is deleted from the document and reported.
    */
   take(bytesMax: number): Taken<Peer> {
     if (this.doc._transaction !== null) throw new Error("take within a transaction");
@@ -386,7 +401,8 @@ export class YjsDocument<Peer extends WritingPeer = WritingPeer> {
 
     let updates = this.#encoded(peer, bytesMax);
     let omitted: string[] = [];
-    // Asking each struct whether it can be sent costs twice as much as sending all.
+    // Check structs individually only after a failure, because that costs twice as much as
+    // encoding.
     if (updates instanceof Malformed) {
       omitted = this.#omit(peer, bytesMax);
       updates = this.#encoded(peer, bytesMax);
@@ -397,7 +413,7 @@ export class YjsDocument<Peer extends WritingPeer = WritingPeer> {
     return { updates: updates.map((update) => ({ peer, update })), omitted };
   }
 
-  /** What was not taken, interned; or why some of it cannot be sent. */
+  /** Encodes the pending edits as interned updates, or returns why some cannot be sent. */
   #encoded(peer: Peer, bytesMax: number): Uint8Array<ArrayBuffer>[] | Malformed {
     const parts = new Parts(peer.client, this.#takenTo, bytesMax);
     for (const [struct, offset] of this.#untaken(peer)) {
@@ -416,7 +432,7 @@ export class YjsDocument<Peer extends WritingPeer = WritingPeer> {
     return updates;
   }
 
-  /** Own structs that were not taken, the first with the offset at which they begin. */
+  /** Yields the local structs that were not taken, each with the offset of its untaken part. */
   *#untaken(peer: Peer): Generator<readonly [Struct, number]> {
     const structs = this.doc.store.clients.get(peer.client) ?? [];
     if (this.#ownState() <= this.#takenTo) return;
@@ -426,7 +442,7 @@ export class YjsDocument<Peer extends WritingPeer = WritingPeer> {
     }
   }
 
-  /** Deletes untaken content that cannot be sent, and says why. */
+  /** Deletes pending content that cannot be sent, and returns the reasons. */
   #omit(peer: Peer, bytesMax: number): string[] {
     const reasons: string[] = [];
     const unsendable: Y.Item[] = [];
@@ -452,12 +468,12 @@ export class YjsDocument<Peer extends WritingPeer = WritingPeer> {
     return reasons;
   }
 
-  // ── keeping it ─────────────────────────────────────────────────────────────────────────────
+  // Snapshots
 
   /**
-   * The document as devices keep it and give it to one another, wrapped (`kept-bytes.ts`):
-   * `list(waiting client u64 ‖ update bytes) ‖ Yjs update of version 2`. Throws while edits have not
-   * been taken: a snapshot may hold nothing that is not in a log.
+   * Serializes the document for storage and transfer, inside the envelope of `kept-bytes.ts`:
+   * `list(waiting client u64 ‖ update bytes) ‖ Yjs update of version 2`. Throws if there are
+   * untaken edits, because a snapshot may hold only what is in a log.
    */
   snapshot(): Uint8Array<ArrayBuffer> {
     if (this.hasEdits) throw new Error("snapshot with edits that are in no log");
@@ -471,9 +487,8 @@ export class YjsDocument<Peer extends WritingPeer = WritingPeer> {
   }
 
   /**
-   * Takes in a snapshot, of this document at another time or by another tab of this device; edits
-   * of its own stay. False if the bytes are not a snapshot: then nothing has happened, unless the
-   * document is damaged.
+   * Merges a snapshot of this document from another time or tab, and keeps local edits. Returns
+   * false if the bytes are invalid. The document is then unchanged, unless `damage` is set.
    */
   load(snapshot: Uint8Array): boolean {
     const read = readKept(snapshot, (reader) => {
@@ -487,7 +502,7 @@ export class YjsDocument<Peer extends WritingPeer = WritingPeer> {
     const joined = (): void => {
       Y.applyUpdateV2(this.doc, read.state);
       for (const authored of read.waiting) this.#admit(authored);
-      // What waited here may have come with the snapshot, or have been waiting for it.
+      // The snapshot may contain waiting updates or their dependencies.
       this.#release();
       this.#integrate();
     };
@@ -496,8 +511,8 @@ export class YjsDocument<Peer extends WritingPeer = WritingPeer> {
   }
 
   /**
-   * A second document that follows this one, for an editor that only shows it. An editor deletes
-   * nodes its schema does not know; there they are merely hidden, here they stay.
+   * Creates a copy that follows this document, for a read-only editor. An editor deletes nodes that
+   * its schema does not know, and the copy keeps those deletions away from this document.
    */
   readingView(): Y.Doc {
     const view = newDocument();
@@ -518,16 +533,19 @@ function raise(error: unknown): never {
   throw error;
 }
 
-/** V8 and JavaScriptCore say the one, Firefox the other. Editors throw a `RangeError` for much else. */
+/**
+ * V8 and JavaScriptCore say "call stack", and Firefox says "recursion". Editors throw `RangeError`
+ * for other reasons too.
+ */
 const isStackExhausted = (error: unknown): boolean =>
   error instanceof Error && /call stack|recursion/iu.test(error.message);
 
 const reasonOf = (error: unknown): string =>
   error instanceof Error ? error.message : String(error);
 
-// ── encoding what is edited here ───────────────────────────────────────────────────────────────
+// Encoding local edits
 
-/** A struct, or a part of one, in the encoding of version 1. */
+/** A struct, or part of one, in Yjs update format version 1. */
 interface Piece {
   readonly clock: number;
   readonly length: number;
@@ -544,13 +562,13 @@ function encode(struct: Struct, offset: number): Piece {
   };
 }
 
-/** `struct` from `offset` on, cut in halves until each piece fits, if it can be cut. */
+/** Encodes `struct` from `offset` on. If it can be split, it is halved until each piece fits. */
 function* cut(struct: Struct, offset: number, bytesMax: number): Generator<Piece> {
   if (struct instanceof Y.Item && struct.content instanceof Y.ContentString) {
     makeWellFormed(struct.content, offset);
   }
   if (struct instanceof Y.Item && struct.deleted) {
-    // Kept for undo here; nobody else has a use for it.
+    // Deleted content is kept only for local undo, so send just its length.
     yield encode(withContent(struct, 0, new Y.ContentDeleted(struct.length)), offset);
     return;
   }
@@ -586,7 +604,9 @@ function part(
   return undefined;
 }
 
-/** The item as if its content from `offset` on were `content`; it is written, never integrated. */
+/**
+ * A copy of the item that starts at `offset` and holds `content`. It is encoded, never integrated.
+ */
 function withContent(item: Y.Item, offset: number, content: Y.Item["content"]): Y.Item {
   const { client, clock } = item.id;
   const origin = offset > 0 ? Y.createID(client, clock + offset - 1) : item.origin;
@@ -603,8 +623,8 @@ function withContent(item: Y.Item, offset: number, content: Y.Item["content"]): 
 }
 
 /**
- * UTF-8 cannot carry half a surrogate pair: others read U+FFFD. The text here becomes what others
- * will see, or two halves that were sent apart would be one character on this device alone.
+ * UTF-8 cannot encode a lone surrogate, so other replicas read U+FFFD. Make the local text match.
+ * Otherwise two halves sent separately would form one character on this device only.
  */
 function makeWellFormed(content: Y.ContentString, offset: number): void {
   const sent = content.str.slice(0, offset);
@@ -613,13 +633,13 @@ function makeWellFormed(content: Y.ContentString, offset: number): void {
   content.str = sent.toWellFormed() + rest.toWellFormed();
 }
 
-/** Text can always be cut to fit, and of what is deleted only the length is sent. */
+/** Text can always be split to fit, and deleted content is sent as a length only. */
 const mayBeUnsendable = (struct: Struct): struct is Y.Item =>
   struct instanceof Y.Item && !struct.deleted && !(struct.content instanceof Y.ContentString);
 
 const tooLarge = ({ bytes }: Piece) => new Malformed(`${bytes.length} bytes in one piece`);
 
-/** Why nobody would accept this piece of `item`; undefined if everybody does. */
+/** The reason why replicas would reject this piece of `item`, or undefined if it is valid. */
 function refusalOf(item: Y.Item, piece: Piece, bytesMax: number): string | undefined {
   if (piece.bytes.length > bytesMax) return tooLarge(piece).message;
   const parts = new Parts(item.id.client, piece.clock, Number.MAX_SAFE_INTEGER);
@@ -628,7 +648,7 @@ function refusalOf(item: Y.Item, piece: Piece, bytesMax: number): string | undef
   return refused instanceof Malformed ? refused.message : undefined;
 }
 
-/** Gathers pieces and deletions into updates of version 1, each at most about `bytesMax`. */
+/** Packs pieces and deletions into version 1 updates of at most about `bytesMax` each. */
 class Parts {
   readonly #client: number;
   readonly #bytesMax: number;
@@ -649,7 +669,7 @@ class Parts {
     this.#pieces.push(piece);
   }
 
-  /** Deletions come last: they may name the structs of the parts before them. */
+  /** Call this last, because deletions may refer to structs in earlier updates. */
   deletions(set: DeleteSet): void {
     const clients = [...set.clients].sort(([a], [b]) => b - a);
     for (const [client, items] of clients) {
@@ -689,5 +709,5 @@ class Parts {
   }
 }
 
-/** The most a range takes: a client id and two clocks. */
+/** The maximum size of an encoded range: a client id and two clocks. */
 const deletionBytes = 24;

@@ -22,7 +22,7 @@ export interface TreeView {
   changed(item: Y.Item, transaction?: Y.Transaction): void;
 }
 
-/** For transactions that are registered here: the items of several units that they put under keys. */
+/** For each registered transaction, the items of length above 1 that it stored under a map key. */
 export const runsUnderKeys = new WeakMap<
   Y.Transaction,
   { readonly client: number; readonly clock: number; readonly end: number }[]

@@ -1,10 +1,11 @@
 /**
- * Interned Yjs updates (docs/protocol.md section 4.4): a Yjs update of version 1 in which every
- * client id is an index into a table, so that a keystroke does not carry 8 random bytes for each
- * mention of its author. One walk over the structure serves both directions and is the border
- * guard: Yjs' own decoder trusts its input (27 bytes are known to hang `mergeUpdatesV2`, a false
- * count allocates gigabytes, a gap makes every later update cost more), so nothing reaches Yjs that
- * this walk has not read to its end.
+ * Encodes and validates interned Yjs updates (docs/protocol.md section 4.4). An interned update is
+ * a version 1 update whose client ids are indexes into a table, which saves 8 bytes per mention of
+ * an author.
+ *
+ * One parser handles both directions and validates every byte before Yjs sees it. The Yjs decoder
+ * trusts its input: 27 bytes can hang `mergeUpdatesV2`, a false count allocates gigabytes, and a
+ * gap slows down every later update.
  *
  * The format: github.com/yjs/yjs, src/utils/encoding.js and src/structs/, at 13.6.
  */
@@ -34,22 +35,22 @@ export interface UpdateParts {
   readonly structCount: number;
   /** The structs alone, encoded. */
   readonly structs: Uint8Array;
-  /** In the order of the update: all of a client together. */
+  /** In the update's order, grouped by client. */
   readonly deletions: readonly Deletion[];
 }
 
-/** An update that was read to its end: harmless to Yjs once `needs` are met. */
+/** A fully validated update. It is safe to apply once its `needs` are met. */
 export interface ResolvedUpdate extends UpdateParts {
-  /** Structs it refers to: client → the clock that client's state must have reached. */
+  /** Its dependencies: for each client, the clock that the document must have reached. */
   readonly needs: ReadonlyMap<number, number>;
 }
 
-/** Depth of arrays and objects inside one value: Yjs reads and writes them by recursion. */
+/** The maximum depth of arrays and objects in one value. Yjs reads and writes them recursively. */
 const nestingMax = 32;
 
 /**
- * The interned form of `update`, which may hold structs of client `own` alone. Refuses whatever
- * `resolveUpdate` would refuse, so that nothing is sent that all others would have to skip.
+ * Interns `update`, which may contain structs of client `own` only. It rejects whatever
+ * `resolveUpdate` rejects, so that no update is sent that others would skip.
  */
 export function internUpdate(update: Uint8Array, own: number): Uint8Array<ArrayBuffer> | Malformed {
   const indexByClient = new Map<number, number>([[own, 0]]);
@@ -74,7 +75,9 @@ export function internUpdate(update: Uint8Array, own: number): Uint8Array<ArrayB
   return writeUpdate(writer, 0, { ...parts, deletions }).finish();
 }
 
-/** What `bytes` intern, or why everybody skips them. Never throws on hostile input. */
+/**
+ * Decodes an interned update, or returns why every replica skips it. Never throws on hostile input.
+ */
 export function resolveUpdate(bytes: Uint8Array, own: number): ResolvedUpdate | Malformed {
   return reading(() => {
     const reader = new Reader(bytes);
@@ -98,7 +101,7 @@ export function resolveUpdate(bytes: Uint8Array, own: number): ResolvedUpdate | 
   });
 }
 
-/** The updates of one client, contiguous and in order, as one update of version 1. */
+/** Joins contiguous, ordered updates of one client into one version 1 update. */
 export function joinUpdates(client: number, updates: readonly UpdateParts[]): Uint8Array {
   const [first] = updates;
   if (updates.length === 1 && first) return writeUpdate(new Writer(), client, first).finish();
@@ -114,7 +117,7 @@ export function joinUpdates(client: number, updates: readonly UpdateParts[]): Ui
   }).finish();
 }
 
-/** Writes version 1, with clients as they stand in `parts`. */
+/** Writes a version 1 update, without translating client ids. */
 function writeUpdate(to: Writer, client: number, parts: UpdateParts): Writer {
   const { span, structCount, structs, deletions } = parts;
   if (span) to.varint(1).varint(structCount).varint(client).varint(span.start).raw(structs);
@@ -126,7 +129,7 @@ function writeUpdate(to: Writer, client: number, parts: UpdateParts): Writer {
   });
 }
 
-/** Neighbours of one client together. */
+/** Groups consecutive deletions by client. */
 function runsOfClients(deletions: readonly Deletion[]): Deletion[][] {
   const runs: Deletion[][] = [];
   for (const deletion of deletions) {
@@ -146,14 +149,14 @@ function reading<T>(read: () => T): T | Malformed {
   }
 }
 
-/** Translates a client as it stands in the input: how to write it, and whom it means. */
+/** Maps a client number in the input to the number to write and the real client id. */
 type Translate = (client: number) => { readonly written: number; readonly client: number };
 
 const hasOrigin = 0x80;
 const hasRightOrigin = 0x40;
 const hasParentSub = 0x20;
 
-/** Reads an update struct by struct, to its last byte, and translates its clients. */
+/** Parses a whole update struct by struct, and translates its client ids. */
 class Walk {
   readonly #needs = new Map<number, number>();
   readonly #deletions: Deletion[] = [];
@@ -202,7 +205,7 @@ class Walk {
     return { start, end: clock };
   }
 
-  /** One struct that begins at `clock`; returns the clock behind it. */
+  /** Reads one struct that starts at `clock`. Returns the clock after it. */
   #struct(clock: number): number {
     const info = this.#from.u8();
     this.#to.u8(info);
@@ -228,16 +231,19 @@ class Walk {
     return end;
   }
 
-  /** The id of a struct: a foreign one becomes a need, an own one must come before `clock`. */
+  /**
+   * Reads a struct id. Another client's id becomes a dependency. The author's own must precede
+   * `clock`.
+   */
   #reference(clock: number): void {
     const client = this.#client();
     const at = this.#count();
     if (client !== this.#own) this.#need(client, at + 1);
-    // Yjs looks its own clocks up unchecked, and fails halfway through.
+    // Yjs looks up the author's own clocks unchecked, and would fail halfway through.
     else if (at >= clock) throw new Malformed("struct refers to a later one");
   }
 
-  /** The content of an item; returns how many clocks it takes. */
+  /** Reads an item's content. Returns how many clocks it occupies. */
   #content(kind: number): number {
     switch (kind) {
       case 1: // deleted
@@ -265,7 +271,7 @@ class Walk {
         return values;
       }
       default:
-        // 2 is legacy, 9 makes documents within documents, 10 leaves a gap: none has a use here.
+        // Kinds 2 (legacy), 9 (subdocument) and 10 (gap) are not allowed.
         throw new Malformed(`content of kind ${kind}`);
     }
   }
@@ -276,7 +282,7 @@ class Walk {
     if (kind === 3 || kind === 5) this.#string();
   }
 
-  /** Ranges ascend without overlap, so that their work is the document's size, not its square. */
+  /** Ranges must ascend without overlap, which keeps the work linear in the document's size. */
   #deleteSet(ownEnd: number): void {
     const clients = this.#from.varint();
     if (clients > this.#from.remaining) throw new Malformed("more clients than bytes");

@@ -1,13 +1,12 @@
 /**
- * Which changes a state has seen, whether or not anything of them is left: the causal context of
- * Almeida, Shoker and Baquero (JPDC 2018). A change is named by a *dot*, the replica that made it
- * and its number there. What is seen without a gap is a version vector; the dots beyond a gap, which
- * deltas bring when others before them are still on their way, are a *cloud* beside it. So the
- * memory of everything ever removed costs a number per replica and not a tombstone per element.
+ * The set of changes that a state has seen, including removed ones: the causal context of Almeida,
+ * Shoker and Baquero (JPDC 2018). A *dot* identifies a change by replica and counter. Contiguous
+ * dots are stored as a version vector. Dots after a gap, from deltas that arrived out of order, are
+ * stored in the *cloud*. Remembering removals thus costs a number per replica instead of a
+ * tombstone per element.
  *
- * A context means the set of its dots, and merge is the union of those sets: commutative,
- * associative, idempotent. It is kept compact (no dot of the cloud follows the vector or another run
- * without a gap), so that equal sets are equal contexts.
+ * Merge is set union, so it is commutative, associative and idempotent. A context is kept compact
+ * (adjacent ranges are joined), so equal sets have equal representations.
  */
 import { Malformed } from "../../bytes/malformed.ts";
 import type { Reader } from "../../bytes/reader.ts";
@@ -17,18 +16,18 @@ import { bytesOfId, type ReplicaId } from "../../id/id.ts";
 import { AscendingReplicas, ReadTable, WrittenTable } from "./replica-table.ts";
 import { stateLimits } from "./state-codec.ts";
 
-/** One change: the nth of a replica within one object, from 1. */
+/** Identifies a replica's nth change to one object, counting from 1. */
 export interface Dot {
   readonly replica: ReplicaId;
   readonly counter: number;
 }
 
-/** Dots of one replica, first and last included. */
+/** An inclusive range of one replica's dots. */
 type Run = readonly [first: number, last: number];
 
 export interface CausalContext {
   readonly vector: VersionVector;
-  /** Ascending, with gaps before and between. */
+  /** Ascending ranges, each separated by a gap from the vector and from the others. */
   readonly cloud: ReadonlyMap<ReplicaId, readonly Run[]>;
 }
 
@@ -43,7 +42,7 @@ export function compareDots(a: Dot, b: Dot): number {
 export function hasDot({ vector, cloud }: CausalContext, { replica, counter }: Dot): boolean {
   if (seqOf(vector, replica) >= counter) return true;
   const runs = cloud.get(replica) ?? [];
-  // By halves: a stranger may send as many gaps as fit, and a store that asks for each.
+  // Binary search, because untrusted input can have many gaps and a dot to look up for each.
   let from = 0;
   for (let to = runs.length; from < to;) {
     const middle = (from + to) >>> 1;
@@ -54,9 +53,9 @@ export function hasDot({ vector, cloud }: CausalContext, { replica, counter }: D
   return run !== undefined && run[0] <= counter;
 }
 
-/** The name of the next change of `replica`. A replica makes its changes one after the other. */
+/** The dot for the next change by `replica`. A replica makes its changes sequentially. */
 export function nextDot({ vector, cloud }: CausalContext, replica: ReplicaId): Dot {
-  // Dots of our own beyond a gap come back to a device that lost its state: never use them again.
+  // A device that lost its state may receive its own dots after a gap. Never reuse them.
   const last = cloud.get(replica)?.at(-1)?.[1] ?? seqOf(vector, replica);
   if (last === Number.MAX_SAFE_INTEGER) throw new RangeError(`${replica} has no dots left`);
   return { replica, counter: last + 1 };
@@ -83,7 +82,7 @@ export function mergeContexts(a: CausalContext, b: CausalContext): CausalContext
   return compacted(mergeVectors(a.vector, b.vector), runsByReplica);
 }
 
-/** The one form of a set of dots given as a vector and runs in any order; sorts the runs. */
+/** Builds the canonical context from a vector and unordered ranges. Sorts the ranges in place. */
 function compacted(vector: VersionVector, runsByReplica: Map<ReplicaId, Run[]>): CausalContext {
   const seqs = new Map(vector);
   const cloud = new Map<ReplicaId, readonly Run[]>();
@@ -106,9 +105,9 @@ function compacted(vector: VersionVector, runsByReplica: Map<ReplicaId, Run[]>):
 }
 
 /**
- * `list(replica id 16 ‖ seq varint ‖ list(gap varint ‖ more varint))`, ascending ids. A run begins
- * `gap + 2` after the end of what stands before it and has `more + 1` dots, so that no bytes mean a
- * context that could be more compact. The rows are the table by which the store names its replicas.
+ * `list(replica id 16 ‖ seq varint ‖ list(gap varint ‖ more varint))`, with ascending ids. A range
+ * starts `gap + 2` after the previous end and has `more + 1` dots, so only compact contexts can be
+ * encoded. The rows also serve as the store's replica table.
  */
 export function writeContext(writer: Writer, { vector, cloud }: CausalContext): DotWriter {
   const replicas = [...new Set([...vector.keys(), ...cloud.keys()])].sort();
@@ -123,7 +122,7 @@ export function writeContext(writer: Writer, { vector, cloud }: CausalContext): 
   return new DotWriter(writer, replicas);
 }
 
-/** Gives the context and what reads the dots of a store under it. */
+/** Returns the context and a reader for the dots of the store that follows it. */
 export function readContext(reader: Reader): readonly [CausalContext, DotReader] {
   const vector = new Map<ReplicaId, number>();
   const cloud = new Map<ReplicaId, readonly Run[]>();
@@ -146,7 +145,7 @@ export function readContext(reader: Reader): readonly [CausalContext, DotReader]
   return [context, new DotReader(reader, replicas, context)];
 }
 
-/** Writes a store whose context stands before it. */
+/** Writes the dots of a store, after its context. */
 export class DotWriter {
   readonly writer: Writer;
   readonly #table: WrittenTable;
@@ -156,7 +155,7 @@ export class DotWriter {
     this.#table = new WrittenTable(writer, replicas);
   }
 
-  /** `list(replica's place varint ‖ number varint ‖ what else stands at the dot)`, ascending. */
+  /** `list(replica index varint ‖ counter varint ‖ the dot's payload)`, ascending. */
   dots<D extends Dot>(dots: readonly D[], write: (dot: D) => void): void {
     this.writer.list(dots, (_, dot) => {
       this.#table.replica(dot.replica).varint(dot.counter);
@@ -176,7 +175,7 @@ export class DotReader {
     this.#context = context;
   }
 
-  /** Ascending and all of them in the context: the invariant that `join` rests on. */
+  /** Checks that the dots ascend and are all in the context. `join` relies on that. */
   dots<D extends Dot>(read: (dot: Dot) => D): D[] {
     let before: Dot | undefined;
     return this.reader.list(stateLimits.itemsMax, () => {

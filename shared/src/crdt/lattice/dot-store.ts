@@ -1,17 +1,15 @@
 /**
- * The kernel of all types that remove things (Almeida, Shoker and Baquero, "Delta state replicated
- * data types", JPDC 2018). A *dot store* says what is left of the changes that were made,
- * each under its dot; a *causal context* says which changes were seen. A dot that was seen and is
- * not in the store was removed.
+ * The basis of all state-based types that support removal (Almeida, Shoker and Baquero, "Delta
+ * state replicated data types", JPDC 2018). A *dot store* holds the live changes, each under its
+ * dot (a unique id). A *causal context* records all dots seen. A dot that was seen but is not in
+ * the store has been removed.
  *
- * Merge keeps a dot if both stores have it, or if one has it and the other has not seen it yet; the
- * contexts unite. Proof that it is a least upper bound: of a dot a state knows one of three things,
- * never seen < there < removed, a chain; merge takes the greater one dot by dot, and a maximum
- * commutes, associates and is idempotent. What stands at a dot was written once and never differs.
+ * Merge unites the contexts. It keeps a dot if both stores have it, or if one has it and the other
+ * has not seen it. This is a least upper bound: each dot's status is on the chain unseen < present
+ * < removed, and merge takes the maximum per dot. The value at a dot never changes.
  *
- * A delta that adds has the new dot in store and context. A delta that removes has an empty store
- * and in its context the dots that its author saw there: what others add at the same time bears dots
- * that it does not name, and stays.
+ * An add delta has the new dot in both store and context. A remove delta has an empty store, and
+ * the dots that its author saw in its context. Concurrent adds have other dots, so they survive.
  */
 import { Malformed } from "../../bytes/malformed.ts";
 import {
@@ -34,19 +32,19 @@ export interface DotStore<Store> {
   readonly empty: Store;
   readonly isEmpty: (store: Store) => boolean;
   readonly dots: (store: Store) => Iterable<Dot>;
-  /** What is left when two states meet. May return either store; changes neither. */
+  /** Merges the stores of two states. May return either store, and mutates neither. */
   readonly join: (a: Store, aContext: CausalContext, b: Store, bContext: CausalContext) => Store;
   readonly write: (to: DotWriter, store: Store) => void;
   readonly read: (from: DotReader) => Store;
 }
 
-/** A state with removal. Every dot of the store is in the context. */
+/** A state that supports removal. Every dot in the store is also in the context. */
 export interface Causal<Store> {
   readonly store: Store;
   readonly context: CausalContext;
 }
 
-/** A state-based type over a dot store; what a map can hold under its keys. */
+/** A state-based type built on a dot store. Such a type can be nested in a map. */
 export interface CausalType<Store, Value> extends StateType<Causal<Store>, Value> {
   readonly stores: DotStore<Store>;
   readonly read: (store: Store) => Value;
@@ -73,7 +71,7 @@ export const causal = <Store, Value>(
   ),
 });
 
-/** The delta that leaves `store` in place of what has the dots `replaced`. */
+/** The delta that adds `store` and removes the dots in `replaced`. */
 export function replacing<Store>(
   stores: DotStore<Store>,
   store: Store,
@@ -82,7 +80,7 @@ export function replacing<Store>(
   return { store, context: contextOf([...stores.dots(store), ...replaced]) };
 }
 
-/** Dots, each with something written there. Ascending. */
+/** A dot with its value. Stores keep these in ascending order. */
 export type Dotted<Value> = Dot & { readonly value: Value };
 
 /** The paper's DotSet: bare dots. */
@@ -111,7 +109,8 @@ function joinDots<D extends Dot>(
   b: readonly D[],
   bContext: CausalContext,
 ): readonly D[] {
-  // Nearly all keys of a large map when a delta comes in: nothing to build.
+  // Avoids allocating for keys that a delta does not touch, which is nearly all keys of a large
+  // map.
   if (b.length === 0 && !a.some((dot) => hasDot(bContext, dot))) return a;
   const joined: D[] = [];
   let keptOfA = 0;

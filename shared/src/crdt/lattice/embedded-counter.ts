@@ -1,11 +1,11 @@
 /**
- * A counter to be held by a map (the map of Riak has it; Baquero, Almeida and Lerche, "The problem
- * with embedded CRDT counters and a solution", PaPoC 2016). `pn-counter.ts` cannot stand there: it
- * only grows, and nothing of it could be removed with its key. Here each replica keeps its total at
- * one dot and counting moves it to a new one, so that a removal takes the totals its author saw.
+ * A counter that can be nested in a map (as in Riak; Baquero, Almeida and Lerche, "The problem with
+ * embedded CRDT counters and a solution", PaPoC 2016). The state of `pn-counter.ts` only grows, so
+ * it could not be removed with its key. Here each replica stores its total at one dot, and each
+ * update moves it to a new dot. A removal deletes the totals that its author saw.
  *
- * The paper's anomaly holds: who counts at the time of a removal carries all of their own earlier
- * total over to the new dot, so that it survives as well, and not only what was counted meanwhile.
+ * The paper's anomaly applies: an update concurrent with a removal preserves that replica's whole
+ * total, not just the new increment.
  */
 import type { ReplicaId } from "../../id/id.ts";
 import { nextDot } from "./causal-context.ts";
@@ -20,7 +20,7 @@ import {
 import { countedOn, saturated, sumOf } from "./g-counter.ts";
 import type { ValueCodec } from "./state-codec.ts";
 
-/** What one replica has counted. */
+/** One replica's total increments (`added`) and decrements (`taken`). */
 interface Tally {
   readonly added: number;
   readonly taken: number;
@@ -41,7 +41,7 @@ const totalOf = (store: EmbeddedCounterStore, side: keyof Tally): bigint =>
 export const embeddedCounter = {
   ...causal(stores, (store) => saturated(totalOf(store, "added") - totalOf(store, "taken"))),
 
-  /** `by` is a whole number of either sign. Throws a `RangeError` as `gCounter` does. */
+  /** `by` is an integer of either sign. Throws a `RangeError` like `gCounter`. */
   add(
     { store, context }: EmbeddedCounterState,
     replica: ReplicaId,

@@ -1,7 +1,6 @@
 /**
- * A set that only grows (Shapiro et al., INRIA RR-7506, 2011, specification 11). Merge is the union,
- * which commutes, associates and is idempotent. Elements are texts: what is not, gets a name. A
- * delta is the set of the new element alone.
+ * A grow-only set of strings (Shapiro et al., INRIA RR-7506, 2011, specification 11). Merge is set
+ * union, which is commutative, associative and idempotent. A delta holds only the new element.
  */
 import type { StateType } from "./lattice.ts";
 import { assertKey, readByKey, stateCodec, writeByKey } from "./state-codec.ts";

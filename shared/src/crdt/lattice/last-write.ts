@@ -1,13 +1,16 @@
-/** Last-writer-wins states without their encodings, which the first load does not need. */
+/**
+ * Last-writer-wins states. Their encodings are in other files, which the app's first load does not
+ * need.
+ */
 import { compareStamps, type Stamp } from "../crdt.ts";
 
 /** A value and the operation that wrote it. */
 export type Written<Value> = Stamp & { readonly value: Value };
 
-/** Undefined: never written. */
+/** Undefined if the register was never written. */
 export type LwwState<Value> = Written<Value> | undefined;
 
-/** Which of two writes stands. */
+/** The winner of two writes. */
 export const later = <Value>(a: Written<Value>, b: Written<Value>): Written<Value> =>
   compareStamps(a, b) >= 0 ? a : b;
 
@@ -16,7 +19,7 @@ export function mergeLww<Value>(a: LwwState<Value>, b: LwwState<Value>): LwwStat
   return b === undefined ? a : later(a, b);
 }
 
-/** By key; a value of undefined is unset. Plain (structured clone). */
+/** The last write of each key. An undefined value means removed. Safe for structured cloning. */
 export type LwwMapState<Value> = ReadonlyMap<string, Written<Value | undefined>>;
 
 /** The keys that are set. */

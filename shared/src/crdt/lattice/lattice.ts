@@ -1,13 +1,12 @@
 /**
- * A join semilattice as two plain facts, the least state and the least upper bound of two, over
- * immutable states that can be stored and compared as they are; and a state-based data type, which
- * is a lattice that can be read and written down. `Replicated` turns one into the state-based
- * contract.
+ * The interfaces of state-based CRDTs. A `Lattice` is a join semilattice over immutable states: a
+ * least state and a merge function. A `StateType` adds an encoding and a readable value.
+ * `Replicated` adapts one to the `StateBased` contract.
  *
- * Every type here is a *delta state* type (Almeida, Shoker and Baquero, "Delta state replicated
- * data types", JPDC 2018): a mutator is a pure function that leaves its state alone and returns the
- * difference, itself a small state. `merge(state, delta)` is the changed state, and since deltas
- * are states, they may be joined with each other, lost, repeated and reordered like all others.
+ * Every type in this folder is a *delta state* type (Almeida, Shoker and Baquero, "Delta state
+ * replicated data types", JPDC 2018). A mutator is a pure function that returns a small state, the
+ * delta, and `merge(state, delta)` is the new state. Like any state, deltas may be merged, lost,
+ * duplicated and reordered.
  */
 import type { Malformed } from "../../bytes/malformed.ts";
 import type { StateBased } from "../crdt.ts";
@@ -15,26 +14,26 @@ import type { StateBased } from "../crdt.ts";
 export interface Lattice<State> {
   /** Merging it changes nothing. */
   readonly bottom: State;
-  /** Commutative, associative, idempotent. May return either argument; changes neither. */
+  /** Commutative, associative and idempotent. May return either argument, and mutates neither. */
   readonly merge: (a: State, b: State) => State;
 }
 
-/** States as bytes: a leading byte with the format's version, then one form only. */
+/** The canonical encoding of a state, which starts with a format version byte. */
 export interface StateCodec<State> {
   /** Equal states give equal bytes. */
   readonly encode: (state: State) => Uint8Array<ArrayBuffer>;
-  /** Takes nothing but what `encode` writes, so that equal bytes are equal states. */
+  /** Accepts only bytes that `encode` would produce. */
   readonly decode: (bytes: Uint8Array) => State | Malformed;
 }
 
 export interface StateType<State, Value = State> extends Lattice<State>, StateCodec<State> {
-  /** What a person or the code above means by a state. */
+  /** The value that the application sees. */
   readonly valueOf: (state: State) => Value;
 }
 
 /**
- * The join of many states. By halves: the deltas of a busy minute meet each other while they are
- * small, and the large state they go into is rewritten once and not for each of them.
+ * Merges many states pairwise. Small deltas are combined first, so a large state is not copied once
+ * per delta.
  */
 export function joinOf<State>({ bottom, merge }: Lattice<State>, states: readonly State[]): State {
   let row = states;
@@ -70,7 +69,7 @@ export class Replicated<State, Value> implements StateBased<State, Value> {
     this.#state = this.#type.merge(this.#state, state);
   }
 
-  /** Makes a change; returns its delta, which is all that the others need. */
+  /** Applies a change and returns its delta, to be sent to other replicas. */
   change(mutator: (state: State) => State): State {
     const delta = mutator(this.#state);
     this.merge(delta);

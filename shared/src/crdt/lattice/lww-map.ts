@@ -1,8 +1,7 @@
 /**
- * A map in which the last writer of a key wins: key by key a register of `lww-register.ts`, so merge
- * is a maximum of each. Unsetting is a write like any other: the register stays and remembers when,
- * so that an older value that arrives later does not bring its key back. A delta is the one register
- * that was written.
+ * A last-writer-wins map: one register (`lww-register.ts`) per key, merged independently. Removing
+ * a key writes a tombstone, so that an older value that arrives later cannot restore it. A delta
+ * holds the one register that was written.
  */
 import type { Stamp } from "../crdt.ts";
 import type { StateType } from "./lattice.ts";
@@ -25,7 +24,7 @@ function mergeLwwMaps<Value>(a: LwwMapState<Value>, b: LwwMapState<Value>): LwwM
   return merged ?? a;
 }
 
-/** In bytes: a table of writers, then `list(key ‖ stamp ‖ is set u8 ‖ value if set)`. */
+/** Encoding: a table of writers, then `list(key ‖ stamp ‖ is set u8 ‖ value if set)`. */
 export const lwwMap = <Value>(values: ValueCodec<Value>) =>
   ({
     bottom: new Map(),
@@ -52,8 +51,8 @@ export const lwwMap = <Value>(values: ValueCodec<Value>) =>
     ),
 
     /**
-     * The delta of a write; undefined unsets. `stamp` is greater than all that its author has seen.
-     * Throws a `RangeError` for a key beyond `stateLimits`.
+     * Returns the delta of a write. An undefined value removes the key. `stamp` must exceed every
+     * stamp that its author has seen. Throws a `RangeError` if the key exceeds `stateLimits`.
      */
     set(stamp: Stamp, key: string, value: Value | undefined): LwwMapState<Value> {
       assertKey(key);

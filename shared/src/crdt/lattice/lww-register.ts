@@ -1,11 +1,10 @@
 /**
- * One value, the last writer wins (Johnson and Thomas, RFC 677, 1975; as a CRDT in Shapiro et al.,
- * "A comprehensive study of Convergent and Commutative Replicated Data Types", INRIA RR-7506,
- * 2011). *Last* is causal: Lamport time with the operation's id as tie-break. A wall clock ten
- * years off wins nothing.
+ * A last-writer-wins register (Johnson and Thomas, RFC 677, 1975; as a CRDT in Shapiro et al., "A
+ * comprehensive study of Convergent and Commutative Replicated Data Types", INRIA RR-7506, 2011).
+ * Writes are ordered by Lamport time and then by operation id, so a wrong wall clock has no effect.
  *
- * Merge takes the greater stamp. Stamps are totally ordered and an operation has one value, so it
- * is a maximum: commutative, associative, idempotent. A delta is the write itself.
+ * Merge takes the greater stamp. Stamps are totally ordered and each has one value, so merge is
+ * commutative, associative and idempotent. A delta is the write itself.
  */
 import type { Stamp } from "../crdt.ts";
 import type { StateType } from "./lattice.ts";
@@ -16,7 +15,7 @@ import { type LwwState, mergeLww } from "./last-write.ts";
 /** @public */
 export { type Written, type LwwState, later, mergeLww } from "./last-write.ts";
 
-/** In bytes: the table of its one writer, empty if there was none; the stamp; the value. */
+/** Encoding: a table with the one writer (empty if never written), the stamp, then the value. */
 export const lwwRegister = <Value>(values: ValueCodec<Value>) =>
   ({
     bottom: undefined,
@@ -38,6 +37,6 @@ export const lwwRegister = <Value>(values: ValueCodec<Value>) =>
       },
     ),
 
-    /** The delta of a write. `stamp` is greater than all that its author has seen. */
+    /** Returns the delta of a write. `stamp` must exceed every stamp that its author has seen. */
     write: (stamp: Stamp, value: Value): LwwState<Value> => ({ ...stamp, value }),
   }) satisfies StateType<LwwState<Value>, Value | undefined> & Record<string, unknown>;

@@ -1,7 +1,6 @@
 /**
- * A number that only grows: roles granted, marks reached. Numbers under `max` are the simplest
- * lattice there is: max(a, b) = max(b, a), max(a, max(b, c)) is the greatest of three however
- * bracketed, max(a, a) = a. A delta is the number to grow to.
+ * A number that only grows, such as a role or a read position. Merge is `max`, which is
+ * commutative, associative and idempotent. A delta is the new number.
  */
 import type { StateType } from "./lattice.ts";
 import { countValue, stateCodec } from "./state-codec.ts";

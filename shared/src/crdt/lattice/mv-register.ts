@@ -1,8 +1,8 @@
 /**
- * A register that keeps what was written at the same time (DeCandia et al., "Dynamo: Amazon's highly
- * available key-value store", SOSP 2007; in this form in Almeida et al., JPDC 2018): a
- * write replaces all values that its author saw, and those it did not see stand beside it until
- * somebody decides. Merge is that of `dot-store.ts`.
+ * A multi-value register, which keeps concurrent writes (DeCandia et al., "Dynamo: Amazon's highly
+ * available key-value store", SOSP 2007; in the form of Almeida et al., JPDC 2018). A write
+ * replaces all values that its author saw. Concurrent values remain until a later write replaces
+ * them. `dot-store.ts` implements the merge.
  */
 import type { ReplicaId } from "../../id/id.ts";
 import { nextDot } from "./causal-context.ts";
@@ -20,8 +20,8 @@ export type MvRegisterStore<Value> = readonly Dotted<Value>[];
 export type MvRegisterState<Value> = Causal<MvRegisterStore<Value>>;
 
 /**
- * Its value: what was written last, in the order of the dots; more than one, also equal ones, if
- * written at the same time.
+ * The value is the list of latest writes, in dot order. Concurrent writes all appear, even if they
+ * are equal.
  */
 export const mvRegister = <Value>(values: ValueCodec<Value>) => {
   const stores = dotFun(values);

@@ -1,13 +1,12 @@
 /**
- * A map whose values are CRDTs themselves: registers, sets, counters, further maps (Almeida et al.,
- * JPDC 2018; in use as the map of Riak). All of them share one causal context, so that
- * removing a key removes exactly the changes its author saw under it: a change at the same time has
- * a dot of its own, survives, and with it the key. Merge is that of `dot-store.ts`.
+ * An observed-remove map whose values are CRDTs: registers, sets, counters or other maps (Almeida
+ * et al., JPDC 2018; the map in Riak). All values share one causal context, so removing a key
+ * removes exactly the changes that its author had seen. A concurrent change has its own dot, so it
+ * survives and keeps the key. `dot-store.ts` implements the merge.
  *
- * Two things follow, and both are as the papers have them. A key is there while anything is left
- * under it: a nested set whose last element goes takes its key along. And a removal is no reset for
- * those who did not see it: whoever adds the key again begins with nothing, yet what others changed
- * under the old one at the time of the removal comes back and stands beside the new.
+ * As in the papers, this has two consequences. A key exists only while its value is non-empty, so
+ * removing the last element of a nested set removes the key. And a key that is removed and added
+ * again starts empty, but changes concurrent with the removal reappear beside the new ones.
  */
 import { type Causal, causal, type CausalType, dotMap, replacing } from "./dot-store.ts";
 import { assertKey } from "./state-codec.ts";
@@ -23,8 +22,8 @@ export const orMap = <Nested, Value>(nested: CausalType<Nested, Value>) => {
     ...causal(stores, read),
 
     /**
-     * The delta of a change under `key`; `mutator` is one of the nested type and returns its delta.
-     * Throws a `RangeError` for a key beyond `stateLimits`.
+     * Returns the delta of a change under `key`. `mutator` returns the delta of the nested type.
+     * Throws a `RangeError` if the key exceeds `stateLimits`.
      */
     update(
       { store, context }: OrMapState<Nested>,

@@ -1,9 +1,9 @@
 /**
- * A set in which add wins over a removal at the same time: the observed-remove set of Shapiro et al.
- * (SSS 2011), without its tombstones (Bieniusa et al., "An optimized conflict-free replicated set",
- * INRIA RR-8083, 2012; in this form in Almeida et al., JPDC 2018). Under each element
- * stand the dots that added it; a removal takes those its author saw. Merge is that of
- * `dot-store.ts`.
+ * A set in which an add wins over a concurrent removal: the observed-remove set of Shapiro et al.
+ * (SSS 2011), without tombstones (Bieniusa et al., "An optimized conflict-free replicated set",
+ * INRIA RR-8083, 2012; in the form of Almeida et al., JPDC 2018). Each element maps to the dots
+ * that added it, and a removal deletes the dots that its author saw. `dot-store.ts` implements the
+ * merge.
  */
 import type { ReplicaId } from "../../id/id.ts";
 import { type Dot, nextDot } from "./causal-context.ts";
@@ -21,7 +21,7 @@ export const orSet = {
   /** Throws a `RangeError` for an element beyond `stateLimits`. */
   add({ store, context }: OrSetState, replica: ReplicaId, element: string): OrSetState {
     assertKey(element);
-    // In place of older dots, so that an element added over and over stays as small as one.
+    // The new dot replaces older ones, so that repeated adds do not grow the state.
     const added = new Map([[element, [nextDot(context, replica)]]]);
     return replacing(stores, added, store.get(element) ?? []);
   },

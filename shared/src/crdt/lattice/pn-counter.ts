@@ -1,8 +1,7 @@
 /**
- * A counter that goes both ways: one counter of what was added, one of what was taken off, and
- * their difference (Shapiro et al., INRIA RR-7506, 2011, specification 7). A pair of lattices
- * merged side by side is a lattice. It reads exactly between −(2^53 − 1) and 2^53 − 1 and as the
- * nearest of the two beyond.
+ * A counter that can increase and decrease: the difference of two grow-only counters, `added` and
+ * `taken` (Shapiro et al., INRIA RR-7506, 2011, specification 7). The two merge independently. The
+ * value is exact within ±(2^53 − 1) and is clamped beyond that.
  */
 import { readVector, writeVector } from "../../clock/version-vector.ts";
 import type { ReplicaId } from "../../id/id.ts";
@@ -33,7 +32,10 @@ export const pnCounter = {
     }),
   ),
 
-  /** The delta of adding `by`, a whole number of either sign. Throws a `RangeError` as `gCounter`. */
+  /**
+   * Returns the delta of adding `by`, an integer of either sign. Throws a `RangeError` like
+   * `gCounter`.
+   */
   add(state: PnCounterState, replica: ReplicaId, by: number): PnCounterState {
     return by >= 0
       ? { added: gCounter.increment(state.added, replica, by), taken: gCounter.bottom }

@@ -1,7 +1,7 @@
 /**
- * Replica ids within the bytes of a state. An id of 16 bytes would be most of what a small element
- * costs, so a state lists its replicas once, ascending, and names them by their place after that.
- * Every replica in the table is used: an idle one would be a second form of the same state.
+ * Compresses the replica ids in an encoded state. A 16-byte id would dominate the size of a small
+ * element, so a state lists its replicas once, in ascending order, and then refers to them by
+ * index. Every listed replica must be used, so that a state has only one encoding.
  */
 import { Malformed } from "../../bytes/malformed.ts";
 import type { Reader } from "../../bytes/reader.ts";
@@ -10,7 +10,7 @@ import { bytesOfId, idBytes, replicaId, type ReplicaId } from "../../id/id.ts";
 import type { OpId, Stamp } from "../crdt.ts";
 import { stateLimits } from "./state-codec.ts";
 
-/** Replicas as they stand in a state's bytes: strictly ascending. */
+/** Reads replica ids and checks that they are strictly ascending. */
 export class AscendingReplicas {
   #before = "";
 
@@ -33,13 +33,13 @@ export class WrittenTable {
     return new WrittenTable(writer, sorted);
   }
 
-  /** For a table whose rows hold more than ids and were written elsewhere. */
+  /** Use directly if the caller has already written the table, with more than ids in its rows. */
   constructor(writer: Writer, sorted: readonly ReplicaId[]) {
     this.#writer = writer;
     this.#places = new Map(sorted.map((replica, place) => [replica, place]));
   }
 
-  /** `place varint` */
+  /** `index in the table varint` */
   replica(replica: ReplicaId): Writer {
     const place = this.#places.get(replica);
     if (place === undefined) throw new Error(`${replica} is not in the table`);
@@ -96,7 +96,7 @@ export class ReadTable {
     return { id: this.id(), lamport };
   }
 
-  /** To be asked once everything was read. */
+  /** Call after reading the whole state. */
   assertAllUsed(): void {
     if (this.#used.size < this.#replicas.length) throw new Malformed("a replica without a use");
   }

@@ -1,7 +1,7 @@
 /**
- * What the bytes of all states have in common, in the notation of docs/protocol.md section 1: a
- * leading byte with the version of the format, maps and sets by ascending text, and limits on what
- * a stranger can make us hold. There is one form for a state and the decoder takes no other.
+ * Encoding rules shared by all CRDT states, in the notation of docs/protocol.md section 1: a
+ * leading format version byte, maps and sets sorted by key, and size limits for untrusted input.
+ * Each state has one canonical encoding, and the decoder rejects any other.
  */
 import { Malformed } from "../../bytes/malformed.ts";
 import { decode, type Reader } from "../../bytes/reader.ts";
@@ -11,9 +11,9 @@ import type { StateCodec } from "./lattice.ts";
 const format = 1;
 
 export const stateLimits = {
-  /** Replicas in one state: as many as a space has logs. */
+  /** Replicas in one state. It equals the limit on logs in a space. */
   replicasMax: 3_000,
-  /** Keys, elements or dots of one list: what a state of some megabytes holds. */
+  /** Keys, elements or dots in one list. Enough for a state of a few megabytes. */
   itemsMax: 1_000_000,
   /** A key or an element. */
   keyBytesMax: 1_024,
@@ -40,11 +40,11 @@ export function stateCodec<State>(
   };
 }
 
-/** How the values inside a state become bytes. Equal values, and no others, have equal bytes. */
+/** Encodes the values inside a state. Two values have equal bytes exactly when they are equal. */
 export interface ValueCodec<Value> {
-  /** At least one byte. */
+  /** Must write at least one byte. */
   readonly write: (writer: Writer, value: Value) => void;
-  /** Throws `Malformed`, like every read inside a decoder. */
+  /** Throws `Malformed` for invalid input. */
   readonly read: (reader: Reader) => Value;
 }
 
@@ -62,22 +62,22 @@ export const countValue: ValueCodec<number> = {
   read: (reader) => reader.varint(),
 };
 
-/** Throws a `RangeError` for what could be written and never read again. */
+/** Throws a `RangeError` for a key that the decoder would reject. */
 export function assertKey(key: string): void {
   assertText(key, stateLimits.keyBytesMax);
 }
 
 function assertText(text: string, bytesMax: number): void {
   if (!text.isWellFormed()) throw new RangeError("half a character is no text");
-  // A unit takes 3 bytes at most, so that only long texts are counted.
+  // A UTF-16 unit takes at most 3 bytes, so only long strings need encoding to be measured.
   const bytes = text.length * 3 <= bytesMax ? 0 : new TextEncoder().encode(text).length;
   if (bytes > bytesMax)
     throw new RangeError(`${bytes} bytes of text where ${bytesMax} are the most`);
 }
 
 /**
- * The order of texts by their UTF-8 bytes, which is that of their code points; `<` compares UTF-16
- * units and puts an emoji before U+FF01.
+ * Compares strings by UTF-8 bytes, which is code point order. `<` compares UTF-16 units instead,
+ * and puts an emoji before U+FF01.
  */
 export function compareText(a: string, b: string): number {
   const common = Math.min(a.length, b.length);

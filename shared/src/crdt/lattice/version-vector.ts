@@ -1,6 +1,6 @@
 /**
- * Version vectors as a state-based type: delivery clocks and read marks merge this way. The
- * arithmetic, its source and its proof stand in `clock/version-vector.ts`.
+ * Version vectors as a state-based CRDT, used for delivery clocks and read marks.
+ * `clock/version-vector.ts` has the arithmetic, its source and its proof.
  */
 import {
   mergeVectors,
@@ -20,6 +20,6 @@ export const versionVector = {
     readVector(reader, stateLimits.replicasMax),
   ),
 
-  /** The delta by which a vector covers `replica` up to `seq`, from 1. */
+  /** Returns the delta that makes a vector cover entries 1 to `seq` of `replica`. */
   advance: (replica: ReplicaId, seq: number): VersionVector => new Map([[replica, seq]]),
 } satisfies StateType<VersionVector> & Record<string, unknown>;

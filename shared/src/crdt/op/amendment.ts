@@ -1,17 +1,18 @@
 /**
- * What becomes of a message after it was said. Everything that happens to it is an operation that names it
- * and stays; what is shown is read off all of them together, so the order in which they come cannot matter.
- * The rules (docs/design/chat.md; tests cite the numbers):
+ * Amendments to chat messages: edits, deletions, reactions, reply links and pins. Each is an
+ * operation that refers to its message. The displayed state is computed from the whole set, so
+ * arrival order cannot matter.
  *
- *  1. Of several edits the newest stamp counts, and the earlier texts stay to be looked at.
- *  2. Who deletes wins over who edits, whenever that was.
- *  3. A reaction is there while one of its additions is not named by a removal: of an addition and a removal
- *     at the same time the addition wins, for each member and emoji (`bareEmoji`).
- *  4. An answer keeps its place and what it answers, also when that is deleted or was never said.
- *  5. Only the person who wrote a message edits or deletes it, from any device; and only who reacted
- *     takes that back. An owner of the space may delete it too. What others try does nothing.
- *  6. Anybody pins and unpins. Of both at the same time the newest stamp counts.
- *  7. In an announcement channel, edits and pins that the restriction refuses have no effect.
+ * The rules (docs/design/chat.md; tests cite the numbers):
+ * 1. The edit with the newest stamp wins. Earlier texts remain viewable.
+ * 2. A deletion wins over any edit, earlier or later.
+ * 3. A reaction exists while one of its additions is not listed by a removal. So an addition wins
+ *    over a concurrent removal, per member and emoji (`bareEmoji`).
+ * 4. A reply keeps its position and its parent, even if the parent is deleted or never existed.
+ * 5. Only a message's author edits or deletes it, from any device, and only a reaction's author
+ *    removes it. An owner of the space may also delete a message. Other attempts have no effect.
+ * 6. Anyone may pin and unpin. The newest stamp wins.
+ * 7. In an announcement channel, edits and pins that the restriction refuses have no effect.
  */
 import type { MemberId, ReplicaId } from "../../id/id.ts";
 import { compareStamps, type Delivered, keyOfId, type OpId, type Stamp } from "../crdt.ts";
@@ -19,8 +20,9 @@ import type { Message } from "./channel.ts";
 import type { Expiry } from "./expiry.ts";
 
 /**
- * `message` is the one that is meant, under the id of the replica whose key signed it: where its log is
- * taken apart, logs get other ids and signers stay. Of an answer it is the one that is answered.
+ * `message` identifies the target by the replica that signed it. Signers are stable, whereas a
+ * forked log is split into branches with new ids. For kind `answer` (a reply link), `message` is
+ * the parent.
  */
 export type Amendment =
   | {
@@ -36,10 +38,10 @@ export type Amendment =
       readonly kind: "unreact";
       readonly message: Stamp;
       readonly emoji: string;
-      /** The additions that the author saw, by signers. */
+      /** The additions that the author saw, identified by signer. */
       readonly observed: readonly OpId[];
     }
-  /** The operation before it in its entry is a post, and answers `message`. */
+  /** Marks the previous operation in the same entry, a post, as a reply to `message`. */
   | { readonly kind: "answer"; readonly message: Stamp }
   /** Follows a deletion and orders the content erased. It carries what the placeholder needs (erasure.ts). */
   | {
@@ -50,14 +52,14 @@ export type Amendment =
       /** The message it replied to. */
       readonly parent: Stamp | undefined;
     }
-  /** Its whole entry is gone by then. */
+  /** Sets when the whole entry expires. */
   | ({ readonly kind: "expire" } & Expiry);
 
-/** Whose the logs are, as the membership record has it. */
+/** Looks up the authors of logs in the membership record. */
 export interface Authors {
-  /** Undefined while it is not known. */
+  /** Undefined until the member is known. */
   memberOf(log: ReplicaId): MemberId | undefined;
-  /** Whose key signs the log, also if it is a branch. */
+  /** The replica whose key signs the log. It differs from `log` for a branch of a fork. */
   signerOf(log: ReplicaId): ReplicaId;
   /** Whether an owner of the space wrote the operation. Without it, only authors delete. */
   isByOwner?(operation: Stamp): boolean;
@@ -65,7 +67,7 @@ export interface Authors {
   isRefused?(operation: Stamp): boolean;
 }
 
-/** One text of a message. */
+/** The text of a message at one point in its edit history. */
 export interface Version {
   readonly text: string;
   readonly timeMs: number;
@@ -73,36 +75,39 @@ export interface Version {
 
 export interface Reaction {
   readonly emoji: string;
-  /** In the order of their reactions; each once. */
+  /** Distinct members, in the order in which they reacted. */
   readonly members: readonly MemberId[];
 }
 
-/** The Lamport time of the message that an amendment changes: where it is looked for. */
+/** The Lamport time of the amended message, which is the key for looking the amendment up. */
 export const amendedAt = ({ lamport, op }: Delivered<Amendment>): number =>
   op.kind === "answer" || op.kind === "expire" ? lamport : op.message.lamport;
 
-/** Whether it changes what its message says. */
+/** Whether the amendment changes its message's text. */
 export const isRewording = (
   amendment: Amendment,
 ): amendment is Amendment & { readonly kind: "edit" | "delete" } =>
   amendment.kind === "edit" || amendment.kind === "delete";
 
-/** The Lamport time of the message that it makes say something else. */
+/** The Lamport time of the message that is edited or deleted. Undefined for other amendments. */
 export const rewordedAt = (amendment: Amendment): number | undefined =>
   isRewording(amendment) ? amendment.message.lamport : undefined;
 
-/** The id of an operation that others name it by. */
+/** The id that other operations use to refer to this one: its log is replaced with the signer. */
 export const signedId = (authors: Authors, { replica, seq, index }: OpId): OpId => ({
   replica: authors.signerOf(replica),
   seq,
   index,
 });
 
-/** One message, with all that has happened to it. `amendments` may hold those of others, in any order. */
+/**
+ * A message with its amendments applied. The `amendments` argument may be unordered and include
+ * those of other messages.
+ */
 export class AmendedMessage {
   readonly message: Message;
   readonly #authors: Authors;
-  /** Its own, by their stamps. */
+  /** This message's amendments, sorted by stamp. */
   readonly amendments: readonly Delivered<Amendment>[];
 
   constructor(message: Message, amendments: readonly Delivered<Amendment>[], authors: Authors) {
@@ -138,7 +143,7 @@ export class AmendedMessage {
     return this.amendments.filter(({ op }) => op.kind === "delete" || op.kind === "erase");
   }
 
-  /** All texts it has had, the one that counts last. Rule 1. */
+  /** Every text that the message has had, with the current one last. Rule 1. */
   get versions(): readonly Version[] {
     const { text, timeMs } = this.message;
     const versions: Version[] = [{ text, timeMs }];
@@ -158,14 +163,14 @@ export class AmendedMessage {
     return last?.op.kind === "edit" && this.#authors.isRefused?.(last) ? last.op.text : undefined;
   }
 
-  /** By which its author said it otherwise, or deleted it. */
+  /** The ids of the author's edits and deletions. */
   get changes(): readonly OpId[] {
     return this.amendments
       .filter((each) => isRewording(each.op) && this.mayChange(each))
       .map(({ id }) => id);
   }
 
-  /** In the order in which they were first given. Rule 3. */
+  /** In the order in which they were first added. Rule 3. */
   get reactions(): readonly Reaction[] {
     const byEmoji = Map.groupBy(this.#additions(), ({ emoji }) => bareEmoji(emoji));
     return [...byEmoji].map(([bare, given]) => ({
@@ -174,26 +179,26 @@ export class AmendedMessage {
     }));
   }
 
-  /** What `member` names who takes this reaction back. */
+  /** The additions that `member` must list to remove this reaction. */
   additionsOf(member: MemberId, emoji: string): readonly OpId[] {
     return this.#additions()
       .filter((each) => each.member === member && bareEmoji(each.emoji) === bareEmoji(emoji))
       .map(({ id }) => id);
   }
 
-  /** What it answers. Rule 4. */
+  /** The parent message, if this is a reply. Rule 4. */
   get answers(): Stamp | undefined {
     for (const { op } of this.amendments) if (op.kind === "answer") return op.message;
     return undefined;
   }
 
-  /** Until when it stays; undefined if it does for ever. */
+  /** Undefined if the message never expires. */
   get expiry(): Expiry | undefined {
     for (const { op } of this.amendments) if (op.kind === "expire") return op;
     return undefined;
   }
 
-  /** Rule 5. */
+  /** Whether the operation was written by the message's author. Rule 5. */
   mayChange({ id }: Stamp): boolean {
     const member = this.#authors.memberOf(id.replica);
     return member !== undefined && member === this.#authors.memberOf(this.message.id.replica);
@@ -217,7 +222,10 @@ export class AmendedMessage {
   }
 }
 
-/** What tells emoji apart: keyboards and lists differ in whether they add the sign that asks for colour. */
+/**
+ * Normalizes an emoji for comparison. Keyboards and pickers differ in whether they add the
+ * variation selector.
+ */
 export const bareEmoji = (emoji: string): string => emoji.replaceAll("\uFE0F", "");
 
 const isOfEntry = (id: OpId, other: OpId): boolean =>
@@ -226,7 +234,7 @@ const isOfEntry = (id: OpId, other: OpId): boolean =>
 const isBehind = (id: OpId, before: OpId): boolean =>
   isOfEntry(id, before) && id.index === before.index + 1;
 
-/** The messages that are pinned, the newest pin first. Rule 6. */
+/** The pinned messages, newest pin first. Rule 6. */
 export function pinnedIn(amendments: readonly Delivered<Amendment>[]): readonly Stamp[] {
   const newest = new Map<string, Delivered<Amendment>>();
   for (const each of [...amendments].sort(compareStamps)) {

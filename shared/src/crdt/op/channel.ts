@@ -1,12 +1,11 @@
 /**
- * A channel: messages that only accumulate, in one order for everybody, and what becomes of them
- * (amendment.ts), which accumulates as well. Operation-based, after the
- * grow-only set of Shapiro et al. (INRIA RR-7506, 2011): every post adds the one message that
- * bears its id, additions commute, and the order is read off the stamps and never negotiated. It
- * extends causal order, so that an answer stands below its question however late that arrived.
+ * A chat channel as an operation-based CRDT: grow-only sets (Shapiro et al., INRIA RR-7506, 2011)
+ * of messages and of their amendments (amendment.ts). Each post adds one message with a unique id,
+ * so posts commute. Messages are sorted by stamp, which gives every device the same order without
+ * coordination. That order extends causal order, so a reply always follows its parent.
  *
- * This form holds a channel in memory. A device keeps the same messages packed in segments
- * (`chat/segment.ts`), because a million of them must open like fifty; a test holds the two equal.
+ * This class holds a channel in memory. Devices store messages in segments instead
+ * (`chat/segment.ts`), so that a million open as fast as fifty. A test checks that the two agree.
  */
 import {
   compareStamps,
@@ -27,7 +26,7 @@ export interface Post {
   readonly text: string;
 }
 
-/** A plain record (structured clone). Its author is the replica of its id. */
+/** Plain data, safe for structured cloning. The author is `id.replica`. */
 export interface Message extends Stamp {
   readonly timeMs: number;
   readonly text: string;
@@ -45,19 +44,19 @@ export class Channel implements OpBased<Understood<ChannelOperation>, readonly M
   readonly #amendments: Delivered<Amendment>[] = [];
   readonly #parked: Delivered<RawOperation>[] = [];
 
-  /** In the order of stamps. */
+  /** Sorted by stamp. */
   get value(): readonly Message[] {
     return this.#messages;
   }
 
-  /** Of all messages, in the order they came: for `AmendedMessage` and `pinnedIn`. */
+  /** The amendments of all messages in arrival order, for `AmendedMessage` and `pinnedIn`. */
   get amendments(): readonly Delivered<Amendment>[] {
     return this.#amendments;
   }
 
   /**
-   * What somebody's newer app said, in the order it came: to be decoded again after an update, and
-   * applied then.
+   * Operations from a newer app version, in arrival order. They are decoded and applied after an
+   * upgrade.
    */
   get parked(): readonly Delivered<RawOperation>[] {
     return this.#parked;
@@ -71,7 +70,7 @@ export class Channel implements OpBased<Understood<ChannelOperation>, readonly M
         } else this.#amendments.push({ id, lamport, op: op.op });
         return;
       case "parked":
-        // A copy: the entry that the payload is a view into goes away.
+        // Copy the payload, because it is a view into a short-lived entry.
         this.#parked.push({ id, lamport, op: { ...op.raw, payload: op.raw.payload.slice() } });
         return;
       case "void":
@@ -80,7 +79,7 @@ export class Channel implements OpBased<Understood<ChannelOperation>, readonly M
   }
 }
 
-/** From the end, because what arrives is mostly the newest. */
+/** Searches from the end, because a new message is usually the newest. */
 function insertByStamp(messages: Message[], message: Message): void {
   let at = messages.length;
   for (; at > 0; at--) {

@@ -1,9 +1,9 @@
 /**
- * A counter (Shapiro et al., INRIA RR-7506, 2011, specification 5): every operation adds a number of
- * either sign, and addition commutes. It holds one sum where `lattice/pn-counter.ts` holds two
- * numbers for each replica, and pays for it by depending on exactly-once delivery.
+ * An operation-based counter (Shapiro et al., INRIA RR-7506, 2011, specification 5). Each operation
+ * adds a signed number, and addition commutes. It stores one sum where `lattice/pn-counter.ts`
+ * stores two numbers per replica, but it requires exactly-once delivery.
  *
- * The sum is exact whatever is added, and reads as the nearest number from −(2^53 − 1) to 2^53 − 1.
+ * The internal sum is exact. The value is clamped to ±(2^53 − 1).
  */
 import type { Delivered, OpBased } from "../crdt.ts";
 import { saturated } from "../lattice/g-counter.ts";
@@ -14,7 +14,7 @@ export interface CounterOperation {
 }
 
 export class Counter implements OpBased<CounterOperation, number> {
-  // A double that saturated on the way would end in different sums in different orders.
+  // A bigint, because clamping intermediate sums would make the result depend on the order.
   #sum = 0n;
 
   get value(): number {

@@ -1,6 +1,7 @@
 /**
- * Which content an `erase` operation removes. Device stores and snapshots apply the same rules, so that a device that
- * saw the message and one that only received its hollow entry end up with the same placeholder.
+ * Decides which content an `erase` operation removes. Device stores and snapshots apply the same
+ * rules, so that a device that saw the message and one that only received its erased entry end up
+ * with the same placeholder.
  */
 import type { VersionVector } from "../../clock/version-vector.ts";
 import type { ReplicaId } from "../../id/id.ts";
@@ -53,7 +54,10 @@ export function stampsOf(authors: Authors, applied: VersionVector, { id, op }: E
     .map((replica) => ({ id: { ...message.id, replica }, lamport: message.lamport }));
 }
 
-/** What replaces the `stored` copies of the message, or stands for it if there are none. */
+/**
+ * The placeholders that replace the `stored` copies of the message, or represent it if there are
+ * none.
+ */
 export function placeholdersFor(
   { op }: Erasure,
   [stamp]: readonly Stamp[],

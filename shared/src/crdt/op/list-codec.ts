@@ -1,14 +1,15 @@
 /**
- * A list's state in bytes, apart from the list because only who stores one needs it: a table of
- * replicas, then the elements ascending by id, then the ids deleted early. Most elements were typed
- * behind the one before them, so their id and place follow from it and take one byte of flags:
+ * Encodes a list's state. It is separate from list.ts because only code that stores lists needs it.
+ * The layout is a replica table, the elements in ascending id order, then the ids in
+ * `deletedEarly`. Most elements were typed directly after the previous one, so one flag byte gives
+ * their id and position:
  *
- *   bits 0–1  id: 0 next in the entry before · 1 first of the next entry · 2 spelled out
- *   bits 2–3  place: 0 right of the element before · 1 right of the root · 2 and 3 right and left of
- *             a parent that is spelled out
+ *   bits 0–1  id: 0 next in the previous entry · 1 first of the next entry · 2 explicit
+ *   bits 2–3  position: 0 right of the previous element · 1 right of the root · 2 and 3 right and
+ *             left of an explicit parent
  *   bit 4     deleted: no value follows
  *
- * What can be said shorter must be: the reader asks itself which flags it would have written.
+ * The shortest encoding is mandatory: the decoder recomputes the flags and rejects a mismatch.
  */
 import { Malformed } from "../../bytes/malformed.ts";
 import type { Reader } from "../../bytes/reader.ts";

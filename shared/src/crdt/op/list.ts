@@ -1,18 +1,15 @@
 /**
- * A list that everybody may insert into and delete from: Fugue (Weidner and Kleppmann, "The art of
- * the fugue: minimizing interleaving in collaborative text editing", arXiv 2305.00583, 2023). Each
- * element is a node of a tree, a left or a right child of the element it was put beside, and the
- * list is the tree read from left to right. What two people insert at one place at the same time
- * hangs on two nodes, so that one run stands behind the other and is not shuffled with it.
+ * A list CRDT: Fugue (Weidner and Kleppmann, "The art of the fugue: minimizing interleaving in
+ * collaborative text editing", arXiv 2305.00583, 2023). Each element is a left or right child of
+ * the element that it was inserted next to, and the list is the tree's in-order traversal.
+ * Concurrent insertions at one position form separate subtrees, so they do not interleave.
  *
- * Concurrent operations commute: an insertion adds a node whose place in the tree is written in it,
- * siblings on one side stand in the order of their ids, and a deletion takes a value away for ever.
- * So a list is its set of nodes and of deleted ids, both of which only grow: it travels as a state
- * too, and merges by union. Deleted elements leave their node behind.
+ * Concurrent operations commute: an insertion states its position in the tree, siblings are ordered
+ * by id, and a deletion is permanent and leaves a tombstone. The nodes and deleted ids only grow,
+ * so the list also works as a state-based CRDT that merges by union.
  *
- * A node whose parent has not come waits for it; only an author who lies about what they had seen
- * makes one wait. Finding a place by its index walks the list: this is for what people arrange, and
- * long texts are notes.
+ * A node whose parent is missing waits for it, which only a dishonest author can cause. Lookup by
+ * index is linear, so use notes for long text.
  */
 import {
   compareIds,
@@ -28,7 +25,7 @@ export type Side = "left" | "right";
 export type ListOperation<Value> =
   | {
       readonly kind: "insert";
-      /** Undefined: the root, whose children are all on the right. */
+      /** Undefined means the root, whose children are all on the right. */
       readonly parent: OpId | undefined;
       readonly side: Side;
       readonly value: Value;
@@ -39,25 +36,25 @@ export interface ListElement<Value> {
   readonly id: OpId;
   readonly parent: OpId | undefined;
   readonly side: Side;
-  /** Undefined: deleted. */
+  /** Undefined if the element is deleted. */
   readonly value: Value | undefined;
 }
 
-/** Both ascending by id. Plain (structured clone). */
+/** Plain data, safe for structured cloning. Both lists are sorted by id. */
 export interface ListState<Value> {
   readonly elements: readonly ListElement<Value>[];
   /** Deleted before they were inserted, which causal delivery rules out. */
   readonly deletedEarly: readonly OpId[];
 }
 
-/** A node, and its neighbours in the list once its parent is known. */
+/** A tree node. `before` and `after` link it into the list once its parent is known. */
 interface Node<Value> {
-  /** Undefined: the root. */
+  /** Undefined for the root. */
   readonly id: OpId | undefined;
   readonly parent: OpId | undefined;
   readonly side: Side;
   value: Value | undefined;
-  /** Siblings in the order of their ids. */
+  /** The children on each side, sorted by id. */
   readonly left: Node<Value>[];
   readonly right: Node<Value>[];
   before: Node<Value> | undefined;
@@ -83,7 +80,7 @@ export class List<Value extends {}>
     return values;
   }
 
-  /** Elements whose parent has not come: 0 among honest members. */
+  /** The number of elements whose parent is missing. It is 0 among honest members. */
   get waiting(): number {
     let count = 0;
     for (const nodes of this.#waitingByParent.values()) count += nodes.length;
@@ -102,12 +99,12 @@ export class List<Value extends {}>
   }
 
   /**
-   * The operation that makes `value` the element at `index`, to be applied like everybody else's.
-   * Throws a `RangeError` beyond the end.
+   * Returns, without applying it, the operation that inserts `value` at `index`. Throws a
+   * `RangeError` if `index` is past the end.
    */
   insert(index: number, value: Value): ListOperation<Value> {
     const before = index === 0 ? this.#root : this.#nodeAt(index - 1);
-    // Deleted nodes count here: the next one in the tree, whether or not it shows.
+    // The next node in tree order, including tombstones.
     const next = before.after;
     return before.right.length === 0 || next === undefined
       ? { kind: "insert", parent: before.id, side: "right", value }
@@ -156,16 +153,17 @@ export class List<Value extends {}>
     const left = this.#deletedEarly.delete(key) ? undefined : value;
     const node = newNode(id, parent, parent === undefined ? "right" : side, left);
     this.#nodesByKey.set(key, node);
-    // A loop where the tree suggests recursion: a chain of nodes is as long as a text.
+    // Iterate instead of recursing, because a chain of nodes can be as long as a text.
     const ready = [node];
     for (let next = ready.pop(); next !== undefined; next = ready.pop()) {
       if (!this.#place(next)) continue;
-      // The first to come goes first: mostly the eldest, behind which there is nothing to move.
+      // Place in arrival order, which is usually id order, so that siblings are appended without
+      // shifting.
       for (const waiting of this.#takeWaiting(next).toReversed()) ready.push(waiting);
     }
   }
 
-  /** False if it has to wait. */
+  /** Links the node into the list. Returns false if it must wait for its parent. */
   #place(node: Node<Value>): boolean {
     const parent = this.#parentOf(node);
     if (parent === undefined) return false;
@@ -183,7 +181,7 @@ export class List<Value extends {}>
     return true;
   }
 
-  /** Undefined if it has no place itself. */
+  /** Returns the parent. If that is not placed yet, queues the node and returns undefined. */
   #parentOf(node: Node<Value>): Node<Value> | undefined {
     if (node.parent === undefined) return this.#root;
     const key = keyOfId(node.parent);
@@ -220,7 +218,7 @@ const newNode = <Value>(
   after: undefined,
 });
 
-/** How many siblings stand before it. */
+/** The node's index among its siblings, found by binary search. */
 function placeAmong<Value>(siblings: readonly Node<Value>[], { id }: Node<Value>): number {
   let from = 0;
   for (let to = siblings.length; from < to;) {
@@ -233,7 +231,7 @@ function placeAmong<Value>(siblings: readonly Node<Value>[], { id }: Node<Value>
   return from;
 }
 
-/** The last node of a subtree, as the list reads it. */
+/** The last node of a subtree, in list order. */
 function endOf<Value>(node: Node<Value>): Node<Value> {
   let end = node;
   for (let next = end.right.at(-1); next !== undefined; next = end.right.at(-1)) end = next;

@@ -1,14 +1,14 @@
 /**
- * A map in which the last writer of a key wins: `lattice/lww-map.ts` for a log. Since its registers
- * merge, it takes operations in any order and any number of times, and whole states just as well.
- * It changes in place, so that a write costs one register and not a copy of the map.
+ * A last-writer-wins map: the operation-based counterpart of `lattice/lww-map.ts`. It tolerates
+ * reordered and duplicated operations, and also merges whole states. It mutates in place, so a
+ * write does not copy the map.
  */
 import type { Delivered, OpBased, StateBased } from "../crdt.ts";
 import { type LwwMapState, setKeys, later, type Written } from "../lattice/last-write.ts";
 
 export interface SetOperation<Value> {
   readonly key: string;
-  /** Undefined: unset. */
+  /** Undefined removes the key. */
   readonly value: Value | undefined;
 }
 
@@ -32,7 +32,9 @@ export class LwwMap<Value>
     return new Map(this.#registersByKey);
   }
 
-  /** The write that counts, without the copy that `value` and `state` make. Undefined if there was none. */
+  /**
+   * The winning write for `key`, if any. Unlike `value` and `state`, this does not copy the map.
+   */
   get(key: string): Written<Value | undefined> | undefined {
     return this.#registersByKey.get(key);
   }

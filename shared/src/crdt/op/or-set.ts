@@ -1,12 +1,12 @@
 /**
- * A set in which add wins over a removal at the same time (Shapiro et al., "Conflict-free Replicated
- * Data Types", SSS 2011). Every addition tags its element with the operation's id; a removal names
- * the tags its author saw, and so does an addition, which replaces them. Concurrent operations
- * commute because each takes only tags that were there before both, and brings only its own.
+ * An operation-based set in which an add wins over a concurrent removal (Shapiro et al.,
+ * "Conflict-free Replicated Data Types", SSS 2011). Each add tags its element with the operation's
+ * id. Both adds and removals delete the tags that their author saw. Concurrent operations commute,
+ * because neither can delete the other's tag.
  *
- * Causal delivery makes tombstones needless: a tag that is named has come before. Somebody who lies
- * about what they had seen could name one that has not come, and then what remains would hang on
- * the order. Such tags are remembered, so that replicas end alike under any author.
+ * Causal delivery makes tombstones unnecessary. But a dishonest author could list a tag that has
+ * not arrived, making the result depend on the order. Such tags are remembered, so replicas always
+ * converge.
  */
 import { compareIds, type Delivered, keyOfId, type OpBased, type OpId } from "../crdt.ts";
 import type { ReplicaId } from "../../id/id.ts";
@@ -20,21 +20,21 @@ export interface OrSetOperation {
 
 export class OrSet implements OpBased<OrSetOperation, ReadonlySet<string>> {
   readonly #tagsByElement = new Map<string, Map<string, OpId>>();
-  /** The newest operation of each author that came: authors' operations come in order. */
+  /** The newest operation applied from each author. An author's operations arrive in order. */
   readonly #newest = new Map<ReplicaId, OpId>();
-  /** Elements by the keys of tags that were named before they came. */
+  /** For each tag that was deleted before it arrived, the elements that it was deleted from. */
   readonly #early = new Map<string, Set<string>>();
 
   get value(): ReadonlySet<string> {
     return new Set(this.#tagsByElement.keys());
   }
 
-  /** Tags that were named and have not come: 0 among honest members. */
+  /** The number of tags that were deleted but have not arrived. It is 0 among honest members. */
   get early(): number {
     return this.#early.size;
   }
 
-  /** The operation that adds `element`, to be applied like everybody else's. */
+  /** Returns, without applying it, the operation that adds `element`. */
   add(element: string): OrSetOperation {
     return { kind: "add", element, observed: this.#tagsOf(element) };
   }
