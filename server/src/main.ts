@@ -1,6 +1,6 @@
 /**
- * The relay as a process: reads its settings, opens the store, listens, prints one line with the
- * address, and leaves in order when told to.
+ * The relay's entry point. It reads the settings, opens the store, listens, prints its address, and
+ * shuts down gracefully on a signal.
  *
  *   node server/src/main.ts [--help]
  */
@@ -25,7 +25,7 @@ import { StoreRefused } from "./store/store.ts";
 import type { Job } from "./base/sweeper.ts";
 import { systemEnv } from "./base/system-env.ts";
 
-/** For whoever starts it, in words; standard output belongs to the address. */
+/** Prints a message for the operator. Standard output is reserved for the address. */
 const complain = (words: string): void => void process.stderr.write(`${words}\n`);
 
 const failed = 1;
@@ -100,7 +100,7 @@ async function main(args: readonly string[]): Promise<number> {
   return 0;
 }
 
-/** Where all relays of a fleet keep what they have, or a single one does, which starts sooner without a fleet's parts. */
+/** Opens PostgreSQL or SQLite. Optional backends are imported on demand, for a faster start. */
 async function openStore(
   { databaseUrl, dataFolder: folder, s3, spaceBytesMax, spaceFileBytesMax }: Config,
   log: Log,
@@ -150,7 +150,10 @@ async function expiryJobs(config: Config, registry: Registry, log: Log): Promise
   return [idleExpiry({ days, address, registry, clock: systemEnv.clock, log })];
 }
 
-/** What a fleet shares through Redis. One that is not there is waited for by the bus alone. */
+/**
+ * Opens the bus and rate limits, on Redis if configured. Startup does not wait for Redis to
+ * connect.
+ */
 async function openBus(
   { redisUrl, isRedisCluster }: Config,
   log: Log,
@@ -169,10 +172,10 @@ async function openBus(
   return { bus, newRate, metrics: bus.metrics };
 }
 
-/** Ctrl+C reaches a relay twice: from the terminal, and passed on by whatever started it. */
+/** One Ctrl+C can arrive twice: from the terminal, and forwarded by the parent process. */
 const sameSignalMs = 300;
 
-/** In order at the first signal; at once at the second, or when something hangs. */
+/** The first signal starts a graceful shutdown. A second signal or a timeout exits immediately. */
 function leaveWhenTold(running: RunningRelay, log: Log): void {
   let toldAtMs: number | undefined;
   const leave = (): void => {
@@ -223,14 +226,16 @@ function whyNotListening(error: unknown, config: Config): string {
   }
 }
 
-/** The system names the port, or the host that it did not find. */
+/**
+ * Whether a listen error concerns this address. It names either the port or the unresolved host.
+ */
 function isAbout(error: unknown, { port, host }: { port: number; host: string }): boolean {
   if (!(error instanceof Error)) return false;
   if ("port" in error) return error.port === port;
   return "hostname" in error && error.hostname === host;
 }
 
-// A declaration, unlike the rest: `main` runs before the last lines of this file do.
+// A hoisted declaration, because `main` runs before the end of this file is evaluated.
 function asWords(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }

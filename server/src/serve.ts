@@ -1,6 +1,6 @@
 /**
- * A relay put together: store, bus, rooms, sockets, HTTP. `main.ts` starts one from the environment;
- * tests start one with a store in memory, small limits and a clock of their own.
+ * Assembles a relay from its store, bus, rooms, WebSockets and HTTP routes. `main.ts` calls it with
+ * real components. Tests pass an in-memory store, small limits and a fake clock.
  */
 import { setTimeout as delay } from "node:timers/promises";
 import type { Metric } from "prom-client";
@@ -64,45 +64,42 @@ export interface ServeOptions {
         | "stunServers"
       >
     >;
-  /** Without it there are no rooms for any Yjs editor. */
+  /** Without it, generic Yjs rooms are off. */
   readonly yjs?: Pick<YjsRoomsOptions, "access" | "store" | "roomBytesMax" | "bytesMax">;
   /** Without it Web Push is off. */
   readonly push?: PushOptions | undefined;
-  /** Closed with the relay, and so is the bus. */
+  /** The store and the bus are closed with the relay. */
   readonly store: RelayStore;
   readonly bus: Bus;
   readonly app: AppFiles | undefined;
   readonly log: Log;
   readonly limits?: RelayLimits;
   readonly env?: Env;
-  /** Of a relay that counts together with others. */
+  /** Creates rate limits. A cluster passes shared ones. */
   readonly newRate?: NewRate;
-  /** Of parts that only some relays have. */
+  /** Metrics of optional components. */
   readonly metrics?: readonly Metric[];
-  /** What the store has to do now and then by itself. */
+  /** The store's own background jobs. */
   readonly upkeep?: readonly Job[];
-  /** Of a store that `skein admin` can manage. */
+  /** Given for a store that `skein admin` can manage. */
   readonly registry?: Registry;
 }
 
 export interface RunningRelay {
   readonly port: number;
-  /** What to open in a browser. */
+  /** The URL to open in a browser. */
   readonly address: string;
   readonly relay: Relay;
   readonly sockets: Sockets;
-  /** Of metrics, if they are served. */
+  /** The metrics port, if metrics are served. */
   readonly adminPort: number | undefined;
-  /**
-   * Tells everybody to come back, lets what is under way reach the disk, and lets go of everything.
-   * Idempotent.
-   */
+  /** Tells clients to reconnect, finishes pending writes and releases all resources. Idempotent. */
   close(): Promise<void>;
-  /** Or something hangs. */
+  /** If `close` takes longer than this, it has hung. */
   readonly closesWithinMs: number;
 }
 
-/** Resolves once it listens; rejects with the system's error if it cannot. */
+/** Resolves once the relay is listening, or rejects with the system error. */
 export async function serve(options: ServeOptions): Promise<RunningRelay> {
   const { config, bus, app, log, env = systemEnv, newRate = memoryRate } = options;
   const { isUnlimited = false, drainNoticeMs: noticeMs = 0 } = config;
@@ -129,7 +126,7 @@ export async function serve(options: ServeOptions): Promise<RunningRelay> {
   const isDraining = (): boolean => closing !== undefined;
   const suite = relaySuite();
   const now = (): number => env.clock.now();
-  /** What all need that strangers speak with. */
+  /** Options shared by all components that handle client requests. */
   const door = { limits, newRate, visitorOf, origins, meter, log, now };
   const watch = options.registry && new SpaceWatch(options.registry, env.clock);
   const paced = pacedStore(
@@ -286,7 +283,7 @@ export async function serve(options: ServeOptions): Promise<RunningRelay> {
     await until(() => sockets.size === 0, limits.closeMs);
     sockets.close();
     await push?.held.flush();
-    // What was verified is on its way into the store; a room is forgotten when it has arrived.
+    // Wait for verified data to be stored. A room closes once its writes have finished.
     const roomCount = (): number => relay.roomCount + (yjs?.roomCount ?? 0);
     await until(() => roomCount() === 0 && push?.queue.isIdle !== false, limits.closeMs / 3);
     push?.queue.close();
@@ -318,7 +315,7 @@ const wake: Wake = (afterMs, run) => {
   return () => clearTimeout(timer);
 };
 
-/** Why the store refused, for the party that was writing. */
+/** Converts a store error to the code, retry delay and message for the client. */
 function explain(error: unknown, log: Log): ReturnType<RelayOptions["explain"]> {
   if (isBlockedError(error)) {
     return { code: codes.forbidden, retryAfterMs: 0, detail: blockedMessage };
@@ -332,12 +329,15 @@ function explain(error: unknown, log: Log): ReturnType<RelayOptions["explain"]> 
   const isExpected = error instanceof StoreUnavailable;
   if (isExpected) log.warn({ error }, "the store is unreachable");
   else log.error({ error }, "internal error in the store");
-  // A database that restarts is back in a moment; who finds it away again waits longer by themselves.
+  // A database restart is brief. Clients back off by themselves if the failure repeats.
   const retryAfterMs = isExpected ? 1_000 : 5_000;
   return { code: codes.unavailable, retryAfterMs, detail: "the relay's store is out of reach" };
 }
 
-/** Spaces whose whispers are counted at a time; a space that was quiet for long has none to count. */
+/**
+ * The number of spaces with an ephemeral message rate limiter. Evicting an inactive one loses
+ * nothing.
+ */
 const whisperingSpaces = 10_000;
 
 function whisperLimit(
@@ -357,7 +357,7 @@ function whisperLimit(
   };
 }
 
-/** Looks until it is so, or until it has taken too long. */
+/** Polls until the condition holds or the time is up. */
 async function until(isSo: () => boolean, withinMs: number): Promise<void> {
   const stepMs = 10;
   for (let passedMs = 0; passedMs < withinMs && !isSo(); passedMs += stepMs) {

@@ -1,4 +1,6 @@
-/** A relay's database as `skein admin` sees it: whole tables instead of the relay's verbs. */
+/**
+ * The interface through which `skein admin` reads and writes whole tables of a relay's database.
+ */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { BlobBytes, CopyName } from "../blobs/blob-bytes.ts";
 import type { StateName } from "../store/registry.ts";

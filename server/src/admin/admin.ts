@@ -1,6 +1,6 @@
 /**
- * The operator's own port, for metrics and nothing else. Nobody else should reach it: it listens on the
- * machine itself unless told otherwise, and knows no limits per address.
+ * The HTTP server for Prometheus metrics, on its own port. It has no per-address limits and must
+ * stay private, so it listens on loopback by default.
  */
 import type { IncomingMessage, Server, ServerResponse } from "node:http";
 import { answerText, isRead, refuseMethod } from "../net/answers.ts";
@@ -15,7 +15,7 @@ export class Admin {
   readonly #log: Log;
   #metrics: Metrics | undefined;
 
-  /** Resolves once it listens; rejects with the system's error if it cannot. */
+  /** Resolves once the server is listening, or rejects with the system error. */
   static async open({ host, port }: Readonly<{ host: string; port: number }>, log: Log) {
     const server = createServer();
     const admin = new Admin(server, await listen(server, port, host), log);
@@ -34,7 +34,7 @@ export class Admin {
     this.#log = log;
   }
 
-  /** From when there is something to tell. */
+  /** Starts serving metrics. Until then, requests get a 503. */
   show(metrics: Metrics): void {
     this.#metrics = metrics;
   }

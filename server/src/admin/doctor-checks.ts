@@ -1,4 +1,4 @@
-/** Checks a relay from outside, through whatever stands in front of it. Stores nothing. */
+/** Checks a relay from outside, through any proxy in front of it. The checks store nothing. */
 import { type IncomingMessage, request as httpRequest, type RequestOptions } from "node:http";
 import { request as httpsRequest } from "node:https";
 import { createSecureContext, getCACertificates, type SecureContext, TLSSocket } from "node:tls";

@@ -1,6 +1,6 @@
 /**
- * A relay in numbers, for Prometheus. Everything is read when it is asked for, from counters and from
- * the parts themselves.
+ * The relay's Prometheus metrics. Values are read at scrape time, from `Meter` and from the
+ * components.
  */
 import { collectDefaultMetrics, Counter, Gauge, type Metric, Registry } from "prom-client";
 import type { Bus } from "../bus/bus.ts";
@@ -20,7 +20,7 @@ export interface MetricsOptions {
   readonly fleet: Pick<Fleet, "size">;
   readonly storeTimes: StoreTimes;
   readonly yjs: Pick<YjsRooms, "roomCount" | "heldBytes" | "storedBytes"> | undefined;
-  /** Of parts that only some relays have. */
+  /** Metrics of optional components. */
   readonly others: readonly Metric[];
   readonly isDraining: () => boolean;
 }

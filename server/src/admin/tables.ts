@@ -134,7 +134,7 @@ export const tables: readonly Table[] = [
   blockedSpaces,
 ];
 
-/** The tables that deleting a space empties of it. */
+/** The tables that hold rows to delete with a space. */
 export const spaceTables: readonly Table[] = tables.filter(
   (table) => table.columns.includes("space") && table !== blockedSpaces,
 );

@@ -1,6 +1,6 @@
 /**
- * What addresses mean. For limits, whom: an IPv4 address is one customer or one household; of IPv6 a
- * household is given at least a /64, so its addresses count as one.
+ * Classifies IP addresses. For rate limits, one IPv4 address counts as one client, and so does an
+ * IPv6 /64, the smallest range that a household gets.
  */
 
 /** A key for limits; never logged. */
@@ -12,7 +12,7 @@ export function addressKey(address: string | undefined): string {
   return bare.includes(":") ? `${firstGroups(bare, 4).join(":")}::/64` : bare;
 }
 
-/** The first groups of an IPv6 address, written out: `2001:db8::1` → 2001, db8, 0, 0. */
+/** The first groups of an IPv6 address, expanded: `2001:db8::1` → 2001, db8, 0, 0. */
 function firstGroups(address: string, count: number): string[] {
   const [head = "", tail] = address.split("::");
   const before = head === "" ? [] : head.split(":");
@@ -22,6 +22,6 @@ function firstGroups(address: string, count: number): string[] {
   return [...before, ...zeros, ...after].slice(0, count);
 }
 
-/** Whether only this machine reaches what listens there. */
+/** Whether the host is reachable only from this machine. */
 export const isLoopback = (host: string): boolean =>
   ["localhost", "::1", "[::1]"].includes(host) || /^127(\.\d+){3}$/.test(host);

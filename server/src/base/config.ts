@@ -1,7 +1,6 @@
 /**
- * What an operator has set, all of it by environment variables: read once at start by the table of
- * `settings.ts`, which also prints itself as `--help`. A bad value is refused with what is wrong, why, and
- * an example; every bad value at once, so that nobody fixes them one start at a time.
+ * Reads the relay's configuration from environment variables, using the table in `settings.ts`, and
+ * prints `--help`. All invalid values are reported together, each with a reason and an example.
  */
 import type { BlockList } from "node:net";
 import type { LevelWithSilent } from "pino";
@@ -18,45 +17,48 @@ export interface Config {
   readonly port: number;
   readonly host: string;
   readonly dataFolder: string;
-  /** Of the PostgreSQL database that the relays of a fleet share; undefined = SQLite in the folder. */
+  /** The PostgreSQL database that a cluster shares. Undefined means SQLite in the data folder. */
   readonly databaseUrl: string | undefined;
   readonly redisUrl: string | undefined;
   /** `redisUrl` lists one or more nodes of a Redis Cluster. */
   readonly isRedisCluster?: boolean;
   /** Without it, blobs are stored in the data folder or in PostgreSQL. */
   readonly s3?: S3Config | undefined;
-  /** Addresses people open, as WHATWG origins; undefined = the machine's own. */
+  /** The relay's public origins. Undefined means this machine's own addresses. */
   readonly origins: readonly string[] | undefined;
   /** Origins of other relays that the app may also talk to. */
   readonly otherRelays: readonly string[];
-  /** Told to devices that look for a direct way to each other, as `stun:host:port`. */
+  /** STUN servers offered to devices for direct connections, as `stun:host:port`. */
   readonly stunServers: readonly string[];
-  /** Who is believed when they say for whom they ask. */
+  /** Proxies whose `X-Forwarded-*` headers are trusted. */
   readonly proxies: BlockList | undefined;
   readonly tls: Tls | undefined;
-  /** Where metrics are served; undefined = nowhere. */
+  /** Where metrics are served. Undefined turns them off. */
   readonly admin: { readonly host: string; readonly port: number } | undefined;
   readonly logLevel: LevelWithSilent;
   readonly appFolder: string;
   readonly sessionsMax: number;
   readonly spaceBytesMax: number;
-  /** Of files and snapshots, beside that. */
+  /** A separate quota for files and snapshots. */
   readonly spaceFileBytesMax: number;
-  /** How long what an owner lets go of stays all the same. */
+  /** How long entries are retained after an owner prunes them. */
   readonly retentionMs: number;
   /** Without it, idle spaces are never deleted. */
   readonly idleSpaceDays?: number | undefined;
-  /** From "not ready" to the first goodbye, for a load balancer to notice; 0 = there is none. */
+  /**
+   * At shutdown, the time between reporting "not ready" and disconnecting clients, so that a load
+   * balancer notices.
+   */
   readonly drainNoticeMs: number;
-  /** Nobody is too fast: for benchmarks. */
+  /** Turns off rate limits, for benchmarks. */
   readonly isUnlimited: boolean;
-  /** Without it everybody may bring new spaces. */
+  /** The token required to create spaces. Without it, anyone can. */
   readonly spaceToken: string | undefined;
-  /** Spaces that the members of one admitted space may bring without the token. */
+  /** How many spaces the members of one admitted space may create without the token. */
   readonly memberSpacesMax?: number | undefined;
-  /** Who may use the rooms for any Yjs editor. */
+  /** Who may use the generic Yjs rooms. */
   readonly yjs: YjsAccess;
-  /** What all of those may take up together. */
+  /** The total storage quota of all Yjs rooms. */
   readonly yjsBytesMax: number;
   /** Undefined if Web Push is off. */
   readonly push?: PushConfig | undefined;
@@ -134,7 +136,7 @@ export function readConfig(environment: Environment): ConfigVerdict {
         "delete it. Choose another with --data or SKEIN_DATA",
     );
   }
-  // A database that could not be read has been complained of already.
+  // An invalid database URL has already been reported.
   if (config.redisUrl !== undefined && config.databaseUrl === undefined && problems.length === 0) {
     problems.push(
       "SKEIN_REDIS_URL is set without SKEIN_DATABASE_URL. Redis connects relays that share " +
@@ -220,7 +222,7 @@ function yjsAccess(
 ): YjsAccess {
   if (mode !== "token") return { mode };
   if (token !== undefined) return { mode, token };
-  // A token that could not be read has been complained of already.
+  // An invalid token has already been reported.
   if (!problems.some((problem) => problem.startsWith("SKEIN_YJS_TOKEN"))) {
     problems.push(
       `SKEIN_YJS=token needs SKEIN_YJS_TOKEN. For example ${settings.yjsToken.example}`,
@@ -229,7 +231,7 @@ function yjsAccess(
   return { mode: "off" };
 }
 
-/** What is set, "" if nothing is. */
+/** A setting's text, from its variable or its `_FILE` variant. Empty if unset. */
 function textOf({ name, secret }: Setting<unknown>, environment: Environment): string | Wrong {
   const text = unquote(environment[name] ?? "");
   const path = secret ? unquote(environment[`${name}_FILE`] ?? "") : "";

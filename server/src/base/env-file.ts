@@ -13,7 +13,7 @@ const systemdAssignment =
 const startupVariable = /^NODE_(EXTRA_CA_CERTS|USE_ENV_PROXY|USE_SYSTEM_CA)$/;
 
 interface EnvFileOptions {
-  /** Is told of each line that has no effect. */
+  /** Called for each line that has no effect. */
   readonly warn?: (message: string) => void;
   /**
    * systemd has already loaded the file as an `EnvironmentFile`. It skips `export` lines and keeps

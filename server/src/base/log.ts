@@ -1,8 +1,7 @@
 /**
- * The log of a relay: one JSON object a line on standard error, which leaves standard output to the
- * one line for people. It tells what happened to connections, requests and the store, each under the
- * id of the HTTP request that it began with, which a trusted proxy may have given; never a tag, a
- * replica, an address, a name or a payload.
+ * The relay's log: one JSON object per line on standard error. Standard output is reserved for the
+ * startup message. Each event carries the id of the HTTP request that began it, which a trusted
+ * proxy may supply. Never log a space tag, replica id, address, name or payload.
  */
 import { type LevelWithSilent, type Logger, pino } from "pino";
 
@@ -10,13 +9,13 @@ export type Log = Pick<Logger, "fatal" | "error" | "warn" | "info" | "debug" | "
 
 export function openLog(
   level: LevelWithSilent,
-  // At once, so that the last words of a process are not lost; there are few of them.
+  // Writes immediately, so that the last lines before an exit are not lost. The volume is low.
   write: (line: string) => void = (line) => process.stderr.write(line),
 ): Log {
   return pino(
     {
       level,
-      // Process and host name are the supervisor's to know.
+      // The process supervisor records the pid and host name.
       base: null,
       serializers: { error: withoutIds },
       timestamp: () => `,"time":"${new Date().toISOString()}"`,
@@ -26,7 +25,7 @@ export function openLog(
   );
 }
 
-/** Ids, tags and keys in hexadecimal, where an assertion put the values it saw into its message. */
+/** Matches hexadecimal ids, tags and keys, which assertion messages can contain. */
 const idLike = /[0-9a-f]{16,}/gi;
 
 function withoutIds(error: unknown): unknown {

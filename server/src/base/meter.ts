@@ -1,6 +1,6 @@
 /**
- * What happens at a relay, as plain numbers that only grow: cheap enough to be counted for every frame,
- * and read when somebody asks (`metrics.ts`). Reasons and codes, never whose.
+ * Counters of relay events, cheap enough to increment for every frame. `metrics.ts` exports them.
+ * Labels hold reasons and codes, and never identify a user.
  */
 import type { Code } from "@skein/shared/protocol/codes.ts";
 
@@ -17,39 +17,39 @@ export type UpgradeRefusal =
   | "yjs_full";
 
 /**
- * Which limit somebody in a Yjs room has met: of the room; of all rooms together in the store or in memory;
- * of what waits for the store; of how fast a room may grow.
+ * The limit that a Yjs client reached: the room's size, the total size of all rooms in the store or
+ * in memory, the unsaved bytes, or the room's growth rate.
  */
 export type YjsRefusal = "room" | "store" | "memory" | "unsaved" | "too_fast";
 
-/** Why a whisper went to nobody. */
+/** Why an ephemeral message was dropped. */
 export type WhisperLoss = "slow_reader" | "space_too_fast";
 
 export class Meter {
-  // Messages of WebSockets, added to by every line
+  // WebSocket messages of all connections.
 
   messagesIn = 0;
   bytesIn = 0;
   messagesOut = 0;
   bytesOut = 0;
-  /** Of those that went out: the very bytes that somebody else was sent just before. */
+  /** Sent messages that were the same buffer as the previous one (fan-out). */
   copiesOut = 0;
   #lastOut: Uint8Array | undefined;
-  /** How often a sender was not read for a while. */
+  /** How often reading from a connection was paused. */
   pauses = 0;
 
   readonly upgradesRefused = new Tally<[reason: UpgradeRefusal]>();
   readonly whispersLost = new Tally<[reason: WhisperLoss]>();
-  /** Of conversations; `by` is who ended it. */
+  /** Ended sync sessions. `by` is the side that ended it; "wire" is the network. */
   readonly ended = new Tally<[by: "us" | "them" | "wire", code: `${Code}`]>();
   readonly yjsRefused = new Tally<[reason: YjsRefusal]>();
   readonly closed = new Tally<[code: `${number}`]>();
-  /** Of spaces and requests, while the conversation went on. */
+  /** Spaces and requests that were refused without ending the session. */
   readonly refused = new Tally<[frame: string, code: `${Code}`]>();
-  /** Messages that are none by RFC 6455, or beyond what one may be: the error's code in `ws`. */
+  /** Messages that violated RFC 6455 or a size limit, by the error code of `ws`. */
   readonly broken = new Tally<[error: string]>();
   readonly answers = new Tally<[place: string, status: `${number}`]>();
-  /** Beyond what the process may have open: cut before a word was said. */
+  /** Connections closed immediately because too many were open. */
   dropped = 0;
 
   received(bytes: number): void {
@@ -65,7 +65,7 @@ export class Meter {
   }
 }
 
-/** Counts by a few words that there are few of. */
+/** A counter with labels, which must have few distinct values. `words` holds a row's labels. */
 export class Tally<Words extends readonly string[]> {
   readonly #rows = new Map<string, { readonly words: Words; count: number }>();
 

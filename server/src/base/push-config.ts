@@ -10,7 +10,7 @@ export interface PushConfig {
   readonly contact: string;
 }
 
-/** Of Chrome, Chromium, Firefox, Safari and Edge. */
+/** The push services of Chrome, Chromium, Firefox, Safari and Edge. */
 const browserServices = [
   "https://fcm.googleapis.com",
   "https://jmt17.google.com",

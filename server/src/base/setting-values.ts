@@ -1,6 +1,6 @@
 /**
- * Values of settings, from text: each reader answers with the value, or with why it is none, in words
- * that follow "SKEIN_X=… ".
+ * Parsers for setting values. Each returns the value, or a reason that completes the sentence
+ * "SKEIN_X=… ".
  */
 import { readFileSync } from "node:fs";
 import { BlockList, isIP } from "node:net";
@@ -150,7 +150,7 @@ export function parseOrigins(text: string): readonly string[] | Wrong {
   return origins.length === 0 ? new Wrong("contains no address") : [...new Set(origins)];
 }
 
-/** As WebRTC wants them: `stun:host:port`. */
+/** Returns the servers in WebRTC's format, `stun:host:port`. */
 export function parseStunServers(text: string): readonly string[] | Wrong {
   const servers: string[] = [];
   for (const part of text.split(",")) {
@@ -172,7 +172,7 @@ export function readText(path: string): string | Wrong {
   }
 }
 
-/** It is typed by people and travels in a header. */
+/** The character set is restricted because people type tokens and HTTP headers carry them. */
 export function parseToken(text: string): string | Wrong {
   if (!/^[\w.~+/=-]+$/.test(text)) return new Wrong("may contain only letters, digits and -._~+/=");
   return text.length < 16 ? new Wrong("must have at least 16 characters") : text;

@@ -1,4 +1,4 @@
-/** Every setting of a relay, in the order of `--help`: its name, its standard, what it does, how it is read. */
+/** Every relay setting in `--help` order, with its name, default, description and parser. */
 import type { BlockList } from "node:net";
 import { join, resolve } from "node:path";
 import type { LevelWithSilent } from "pino";
@@ -23,14 +23,16 @@ import { parsePushContact, parsePushServices } from "./push-config.ts";
 
 export interface Setting<T> {
   readonly name: string;
-  /** As it stands in the table of `--help`. */
+  /** The default, as `--help` shows it. */
   readonly standard: string;
   readonly what: string;
   readonly example: string;
   readonly unset: T;
-  /** Never repeated in words, and also taken from the file that `<name>_FILE` names. */
+  /**
+   * The value never appears in messages. It can also be read from the file named by `<name>_FILE`.
+   */
   readonly secret?: true;
-  /** The value, or why it is none: a clause that follows "SKEIN_X=… ". */
+  /** Returns the value, or a reason that completes the sentence "SKEIN_X=… ". */
   readonly parse: (text: string) => T | Wrong;
 }
 
@@ -319,7 +321,7 @@ function setting<T>(row: Setting<T>): Setting<T> {
 
 const isLevel = (text: string): text is LevelWithSilent => levels.includes(text);
 
-/** Who may use the rooms: nobody, whoever shows the token, or everybody. */
+/** Who may use Yjs rooms: nobody, clients with the token, or everybody. */
 export type YjsAccess =
   | { readonly mode: "off" }
   | { readonly mode: "token"; readonly token: string }

@@ -1,6 +1,6 @@
 /** Failures that every kind of store reports. */
 
-/** The store cannot do it now: too much is waiting, the disk fails, it is closed. */
+/** The store cannot serve the request now: it is overloaded, has failed, or is closed. */
 export class StoreUnavailable extends Error {
   override readonly name = "StoreUnavailable";
   readonly reason: "busy" | "failed" | "closed";
@@ -11,7 +11,7 @@ export class StoreUnavailable extends Error {
   }
 }
 
-/** The space has used up what it may have. */
+/** The space has reached its storage quota. */
 export class QuotaExceeded extends Error {
   override readonly name = "QuotaExceeded";
 

@@ -1,6 +1,7 @@
 /**
- * Suite 1 as far as a relay needs it: hashes, and signatures checked on OpenSSL's threads, so that
- * the event loop goes on meanwhile. A relay holds no secret and imports nothing that opens an entry.
+ * The part of cipher suite 1 that a relay needs: hashing and signature verification. Verification
+ * runs on the thread pool, off the event loop. A relay holds no secrets and imports no decryption
+ * code.
  */
 import { createHash, createPublicKey, hash as digest, type KeyObject, verify } from "node:crypto";
 import { concatBytes, fromHex } from "@skein/shared/bytes/bytes.ts";
@@ -8,27 +9,27 @@ import { RecentMap } from "@skein/shared/bytes/recent-map.ts";
 import { passesStrictRules } from "@skein/shared/log/strict-signature.ts";
 import { labelled, type VerifyingSuite } from "@skein/shared/log/suite.ts";
 
-/** Imported keys kept at a time: a kilobyte each, sixty microseconds to make anew. */
+/** The size of the public key cache. A key takes 1 kB, and 60 microseconds to import. */
 const keysMax = 8_192;
 
 /**
- * Most of what is hashed is short: headers, and entries with a key or two. Of what is larger, a copy behind
- * its label would cost more than another call.
+ * Inputs up to this size, the usual case, are copied behind their label and hashed in one call. For
+ * larger ones the copy costs more than further calls.
  */
 const shortBytes = 4_096;
 
-/** Node gives a short digest sooner as a string than as a buffer. */
+/** Node returns a short digest faster as a string than as a buffer. */
 function bytesOf(latin1: string): Uint8Array<ArrayBuffer> {
   const bytes = new Uint8Array(latin1.length);
   for (let index = 0; index < bytes.length; index++) bytes[index] = latin1.charCodeAt(index);
   return bytes;
 }
 
-/** SubjectPublicKeyInfo of an Ed25519 key (RFC 8410) up to its 32 bytes. */
+/** The bytes that precede an Ed25519 key in its SubjectPublicKeyInfo (RFC 8410). */
 const publicKeyPrefix = fromHex("302a300506032b6570032100");
 
 export function relaySuite(): VerifyingSuite {
-  /** Of labels, which are few. */
+  /** Encoded labels. There are few, so this cache needs no limit. */
   const prefixes = new Map<string, Uint8Array>();
   const prefixOf = (label: string): Uint8Array => {
     const known = prefixes.get(label) ?? labelled(label);
@@ -75,7 +76,7 @@ export function relaySuite(): VerifyingSuite {
 
     verify(publicKey, label, message, signature) {
       if (!passesStrictRules(publicKey, signature)) return Promise.resolve(false);
-      // A key that is no point on the curve imports well and verifies nothing.
+      // A key that is not on the curve imports without error, but fails every verification.
       const key = imported(publicKey);
       return new Promise((resolve, reject) => {
         verify(null, labelled(label, message), key, signature, (error, holds) => {

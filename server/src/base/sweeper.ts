@@ -1,37 +1,42 @@
 /**
- * What a relay does unasked, now and then: letting go of what nobody wants any longer. A job comes in
- * slices with pauses between them, so that whoever writes or reads meanwhile waits for one slice at
- * most. Pure: the timer is handed in.
+ * Runs periodic background jobs, such as deleting expired data. A job runs in slices with pauses
+ * between them, so a read or write waits for at most one slice. The timer is injected.
  */
 export interface Job {
-  /** What is swept, for the log. */
+  /** The job's name in the log. */
   readonly name: string;
   readonly everyMs: number;
-  /** Before its first slice, if not as long as others wait. */
+  /** Overrides the sweeper's delay before the first slice. */
   readonly firstMs?: number;
-  /** How much one slice does at most. */
+  /** The maximum number of items per slice. */
   readonly countMax: number;
-  /** Does one slice; how much it did. Less than `countMax`: nothing is left for now. */
+  /**
+   * Runs one slice and returns the number of items handled. Fewer than `countMax` means that none
+   * are left.
+   */
   readonly slice: (countMax: number) => Promise<number>;
 }
 
-/** Calls `run` once, after that time; what is returned takes that back. */
+/** Calls `run` once after the delay. Returns a function that cancels it. */
 export type Wake = (afterMs: number, run: () => void) => () => void;
 
 export interface SweeperOptions {
   readonly jobs: readonly Job[];
   readonly wake: Wake;
-  /** Before each job's first slice: not at the next full hour, since relays restart oftener. */
+  /**
+   * The delay before each job's first slice. It is short because a relay may restart before a full
+   * interval has passed.
+   */
   readonly firstMs: number;
-  /** Between two slices of a job. */
+  /** The pause between two slices of a job. */
   readonly pauseMs: number;
-  /** The job is tried again when its time comes. */
+  /** A failed job runs again after its normal interval. */
   readonly onFailed: (job: Job, error: unknown) => void;
 }
 
 export class Sweeper {
   readonly #options: SweeperOptions;
-  /** What takes each job's next slice back. */
+  /** Cancels each job's next slice. */
   readonly #next = new Map<Job, () => void>();
   readonly #running = new Set<Promise<void>>();
   #closed = false;
@@ -41,7 +46,7 @@ export class Sweeper {
     for (const job of options.jobs) this.#arm(job, job.firstMs ?? options.firstMs);
   }
 
-  /** Begins no slice any more; resolves when those under way have ended. Idempotent. */
+  /** Stops scheduling slices and waits for the running ones. Idempotent. */
   async close(): Promise<void> {
     this.#closed = true;
     for (const takeBack of this.#next.values()) takeBack();

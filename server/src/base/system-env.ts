@@ -1,4 +1,4 @@
-/** The relay's real doors of `env.ts`. */
+/** The real clock and random source, as the `Env` that the relay's components take. */
 import { randomBytes } from "node:crypto";
 import type { Env } from "@skein/shared/env.ts";
 import { forwardClock } from "@skein/shared/forward-clock.ts";

@@ -1,4 +1,7 @@
-/** The certificate and the key that an operator names: whether they belong together, and still hold. */
+/**
+ * Checks that the configured TLS certificate and key match, and that the certificate is currently
+ * valid.
+ */
 import { X509Certificate, createPrivateKey } from "node:crypto";
 
 export interface Tls {
@@ -11,7 +14,7 @@ interface CheckedTls {
   readonly warnings: readonly string[];
 }
 
-/** Words for what is wrong go to `problems`; undefined where there is no use in going on. */
+/** Appends errors to `problems`. Returns undefined if TLS is not configured or is unusable. */
 export function checkTls(
   certificate: string | undefined,
   key: string | undefined,
@@ -21,7 +24,7 @@ export function checkTls(
   if (certificate === undefined || key === undefined) {
     const [given, missing] =
       key === undefined ? ["SKEIN_TLS_CERT", "SKEIN_TLS_KEY"] : ["SKEIN_TLS_KEY", "SKEIN_TLS_CERT"];
-    // A file that could not be read has been complained of already.
+    // An unreadable file has already been reported.
     if (problems.length === 0) {
       problems.push(`${given} is set without ${missing}: HTTPS needs both files`);
     }

@@ -1,7 +1,7 @@
-/** Secrets that somebody shows, compared with the one that is right. */
+/** Compares a client's token with the configured one. */
 import { createHash, timingSafeEqual } from "node:crypto";
 
-/** Without telling by the time it takes how much of it was right. */
+/** Runs in constant time, so timing does not reveal how much of the token matched. */
 export const isSameToken = (shown: string, token: string): boolean =>
   timingSafeEqual(digest(shown), digest(token));
 

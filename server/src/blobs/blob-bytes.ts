@@ -1,8 +1,7 @@
 /**
- * Where the bytes of blobs lie: in files, in a table, one day in a bucket. Whose they are, and until
- * when, stands in the store's tables (`leased-blobs.ts`); here is only what is large. Bytes that are
- * written get a name of their own, which no others ever have: who deletes late, from whichever relay
- * of a fleet, deletes nothing that was written since, and nobody is locked out meanwhile.
+ * The interface for storing blob contents in files, a table or a bucket. Ownership and leases are
+ * in the store's tables (`leased-blobs.ts`). Each write gets a unique name, so a late delete from
+ * any relay cannot remove a newer copy, and no lock is needed.
  */
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import type { Env } from "@skein/shared/env.ts";
@@ -11,25 +10,28 @@ import { type BlobId, idBytes } from "@skein/shared/id/id.ts";
 /** Every rejection is `StoreUnavailable`. */
 export interface BlobBytes {
   /**
-   * Resolves when they would survive a power cut; until then they may be there or not, never in part.
-   * A name is only ever given the same bytes, never twice at a time.
+   * Resolves once the bytes would survive a power cut. The write is atomic. A name is only ever
+   * written with the same bytes, and never concurrently.
    */
   put(name: CopyName, bytes: Uint8Array): Promise<void>;
 
   get(name: CopyName): Promise<Uint8Array | undefined>;
 
-  /** One that is not there is gone already. */
+  /** Ignores names that do not exist. */
   delete(names: readonly CopyName[]): Promise<void>;
 
-  /** Ascending, those behind `after` if it is given; less than `countMax` only where the last one is. */
+  /**
+   * Lists names in ascending order, starting after `after`. Returns fewer than `countMax` only at
+   * the end.
+   */
   list(countMax: number, after?: CopyName): Promise<readonly CopyName[]>;
 }
 
 declare const brand: unique symbol;
 
 /**
- * `<blob id>-<when it was written, ms since 1970, 12 digits><8 random digits>`, all in lower-case
- * hexadecimal: what a name begins with is the hash of what it names.
+ * `<blob id>-<write time in ms since 1970, 12 digits><8 random digits>`, in lower-case hexadecimal.
+ * The blob id is the hash of the content.
  */
 export type CopyName = string & { readonly [brand]: "CopyName" };
 
@@ -43,7 +45,7 @@ export function newCopyName(id: BlobId, { clock, random }: Env): CopyName {
   return `${id}-${time}${toHex(random.bytes(diceBytes))}` as CopyName;
 }
 
-/** Undefined for what somebody else has put beside them. */
+/** Returns undefined for other names, such as unrelated files in the same place. */
 export const copyName = (text: string): CopyName | undefined =>
   form.test(text) ? (text as CopyName) : undefined;
 
@@ -51,7 +53,7 @@ export const writtenAtMs = (name: CopyName): number =>
   Number.parseInt(name.slice(idLength + 1, idLength + 1 + timeLength), 16);
 
 export type PutBlob =
-  /** Or it was already; its lease is renewed. */
+  /** The blob was stored, or already existed and had its lease renewed. */
   | "kept"
-  /** An owner has let go of it. */
+  /** An owner has deleted the blob. */
   | "dropped";

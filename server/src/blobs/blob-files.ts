@@ -1,8 +1,7 @@
 /**
- * Bytes of blobs as files, in folders by the first two digits of their names. A file is written
- * under `new/`, reaches the disk, and only then gets its name: under a name there is always all of it.
- * What a crash leaves under `new/` goes at the next start. One process at a time, which the lock of
- * the store's folder sees to.
+ * Stores blobs as files, in folders named after the first two digits. A file is written under
+ * `new/`, flushed and then renamed, so it is never seen incomplete. `new/` is emptied at startup.
+ * The data folder's lock ensures a single writer.
  */
 import { mkdirSync, rmSync } from "node:fs";
 import { mkdir, open, readdir, readFile, rename, unlink } from "node:fs/promises";
@@ -12,8 +11,8 @@ import { type BlobBytes, type CopyName, copyName } from "./blob-bytes.ts";
 import { StoreUnavailable } from "../base/store-errors.ts";
 
 /**
- * Files are waited for on the same four threads as signatures that are verified: one is always left.
- * Two that are written at a time share a flush of the disk.
+ * File I/O shares Node's four pool threads with signature verification, so these limits leave one
+ * free. Two concurrent writes can share a disk flush.
  */
 const writesAtOnceMax = 2;
 const readsAtOnceMax = 1;
@@ -26,7 +25,7 @@ export class BlobFiles implements BlobBytes {
   readonly #writes = new Turns(writesAtOnceMax);
   readonly #reads = new Turns(readsAtOnceMax);
 
-  /** Makes the folder if it is missing. Throws the system's error if it cannot. */
+  /** Creates the folder if it is missing, or throws the system error. */
   constructor(folder: string, { isShared = false } = {}) {
     this.#folder = folder;
     // A second process only reads and deletes, and must leave the relay's uploads alone.
@@ -46,7 +45,7 @@ export class BlobFiles implements BlobBytes {
         await rename(unnamed, this.#path(name));
         await syncFolder(folder);
       } catch (error) {
-        // On a full disk what is half written is in the way.
+        // Free the space of the partial file, since the disk may be full.
         await unless(["ENOENT"], unlink(unnamed));
         throw error;
       }
@@ -54,13 +53,14 @@ export class BlobFiles implements BlobBytes {
   }
 
   get(name: CopyName): Promise<Uint8Array | undefined> {
-    // Where a sector has gone bad the bytes are as good as gone.
+    // A file with a bad sector (EIO) counts as missing.
     return attempt(this.#reads, () => unless(["ENOENT", "EIO"], readFile(this.#path(name))));
   }
 
   delete(names: readonly CopyName[]): Promise<void> {
     return attempt(this.#writes, async () => {
-      // A power cut may bring some back: who takes stock finds them.
+      // Deletions are not flushed. `LeasedBlobs.takeStock` removes files that reappear after a
+      // power cut.
       for (const name of names) await unless(["ENOENT"], unlink(this.#path(name)));
     });
   }
@@ -95,7 +95,7 @@ async function write(path: string, bytes: Uint8Array): Promise<void> {
   }
 }
 
-/** A name is its folder's, and reaches the disk with it. Windows sees to that itself, and lets nobody ask. */
+/** Flushes a folder, which makes its file names durable. Windows neither needs nor allows this. */
 async function syncFolder(path: string): Promise<void> {
   if (process.platform === "win32") return;
   const folder = await open(path);
@@ -109,7 +109,7 @@ async function syncFolder(path: string): Promise<void> {
 const codeOf = (error: unknown): unknown =>
   error instanceof Error && "code" in error ? error.code : undefined;
 
-/** Undefined if the system answers with one of `codes`. */
+/** Returns undefined if `work` fails with one of `codes`. */
 async function unless<T>(codes: readonly string[], work: Promise<T>): Promise<T | undefined> {
   try {
     return await work;

@@ -1,8 +1,7 @@
 /**
- * The blobs of a store whose tables say what is leased, and whose bytes lie somewhere else. Bytes are
- * on the disk before the tables name them and stay until the tables no longer do, so whatever is cut
- * short leaves bytes that nobody names, never a name without bytes. What is left over, and what was
- * lost all the same, is found by taking stock.
+ * Combines a table of blob leases with separate storage for the contents. Contents are written
+ * before their row and deleted after it, so an interruption leaves orphaned contents, never a
+ * dangling row. `takeStock` finds orphans and lost contents.
  */
 import type { Env } from "@skein/shared/env.ts";
 import type { BlobId, SpaceTag } from "@skein/shared/id/id.ts";
@@ -24,23 +23,23 @@ import { QuotaExceeded, StoreUnavailable } from "../base/store-errors.ts";
  */
 export type ReclaimScope = SpaceTag | "released";
 
-/** What the tables are asked; leases, counters and quotas are theirs, each verb one transaction. */
+/** The table of leases, usage counters and quotas. Each method is one transaction. */
 export interface BlobTable {
   /** As `RelayStore.keepBlobs`. */
   keep(space: SpaceTag, ids: readonly BlobId[], untilMs: number): Promise<readonly BlobId[]>;
   /**
-   * Counts a blob of `size` bytes and names its copy, unless one is named already; then the lease of
-   * that is renewed.
+   * Records a copy of the blob and counts its size. If a copy is already recorded, renews its lease
+   * instead.
    */
   name(space: SpaceTag, id: BlobId, copy: Copy, untilMs: number): Promise<Naming>;
   copyOf(space: SpaceTag, id: BlobId): Promise<CopyName | undefined>;
-  /** As `RelayStore.dropBlobs`; the copies that have no name any more. */
+  /** As `RelayStore.dropBlobs`. Returns the copies that are no longer referenced. */
   drop(space: SpaceTag, ids: readonly BlobId[], untilMs: number): Promise<readonly CopyName[]>;
-  /** As `RelayStore.sweepBlobs`, with the copies that have no name any more. */
+  /** As `RelayStore.sweepBlobs`. Also returns the copies that are no longer referenced. */
   sweep(nowMs: number, countMax: number): Promise<SweptBlobs>;
   /** As `sweep`, within a scope. */
   reclaim?(scope: ReclaimScope, endedByMs: number, countMax: number): Promise<SweptBlobs>;
-  /** Forgets blobs of which nothing is left; how many were still named. */
+  /** Deletes the rows of blobs whose contents are lost, and returns how many there were. */
   lose(copies: readonly CopyName[]): Promise<number>;
   /** Ascending, as `BlobBytes.list`. */
   copies(countMax: number, after?: CopyName): Promise<readonly CopyName[]>;
@@ -48,10 +47,10 @@ export interface BlobTable {
 
 export type Naming =
   | "named"
-  /** Another copy is. */
+  /** Another copy is already recorded. */
   | "kept"
   | "dropped"
-  /** The space would have grown beyond its bounds. */
+  /** The blob would exceed the space's quota. */
   | "full";
 
 export interface Copy {
@@ -69,15 +68,18 @@ export interface LeasedBlobsOptions {
   readonly bytes: BlobBytes;
   readonly env: Env;
   readonly suite: Pick<VerifyingSuite, "hash">;
-  /** So many were spoilt or gone: whoever holds them is told that they are lacking. */
+  /**
+   * Called with the number of corrupted or missing blobs. Devices that hold them will be told to
+   * upload them again.
+   */
   readonly onLost?: (count: number) => void;
-  /** Bytes on their way to the disk; beyond, `put` rejects as "busy". */
+  /** The limit on bytes waiting to be written. Above it, `put` rejects as "busy". */
   readonly waitingBytesMax?: number;
 }
 
-/** What a disk takes that stalls for a second or two. */
+/** Enough to absorb a disk stall of a second or two. */
 const waitingBytesMax = 33_554_432;
-/** Younger bytes that no table names may be on their way into one. */
+/** An unreferenced copy younger than this may be about to get its row. */
 const nameWithinMs = 86_400_000;
 
 export class LeasedBlobs {
@@ -85,7 +87,7 @@ export class LeasedBlobs {
   readonly #underway = new Set<Promise<unknown>>();
   #waitingBytes = 0;
   #closed = false;
-  /** Up to where stock was taken; undefined: from the beginning. */
+  /** The last name that `takeStock` checked. Undefined starts from the beginning. */
   #counted: CopyName | undefined;
 
   constructor(options: LeasedBlobsOptions) {
@@ -144,14 +146,15 @@ export class LeasedBlobs {
   }
 
   /**
-   * Compares the next so many copies with those that are named: deletes what nobody has named for a
-   * day, and has the tables forget what is not there. Less than `countMax`: that was all.
+   * Reconciles the next batch of stored copies with the table. Deletes unreferenced copies older
+   * than a day, and rows whose copy is missing. Returns less than `countMax` when the pass is
+   * complete.
    */
   async takeStock(countMax: number): Promise<number> {
     const { table, bytes, env } = this.#options;
     const lying = await bytes.list(countMax, this.#counted);
     const named = await table.copies(countMax, this.#counted);
-    // Of a list that goes on, nothing is known behind its end.
+    // A full page may continue, so compare only up to the earlier end.
     const ends = [lying, named].flatMap((list) => (list.length < countMax ? [] : list.slice(-1)));
     const end = ends.toSorted()[0];
     const isCounted = (name: CopyName): boolean => end === undefined || name <= end;
@@ -163,7 +166,7 @@ export class LeasedBlobs {
     );
     const lost: CopyName[] = [];
     for (const name of named) {
-      // Perhaps it was written while stock was taken.
+      // Check again, since it may have been written between the two listings.
       const isMissing = isCounted(name) && !isLying.has(name);
       if (isMissing && (await bytes.get(name)) === undefined) lost.push(name);
     }
@@ -172,7 +175,7 @@ export class LeasedBlobs {
     return end === undefined ? 0 : countMax;
   }
 
-  /** For the relay's sweeper. */
+  /** `takeStock` as a job for the relay's sweeper. */
   get stocktaking(): Job {
     return {
       name: "unreferenced blob data",
@@ -182,7 +185,7 @@ export class LeasedBlobs {
     };
   }
 
-  /** Takes nothing any more; resolves when what was taken has reached the disk, or has failed to. */
+  /** Refuses new writes and waits for the pending ones to settle. */
   async close(): Promise<void> {
     this.#closed = true;
     await Promise.allSettled(this.#underway);
@@ -194,7 +197,7 @@ export class LeasedBlobs {
     if (lacking.length === 0) return "kept";
     const name = newCopyName(id, env);
     await bytes.put(name, content);
-    // Where this fails it may have been named all the same: taking stock tells.
+    // If this throws, the row may still have been committed. Leave the copy for `takeStock`.
     const outcome = await table.name(space, id, { name, size: content.length }, untilMs);
     if (outcome === "named") return "kept";
     await bytes.delete([name]);
@@ -202,7 +205,7 @@ export class LeasedBlobs {
     return outcome;
   }
 
-  /** Some may have been let go of meanwhile, and are no loss. */
+  /** Copies that were deleted on purpose in the meantime do not count as lost. */
   async #lose(copies: readonly CopyName[]): Promise<void> {
     if (copies.length === 0) return;
     const { table, onLost } = this.#options;

@@ -1,11 +1,11 @@
 /**
- * Bytes of blobs on their way from where an earlier version has put them to where they belong: read
- * from either, written to the new place only, and carried over a few at a time while the relay runs.
+ * Migrates blob contents from an old location to a new one while the relay runs. Reads try both
+ * locations, and writes go to the new one.
  */
 import type { BlobBytes, CopyName } from "./blob-bytes.ts";
 
 export interface FormerPlace extends Pick<BlobBytes, "get" | "delete"> {
-  /** Some that are left there; none when all have gone. */
+  /** Lists some of the remaining names. Empty once all have moved. */
   some(countMax: number): Promise<readonly CopyName[]>;
 }
 
@@ -18,7 +18,7 @@ export class MovingBytes implements BlobBytes {
     this.#to = to;
   }
 
-  /** Carries some over; how many. Less than `countMax`: those were the last. */
+  /** Moves one batch and returns its size. Less than `countMax` means it was the last. */
   async move(countMax: number): Promise<number> {
     const names = await this.#from.some(countMax);
     for (const name of names) {
@@ -39,7 +39,7 @@ export class MovingBytes implements BlobBytes {
 
   async get(name: CopyName): Promise<Uint8Array | undefined> {
     const found = (await this.#to.get(name)) ?? (await this.#from.get(name));
-    // Perhaps it went while it was looked for.
+    // The blob may have moved between the two reads.
     return found ?? this.#to.get(name);
   }
 
@@ -48,7 +48,7 @@ export class MovingBytes implements BlobBytes {
     await this.#to.delete(names);
   }
 
-  /** Of the new place alone. */
+  /** Lists only the new location. */
   list(countMax: number, after?: CopyName): Promise<readonly CopyName[]> {
     return this.#to.list(countMax, after);
   }

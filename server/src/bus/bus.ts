@@ -1,33 +1,31 @@
 /**
- * How relays on one store tell each other what is new, space by space. A hint only: a bus may lose
- * messages, and nothing depends on it, because whoever listens is told that something may be lost and
- * compares with the store. Within one process there is one relay and nobody to tell (`memory.ts`); a
- * fleet uses Redis (`redis.ts`).
+ * The publish/subscribe interface by which relays that share a store notify each other, per space.
+ * The bus may lose messages. Subscribers are then told to reread the store, so correctness never
+ * depends on it. `memory.ts` serves a single process and `redis.ts` a cluster.
  */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 
 export interface Bus {
-  /** While it is down nobody hears anything, and rooms look at the store more often. */
+  /** While the bus is down, nothing is delivered and rooms poll the store more often. */
   readonly health: BusHealth;
 
   /** Whether the bus is up for this space. A sharded bus that is down may still carry most spaces. */
   reaches?(space: SpaceTag): boolean;
 
-  /** No other relay is on it: nothing has to be put into words. */
+  /** True if no other relay is on the bus, so callers can skip encoding messages. */
   readonly isAlone?: boolean;
 
   /**
-   * Hands the message to whoever subscribed to the space on every other relay, never to this one:
-   * it knows already. In order per relay and space, later than the call. Takes ownership of the
-   * bytes. Does not fail; while the bus is down, messages are dropped.
+   * Delivers the message asynchronously to the space's subscribers on all other relays, in order
+   * per relay and space. Takes ownership of the bytes. Never fails: while the bus is down, messages
+   * are dropped.
    */
   publish(space: SpaceTag, message: Uint8Array): void;
 
   /**
-   * The bytes are the receiver's to read, not to change. `lost`: something that another relay
-   * published after `ready` may never come, so the store knows more than was received. Once for each
-   * time that happens, also when the bus was down and is back; a publisher that dies before anybody has
-   * heard of its last message takes that one along.
+   * `receive` must not modify the bytes. `lost` is called each time a message published after
+   * `ready` may have been missed, including after a reconnection. The caller should then reread the
+   * store. The loss of a crashed publisher's last message can go unreported.
    */
   subscribe(
     space: SpaceTag,
@@ -41,8 +39,8 @@ export interface Bus {
 
 export interface Subscription {
   /**
-   * Resolves soon in any case. Who reads the store afterwards misses nothing: what it does not say yet
-   * is received, or `lost` is called.
+   * Always resolves quickly. Any change missing from a later read of the store is either received
+   * or signalled by `lost`.
    */
   readonly ready: Promise<void>;
   /** Idempotent; nothing is received afterwards. */

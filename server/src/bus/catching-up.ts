@@ -1,8 +1,8 @@
 /**
- * How a room comes to know what its store has and the bus did not tell: by looking at the store, when
- * the bus says that something may be lost, and now and then in any case. What other relays have added
- * to a log is read once and goes to all sessions, as it would have from the bus; where there is more
- * of it, or a log begins elsewhere, each session reads it from the store at its own pace.
+ * Brings a room up to date with changes that other relays stored but the bus did not deliver. The
+ * room polls the store periodically, and whenever the bus reports a loss. A few new runs are read
+ * once and sent to all sessions. If there are many, or a log was pruned, each session reads the
+ * store at its own pace.
  */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import type { ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
@@ -17,10 +17,10 @@ import type { RelayLimits } from "../limits/limits.ts";
 import type { RelayStore } from "../store/store.ts";
 import type { Turns } from "../limits/turns.ts";
 
-/** Runs of one log that a look reads itself: 3 MB, one at a time. */
+/** The most runs that one poll reads from a log (3 MB in total), one at a time. */
 const runsMax = 16;
 
-/** How long after a look at the store a room looks again, though nobody says that there is something. */
+/** The delay until a room's next unprompted poll of the store. */
 export function lookAgainMs(
   { lookEveryMs, lookRetryMs, lookAloneMs }: RelayLimits,
   bus: Pick<Bus, "health" | "reaches">,
@@ -36,9 +36,9 @@ export interface CatchingUpOptions {
   readonly tag: SpaceTag;
   readonly store: Pick<RelayStore, "heads" | "registers" | "read" | "hashes">;
   readonly exchange: Exchange;
-  /** Shared by all rooms: after a bus was down, all of them look. */
+  /** Limits concurrent polls across all rooms, since they all poll after a bus outage. */
   readonly turns: Turns;
-  /** The room knows no more than before, or not all that is new. */
+  /** Called when a poll fails, so the room may still be out of date. */
   readonly onFailed: (error: unknown) => void;
 }
 
@@ -53,15 +53,15 @@ export class CatchingUp {
     this.#options = options;
   }
 
-  /** The last look has not shown everything, and no other is under way. */
+  /** True if the last poll was incomplete and no other is pending. */
   get isBehind(): boolean {
     return this.#isBehind && this.#state === "idle";
   }
 
-  /** Looks at the store, and once more if that is asked for while it looks. */
+  /** Polls the store. A call during a poll schedules one more. */
   look(): void {
     if (this.#closed) return;
-    // What it reads may be older than what it is asked for now.
+    // The running poll may have read the store before the change that prompted this call.
     if (this.#state === "looking") this.#isAskedAgain = true;
     if (this.#state !== "idle") return;
     this.#state = "waiting";
@@ -87,7 +87,10 @@ export class CatchingUp {
     if (this.#isAskedAgain) this.look();
   }
 
-  /** Whether nothing stood in the way. */
+  /**
+   * Applies the store's heads and registers to the room. Returns false if a concurrent change left
+   * it incomplete.
+   */
   async #takeIn(): Promise<boolean> {
     const { exchange, store, tag } = this.#options;
     const before = new Map(exchange.holdings.logs);
@@ -101,7 +104,7 @@ export class CatchingUp {
     for (const head of heads) {
       if (apart.has(signerOf(head))) continue;
       const held = exchange.holdings.head(head.replica);
-      // What came meanwhile, or was taken apart, the store may not have said.
+      // The log grew or was split during the read, so the stored head may be stale.
       if (held !== before.get(head.replica)) isWhole &&= held !== undefined && held.to >= head.to;
       else if (held === undefined && head.branch === undefined && head.from === 1) {
         exchange.ownHeld(head);
@@ -116,12 +119,15 @@ export class CatchingUp {
       }
     }
     for (const signer of apart) exchange.splitElsewhere(signer);
-    // Who is behind where a log begins now has to hear it, and what a branch is before its entries.
+    // Sessions must learn of a log's new base, and of a branch before its entries.
     if (isElsewhere) exchange.compare();
     return isWhole;
   }
 
-  /** A log has grown: "apart" if what stands there does not continue what is held here. */
+  /**
+   * Reads a log's new runs. Returns "apart" if they do not continue the known log (a fork), and
+   * "moved" if the log changed during the read.
+   */
   async #follow(head: LogHead): Promise<"whole" | "apart" | "moved"> {
     const { exchange, store, tag } = this.#options;
     const { replica, publicKey } = head;
@@ -152,7 +158,10 @@ export class CatchingUp {
   }
 }
 
-/** Signers of whose logs something was held that the store does not hold as such, or not any more. */
+/**
+ * The signers of logs that the room knew but the store no longer has in that form, because a fork
+ * split them.
+ */
 function takenApart(before: Iterable<LogHead>, heads: readonly LogHead[]): Set<ReplicaId> {
   const stored = new Map(heads.map((head) => [head.replica, head]));
   const apart = new Set<ReplicaId>();

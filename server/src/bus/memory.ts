@@ -1,7 +1,4 @@
-/**
- * A bus within one process: the only relay's, or that of several in tests. It never loses anything,
- * and so never says that it did.
- */
+/** An in-process bus, for a single relay or for several in tests. It never loses messages. */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { Bus, BusHealth, Subscription } from "./bus.ts";
 
@@ -51,7 +48,7 @@ class MemoryBus implements Bus {
   }
 
   subscribe(space: SpaceTag, receive: Receive): Subscription {
-    // A wrapper of its own, so that one function subscribed twice is two subscriptions.
+    // Wrapped so that subscribing the same function twice makes two subscriptions.
     const own: Receive = (message) => receive(message);
     const receivers = this.#receivers.get(space) ?? new Set();
     this.#receivers.set(space, receivers.add(own));
@@ -70,7 +67,7 @@ class MemoryBus implements Bus {
     this.#leave();
   }
 
-  /** Later than the call, as over a wire: a publisher is never called back from within. */
+  /** Delivers asynchronously, like a network, so a publisher is never re-entered. */
   deliver(space: SpaceTag, message: Uint8Array): void {
     if (!this.#receivers.has(space)) return;
     queueMicrotask(() => {

@@ -1,24 +1,27 @@
 /**
- * How relays notice that a bus has lost something. Each relay counts what it publishes in a space, a
- * packet at a time; every packet says how many came before it, and the last count is repeated for a
- * while, so that a lost last packet shows, too. Pure: the time is handed in.
+ * Detects lost bus messages. Each relay numbers the packets that it publishes in a space. It
+ * repeats the latest count for a while, so that losing the last packet is detected too. The time is
+ * passed in.
  */
 import { Malformed } from "@skein/shared/bytes/malformed.ts";
 import { decode } from "@skein/shared/bytes/reader.ts";
 import { RecentMap } from "@skein/shared/bytes/recent-map.ts";
 import { Writer } from "@skein/shared/bytes/writer.ts";
 
-/** What a relay publishes in a space at once. */
+/** A batch of messages that one relay publishes in one space. */
 export interface Packet {
-  /** Whose it is: a random number below 2^48, another one each time a relay begins to count in a space. */
+  /**
+   * The sender's id: a random number below 2^48, chosen again whenever it restarts its count in a
+   * space.
+   */
   readonly relay: number;
-  /** Packets with messages that this relay has published there before, as far as it remembers. */
+  /** How many non-empty packets the sender has published before under this id. */
   readonly before: number;
-  /** How long ago the last of them was. */
+  /** The time since the last of those packets. */
   readonly beforeMs: number;
-  /** Some of them have reached nobody, or may not have. */
+  /** True if an earlier packet may not have been delivered. */
   readonly isAfterLoss: boolean;
-  /** None in a packet that only repeats the count. */
+  /** Empty in a packet that only repeats the count. */
   readonly messages: readonly Uint8Array[];
 }
 
@@ -50,7 +53,7 @@ export function decodePacket(bytes: Uint8Array): Packet | Malformed {
   });
 }
 
-/** One relay's own count in one space. */
+/** Numbers the packets that this relay sends in one space. */
 export class Telling {
   readonly #relay: number;
   #count = 0;
@@ -61,12 +64,12 @@ export class Telling {
     this.#relay = relay;
   }
 
-  /** Some of what was told has reached nobody, and nobody has been told so. */
+  /** True if a loss has occurred and has not been announced yet. */
   get owes(): boolean {
     return this.#owes;
   }
 
-  /** The next packet, or the count alone. */
+  /** Builds the next packet. Without messages, it only repeats the count. */
   packet(messages: readonly Uint8Array[], nowMs: number): Packet {
     const packet: Packet = {
       relay: this.#relay,
@@ -80,13 +83,13 @@ export class Telling {
     return packet;
   }
 
-  /** Messages that were not even sent. */
+  /** Records messages that were dropped without being sent. */
   dropped(nowMs: number): void {
     this.#counted(nowMs);
     this.#owes = true;
   }
 
-  /** A packet may have reached nobody. */
+  /** Records that a sent packet may not have been delivered. */
   failed(): void {
     this.#owes = true;
   }
@@ -97,23 +100,23 @@ export class Telling {
   }
 }
 
-/** Relays whose counts are remembered for a space. One that was forgotten is known by its next packet. */
+/** The most senders tracked per space. An evicted one is tracked again from its next packet. */
 const relaysMax = 256;
-/** By so much two relays' views of how long something takes may differ. */
+/** The allowed difference between two relays' measurements of a duration. */
 const toleranceMs = 2_000;
 
-/** What one relay has heard of all others in one space. */
+/** Detects gaps in the packets received from other relays in one space. */
 export class Hearing {
-  /** What the next packet of each has to say of those before it. */
+  /** The `before` value expected in each sender's next packet. */
   #countByRelay = new RecentMap<number, number>(relaysMax);
-  /** Since when everything is heard. */
+  /** When the current uninterrupted subscription began. */
   #sinceMs: number;
 
   constructor(nowMs: number) {
     this.#sinceMs = nowMs;
   }
 
-  /** From now on everything is heard; who needs what was before has been told to look elsewhere. */
+  /** Restarts tracking. Subscribers must get anything earlier from the store. */
   begin(nowMs: number): void {
     this.#sinceMs = nowMs;
     this.#countByRelay = new RecentMap(relaysMax);
@@ -123,11 +126,12 @@ export class Hearing {
   isAfterGap({ relay, before, beforeMs, isAfterLoss, messages }: Packet, nowMs: number): boolean {
     const expected = this.#countByRelay.get(relay);
     this.#countByRelay.set(relay, before + (messages.length > 0 ? 1 : 0));
-    // It has just begun to count, and repeated long ago what it had told before.
+    // The sender has just begun counting. Any earlier count was repeated and settled long ago.
     if (before === 0) return false;
     const heardForMs = nowMs - this.#sinceMs;
     if (isAfterLoss) return beforeMs < heardForMs + toleranceMs;
-    // Of a relay that was never heard, only what came surely after the beginning counts.
+    // For an unknown sender, report a gap only if its previous packet was certainly sent after
+    // `begin`.
     if (expected === undefined) return beforeMs + toleranceMs < heardForMs;
     return before !== expected;
   }

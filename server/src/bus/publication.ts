@@ -1,7 +1,7 @@
 /**
- * What one relay tells the others of its store, as bytes: a run that was committed, a register
- * that was kept, a whisper that is to be passed on, logs that begin elsewhere now. Trusted like the
- * store itself; still read with bounds, because a fleet may run two versions at once.
+ * Encodes the messages that relays exchange on the bus: committed runs, stored registers, ephemeral
+ * messages and changes to logs. They are trusted like the store, but decoded with bounds checks
+ * because a cluster may run two versions at once.
  */
 import { decode, type Reader } from "@skein/shared/bytes/reader.ts";
 import { Malformed } from "@skein/shared/bytes/malformed.ts";
@@ -31,17 +31,23 @@ export type Publication =
       readonly publicKey: Uint8Array;
       readonly whisper: Uint8Array;
     }
-  /** A log of that key was taken apart where it has forked: the store has what it came to. */
+  /** One of this signer's logs was split at a fork. The result is in the store. */
   | { readonly kind: "split"; readonly signer: ReplicaId }
-  /** All that one order did: whoever hears of it compares once. */
+  /**
+   * All logs that one signed command pruned, in one message so that receivers compare heads only
+   * once.
+   */
   | { readonly kind: "began"; readonly heads: readonly LogHead[] }
   /** The space's keys have changed: the store has the newest certificate. */
   | { readonly kind: "rekeyed" }
-  /** A relay has read the space from the store, and this is what it found: others may have missed some. */
+  /**
+   * A relay has loaded the space from the store. Other relays compare these digests to see if they
+   * missed anything.
+   */
   | { readonly kind: "opened"; readonly logs: Uint8Array; readonly registers: Uint8Array };
 
 const version = 1;
-/** 4 was one log that begins elsewhere. */
+/** Kind 4 is retired. It announced a single pruned log. */
 const kinds = {
   run: 1,
   register: 2,

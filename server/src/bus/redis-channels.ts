@@ -1,12 +1,11 @@
 /**
- * Named channels of a Redis, over one connection that is kept up. A connection is used once: when it
- * breaks, or Redis is silent for too long, everything that hung on it is over and a new one begins, so
- * that nothing waits in a queue for a Redis that is gone. Who listens to a channel is told when
- * something may have been missed.
+ * Redis pub/sub channels over one connection, with reconnection. When the connection breaks or
+ * stays silent, its pending commands fail and a new one is opened, so nothing queues up for a dead
+ * server. Listeners are told when they may have missed messages.
  *
- *            greeted, subscribed to all channels
+ *            connected, subscribed to all channels
  *   down ──────────────────────────────────────────▶ up
- *     ▲ ▲──── refused, or not in time ───┐           │
+ *     ▲ ▲──── refused, or timed out ─────┐           │
  *     └── after a wait ◀─────────────────┴───────────┘ broken, silent, or a command refused
  */
 import { setTimeout as delay } from "node:timers/promises";
@@ -21,7 +20,7 @@ import type { SlotRange } from "./redis-slots.ts";
 import { tlsOptions } from "./redis-tls.ts";
 
 export interface ChannelsOptions {
-  /** redis:// or rediss://, with name and password if it wants them. */
+  /** A redis:// or rediss:// URL, with credentials if needed. */
   readonly url: string;
   readonly limits: RelayLimits;
   readonly log: Log;
@@ -42,13 +41,15 @@ interface ShardHost {
 
 export interface Listener {
   receive(message: Uint8Array): void;
-  /** From now on the channel is heard; since it was subscribed to, or heard last, anything may have been missed. */
+  /**
+   * Called when the subscription becomes active after a gap in which messages may have been missed.
+   */
   missed(): void;
 }
 
 type Client = ReturnType<typeof newClient>;
 
-/** Channels in one command, when all are subscribed to again. */
+/** The most channels per command when resubscribing. */
 const subscribedAtOnceMax = 1_000;
 
 export class RedisChannels implements ScriptRunner {
@@ -58,10 +59,10 @@ export class RedisChannels implements ScriptRunner {
   readonly #closing = new AbortController();
   readonly #kept: Promise<void>;
   #health: BusHealth = { state: "down", sinceMs: Date.now() };
-  /** There is one as soon as it may be spoken to. */
+  /** Set while the connection can take commands. */
   #client: Client | undefined;
   #end: (reason: unknown) => void = () => {};
-  /** Handed to the connection, and not answered yet. */
+  /** Bytes published but not yet acknowledged. */
   #waitingBytes = 0;
   #silentTicks = 0;
   #endedSubscriptions = 0;
@@ -78,7 +79,10 @@ export class RedisChannels implements ScriptRunner {
     return this.#health;
   }
 
-  /** Whether Redis has it for sure. Never rejects; refused at once when too much waits already. */
+  /**
+   * Returns whether Redis acknowledged the message. Never rejects. Returns false at once if too
+   * many bytes are pending.
+   */
   async publish(name: string, message: Uint8Array): Promise<boolean> {
     const { length } = message;
     const client = this.#client;
@@ -104,7 +108,10 @@ export class RedisChannels implements ScriptRunner {
     return this.#client?.isReady ?? false;
   }
 
-  /** For others who keep something in Redis for a moment: over the same connection, as it comes and goes. */
+  /**
+   * Runs a Lua script on the current connection, for components that store short-lived data in
+   * Redis.
+   */
   async eval(script: string, options: { keys: string[]; arguments: string[] }): Promise<unknown> {
     if (this.#client === undefined) throw new Error("Redis is unreachable");
     return this.#client.eval(script, options);
@@ -137,7 +144,7 @@ export class RedisChannels implements ScriptRunner {
     return { ready: channel.ready, end };
   }
 
-  /** Final and idempotent. What was published before it is on its way. */
+  /** Final and idempotent. Tries to send pending messages first. */
   async close(): Promise<void> {
     this.#closing.abort();
     await this.#kept;
@@ -162,15 +169,15 @@ export class RedisChannels implements ScriptRunner {
       const error = wordsOf(reason);
       if (error !== loggedError) log.warn({ error }, "Redis is unreachable");
       loggedError = error;
-      // One that breaks again and again is no better than none.
+      // A short-lived connection counts as a failure, so the backoff keeps growing.
       failures = performance.now() - beganMs > limits.busLastedMs ? 0 : failures + 1;
-      // Full jitter: a whole fleet comes back to a Redis that has just started.
+      // Full jitter, because all relays reconnect at once after Redis restarts.
       const ceilingMs = Math.min(limits.busRetryMsMax, limits.busRetryMs * 2 ** failures);
       await delay(Math.random() * ceilingMs, undefined, { signal, ref: false }).catch(() => {});
     }
   }
 
-  /** From its beginning to its end; why it ended. */
+  /** Opens a connection and runs it until it ends. Returns the reason. */
   async #useConnection(onUp: () => void): Promise<unknown> {
     const { limits } = this.#options;
     const { signal } = this.#closing;
@@ -206,7 +213,7 @@ export class RedisChannels implements ScriptRunner {
     this.#client = undefined;
     this.#waitingBytes = 0;
     this.#silentTicks = 0;
-    // What was written and not yet sent has its moment before the end.
+    // Allow a moment to flush pending commands.
     if (signal.aborted && client.isReady) {
       await Promise.race([client.close(), delay(limits.busPatienceMs)]);
     }
@@ -215,7 +222,7 @@ export class RedisChannels implements ScriptRunner {
     return reason;
   }
 
-  /** Resolves when Redis has subscribed this connection to them. */
+  /** Subscribes to the channels and waits for Redis to confirm. */
   async #ask(client: Client, names: string[]): Promise<void> {
     if (this.#options.shard) {
       // One command cannot name channels of different slots.
@@ -230,7 +237,7 @@ export class RedisChannels implements ScriptRunner {
     }
     if (client !== this.#client) return;
     for (const [name, channel] of asked) {
-      // Somebody may have left, and another come.
+      // The channel may have been unsubscribed and subscribed again in the meantime.
       if (channel !== undefined && this.#channels.get(name) === channel) channel.heard();
     }
   }
@@ -261,19 +268,19 @@ export class RedisChannels implements ScriptRunner {
 
   readonly #receive = (message: Buffer, name: Buffer): void => {
     this.#silentTicks = 0;
-    // A plain view: a `Buffer`'s `slice` is none of the copies that a receiver takes it for.
+    // Receivers expect `slice` to copy, which it does not on a `Buffer`.
     const bytes = new Uint8Array(message.buffer, message.byteOffset, message.length);
     try {
       this.#channels.get(name.toString("latin1"))?.receive(bytes);
     } catch (error) {
-      // Thrown on, it would be taken for a fault of the connection, on every relay at once.
+      // If it propagated, every relay would treat the error as a connection failure at once.
       this.#options.log.error({ error }, "internal error while handling a bus message");
     }
   };
 
   /**
-   * A frozen Redis keeps its connections open. Ticks are counted and not time, so that a relay that was
-   * frozen itself first reads what has come meanwhile.
+   * Detects a frozen Redis, which keeps its connections open. It counts ticks instead of time, so
+   * that a relay that was itself paused first reads the pending replies.
    */
   #ping(client: Client): void {
     if (client !== this.#client) return;
@@ -321,16 +328,18 @@ export class RedisChannels implements ScriptRunner {
     else this.#failed(client, error);
   }
 
-  /** A command that Redis refuses, or does not take in time: a new connection is the only cure known. */
+  /** Reconnects after a command is refused or times out, since no other recovery is known. */
   #failed(client: Client | undefined, error: unknown): void {
     if (client === this.#client) this.#end(error);
   }
 }
 
 /**
- *   asked ──subscribed──▶ heard ◀──subscribed, and told what was missed──┐
+ * The state of one subscription. "asked" is pending, "heard" is active and "deaf" is interrupted.
+ *
+ *   asked ──subscribed──▶ heard ◀──subscribed, `missed` is called────────┐
  *     │                     │                                            │
- *     └──patience is over───┴──────────────connection broken──────────▶ deaf
+ *     └──timed out──────────┴──────────────connection broken──────────▶ deaf
  */
 class Channel {
   readonly #listener: Listener;
@@ -345,7 +354,10 @@ class Channel {
     this.#resolve = resolve;
   }
 
-  /** What comes in one read with being subscribed again is here before that: it is among what was missed. */
+  /**
+   * A message can arrive in the same read as a resubscription's confirmation. It is dropped, and
+   * `missed` covers it.
+   */
   receive(message: Uint8Array): void {
     if (this.#state !== "deaf") this.#listener.receive(message);
   }
@@ -357,7 +369,10 @@ class Channel {
     if (isLate) this.#listener.missed();
   }
 
-  /** Whoever waits for it goes on, and hears of it when something may have been missed by that. */
+  /**
+   * Resolves `ready` without confirmation. The listener gets `missed` once the subscription is
+   * active.
+   */
   waitNoLonger(): void {
     if (this.#state === "asked") this.deafen();
   }
@@ -368,7 +383,7 @@ class Channel {
   }
 }
 
-/** Published and heard over one connection, which only version 3 of its protocol allows. */
+/** Only RESP3 allows publishing and subscribing on one connection. */
 const resp3 = { RESP: 3 } as const;
 // The library's own `createClient` builds a class for each new URL, which blocks the relay for 50 ms.
 const createClient = RedisClient.factory(resp3);
@@ -379,7 +394,7 @@ function newClient({ url, limits, shard }: ChannelsOptions) {
   return createClient({
     url,
     ...resp3,
-    // As operators find it in CLIENT LIST. Telling more takes a command that they would have to allow.
+    // The name shown in CLIENT LIST. Sending more client details would need another ACL permission.
     name: "skein",
     disableClientInfo: true,
     socket:
@@ -394,7 +409,10 @@ function newClient({ url, limits, shard }: ChannelsOptions) {
 const isMoved = (error: unknown): boolean =>
   error instanceof ErrorReply && /^(MOVED |CLUSTERDOWN Hash slot)/.test(error.message);
 
-/** Expected, so without the stack; a host with several addresses fails at each of them. */
+/**
+ * Formats an expected error without its stack. A host with several addresses yields one error for
+ * each.
+ */
 function wordsOf(error: unknown): string {
   return error instanceof AggregateError ? error.errors.map(String).join(", ") : String(error);
 }

@@ -1,3 +1,4 @@
+/** The Prometheus histogram of Redis publish latency. */
 import { Histogram } from "prom-client";
 
 export const newPublishTimes = (): Histogram =>

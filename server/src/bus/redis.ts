@@ -1,7 +1,7 @@
 /**
- * The bus of a fleet: one Redis channel for each space. What a relay publishes in a space within one tick
- * goes out as one packet, numbered so that others notice when one is missing (`numbering.ts`). Redis
- * sends to everybody who listens, whoever published it, so a relay passes over its own packets.
+ * The cluster's bus, with one Redis channel per space. Messages published in a space within one
+ * event loop turn go out as one numbered packet, so that receivers can detect losses
+ * (`numbering.ts`). Redis echoes packets to their sender, which ignores them.
  */
 import { randomInt } from "node:crypto";
 import type { Metric } from "prom-client";
@@ -31,11 +31,11 @@ interface Receiver {
 export class RedisBus implements Bus {
   readonly #limits: RelayLimits;
   readonly #channels: RedisChannels | RedisShards;
-  /** Of which a receiver is here, or others may not have heard the last word. */
+  /** Spaces that have a local subscriber, or whose last packet others may not have received. */
   readonly #spaces = new Map<SpaceTag, Space>();
-  /** With messages that wait for the end of this tick. */
+  /** Spaces with messages waiting for the next flush. */
   readonly #telling = new Set<Space>();
-  /** Where the last count is repeated, or a loss is still to be told. */
+  /** Spaces that are still repeating their count, or have a loss to announce. */
   readonly #unsettled = new Set<Space>();
   readonly #prefix: string;
   readonly #ticking: NodeJS.Timeout;
@@ -61,12 +61,11 @@ export class RedisBus implements Bus {
     return this.#channels instanceof RedisShards && this.#channels.reaches(this.#prefix + tag);
   }
 
-  /** For the operator. */
   get metrics(): readonly Metric[] {
     return [this.#channels.times];
   }
 
-  /** Of the Redis behind it. */
+  /** Runs scripts on the bus's Redis connection. */
   get scripts(): ScriptRunner {
     return this.#channels;
   }
@@ -78,7 +77,7 @@ export class RedisBus implements Bus {
       space.telling.dropped(performance.now());
       return this.#unsettle(space);
     }
-    // A packet of its own for what would make this one too long.
+    // Send the waiting messages first if this one would make the packet too large.
     if (space.waitingBytes + message.length > this.#limits.busPacketBytes) this.#tell(space);
     space.waiting.push(message);
     space.waitingBytes += message.length;
@@ -133,7 +132,7 @@ export class RedisBus implements Bus {
     }
   }
 
-  /** What waits, or the count alone. */
+  /** Sends the waiting messages, or just the count if there are none. */
   #tell(space: Space): void {
     const packet = encodePacket(space.telling.packet(space.waiting, performance.now()));
     if (space.waiting.length > 0) {
@@ -152,7 +151,7 @@ export class RedisBus implements Bus {
   }
 
   #unsettle(space: Space): void {
-    // Whoever is elsewhere in that space finds it in the store, in time.
+    // Past the limit, stop tracking. Other relays will find the changes when they poll the store.
     const isTooMuch = this.#unsettled.size >= this.#limits.busOwedSpacesMax;
     if (isTooMuch && space.receivers.size === 0) this.#forgetPerhaps(space);
     else this.#unsettled.add(space);
@@ -167,7 +166,7 @@ export class RedisBus implements Bus {
         this.#unsettled.delete(space);
         this.#forgetPerhaps(space);
       }
-      // In the tick in which it was published the last packet itself has said how many there are.
+      // Skip the tick in which the packet was sent, since the packet carried the count.
       else if (quietTicks > 0) this.#tell(space);
     }
   }
@@ -177,7 +176,7 @@ export class RedisBus implements Bus {
     return {
       receive: (bytes) => {
         const packet = decodePacket(bytes);
-        // Of a newer relay, perhaps: what it has to say stands in the store.
+        // It may come from a newer version. The changes can be read from the store.
         if (isMalformed(packet)) return space.lost();
         if (packet.relay === space.relay) return;
         if (space.hearing.isAfterGap(packet, performance.now())) space.lost();
@@ -196,14 +195,17 @@ class Space {
   readonly receivers = new Set<Receiver>();
   subscription: Subscription | undefined;
   readonly hearing = new Hearing(performance.now());
-  /** Of its own for each count: one that begins anew must not be taken for the one before it. */
+  /**
+   * A new sender id for each count, so that a restarted count is not confused with the previous
+   * one.
+   */
   readonly relay = randomInt(2 ** 48 - 1);
   readonly telling = new Telling(this.relay);
   waiting: Uint8Array[] = [];
   waitingBytes = 0;
   /** Packets that Redis has not confirmed. */
   underway = 0;
-  /** Since the last message. */
+  /** Ticks since the last message. */
   quietTicks = 0;
 
   constructor(tag: SpaceTag) {
@@ -219,7 +221,10 @@ class Space {
   }
 }
 
-/** Databases of one Redis share their channels: its number keeps fleets apart all the same. */
+/**
+ * Channels are shared by all databases of a Redis server, so the database number is added to keep
+ * clusters apart.
+ */
 function channelPrefix(url: string): string {
   const database = new URL(url).pathname.slice(1);
   return `skein:${database === "" ? "0" : database}:`;

@@ -1,8 +1,7 @@
 /**
- * The built app, read into memory once and served from there: a few megabytes, precompressed by the
- * build. A build that replaces the folder while the relay runs thus changes nothing half-way, and no
- * request ever opens a file. (sirv streams from disk without an error handler: a file that has gone,
- * or `Range: bytes=4-2`, ends the process.)
+ * Serves the built app, a few precompressed megabytes, from memory. Requests never open a file, so
+ * rebuilding the folder does not affect a running relay. (sirv is not used because it streams from
+ * disk without an error handler: a missing file or `Range: bytes=4-2` ends the process.)
  */
 import { createHash } from "node:crypto";
 import { existsSync, statSync } from "node:fs";
@@ -12,7 +11,7 @@ import { extname, join, relative, sep } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 
 export interface AppFiles {
-  /** Answers GET and HEAD for a path of the app; false if there is none. */
+  /** Responds to a GET or HEAD request. Returns false if the app has no such path. */
   serve(request: IncomingMessage, response: ServerResponse, path: string): boolean;
 }
 
@@ -50,16 +49,16 @@ const types: Readonly<Record<string, string>> = {
   ".woff2": "font/woff2",
 };
 
-/** Vite puts a hash of the content into every name in this folder: the name is the version. */
+/** Vite puts a content hash into every name in this folder, so these files never change. */
 const hashed = /^\/assets\/.*-[\w-]{8,}\.\w+$/;
 
-/** More than this is no app of ours, but a folder that was named by mistake. */
+/** A larger folder is assumed to be a configuration mistake. */
 const filesMax = 5_000;
 const bytesMax = 268_435_456;
 
 /**
- * All files of `folder`, except those whose name, or folder's name, begins with a dot. Undefined if
- * no app is there; rejects with words if there is too much or it cannot be read.
+ * Loads all files in `folder`, skipping names that begin with a dot. Returns undefined if it holds
+ * no app. Rejects if it is too large or unreadable.
  */
 export async function readAppFiles(folder: string): Promise<AppFiles | undefined> {
   const bytesByPath = await readSteadily(folder);
@@ -86,7 +85,7 @@ export async function readAppFiles(folder: string): Promise<AppFiles | undefined
   };
 }
 
-/** A build that puts another folder in this one's place meanwhile must not leave a mixture of both. */
+/** Retries if a build replaces the folder during the read, so that two builds are never mixed. */
 async function readSteadily(folder: string): Promise<Map<string, Buffer> | undefined> {
   for (let attempt = 0; ; attempt++) {
     const before = folderId(folder);
@@ -98,7 +97,7 @@ async function readSteadily(folder: string): Promise<Map<string, Buffer> | undef
       });
       if (read !== undefined && folderId(folder) === before) return read;
     }
-    // Between its two renames a build has neither folder in place.
+    // The folder is briefly missing between a build's two renames.
     if (attempt === attemptsMax) {
       if (isThere) throw new Error(`${folder} is replaced faster than it can be read`);
       return undefined;
@@ -109,11 +108,11 @@ async function readSteadily(folder: string): Promise<Map<string, Buffer> | undef
 
 const attemptsMax = 9;
 
-/** A file that was listed a moment ago. */
+/** True for a file that vanished after it was listed. */
 const isMissing = (error: unknown): boolean =>
   error instanceof Error && "code" in error && error.code === "ENOENT";
 
-/** Which folder stands there, and since when. */
+/** A value that changes when the folder is replaced. */
 function folderId(folder: string): string | undefined {
   const stat = statSync(folder, { throwIfNoEntry: false, bigint: true });
   return stat && `${stat.ino} ${stat.ctimeNs}`;

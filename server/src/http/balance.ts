@@ -1,39 +1,44 @@
 /**
- * How the relays of a fleet even out. A load balancer sends newcomers where the fewest are and moves
- * nobody: after a relay was away the others keep its people, for hours. So a relay that has clearly more
- * than the mean sends some away, and the balancer finds them a place. Each relay decides for itself, round
- * by round; nobody is sent twice for nothing. Pure.
+ * Decides when a relay sheds connections to even out a cluster. A load balancer only places new
+ * connections, so a restarted relay would stay underused for hours. Each round, a relay well above
+ * the mean disconnects some clients for the balancer to place again. If they return to the same
+ * relay, it backs off. No I/O.
  *
- *            clearly more than the mean             they came back
+ *            well above the mean                    clients came back
  *   even ───────────────────────────────▶ moving ───────────────────▶ resting
  *    ▲ ▲                                    │                            │
  *    │ └──────────── near the mean ─────────┘                            │
- *    └───────────── after a while, twice as long each time ──────────────┘
+ *    └───────────── after a pause that doubles each time ────────────────┘
  */
-export type Balance = { /** How long the next rest will be. */ readonly restRounds: number } & (
+export type Balance = {
+  /** The length of the next pause, in rounds. */ readonly restRounds: number;
+} & (
   | { readonly kind: "even" }
-  /** So many are to go in this round, of those there are at its beginning. */
+  /** `count` connections are shed in this round, out of the `of` that were open at its start. */
   | { readonly kind: "moving"; readonly count: number; readonly of: number }
-  /** The balancer does not send people where the fewest are: by space, perhaps. */
+  /** Shedding had no effect, perhaps because the balancer routes by space instead of by load. */
   | { readonly kind: "resting"; readonly rounds: number }
 );
 
-/** What counts as clearly more: a share of the mean, and in small fleets a number. */
+/** Shedding starts when the excess over the mean reaches both this share and this count. */
 const clearShare = 0.25;
 const clearCount = 50;
-/** Where it ends: well below where it begins, or it would begin again at once. */
+/** Shedding stops at this excess, well below the start threshold to avoid oscillation. */
 const nearShare = 0.05;
-/** Few at first, in case they come back; then twice as many in each round. */
+/** The first round sheds few clients in case they come back. Each later round doubles the count. */
 const firstShare = 0.01;
 const firstCount = 5;
 const shareMax = 0.05;
-/** Short, since newcomers in a rush look like people who came back; then up to some ten minutes. */
+/**
+ * The first pause is short, since a rush of new clients looks like returning ones. The longest is
+ * about ten minutes.
+ */
 const restRoundsMin = 4;
 const restRoundsMax = 128;
 
 export const evenAtFirst: Balance = { kind: "even", restRounds: restRoundsMin };
 
-/** @param others connections of every other relay. */
+/** @param others the connection count of each other relay. */
 export function nextRound(balance: Balance, own: number, others: readonly number[]): Balance {
   const { restRounds } = balance;
   const mean = others.reduce((sum, count) => sum + count, own) / (others.length + 1);

@@ -1,8 +1,7 @@
 /**
- * Blobs over HTTP (docs/protocol.md section 8.4): one request a blob, so that a file goes up and down in
- * parallel, is taken up where it was cut, and never stands in the way of entries, which have the
- * WebSocket to themselves. A request holds one blob at most and only so many are answered at a time;
- * nothing is kept before its hash was found right.
+ * The HTTP routes for blobs (docs/protocol/blobs.md). Each blob has its own request, so file
+ * transfers are parallel and resumable, and never delay entries on the WebSocket. Concurrent
+ * requests are limited to bound memory. A blob is stored only after its hash is verified.
  */
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { fromHex } from "@skein/shared/bytes/bytes.ts";
@@ -48,7 +47,7 @@ export interface BlobPagesOptions {
   readonly now: () => number;
 }
 
-/** What a path names: one blob, or something to be done with many. */
+/** What a path addresses: one blob, or an operation on the space's blobs. */
 type Target =
   | { readonly kind: "blob"; readonly space: SpaceTag; readonly id: BlobId }
   | { readonly kind: "keep" | "drop" | "probe" | "usage" | "reclaim"; readonly space: SpaceTag };
@@ -96,7 +95,7 @@ export class BlobPages {
     if (retryAfterMs > 0) return turnAway(response, 429, "Too many requests.", retryAfterMs);
     // A pipelined request waits for its turn. Until then Node 20 reports no disconnection, and its slot would leak.
     if (response.socket === null) await new Promise((resolve) => response.once("socket", resolve));
-    // Gone meanwhile: nothing would say so any more.
+    // The client has disconnected, so no later `close` event would release a slot.
     if (response.destroyed) return undefined;
     if (request.method !== "GET") this.#requests.charge(address);
     const slot = await this.#slots.take(address, (listener) => response.once("close", listener));
@@ -121,7 +120,7 @@ export class BlobPages {
       const admission = await this.#passes.admit(place, request.headers.authorization, now());
       if (admission.kind === "refused") {
         response.setHeader("WWW-Authenticate", "Skein");
-        // Whoever has another idea of the time can write a better pass.
+        // Lets a client with a wrong clock correct the expiry time of its access token.
         response.setHeader("Date", new Date(now()).toUTCString());
         return answerText(response, 401, admission.words);
       }
@@ -256,14 +255,14 @@ function targetOf({ url = "" }: IncomingMessage): Target | undefined {
     : { kind: "blob", space: tag, id: blobId(fromHex(last)) };
 }
 
-/** Undefined if it was answered why not, or if nobody is there any more to be answered. */
+/** Returns undefined if the request was refused here or the client disconnected. */
 export async function readBody(
   request: IncomingMessage,
   response: ServerResponse,
   bytesMax: number,
 ): Promise<Uint8Array | undefined> {
   const length = request.headers["content-length"];
-  // Node holds a sender to the length they state, so that is all there is to bound.
+  // Node enforces Content-Length, so checking the header is enough.
   if (length === undefined || Number(length) > bytesMax) {
     await (length === undefined
       ? refuseBody(request, response, 411, "State the length of the body.")
@@ -279,7 +278,9 @@ export async function readBody(
   }
 }
 
-/** Never to be taken for a page: of no type that a browser shows, and nosniff is on every answer. */
+/**
+ * This content type and the global `nosniff` header stop browsers from rendering a blob as a page.
+ */
 function answerBytes(response: ServerResponse, bytes: Uint8Array): void {
   response.setHeader("Content-Type", "application/octet-stream");
   response.setHeader("Content-Length", bytes.length);

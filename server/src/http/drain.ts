@@ -1,7 +1,7 @@
 /**
- * How people leave a relay that ends. A single one is about to come back: everybody waits for it, and
- * not all for the same moment. In a fleet others are there: they are given time to notice that this one
- * takes nobody any more, and then people move over a few at a time, each in a moment.
+ * Disconnects clients when a relay shuts down. A single relay disconnects all at once and gives
+ * each a random retry delay. In a cluster, the relay first waits for the load balancer to notice,
+ * then disconnects clients gradually and tells them to reconnect immediately.
  */
 import type { Random } from "@skein/shared/env.ts";
 import type { RelayLimits } from "../limits/limits.ts";
@@ -11,19 +11,19 @@ export interface DrainOptions {
   readonly sockets: Pick<Sockets, "size" | "sendAway">;
   readonly random: Random;
   readonly limits: RelayLimits;
-  /** From "not ready" to the first goodbye; 0 = there is no fleet. */
+  /** The time between reporting "not ready" and the first disconnection. 0 means a single relay. */
   readonly noticeMs: number;
   readonly wait: (ms: number) => Promise<unknown>;
 }
 
-/** How long it may take at most, closing and storing included. */
+/** The maximum duration of a shutdown, including closing connections and finishing writes. */
 export const drainLongestMs = (limits: RelayLimits, noticeMs: number): number =>
   limits.drainWithinMs + (noticeMs === 0 ? 0 : noticeMs + limits.drainSpreadMs);
 
 const leastWaitMs = 500;
 const stepMs = 50;
 
-/** Resolves when everybody has been told. */
+/** Resolves once every client has been told to leave. */
 export async function drain(options: DrainOptions): Promise<void> {
   const { sockets, random, limits, noticeMs, wait } = options;
   const { drainSpreadMs } = limits;

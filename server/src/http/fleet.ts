@@ -1,7 +1,7 @@
 /**
- * What the relays of a fleet know of each other: how many connections each has. They say so every few
- * seconds on a channel of the bus that belongs to no space, and are forgotten when they stop. With that a
- * relay that has clearly more than the others lets some people move over (`balance.ts`).
+ * Shares connection counts between the relays of a cluster. Each relay publishes its count every
+ * few seconds on a reserved bus channel, and silent relays are forgotten. A relay with far more
+ * connections than the others sheds some (`balance.ts`).
  */
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed, Malformed } from "@skein/shared/bytes/malformed.ts";
@@ -26,11 +26,11 @@ interface Neighbour {
   readonly heardAtMs: number;
 }
 
-/** The tag of a space is a hash, and none comes out as nothing but zeros. */
+/** No space has this tag, since tags are hashes. */
 const channel = spaceTag(new Uint8Array(idBytes.space));
-/** In so many steps those leave who are to move in one round. */
+/** A round's disconnections are spread over this many steps. */
 export const stepsPerRound = 5;
-/** A relay that was not heard for so many rounds is gone. */
+/** A relay that is silent for this many rounds is considered gone. */
 const silentRoundsMax = 3;
 
 export class Fleet {
@@ -40,7 +40,7 @@ export class Fleet {
   readonly #subscription: Subscription;
   #balance = evenAtFirst;
   #stepsLeft = 0;
-  /** Still to leave in this round. */
+  /** Connections still to shed in this round. */
   #surplus = 0;
   #hasLeft = false;
 
@@ -48,7 +48,7 @@ export class Fleet {
     this.#options = options;
     this.#id = options.env.random.bytes(relayIdBytes);
     const { bus } = options;
-    // What is lost is told again in the next round.
+    // A lost report is replaced in the next round.
     this.#subscription = bus.subscribe(
       channel,
       (message) => this.#hear(message),
@@ -56,24 +56,26 @@ export class Fleet {
     );
   }
 
-  /** Relays that are heard, this one included. */
+  /** The number of live relays, including this one. */
   get size(): number {
     return this.#neighbours.size + 1;
   }
 
-  /** To be called `stepsPerRound` times in `fleetRoundMs`; how many people it lets move over. */
+  /** Call this `stepsPerRound` times per `fleetRoundMs`. Returns the number of connections shed. */
   step(): number {
     if (this.#hasLeft) return 0;
     if (this.#stepsLeft === 0) this.#beginRound();
     const count = Math.ceil(this.#surplus / this.#stepsLeft);
     this.#stepsLeft--;
     this.#surplus -= count;
-    // Another relay takes them: there is nothing to wait for.
+    // No retry delay, since another relay takes them.
     if (count > 0) this.#options.sockets.sendAway(count, () => 0);
     return count;
   }
 
-  /** Its people are about to come to the others, who need not make room for them first. */
+  /**
+   * Announces a shutdown, so that other relays stop counting this one before its clients arrive.
+   */
   leave(): void {
     if (this.#hasLeft) return;
     this.#hasLeft = true;
@@ -97,7 +99,7 @@ export class Fleet {
 
   #hear(message: Uint8Array): void {
     const report = decodeReport(message);
-    // Of a newer relay, perhaps, which is then not counted.
+    // It may come from a newer version. That relay is then not counted.
     if (isMalformed(report)) return;
     const { id, connections } = report;
     if (connections === undefined) this.#neighbours.delete(id);
@@ -105,7 +107,7 @@ export class Fleet {
   }
 }
 
-// version 1 ‖ kind 1 ‖ relay 8 ‖ connections varint, unless it leaves
+// Report layout: version 1 ‖ kind 1 ‖ relay 8 ‖ connections varint (omitted when leaving)
 
 const relayIdBytes = 8;
 const version = 1;

@@ -1,7 +1,7 @@
 /**
- * Everything a relay answers over HTTP beside the WebSocket: the app, sealed invites, probes. One
- * port for all of it, HTTPS if a certificate was given. Strangers talk to it, so whatever they may
- * make long or slow has a limit.
+ * The relay's HTTP server and router, for everything except WebSockets: the app, encrypted invites
+ * and health probes. It uses one port, with HTTPS if a certificate is configured. Requests are
+ * untrusted, so their size and duration are limited.
  */
 import type { IncomingMessage, Server, ServerOptions, ServerResponse } from "node:http";
 import type { Duplex } from "node:stream";
@@ -58,7 +58,7 @@ export interface HttpOptions {
   readonly now: () => number;
 }
 
-/** A server that is not listening yet, with what it takes to survive slow and endless requests. */
+/** Creates a server, not yet listening, with limits against slow and oversized requests. */
 export function createServer(tls: Tls | undefined, limits: RelayLimits): Server {
   const http: ServerOptions = {
     maxHeaderSize: limits.headerBytesMax,
@@ -81,10 +81,13 @@ export function createServer(tls: Tls | undefined, limits: RelayLimits): Server 
   return server;
 }
 
-/** For the server's `clientError` event: what Node would answer by itself to what is no request, and counted. */
+/**
+ * Handles the server's `clientError` event. It responds to a malformed request as Node would, and
+ * counts it.
+ */
 export function brokenRequestHandler(meter: Meter): (error: Error, socket: Duplex) => void {
   return (error, socket) => {
-    // Gone already: nobody is left to answer.
+    // The client has already disconnected.
     if (!socket.writable) return void socket.destroy();
     const status = statusByError.get("code" in error ? error.code : undefined) ?? 400;
     meter.answers.add("none", `${status}`);
@@ -99,7 +102,7 @@ const statusByError: ReadonlyMap<unknown, number> = new Map([
   ["HPE_CHUNK_EXTENSIONS_OVERFLOW", 413],
 ]);
 
-/** Answers for the server's `request` event. To HEAD, Node sends the headers of each alone. */
+/** Handles the server's `request` event. Node omits the body for HEAD requests. */
 export function requestHandler(
   options: HttpOptions,
 ): (request: IncomingMessage, response: ServerResponse) => void {
@@ -110,7 +113,7 @@ export function requestHandler(
     const { id } = visitorOf(request);
     // A WebSocket handshake ends up here only if it lost its Upgrade header on the way.
     if (request.headers["sec-websocket-key"] !== undefined) warn("upgrade");
-    // Who was answered oddly can tell the operator where to look.
+    // A user can quote this id to the operator, who can find it in the log.
     response.setHeader("X-Request-Id", id);
     response.once("finish", () => {
       const [place, status] = [placeOf(request), response.statusCode];
@@ -125,7 +128,7 @@ export function requestHandler(
   };
 }
 
-/** Never the whole path: an invite's is as good as a name. */
+/** The route name for logs and metrics. Never the whole path, which can identify an invite. */
 function placeOf({ url = "" }: IncomingMessage): string {
   const first = /^\/(\w+)/.exec(url)?.[1] ?? "";
   return places.has(first) ? first : "app";
@@ -176,7 +179,7 @@ class Pages {
         ? push.answer(request, response)
         : refuseBody(request, response, 404, "Web Push is off.");
     }
-    // Nothing else here takes a body: whoever sends one has lost the way.
+    // No other route takes a body.
     if (request.headers["transfer-encoding"] !== undefined || hasBody(request)) {
       return refuseBody(request, response, 413, "Nothing here takes a body.");
     }
@@ -212,16 +215,16 @@ class Pages {
     return answerPage(response, 404, notFound);
   }
 
-  /** By which devices of different networks find a direct way to each other. */
+  /** Lists the STUN servers that devices on different networks use to connect directly. */
   #stun(request: IncomingMessage, response: ServerResponse): void {
     response.setHeader("Cache-Control", "no-cache");
     if (!isRead(request)) return refuseMethod(response, "GET, HEAD");
     return answerJson(response, this.#options.stunServers);
   }
 
-  // Rooms for any Yjs editor
+  // Generic Yjs rooms
 
-  /** Tells an app, of whatever host, whether it may offer them. */
+  /** Tells an app on any origin whether Yjs rooms are available. */
   #yjs(request: IncomingMessage, response: ServerResponse): void {
     response.setHeader("Access-Control-Allow-Origin", "*");
     response.setHeader("Cross-Origin-Resource-Policy", "cross-origin");
@@ -238,8 +241,8 @@ class Pages {
     path: string,
     { address }: Visitor,
   ): Promise<void> {
-    // Sealed bytes only, and no credentials: pages of any host may read them, because "Join" takes
-    // links of any host.
+    // Any origin may read invites, because the app's "Join" accepts links to any host. The response
+    // is encrypted and needs no credentials.
     response.setHeader("Access-Control-Allow-Origin", "*");
     response.setHeader("Access-Control-Expose-Headers", "Retry-After");
     response.setHeader("Cross-Origin-Resource-Policy", "cross-origin");
@@ -311,7 +314,7 @@ class Pages {
     answerText(response, isReady ? 200 : 503, words);
   }
 
-  // Headers for every answer (security.md, "Network and browser")
+  // Headers for every response (see docs/security.md)
 
   #headers(request: IncomingMessage, visitor: Visitor): [string, string][] {
     const { origins, otherRelays, now } = this.#options;
@@ -329,13 +332,14 @@ class Pages {
   }
 }
 
-/** The first Chromium that knows the other words. */
+/** The first Chromium version that supports "noopener-allow-popups". */
 const chromiumKnowing = 131;
 
 /**
- * Who opens the app in a window keeps no hold of it. Under "same-origin" Chromium compiles all of the app anew
- * whenever it starts, which takes longer than all else; the other words say the same of openers and spare that.
- * By the name that its service worker gives as well, which is the one to ask for the page.
+ * Stops a page that opens the app from keeping a reference to its window. Under "same-origin",
+ * Chromium recompiles the whole app at every start, which dominates startup time.
+ * "noopener-allow-popups" isolates the opener without that cost. The browser is detected by
+ * User-Agent, which the service worker also sends when it fetches the page.
  */
 function openerPolicy({ headers }: IncomingMessage): string {
   const version = /Chrome\/(\d+)/.exec(headers["user-agent"] ?? "")?.[1];
@@ -352,7 +356,10 @@ const diagramPolicy = [
   "frame-ancestors 'self'",
 ].join("; ");
 
-/** `relays` are origins; their WebSockets are named too, which `'self'` means in some browsers only. */
+/**
+ * `relays` are origins. Their WebSocket URLs are listed too, since `'self'` covers those only in
+ * some browsers.
+ */
 function contentSecurityPolicy(relays: readonly string[]): string {
   const sockets = relays.map((origin) => origin.replace(/^http/, "ws"));
   return [

@@ -19,7 +19,7 @@ import type { VisitorOf } from "../net/visitor.ts";
 import { type AdmissionOptions, admitSpace, type Applicant } from "./space-admission.ts";
 
 export interface NewSpacesOptions extends AdmissionOptions {
-  /** Undefined where everybody may bring new spaces, by entering them. */
+  /** Undefined on a public relay, where joining an unknown space creates it. */
   readonly token: string | undefined;
   readonly visitorOf: VisitorOf;
   readonly origins: Origins;
@@ -67,7 +67,7 @@ export class NewSpaces {
       return answerText(response, 429, "Too many at once. Try again in a minute.");
     }
     const applicant = this.#applicant(request);
-    // A long chain is costly to verify, whoever brings it.
+    // A long chain is costly to verify, so it is charged even to an authorized client.
     const isCharged = applicant === undefined || count !== 1;
     if (isCharged) this.#tries.charge(address, tries);
     if (applicant === undefined) {

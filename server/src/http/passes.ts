@@ -1,7 +1,8 @@
 /**
- * Who may ask for a space's blobs over HTTP: whoever shows a pass that was signed with a key of its
- * newest access certificate (`shared/src/protocol/blob-pass.ts`). One pass comes with hundreds of
- * requests, so a good one is remembered for a few seconds; then the certificate may have changed.
+ * Authorizes HTTP requests for a space. A request needs a pass: an access token signed with a key
+ * from the space's newest access certificate (`shared/src/protocol/blob-pass.ts`). One pass
+ * accompanies hundreds of requests, so a valid one is cached, but only briefly because the
+ * certificate may change.
  */
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { RecentMap } from "@skein/shared/bytes/recent-map.ts";
@@ -17,12 +18,12 @@ import type { Mode } from "@skein/shared/protocol/messages.ts";
 import type { RelayStore } from "../store/store.ts";
 
 const rememberMs = 10_000;
-/** Devices that move files at the same time; of others each request costs a signature. */
+/** The cache size. Requests with an uncached pass each cost a signature check. */
 const passesMax = 10_000;
 
 export type Admission =
   | { readonly kind: "admitted"; readonly mode: Mode; readonly untilMs: number }
-  /** No pass, or one that opens nothing; the words are for whoever wrote it. */
+  /** The pass is missing or invalid. `words` is the error message for the client. */
   | { readonly kind: "refused"; readonly words: string };
 
 export interface PassesOptions {
@@ -38,7 +39,7 @@ export class Passes {
     this.#options = options;
   }
 
-  /** @param header `Authorization`, as it came. */
+  /** @param header the raw `Authorization` header. */
   async admit(place: PassPlace, header: string | undefined, nowMs: number): Promise<Admission> {
     const text = /^Skein +(\S+)$/i.exec(header ?? "")?.[1];
     if (text === undefined) return refused("A pass is needed: Authorization: Skein <pass>");
@@ -51,7 +52,7 @@ export class Passes {
     if (isMalformed(pass)) return refused(`That is no pass: ${pass.message}.`);
     const certificate = await store.certificate(place.space);
     const newest = certificate && parseAccessCertificate(certificate.bytes);
-    // It was read before it was kept.
+    // Certificates are validated before they are stored, so this means corruption.
     if (isMalformed(newest)) throw new Error(`the known access certificate: ${newest.message}`);
     const fault = await faultOfPass(suite, place, newest, pass, nowMs);
     if (fault !== undefined) return refused(wordsOf[fault]);
@@ -62,7 +63,7 @@ export class Passes {
   }
 }
 
-/** Who holds no key of a space does not learn whether it is known here. */
+/** The messages do not reveal whether the space exists to a client without its keys. */
 const wordsOf: Readonly<Record<PassFault, string>> = {
   suite: "The pass is of a suite that is not spoken here.",
   time: "The pass has expired, or is for more than an hour: see Date for the time here.",

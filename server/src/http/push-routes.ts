@@ -43,7 +43,7 @@ const methods = ["POST", "PUT", "PATCH", "DELETE"];
 const bodyBytesMax = 65_536;
 /** A device renews its subscriptions whenever the app starts. */
 const leaseMs = 90 * 86_400_000;
-/** Pauses between looks for an entry that is still on its way, perhaps to another relay. */
+/** Pauses between polls for an entry that is still in transit, perhaps to another relay. */
 const entryPausesMs = [20, 40, 80, 160, 300, 600, 1_200, 2_400, 5_200];
 /** Beyond either limit, senders do the waiting themselves. */
 const heldPushesMax = 10_000;

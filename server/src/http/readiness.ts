@@ -1,7 +1,8 @@
 /**
- * Whether a load balancer should send people here, and what its operator should know of this relay all
- * the same. A relay stays where leaving would help nobody: one that hears no others still serves, and
- * a database that restarts would otherwise take every relay of a fleet out at once, and cut everybody off.
+ * The readiness probe, which tells a load balancer whether to send clients here and reports
+ * degraded states to the operator. A relay stays ready without its bus, since it can still serve.
+ * It also tolerates a short store outage, or a database restart would take the whole cluster
+ * offline.
  */
 import type { Clock } from "@skein/shared/env.ts";
 import type { Bus } from "../bus/bus.ts";
@@ -20,14 +21,17 @@ export interface ReadinessOptions {
 
 export interface Verdict {
   readonly isReady: boolean;
-  /** One thing a line, `ready` or why not first. */
+  /**
+   * The response body. The first line is `ready` or the reason why not, and each further line is a
+   * warning.
+   */
   readonly words: string;
 }
 
 export class Readiness {
   readonly #options: ReadinessOptions;
   #storeAnsweredAtMs = Number.NEGATIVE_INFINITY;
-  /** Under way, however many ask: whether the store has answered. */
+  /** The pending store ping, shared by concurrent probes. */
   #asking: Promise<boolean | undefined> | undefined;
 
   constructor(options: ReadinessOptions) {
@@ -54,7 +58,7 @@ export class Readiness {
     return { isReady: true, words: words.join("\n") };
   }
 
-  /** An answer that comes after its probe counts for the next one. */
+  /** A reply that arrives after its probe timed out counts for the next probe. */
   async #askStore(): Promise<boolean> {
     const { store, clock } = this.#options;
     try {

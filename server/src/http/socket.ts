@@ -1,7 +1,7 @@
 /**
- * WebSockets at the door: who may open one, and what all of them together may cost. One by one they are
- * kept within their limits by `line.ts`; what is spoken on them is frames (`relay.ts`), or the protocol
- * of Yjs rooms (`yjs/rooms.ts`).
+ * Accepts or refuses WebSocket upgrades, and enforces the limits that span all connections.
+ * `net/line.ts` enforces those of one connection. A connection carries either the sync protocol
+ * (`sync/relay.ts`) or the Yjs protocol (`yjs/rooms.ts`).
  */
 import type { IncomingMessage } from "node:http";
 import type { Duplex } from "node:stream";
@@ -37,14 +37,14 @@ export interface SocketsOptions {
   readonly meter: Meter;
   readonly log: Log;
   readonly isDraining: () => boolean;
-  /** Opens the conversation: `relay.connect`. */
+  /** Starts the sync protocol on a connection: `relay.connect`. */
   readonly connect: (wire: Wire, origin: string) => Connection;
-  /** Undefined where there are none. */
+  /** Undefined if Yjs rooms are off. */
   readonly yjs: YjsRooms | undefined;
   readonly onBug: (error: unknown) => void;
 }
 
-/** Why an upgrade is refused, in HTTP. */
+/** The HTTP response to a refused upgrade. `words` is its body. */
 interface Refusal {
   readonly reason: UpgradeRefusal;
   readonly status: number;
@@ -52,11 +52,11 @@ interface Refusal {
   readonly retryAfterMs?: number;
 }
 
-/** One that is let in. */
+/** An accepted upgrade. */
 interface Opening {
   readonly server: WebSocketServer;
   readonly outBytesMax: number;
-  /** What is spoken on the line that opens. */
+  /** Creates the protocol handler for the new connection. */
   readonly speak: (line: Line, id: string) => Speaker;
 }
 
@@ -68,9 +68,9 @@ export class Sockets {
   readonly #beats = new Beats();
   readonly #rates: LineRates;
   readonly #open = new Set<Line>();
-  /** Under which ids they are in the log. */
+  /** Each connection's id in the log. */
   readonly #ids = new Map<Connection, string>();
-  /** Handshakes under way count: a thousand at once must not pass the check together. */
+  /** Pending handshakes count toward the limit, or many could pass the check at once. */
   #opening = 0;
   readonly #countByAddress = new Map<string, number>();
   readonly #upgrades: Rate;
@@ -112,21 +112,21 @@ export class Sockets {
     return this.#open.size;
   }
 
-  /** Without those that are on their way out. */
+  /** The number of connections that are not closing. */
   get stayingCount(): number {
     let count = 0;
     for (const line of this.#open) if (!line.ended) count++;
     return count;
   }
 
-  /** Those that were too fast and are not read just now. */
+  /** The number of connections that are paused by rate limits. */
   get pausedCount(): number {
     let count = 0;
     for (const line of this.#open) if (line.isPaused) count++;
     return count;
   }
 
-  /** Bytes that wait for all readers together. */
+  /** The total of outgoing bytes that clients have not read yet. */
   get waitingBytes(): number {
     let bytes = 0;
     for (const line of this.#open) bytes += line.waitingBytes;
@@ -173,9 +173,9 @@ export class Sockets {
     );
   }
 
-  /** A connection has ended, whoever ended it. */
+  /** Records the end of a connection, whichever side ended it. */
   ended(connection: Connection, end: Ending): void {
-    // Their words are not ours to keep.
+    // The close reason may be the client's own text, so it is not logged.
     this.#options.meter.ended.add(end.by, `${end.code}`);
     const { by, code } = end;
     this.#options.log.info({ connection: this.#ids.get(connection), by, code }, "ended");
@@ -183,8 +183,7 @@ export class Sockets {
   }
 
   /**
-   * Tells so many of them, the oldest first, to come back after a while: to this relay or to another.
-   * 0 = at once.
+   * Disconnects `count` clients, oldest first, and tells each when to reconnect (0 is immediately).
    */
   sendAway(count: number, retryAfterMs: () => number): void {
     let told = 0;
@@ -194,7 +193,7 @@ export class Sockets {
     }
   }
 
-  /** Cuts what is still open. */
+  /** Terminates all remaining connections. */
   close(): void {
     clearInterval(this.#ticking);
     for (const line of this.#open) line.cut();
@@ -217,7 +216,8 @@ export class Sockets {
     if (!isYjs && path !== "/sync") {
       return { reason: "wrong_path", status: 404, words: "Not here." };
     }
-    // Editors of any origin may use Yjs rooms: what opens them is the token, which no browser adds.
+    // Yjs rooms accept any origin. Access depends on a token, which browsers never attach
+    // automatically.
     const sync = isYjs ? undefined : this.#admitToSync(request, visitor);
     if (sync !== undefined && "reason" in sync) return sync;
     const laterMs = limits.fullRetryMs * (1 + env.random.fraction());
@@ -295,7 +295,7 @@ export class Sockets {
     line.open(speak(line, id));
   }
 
-  /** In how many ms the address may send again; 0 = now. */
+  /** Charges traffic to an address. Returns the ms until it may send again, or 0. */
   async #charge(address: string, messages: number, bytes: number): Promise<number> {
     const waits = await Promise.all([
       this.#messages.take(address, messages),
@@ -306,7 +306,8 @@ export class Sockets {
 
   #tick(): void {
     const now = this.#options.env.clock.now();
-    // Of those on which nothing moves each has its turn now and then: there may be ten thousand.
+    // There may be ten thousand idle connections, so only a fraction of them is checked on each
+    // tick.
     this.#round++;
     let index = 0;
     for (const line of this.#open) {
@@ -325,10 +326,12 @@ export class Sockets {
   }
 }
 
-/** A quiet line's deadlines are of seconds, so every so many ticks will do. */
+/**
+ * An idle connection's deadlines are seconds long, so it is checked only once in this many ticks.
+ */
 const quietTicks = 8;
 
-/** A line as the wire of one connection of the sync protocol. */
+/** Adapts a WebSocket connection to the sync protocol's `Wire`. */
 class SyncSpeaker implements Speaker, Wire, Listener {
   readonly connection: Connection;
   roundsLeft = 0;
@@ -357,7 +360,7 @@ class SyncSpeaker implements Speaker, Wire, Listener {
     this.#line.close(code);
   }
 
-  // Listener
+  // `Listener`
 
   get spokenAtMs(): number {
     return this.#line.spokenAtMs;
@@ -367,7 +370,7 @@ class SyncSpeaker implements Speaker, Wire, Listener {
     return this.#line.hasSpoken();
   }
 
-  // Speaker
+  // `Speaker`
 
   get ended(): boolean {
     return this.connection.ended;
@@ -383,7 +386,7 @@ class SyncSpeaker implements Speaker, Wire, Listener {
     this.connection.end(codes.tooFast, words, waitMs);
   }
 
-  /** It may come back and go on from where it is. */
+  /** The client may reconnect and resume. */
   onTooSlow(): void {
     this.connection.end(codes.slowReader, "too much waits to be read");
   }
@@ -414,21 +417,22 @@ class SyncSpeaker implements Speaker, Wire, Listener {
 const isOfEntries = (type: number | undefined): boolean =>
   type === layouts.entry.number || type === layouts.entries.number;
 
-/** What comes by the thousand where people write. */
+/** Frame types that are sent in bulk while people write, and may be batched. */
 const isNews = (type: number): boolean =>
   isOfEntries(type) ||
   type === layouts.alias.number ||
   type === layouts.stored.number ||
   type === layouts.register.number;
 
-/** Frames that say no, whoever had a reason: so none goes by without being counted. */
+/** Frame types that can carry a refusal code. They are counted here so that none is missed. */
 const mayRefuse: ReadonlySet<number> = new Set(
   [layouts.leave, layouts.done, layouts.kept].map(({ number }) => number),
 );
 
 /**
- * Devices that miss this relay while it pauses look for another, and have gone when it goes on: that must not
- * count against their address. Their end is read a turn or two after what they asked.
+ * Whether the client has already disconnected. Clients that gave up while this relay was stalled
+ * must not count against their address's rate limit. Their close is read one or two event loop
+ * turns after their request.
  */
 async function hasLeft(socket: Duplex): Promise<boolean> {
   await nextTurn();

@@ -1,6 +1,6 @@
 /**
- * Decides whether a relay stores a space that it does not know. A space that a member brought cannot
- * sponsor others: its keys stay with that member after their removal from the sponsor.
+ * Decides whether a relay accepts a new space. A space created by a member cannot sponsor further
+ * spaces, because that member keeps its keys after being removed from the sponsor.
  */
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
@@ -21,7 +21,7 @@ import type { RelayStore } from "../store/store.ts";
 export interface AdmissionOptions {
   readonly suite: VerifyingSuite;
   readonly store: Pick<RelayStore, "putCertificate"> & Partial<RelayStore>;
-  /** Spaces that the members of one admitted space may bring; 2,000 by default. */
+  /** How many spaces the members of one admitted space may create. The default is 2,000. */
   readonly memberSpacesMax?: number | undefined;
 }
 
@@ -39,8 +39,8 @@ const notAMember: AdmissionRefusal = {
 };
 
 /**
- * Undefined if the relay has the space now. Rejects when the store does.
- * @param body the space's access certificates from number 0 on, without a gap.
+ * Returns undefined once the space is stored. Rejects if the store fails.
+ * @param body the space's consecutive access certificates, starting at number 0.
  */
 export async function admitSpace(
   options: AdmissionOptions,

@@ -1,8 +1,8 @@
 /**
  * Decides when a space's blobs are deleted, and reports that policy and the usage to members.
  *
- * A relay cannot read which blobs are needed. An ended lease therefore deletes nothing until a
- * device that has everything the relay has says that it renewed the needed ones.
+ * A relay cannot tell which blobs are still referenced. So an expired blob is deleted only after a
+ * device that is in sync confirms that it has renewed the referenced ones.
  */
 import type { ServerResponse } from "node:http";
 import type { SpaceTag } from "@skein/shared/id/id.ts";

@@ -1,6 +1,7 @@
 /**
- * Limits an address mainly by its failed attempts, so that many people can share it. An address that has used them
- * up is refused whatever it asks: otherwise the response would still reveal a correct guess.
+ * Rate-limits an address mainly by its failed attempts, so that many people can share it. Once over
+ * the limit, all its requests are refused. Otherwise the response would still reveal a correct
+ * guess.
  */
 import { RecentMap } from "@skein/shared/bytes/recent-map.ts";
 import type { NewRate, Rate } from "./rate.ts";

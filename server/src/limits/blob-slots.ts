@@ -1,13 +1,13 @@
 /** Bounds the blob requests in progress. Those beyond an address's share wait for its earlier ones. */
 import { type RelayLimits, relayLimits } from "./limits.ts";
 
-/** Of an address, as long as any slot is free. */
+/** The slots that an address may always hold, as long as any are free. */
 const shareMin = 2;
 /** An address may hold a quarter as many slots as are free, so that a few slow addresses cannot take them all. */
 const freePerShare = 4;
 /** A browser makes up to twelve requests at a time. */
 const waitingPerAddressMax = 1_200;
-/** Each holds a socket, and the start of its body. */
+/** Each waiting request holds a socket and the start of its body. */
 const waitingMax = 2_048;
 
 type Outcome = "granted" | "address busy" | "relay busy";

@@ -1,23 +1,23 @@
 /**
- * Spares a relay the waiting for a server that does not answer, and that server the crowd when it
- * comes back (Nygard, "Release It!").
+ * A circuit breaker (Nygard, "Release It!"). It fails fast while a server is unresponsive, and
+ * avoids a rush of calls when the server recovers.
  *
- *            failures in a row            the pause is over
+ *            consecutive failures         the pause is over
  *   closed ─────────────────────▶ open ─────────────────────▶ probing
  *     ▲                            ▲                              │
  *     │                            └────────── it fails ──────────┤
  *     └───────────────────────── it succeeds ─────────────────────┘
  *
- * While it is open, and while one call probes, every other call is turned away at once.
+ * While it is open or probing, other calls are rejected immediately.
  */
 import type { Clock } from "@skein/shared/env.ts";
 
 export interface BreakerOptions {
   readonly clock: Clock;
-  /** So many failures in a row open it. */
+  /** The number of consecutive failures that opens the circuit. */
   readonly failuresMax: number;
   readonly pauseMs: number;
-  /** Some errors say nothing against the server. */
+  /** Whether an error indicates that the server is unhealthy. */
   readonly isFailure: (error: unknown) => boolean;
 }
 
@@ -61,7 +61,7 @@ export class CircuitBreaker {
     }
   }
 
-  /** What was under way before it opened has no say in it. */
+  /** Calls that began before the circuit opened do not close it. */
   #succeeded(isProbe: boolean): void {
     if (isProbe || this.isClosed) this.#state = { kind: "closed", failures: 0 };
   }

@@ -1,8 +1,8 @@
 /**
- * Rates that the relays of a fleet share through Redis. Asking it for every message would cost more than
- * the message, so each relay gives a portion away by itself, and then takes further ones from what all
- * of them have left: who does little is never asked about, and who does much is counted within a fiftieth for
- * each relay. While Redis is silent every relay counts on its own.
+ * Rate limits shared across a cluster through Redis. A Redis call per message would be too costly,
+ * so each relay grants a fiftieth of the limit locally and then reserves further portions from
+ * Redis. Light users never cause a call, and the error is at most one portion per relay. While
+ * Redis is down, each relay counts alone.
  */
 import {
   type RateLimiterAbstract,
@@ -12,10 +12,10 @@ import {
 } from "rate-limiter-flexible";
 import { type NewRate, type Rate, waitOf } from "./rate.ts";
 
-/** What is needed of a Redis client. */
+/** The part of a Redis client that is needed here. */
 export interface ScriptRunner {
   readonly isReady: boolean;
-  /** Rejects at once while Redis is out of reach. */
+  /** Rejects immediately while Redis is unreachable. */
   eval(
     script: string,
     options: { readonly keys: string[]; readonly arguments: string[] },
@@ -24,7 +24,7 @@ export interface ScriptRunner {
 
 const portionsPerMinute = 50;
 const windowMs = 60_000;
-/** Somebody waits at the door meanwhile. */
+/** Short, because a client is waiting for the result. */
 const answerWithinMs = 250;
 
 export const fleetRates =
@@ -47,9 +47,9 @@ export const fleetRates =
 
 interface Account {
   left: number;
-  /** A further portion is on its way: in how many ms, if there is none. */
+  /** The pending reservation. Resolves with 0 if granted, or with the ms to wait. */
   asking: Promise<number> | undefined;
-  /** Until then Redis has nothing more for it. */
+  /** Until this time, Redis has no more points for the key. */
   emptyUntilMs: number;
 }
 
@@ -93,7 +93,7 @@ class FleetRate implements Rate {
     }
   }
 
-  /** All begin anew once a minute: so those that are gone are forgotten. */
+  /** All accounts are reset once a minute, which also drops inactive keys. */
   #accountOf(key: string): Account {
     const now = this.#now();
     if (Math.abs(now - this.#sinceMs) >= windowMs) {

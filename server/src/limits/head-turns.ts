@@ -1,7 +1,8 @@
 /**
- * When signatures are checked. One costs as much as handing a message to ten readers; but the signature
- * of an entry vouches for all before it in its log. So while there are few each is checked at once, and
- * beyond that logs take turns: what has come of a log when its turn does is covered by one.
+ * Throttles signature checks, each of which costs as much as sending a message to ten readers.
+ * Under light load every check runs immediately. Under heavy load logs wait in a queue. An entry's
+ * signature covers all earlier entries of its log, so one check then verifies everything that
+ * arrived during the wait.
  */
 import type { Clock } from "@skein/shared/env.ts";
 import type { RelayLimits } from "./limits.ts";
@@ -16,7 +17,7 @@ export class HeadTurns {
   readonly #clock: Clock;
   readonly #limits: RelayLimits;
   readonly #checks: TokenBucket;
-  /** In the order they came, which is that of their deadlines. */
+  /** In arrival order, which is also deadline order. */
   #waiting: Waiting[] = [];
   #timer: NodeJS.Timeout | undefined;
   #isOver = false;
@@ -28,7 +29,7 @@ export class HeadTurns {
     this.#checks = new TokenBucket({ perSecond, burst }, clock.now());
   }
 
-  /** Resolves when a log may have its newest head checked; undefined is now. */
+  /** Resolves when a log may verify its newest head. Undefined means immediately. */
   next(): Promise<void> | undefined {
     const sinceMs = this.#clock.now();
     if (this.#isOver) return undefined;
@@ -39,7 +40,7 @@ export class HeadTurns {
     });
   }
 
-  /** Nobody waits any more: what has come is to reach the store. */
+  /** Releases all waiting logs, so that received entries are stored before shutdown. */
   close(): void {
     this.#isOver = true;
     for (const { come } of this.#waiting.splice(0)) come();

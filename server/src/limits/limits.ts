@@ -1,112 +1,128 @@
 /**
- * What one relay gives to anybody, with reasons. Sizes that all parties must agree on stand in
- * `shared/src/protocol/limits.ts`; these may differ from relay to relay, and tests make them small.
+ * A relay's limits and timings, with their reasons. They may differ between relays, and tests lower
+ * them. Limits that all peers must agree on are in `shared/src/protocol/limits.ts`.
  */
 export const relayLimits = {
   // Opening a connection
 
-  /** Upgrades per address and minute: a school that loses its relay three times, not a program in a loop. */
+  /**
+   * Per address. Enough for a whole school to reconnect three times, but not for a reconnect loop.
+   */
   upgradesPerMinute: 3_000,
-  /** Connections of one address at once: a school behind one address. */
+  /** Enough for a school behind one address. */
   connectionsPerAddressMax: 1_000,
-  /** When the relay is full or draining: long enough for others to leave, spread by as much again. */
+  /** The retry delay when the relay is full or draining. Jitter adds up to the same again. */
   fullRetryMs: 10_000,
 
-  // What comes in
+  // Incoming traffic
 
-  /** Frames of one connection: far beyond typing, enough for a full comparison at the start. */
+  /** Frames per connection: far more than typing needs, and enough for the initial sync. */
   messagesPerSecond: 500,
   messagesBurst: 5_000,
-  /** Signatures in hellos of one connection: sixty-four spaces at once, and then as many a minute. */
+  /**
+   * Signatures in one connection's hello frames. The burst covers 64 spaces and refills in a
+   * minute.
+   */
   helloSignaturesPerSecond: 20,
   helloSignaturesBurst: 1_200,
-  /** Who sends frames faster than that by this much is not slowed down but sent away. */
+  /** A client this far ahead of the frame rate is disconnected instead of paused. */
   messagesDebtMs: 2_000,
-  /** Bytes of one connection. Beyond, its socket is not read for a while: TCP slows it down. */
+  /** Per connection. Above it, the relay pauses reading and TCP slows the sender down. */
   bytesPerSecond: 8_388_608,
   bytesBurst: 33_554_432,
-  /** Frames and bytes of one address and minute, all its connections together. */
+  /** Totals over all connections of one address. */
   addressMessagesPerMinute: 200_000,
   addressBytesPerMinute: 1_073_741_824,
-  /** What connections owe their address is charged in slices of this many frames or bytes. */
+  /** Traffic is charged to an address in batches of this many frames or bytes. */
   sliceMessages: 64,
   sliceBytes: 65_536,
-  /** Written into one space in a minute, by everybody together. */
+  /** Bytes written to one space by all its members. */
   spaceBytesPerMinute: 536_870_912,
-  /** Copies of whispers in one space and second; beyond, whispers are lost, as they may be. */
+  /** Ephemeral messages per space, counted once per recipient. The excess is dropped. */
   whispersPerSecond: 100_000,
   whispersBurst: 200_000,
-  /** Registers of one space, which a room keeps in memory: a thousand clocks of a thousand replicas. */
+  /**
+   * A room holds its space's registers in memory. This fits a thousand clocks of a thousand
+   * replicas each.
+   */
   spaceRegisterBytesMax: 67_108_864,
 
   // Blobs over HTTP
 
-  /** Of one address and minute, without successful downloads: as many bytes as its connections may send. */
+  /**
+   * Per address, excluding successful downloads. Allows as many bytes as `addressBytesPerMinute`.
+   */
   blobRequestsPerMinute: 4_096,
-  /** Of one address at a time: a household's browsers, six each. Fewer where few places are left. */
+  /** Concurrent requests per address, at six per browser. Lower when few slots are free. */
   blobRequestsPerAddressMax: 48,
-  /** How long further requests of an address wait for a place. Below the 30 s that proxies allow. */
+  /** How long further requests of an address wait for a slot. Below the 30 s that proxies allow. */
   blobWaitMs: 20_000,
-  /** Of all together: 64 MB in memory if all are blobs. */
+  /** Concurrent requests in total: 64 MB of memory if each holds a blob. */
   blobRequestsMax: 256,
-  /** For all of a request: 256 KiB over the slowest line that anybody would send a file over. */
+  /** The deadline of a whole request: 256 KiB over the slowest usable link. */
   blobWithinMs: 60_000,
 
-  // What stays
+  // Retention
 
-  /** What an owner lets go of: long enough for a device that was away, or an owner who was mistaken. */
+  /**
+   * How long pruned entries are retained, for devices that were offline and owners who made a
+   * mistake.
+   */
   retentionMs: 30 * 86_400_000,
-  /** A blob that nobody speaks of: its holders do once a day. */
+  /** A blob's lease. Devices that hold the blob renew it daily. */
   leaseMs: 30 * 86_400_000,
 
-  // What is checked
+  // Signature checks
 
-  /** Heads checked at once, of all logs: a twentieth of a processor. Beyond, logs take turns. */
+  /** Unqueued checks over all logs, about 5% of a core. Further checks are queued. */
   checksPerSecond: 500,
   checksBurst: 100,
-  /** How long a log waits for its turn at most, and its author to read that the entries are stored. */
+  /** The longest wait in that queue, which also delays the author's acknowledgement. */
   checkWaitMsMax: 1_000,
-  /** How often there are turns. */
+  /** How often the queue advances. */
   checkSliceMs: 20,
 
-  // What is written to the relay's own file
+  // SQLite writes
 
-  /** From one commit to the next, under load: each costs as much as handing a message to hundreds. */
+  /** The interval between commits under load. A commit costs as much as hundreds of sends. */
   commitEveryMs: 10,
 
-  // What goes out
+  // Outgoing traffic
 
-  /** Waiting for one reader: from here on whispers are dropped. */
+  /** A client with this many unread bytes gets no ephemeral messages. */
   outWhisperBytes: 262_144,
-  /** Waiting for one reader that has taken nothing for `outStallMs`: sent away. */
+  /** A client with this many unread bytes is disconnected if it reads nothing for `outStallMs`. */
   outStallBytes: 1_048_576,
   outStallMs: 10_000,
-  /** Waiting for one reader, beside one long message: eight windows, for a space of many registers. */
+  /**
+   * Unread bytes per client, plus one long message. Eight flow-control windows, for a space with
+   * many registers.
+   */
   outBytesMax: 8_388_608,
-  /** Waiting for all readers together: the slowest are sent away. */
+  /** Unread bytes of all clients. Above it, the slowest are disconnected. */
   outTotalBytesMax: 268_435_456,
-  /** For the closing handshake; then the socket is cut. */
+  /** The deadline of the closing handshake, after which the socket is destroyed. */
   closeMs: 2_000,
 
-  // Messages and requests below the protocol
+  // WebSocket and HTTP transport
 
-  /** Pieces of one WebSocket message: nobody has a reason to cut 256 KiB into more. */
+  /** Fragments per WebSocket message. No legitimate client splits 256 KiB into more. */
   fragmentsMax: 16,
-  /** How often deadlines and stalls are looked at. */
+  /** How often deadlines and stalls are checked. */
   tickMs: 250,
   /** Request line and headers. */
   headerBytesMax: 8_192,
   urlLengthMax: 2_048,
   headersWithinMs: 10_000,
   requestWithinMs: 60_000,
-  /** A connection on which nothing moves, and one that waits for its next request. */
+  /** Timeouts for an inactive connection, and for one that awaits its next request. */
   idleMs: 30_000,
   keepAliveMs: 5_000,
-  /** HTTP connections beside the WebSockets. */
+  /** HTTP connections in addition to WebSockets. */
   httpConnectionsMax: 2_048,
-  /** Of one address, beside its WebSockets: else one could take the places of all. */
+  /** The same per address, so that one address cannot take them all. */
   httpConnectionsPerAddressMax: 512,
-  /** Requests for unknown invites per address and minute: guessing 64 bits would take for ever anyway. */
+  /** Requests for unknown invites, per address. Guessing 64 bits is infeasible in any case. */
   invitesPerMinute: 30,
   /** Requests to /push per address. */
   pushRequestsPerMinute: 1_200,
@@ -118,133 +134,146 @@ export const relayLimits = {
   newSpacesPerMinute: 60,
   /** How long probes wait for the store. Must stay well below `timeout check` in haproxy.cfg. */
   readyWithinMs: 200,
-  /** A store that restarts is back by then; a relay without one leaves the load balancer. */
+  /** Long enough for a database restart. After it, the relay reports that it is not ready. */
   storeSilentMs: 15_000,
 
-  // What is done now and then
+  // Background jobs
 
-  /** From the start to the first sweep: after the rush of everybody coming back. */
+  /** The delay from startup to the first sweep, to avoid the rush of reconnections. */
   sweepFirstMs: 60_000,
-  /** How often what nobody wants any longer is looked for. */
+  /** How often expired data is deleted. */
   sweepEveryMs: 3_600_000,
   /** How often blocked spaces are disconnected and last activity is recorded. */
   sweepBlockedEveryMs: 5_000,
-  /** Between two slices of a sweep: the store's thread is others' meanwhile. */
+  /** The pause between two slices of a sweep, which leaves the store's thread to other work. */
   sweepPauseMs: 200,
-  /** Blobs in a slice: 12 MB at most, about 20 ms of the store's thread. */
+  /** Blobs per slice: at most 12 MB, or about 20 ms of the store's thread. */
   sweepBlobsMax: 64,
-  /** Orders in a slice: a log of a million entries takes the store a moment. */
+  /** Pruning commands per slice. Pruning a log of a million entries is slow. */
   sweepOrdersMax: 1,
 
-  // What other relays have written into the same store
+  // Polling the store for other relays' writes
 
-  /** Told of a space while its room is read from the store; beyond it the room looks at the store again. */
+  /** Bus messages buffered while a room loads. On overflow, the room polls the store again. */
   meanwhileMax: 1_024,
-  /** Rooms that look at the store at a time: after a bus was down, all of them want to. */
+  /** Concurrent polls. After a bus outage, all rooms want one. */
   looksAtOnceMax: 4,
-  /** A room looks again after so long, for what nobody was left to tell of. */
+  /** The regular interval, which catches writes of a relay that died before announcing them. */
   lookEveryMs: 300_000,
-  /** And so soon after a look that failed. */
+  /** The interval after a failed poll. */
   lookRetryMs: 10_000,
-  /** While the bus is down this is how relays hear of each other. */
+  /** The interval while the bus is down. */
   lookAloneMs: 3_000,
-  /** How often rooms are searched for those that are due, and how many then begin to look at once. */
+  /** How often rooms are checked for a due poll, and how many polls start at once. */
   lookRoundMs: 1_000,
   looksPerSliceMax: 20,
 
   // The bus between relays, on Redis
 
-  /** Greeting, and subscribing to all spaces that are open. */
+  /** The deadline for connecting and subscribing to all open spaces. */
   busOpenWithinMs: 5_000,
-  /** How often Redis is asked whether it is there, and others are told again how far this relay is. */
+  /** How often Redis is pinged and packet counts are repeated. */
   busTickMs: 1_000,
-  /** Without a sign of Redis for so many ticks, its connection is given up. */
+  /** The connection is dropped after this many ticks without data from Redis. */
   busSilentTicksMax: 3,
-  /** How often the last number is repeated in a space before it counts as quiet. */
+  /** How often a space's packet count is repeated after its last message. */
   busRepeatsMax: 3,
-  /** How long a room that opens waits until the bus hears its space; then it looks once more. */
+  /**
+   * How long a loading room waits for its subscription. If that comes later, the room polls again.
+   */
   busPatienceMs: 500,
-  /** Wait before the second attempt to connect; doubled with each, and a part of it by lot. */
+  /** The initial reconnection delay. It doubles with each failure, with jitter. */
   busRetryMs: 100,
   busRetryMsMax: 5_000,
-  /** A connection that held so long was a good one. */
+  /** A connection that lasts this long resets the backoff. */
   busLastedMs: 10_000,
-  /** Told to Redis and not taken yet; beyond it, messages are lost. */
+  /** Bytes that Redis has not acknowledged. Further messages are dropped. */
   busWaitingBytesMax: 33_554_432,
-  /** What is told at once in one space; more goes in several. */
+  /** The target size of one packet. Larger batches are split. */
   busPacketBytes: 262_144,
-  /** Spaces without a room here that are still told of a loss when Redis is back. */
+  /** Spaces without a local room for which a loss is announced once Redis is back. */
   busOwedSpacesMax: 10_000,
 
-  // Rooms for any Yjs editor
+  // Generic Yjs rooms
 
-  /** One message: a client that brings a document with pictures in it cannot cut it in pieces. */
+  /** Large, because a client cannot split a document that contains images. */
   yjsMessageBytesMax: 16_777_216,
-  /** Each takes memory, however short it is: clients that have written something, in one message. */
+  /** Distinct Yjs client ids in one message. Each takes memory, however little it wrote. */
   yjsRunsMax: 65_536,
-  /** And ranges of what they have deleted. */
+  /** Deleted ranges in one message. */
   yjsDeletedRangesMax: 1_048_576,
-  /** A whole document, which every newcomer is sent at once. */
+  /** A whole document, which a new client receives in one message. */
   yjsDocumentBytesMax: 16_777_216,
   /**
-   * Waiting for one reader, beside documents and pictures. The protocol has no window, so this is what bounds
-   * a reader who has stalled; who is sent away comes back and is given what they lack.
+   * Unread bytes per client, excluding long messages. The protocol has no flow control, so this is
+   * the only bound on a stalled client. A disconnected client reconnects and catches up.
    */
   yjsOutBytesMax: 1_572_864,
-  /** From an update to the call that brings it to the store, with whatever else has come. */
+  /** How long updates are batched before they are written to the store. */
   yjsGatherMs: 50,
-  /** While the store is out of reach: how often it is tried, and for how long before rooms end. */
+  /** During a store outage: the retry interval, and the time after which rooms are closed. */
   yjsSaveRetryMs: 1_000,
   yjsSaveWithinMs: 20_000,
-  /** What may wait for the store in all rooms together. */
+  /** Unsaved bytes of all rooms. */
   yjsUnsavedBytesMax: 33_554_432,
-  /** Updates that are sent to other relays as they are; more is read from the store. */
+  /** Updates up to this size travel on the bus. Other relays read larger ones from the store. */
   yjsPublishedBytesMax: 65_536,
   /**
-   * What all open rooms hold in memory and could not read again: a thousand that somebody writes into, or
-   * ten thousand with a cursor in each. Beyond it the largest ends.
+   * Memory of all open rooms, excluding caches. Enough for a thousand rooms being edited, or ten
+   * thousand with a cursor each. Above it, the largest room is closed.
    */
   yjsHeldBytesMax: 268_435_456,
-  /** Rooms read from the store at a time, each of which may be a whole document. */
+  /** Rooms loading at the same time. Each may read a whole document. */
   yjsOpeningsMax: 8,
-  /** How often it is counted what all rooms take up in the store, others' writing included. */
+  /** How often the total stored size is recounted, to include other relays' writes. */
   yjsCountEveryMs: 60_000,
-  /** Documents and answers kept in memory, all rooms together: the store has them too. */
+  /** The cache of documents and replies, over all rooms. */
   yjsCacheBytesMax: 67_108_864,
-  /** A room is compacted with so much behind its snapshot; or with less, when nobody writes. */
+  /**
+   * A room is compacted at this many bytes of updates since its snapshot, or at fewer when idle.
+   */
   yjsCompactBytes: 1_048_576,
   yjsCompactIdleBytes: 16_384,
   yjsCompactIdleMs: 10_000,
-  /** And so often at most when somebody enters. */
+  /** The minimum interval between compactions that a joining client triggers. */
   yjsProveEveryMs: 60_000,
-  /** For one document in the thread that compacts: one of a million edits takes a second. */
+  /** Limits per document in the compaction thread. A million edits take about a second. */
   yjsCompactWithinMs: 30_000,
   yjsCompactHeapMegabytes: 1_024,
-  /** How often awareness expires and rooms look whether something is due. */
+  /** How often rooms expire awareness states and check for due work. */
   yjsTickMs: 1_000,
-  /** In a room with more people, each of whom tells all others, whoever returns waits for renewals. */
+  /**
+   * In a room with more clients, awareness is not resent for a returning client, because every
+   * client would echo it to all others.
+   */
   yjsRisingMax: 100,
-  /** Clients give up a connection on which they hear nothing for 30 s. */
+  /** Clients drop a connection that is silent for 30 s. */
   yjsSilenceMs: 15_000,
   yjsPingAfterMs: 25_000,
   yjsDeadAfterMs: 60_000,
-  /** Who may not come in is sent away after so long: many versions come back at once. */
+  /**
+   * The delay before disconnecting an unauthorized client, since many client versions reconnect
+   * immediately.
+   */
   yjsDeniedMs: 1_000,
   /** A Hocuspocus client sends its token after connecting, and may have to fetch it first. */
   yjsTokenWithinMs: 10_000,
   /** Documents open on one Hocuspocus socket. */
   yjsDocumentsPerSocketMax: 256,
 
-  // The fleet
+  // The cluster
 
-  /** How often relays tell each other how many connections they have, and even out by it. */
+  /** How often relays exchange connection counts and rebalance. */
   fleetRoundMs: 5_000,
 
-  // Going away
+  // Shutdown
 
-  /** Clients told to come back are spread over this time. */
+  /** Reconnections are spread over this time. */
   drainSpreadMs: 4_000,
-  /** The process is gone after this, whatever hangs; in a fleet later (`drain.ts`). */
+  /**
+   * The process exits after this time even if something hangs. A cluster allows longer
+   * (`http/drain.ts`).
+   */
   drainWithinMs: 4_500,
 } as const;
 
@@ -263,7 +292,7 @@ export const requestsFactors = {
   blobs: 4,
 } as const;
 
-/** How fast somebody may be, and how much an address may do at a time: what SKEIN_LIMITS=off lifts. */
+/** The rate and concurrency limits that SKEIN_LIMITS=off removes. */
 const rates = [
   "upgradesPerMinute",
   "connectionsPerAddressMax",
@@ -288,7 +317,7 @@ const rates = [
   "newSpacesPerMinute",
 ] as const satisfies readonly (keyof RelayLimits)[];
 
-/** What bounds memory and time stays. */
+/** Limits on memory and time still apply. */
 export const withoutRates = (limits: RelayLimits): RelayLimits => ({
   ...limits,
   ...Object.fromEntries(rates.map((name) => [name, Number.MAX_SAFE_INTEGER])),

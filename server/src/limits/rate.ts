@@ -1,22 +1,22 @@
 /**
- * How much of something somebody may have in a minute. A single relay counts in memory; the relays of a
- * fleet count together (`fleet-rates.ts`), so asking takes a promise even where the answer is at hand.
+ * Per-minute rate limits. A single relay counts in memory. The interface is asynchronous because a
+ * cluster counts in Redis (`fleet-rates.ts`).
  */
 import { createRequire } from "node:module";
 import type { RateLimiterAbstract, RateLimiterMemory, RateLimiterRes } from "rate-limiter-flexible";
 
-// Each by itself: the whole package is forty files, a limiter for every database there is.
+// Load only these two modules. The whole package has forty, with a limiter for each database.
 const require = createRequire(import.meta.url);
 const lib = "rate-limiter-flexible/lib";
 const Memory = require(`${lib}/RateLimiterMemory.js`) as typeof RateLimiterMemory;
 const Refusal = require(`${lib}/RateLimiterRes.js`) as typeof RateLimiterRes;
 
 export interface Rate {
-  /** Takes points of `key`; 0 if they were there, else in how many ms some are again. */
+  /** Takes points from `key`. Returns 0 on success, or the ms until more are available. */
   take(key: string, points: number): Promise<number>;
 }
 
-/** @param name what is counted: relays of a fleet mean the same by it. */
+/** @param name identifies the limit across the relays of a cluster. */
 export type NewRate = (name: string, perMinute: number) => Rate;
 
 export const memoryRate: NewRate = (_name, perMinute) => {

@@ -1,6 +1,6 @@
 /**
- * Two numbers that say whether somebody is too fast: tokens refill at a steady rate up to a burst,
- * everything that happens takes some. What is taken beyond zero is a debt that refills first.
+ * A token bucket: tokens refill at a steady rate up to a burst size. The balance may go negative,
+ * and that debt is repaid first.
  */
 export interface Rate {
   readonly perSecond: number;
@@ -18,14 +18,14 @@ export class TokenBucket {
     this.#atMs = nowMs;
   }
 
-  /** Takes `count`, in any case; returns in how many ms the debt is refilled, 0 if there is none. */
+  /** Always takes `count` tokens. Returns the ms until the debt is repaid, or 0. */
   take(count: number, nowMs: number): number {
     this.#refill(nowMs);
     this.#tokens -= count;
     return this.#tokens >= 0 ? 0 : Math.ceil((-this.#tokens * 1_000) / this.#rate.perSecond);
   }
 
-  /** Takes `count` if so many are there: who is refused pays nothing. */
+  /** Takes `count` tokens only if that many are available. */
   tryTake(count: number, nowMs: number): boolean {
     this.#refill(nowMs);
     if (this.#tokens < count) return false;

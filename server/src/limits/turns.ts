@@ -1,4 +1,4 @@
-/** Lets so many tasks run at a time, the others in the order they came. */
+/** A semaphore: runs a limited number of tasks at a time and queues the rest in arrival order. */
 export class Turns {
   readonly #atOnceMax: number;
   readonly #waiting = new Set<() => Promise<void>>();
@@ -8,13 +8,13 @@ export class Turns {
     this.#atOnceMax = atOnceMax;
   }
 
-  /** @param task fails by itself. */
+  /** @param task must handle its own errors. */
   take(task: () => Promise<void>): void {
     this.#waiting.add(task);
     this.#next();
   }
 
-  /** For who waits for the outcome. */
+  /** Like `take`, but returns the task's result. */
   run<T>(work: () => Promise<T>): Promise<T> {
     return new Promise((resolve, reject) => {
       this.take(() => work().then(resolve, reject));

@@ -1,4 +1,4 @@
-/** Answers in words over HTTP, and what all pages ask of a request. */
+/** Helpers that write HTTP responses and check request methods. */
 import { finished } from "node:stream/promises";
 import type { IncomingMessage, ServerResponse } from "node:http";
 
@@ -17,12 +17,12 @@ export function answerJson(response: ServerResponse, value: unknown): void {
   answerWith(response, 200, "application/json", `${JSON.stringify(value)}\n`);
 }
 
-/** How long a body that nobody wants is read away. */
+/** How long an unwanted body is read and discarded. */
 const lingerMs = 1_000;
 
 /**
- * Refuses a request for its body, at once. Closing the connection with bytes unread would reset it, and the
- * answer would be lost with it (RFC 9112, section 9.6): what still comes is read away for a moment.
+ * Refuses a request because of its body, then drains the body briefly. Closing with unread bytes
+ * would reset the connection and lose the response (RFC 9112, section 9.6).
  */
 export async function refuseBody(
   request: IncomingMessage,
@@ -47,7 +47,7 @@ export function refuseMethod(response: ServerResponse, allowed: string): void {
   answerText(response, 405, `Only ${allowed} here.`);
 }
 
-/** In whole seconds, as the header wants it. */
+/** The header takes whole seconds. */
 export function setRetryAfter(response: ServerResponse, ms: number): void {
   response.setHeader("Retry-After", Math.ceil(ms / 1_000));
 }

@@ -1,36 +1,39 @@
 /**
- * Signs of life for people who write to each other: where a relay has nothing else to say to them it says
- * `pong` (docs/protocol.md 8.1), so that its silence tells them at once that it has frozen. A second after
- * the last entry it is quiet again: who only has the app open costs nothing.
+ * Sends heartbeats on active connections, so that a device quickly notices a frozen relay
+ * (docs/protocol/sync.md). A heartbeat is a `pong` frame, sent only when there is no other traffic.
+ * They stop a second after the last entry, so idle connections cost nothing.
  */
 import { encodeFrame } from "@skein/shared/protocol/codec.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 
-/** A device watches for silence only once it has had a beat, so the first fills a shorter gap. */
+/** A device starts watching for silence after its first heartbeat, so that one is sent sooner. */
 const firstGapMs = limits.beatAfterMs / 2;
-/** Beats due within this time share a timer. */
+/** Heartbeats due within this time share a timer. */
 const slackMs = 3;
 
-/** At a time: a tenth of a processor. Who comes beyond is given none, and misses none. */
+/** About a tenth of a core. Further connections get no heartbeats, and so do not expect any. */
 const listenersMax = 1_000;
 
-/** The same bytes for everybody: framed once. */
+/** One shared buffer, so it is framed only once. */
 const beat = encodeFrame({ type: "pong", token: 0 });
 
-/** One connection: there are thousands, so this is a plain field of it. */
+/** A connection that can receive heartbeats. */
 export interface Listener {
-  /** 0 = it is given no beats. Changed here alone. */
+  /** 1 while the connection gets heartbeats, otherwise 0. Only `Beats` writes it. */
   roundsLeft: number;
-  /** `performance.now()` of the last write. Without it, `wasSpokenTo` is polled, which costs more beats. */
+  /**
+   * `performance.now()` of the last write. Without it, `wasSpokenTo` is polled, which costs more
+   * heartbeats.
+   */
   readonly spokenAtMs?: number;
-  /** Whether anything has left for it since this was asked last. */
+  /** Whether anything was written to the connection since the last call. */
   wasSpokenTo(): boolean;
   send(frame: Uint8Array): void;
 }
 
 interface Period {
   untilMs: number;
-  /** The silence that the next beat fills, and the earliest time that it can have passed. */
+  /** The silence that triggers the next heartbeat, and the earliest time that it can be due. */
   gapMs: number;
   dueMs: number;
 }
@@ -38,7 +41,7 @@ interface Period {
 export class Beats {
   readonly #periods = new Map<Listener, Period>();
 
-  /** An entry has come from it, or goes there. */
+  /** Starts or extends heartbeats. Call it when an entry is sent or received. */
   stir(listener: Listener): void {
     const nowMs = performance.now();
     const untilMs = nowMs + limits.beatsForMs;

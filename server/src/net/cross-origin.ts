@@ -1,4 +1,4 @@
-/** What only the app may ask from a page: pages of the relay's own origins, wherever it runs them. */
+/** CORS for routes that only pages from the relay's own origins may call. */
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { answerText } from "./answers.ts";
 import type { Origins } from "./origins.ts";
@@ -6,11 +6,13 @@ import type { Origins } from "./origins.ts";
 export interface CrossOriginOptions {
   readonly origins: Origins;
   readonly nowMs: number;
-  /** Beside those that every page may use. */
+  /** The value of `Access-Control-Allow-Methods`. */
   readonly methods: string;
 }
 
-/** True if that was all: the page has no business here, or only asked whether it may. */
+/**
+ * Returns true if it has responded, either to refuse the origin or to answer a preflight request.
+ */
 export function answeredCrossOrigin(
   request: IncomingMessage,
   response: ServerResponse,

@@ -1,6 +1,6 @@
 /**
- * Connections by the address they come from, before anything is said on them: whoever opens thousands and
- * stays silent would keep everybody else out. Proxies bring many people each, and are let through.
+ * Limits TCP connections per address, so that one client cannot exhaust them by opening thousands
+ * and staying silent. Trusted proxies are exempt.
  */
 import type { BlockList, Server } from "node:net";
 import { addressKey } from "../base/address.ts";
@@ -9,7 +9,7 @@ import { isIn } from "./visitor.ts";
 export interface CrowdOptions {
   readonly countMax: number;
   readonly proxies: BlockList | undefined;
-  /** One was cut at once. */
+  /** Called when a connection is refused. */
   readonly onCut: () => void;
 }
 

@@ -1,7 +1,7 @@
 /**
- * One WebSocket within its limits, whatever is spoken on it. Memory stays bounded whatever the other
- * side does: what comes in too fast is not read for a while, what goes out too slowly is dropped or
- * ends it.
+ * Enforces the limits of one WebSocket connection, for any protocol, so that memory stays bounded.
+ * Reading is paused if the client sends too fast. If it reads too slowly, messages are dropped or
+ * it is disconnected.
  */
 import type { Duplex } from "node:stream";
 import type { RawData, WebSocket } from "ws";
@@ -12,26 +12,29 @@ import type { Meter } from "../base/meter.ts";
 import { type Outgoing, type Outlet, type Pace, paces } from "./outgoing.ts";
 import { type Rate, TokenBucket } from "../limits/token-bucket.ts";
 
-/** Who speaks on a line. Whatever it throws ends this line and no other. */
+/** The protocol handler of a connection. An exception from it closes only this connection. */
 export interface Speaker {
-  /** Nothing more is heard or sent: it was closed from this side, though perhaps not yet there. */
+  /** True once the relay has closed its side. Nothing more is received or sent. */
   readonly ended: boolean;
-  /** Comes within the limits. The bytes are the transport's: what outlives the call is copied. */
+  /** The transport owns the bytes, so copy anything that must outlive the call. */
   onMessage(bytes: Uint8Array, isBinary: boolean): void;
-  /** The other side sends more than it may: it should go, and come back after so long. */
+  /** The client exceeded a rate limit. Disconnect it and tell it to wait `waitMs`. */
   onTooFast(waitMs: number, words: string): void;
-  /** It does not take what is sent: it should go, and may come back at once. */
+  /** The client is not reading fast enough. Disconnect it. It may reconnect immediately. */
   onTooSlow(): void;
-  /** This relay ends: the other side should go, and come back after so long, 0 = at once. */
+  /**
+   * The relay is stopping or shedding load. Disconnect the client and tell it to wait
+   * `retryAfterMs`.
+   */
   onRestart(retryAfterMs: number): void;
   onTick(): void;
-  /** The answer to `Line.ping`. */
+  /** The reply to `Line.ping`. */
   onPong?(): void;
-  /** Final, whoever closed it. */
+  /** The last call, whichever side closed the connection. */
   onClosed(code: number): void;
 }
 
-/** What one line may bring, the same for all. */
+/** The incoming rate limits of each connection. */
 export interface LineRates {
   readonly messages: Rate;
   readonly bytes: Rate;
@@ -43,35 +46,38 @@ export const lineRates = (limits: RelayLimits): LineRates => ({
 });
 
 export interface LineOptions {
-  /** Under which it is in the log. */
+  /** The connection's id in the log. */
   readonly id: string;
   readonly ws: WebSocket;
-  /** What `ws` was given to speak on. */
+  /** The socket underneath `ws`. */
   readonly socket: Duplex;
   readonly outgoing: Outgoing;
   readonly env: Env;
   readonly limits: RelayLimits;
   readonly rates: LineRates;
-  /** What may wait for its reader beside long messages; `limits.outBytesMax` holds in any case. */
+  /**
+   * The limit on unread bytes. Long messages raise it, up to `limits.outBytesMax` plus the longest
+   * one.
+   */
   readonly outBytesMax: number;
   readonly meter: Meter;
   readonly log: Log;
-  /** What came in counts for the address, too: in how many ms it may send again, 0 = now. */
+  /** Charges traffic to the client's address. Returns the ms until it may send again, or 0. */
   readonly charge: (messages: number, bytes: number) => Promise<number>;
   readonly onClosed: () => void;
   readonly onBug: (error: unknown) => void;
 }
 
-/** A document or a picture, which takes a while on any line. */
+/** A message of this size, such as a document or image, takes a while on any link. */
 const longBytes = 262_144;
 
 export class Line {
   readonly #options: LineOptions;
   readonly #ws: WebSocket;
   readonly #outlet: Outlet;
-  // At hand for each message that goes out: every object on the way to them is a miss of the processor's cache.
+  // Copied from the options to avoid CPU cache misses on every send.
   readonly #meter: Meter;
-  /** What may wait now. */
+  /** The current limit on unread bytes. */
   #allowedBytes: number;
   #speaker: Speaker | undefined;
   readonly #messages: TokenBucket;
@@ -79,14 +85,14 @@ export class Line {
   /** Received and not yet charged to the address. */
   #owedMessages = 0;
   #owedBytes = 0;
-  /** Something has come or gone since the last tick, or waits. */
+  /** True if there was traffic since the last tick, or bytes are still unread. */
   isBusy = true;
   #resuming: NodeJS.Timeout | undefined;
   #isSlow = false;
   #sentBytes = 0;
-  /** Of the longest message since nothing waited. */
+  /** The longest message since the send queue was last empty. */
   #longestBytes = 0;
-  /** The most that the other side was seen to have taken, and since when it is no more. */
+  /** The most bytes that the client is known to have read, and when that number last grew. */
   #takenBytes = 0;
   #takenSinceMs: number;
 
@@ -103,17 +109,17 @@ export class Line {
     this.#bytes = new TokenBucket(rates.bytes, now);
   }
 
-  /** Sent, and not yet taken by the other side. */
+  /** Bytes sent but not yet read by the client. */
   get waitingBytes(): number {
     return this.#outlet.waitingBytes;
   }
 
-  /** Nothing more is heard or sent on it. */
+  /** True once nothing more is received or sent. */
   get ended(): boolean {
     return this.#speaker?.ended ?? true;
   }
 
-  /** It was too fast and is not read just now. */
+  /** True while reading is paused by a rate limit. */
   get isPaused(): boolean {
     return this.#ws.isPaused;
   }
@@ -122,7 +128,7 @@ export class Line {
     const { id, log, meter, onClosed } = this.#options;
     this.#speaker = speaker;
     this.#ws.on("message", (data, isBinary) => this.#received(data, isBinary));
-    // Below the protocol, answered by `ws` itself, and no cheaper for that.
+    // `ws` handles control frames itself, but they count toward the rate limits.
     for (const event of ["ping", "pong"] as const) this.#ws.on(event, () => this.#count(0));
     this.#ws.on("error", (error) => {
       meter.broken.add("code" in error ? String(error.code) : error.name);
@@ -137,7 +143,10 @@ export class Line {
     log.info({ connection: id }, "opened");
   }
 
-  /** A binary message; nobody may write into its array again. A lossy one is lost where much waits already. */
+  /**
+   * Sends a binary message, which must not be modified afterwards. A lossy message is dropped if
+   * the client is behind.
+   */
   send(message: Uint8Array, pace: Pace = paces.answer): void {
     if (this.#isSlow) return;
     if (pace === paces.lossy && this.#outlet.isBehindBy(this.#options.limits.outWhisperBytes)) {
@@ -151,7 +160,10 @@ export class Line {
     this.#outlet.send(message, pace);
   }
 
-  /** Whether anything was written since this was asked last. What only waits for its round does not count. */
+  /**
+   * Whether anything was written to the socket since the last call. Batched messages do not count
+   * yet.
+   */
   hasSpoken(): boolean {
     const { hasWritten } = this.#outlet;
     this.#outlet.hasWritten = false;
@@ -162,12 +174,14 @@ export class Line {
     return this.#outlet.writtenAtMs;
   }
 
-  /** Asks, below what is spoken, whether the other side is there. */
+  /** Sends a WebSocket ping. */
   ping(): void {
     if (this.#ws.readyState === this.#ws.OPEN) this.#ws.ping();
   }
 
-  /** Begins the closing handshake after what was sent; the words are for the other side's developers. */
+  /**
+   * Flushes pending messages and starts the closing handshake. The reason is for client developers.
+   */
   close(code: number, words = ""): void {
     clearTimeout(this.#resuming);
     this.#meter.closed.add(`${code}`);
@@ -179,18 +193,18 @@ export class Line {
     this.#ws.terminate();
   }
 
-  /** False if it was on its way out already. */
+  /** Tells the client to reconnect. Returns false if the connection was already closing. */
   restart(retryAfterMs: number): boolean {
     if (this.#speaker === undefined || this.#speaker.ended) return false;
     this.#guard((speaker) => speaker.onRestart(retryAfterMs));
     return true;
   }
 
-  /** The reader does not keep up. */
+  /** Disconnects a client that reads too slowly. */
   tooSlow(): void {
     if (this.#isSlow) return;
     this.#isSlow = true;
-    // Not from within a step that is sending: ending a conversation is a step of its own.
+    // Deferred, because the handler may be in the middle of sending and must not be re-entered.
     queueMicrotask(() => this.#guard((speaker) => speaker.onTooSlow()));
   }
 
@@ -205,7 +219,8 @@ export class Line {
     }
     this.isBusy = waiting > 0;
     const taken = this.#sentBytes - waiting;
-    // What waits has headers and costs more than its bytes, and `ws` puts its own answers there: only more than ever is progress.
+    // `waiting` includes overhead and frames from `ws`, so `taken` can fall. Only a new maximum is
+    // progress.
     if (taken > this.#takenBytes || waiting === 0) {
       this.#takenBytes = taken;
       this.#takenSinceMs = nowMs;
@@ -214,7 +229,10 @@ export class Line {
     if (stalled && waiting > limits.outStallBytes) this.tooSlow();
   }
 
-  /** A long message is no sign of a slow reader, nor is what comes while it is on its way. */
+  /**
+   * Raises the limit for a long message, so that it and the messages behind it do not look like a
+   * slow client.
+   */
   #allow(bytes: number): void {
     this.#longestBytes = Math.max(this.#longestBytes, bytes);
     const mostBytes = this.#options.limits.outBytesMax + this.#longestBytes;
@@ -226,7 +244,7 @@ export class Line {
     if (this.#count(bytes.length)) this.#guard((speaker) => speaker.onMessage(bytes, isBinary));
   }
 
-  /** False if it was one too many. */
+  /** Counts an incoming message. Returns false if it must be discarded. */
   #count(bytes: number): boolean {
     const speaker = this.#speaker;
     if (speaker === undefined || speaker.ended) return false;
@@ -248,7 +266,7 @@ export class Line {
     return true;
   }
 
-  /** Lets TCP slow the other side down until the debt is refilled. */
+  /** Pauses reading, so that TCP slows the client down until its debt is repaid. */
   #pause(ms: number): void {
     if (ms === 0) return;
     if (!this.isPaused) this.#meter.pauses++;
@@ -281,8 +299,8 @@ export class Line {
 }
 
 /**
- * A plain view of a message. A `Buffer` would do more than a `Uint8Array` and, where they share a
- * name, something else: its `slice` is a view, which the core takes for a copy.
+ * Returns a plain `Uint8Array` view. The sync code expects `slice` to copy, which it does not on a
+ * `Buffer`.
  */
 function bytesOf(data: RawData): Uint8Array {
   if (data instanceof ArrayBuffer) return new Uint8Array(data);

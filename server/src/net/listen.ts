@@ -1,9 +1,10 @@
-/** Resolves with the port once the server listens; rejects with the system's error if it cannot. */
+/** Starts a server and resolves with its port, or rejects with the system error. */
 import type { Server } from "node:net";
 
 /**
- * Connections that wait to be taken. When a relay of a fleet dies, thousands come at once, and who finds no
- * room tries again only after a second (RFC 6298). Linux allows 4,096 (`net.core.somaxconn`).
+ * The accept queue. When a relay of a cluster dies, thousands of clients arrive at once, and one
+ * that finds the queue full retries only after a second (RFC 6298). Linux allows 4,096
+ * (`net.core.somaxconn`).
  */
 const backlog = 4_096;
 

@@ -1,23 +1,24 @@
 /**
- * Which addresses are this relay's own. A browser says from which page it comes (`Origin`) and under
- * which name it reached us (`Host`); pages of others are turned away, and access proofs hold only
- * for an address that is ours (docs/protocol.md section 7), so that a proof shown to one relay
- * opens nothing at another.
+ * Determines the relay's own origins, against which `Origin` and `Host` headers are checked. Pages
+ * from other origins are refused. Access proofs are valid only for one of these origins, so they
+ * cannot be replayed at another relay (docs/protocol/access.md).
  */
 import { hostname, networkInterfaces } from "node:os";
 import { isLoopback } from "../base/address.ts";
 import type { Visitor } from "./visitor.ts";
 
 export interface OriginsOptions {
-  /** What the operator listed; undefined = the machine's own addresses. */
+  /** The configured origins. Undefined means the machine's own addresses. */
   readonly listed: readonly string[] | undefined;
-  /** What the relay listens on. */
+  /** The address that the relay listens on. */
   readonly host: string;
   readonly port: number;
   readonly encrypted: boolean;
 }
 
-/** Addresses of network interfaces come and go; asking again costs half a millisecond. */
+/**
+ * Interface addresses can change, but reading them costs half a millisecond, so they are cached.
+ */
 const rememberMs = 5_000;
 
 export class Origins {
@@ -29,17 +30,20 @@ export class Origins {
     this.#options = options;
   }
 
-  /** The origin under which somebody reached us; undefined if it is not ours. */
+  /** The origin that a request was sent to, or undefined if it is not one of the relay's. */
   reachedAt(visitor: Pick<Visitor, "host" | "encrypted">, nowMs: number): string | undefined {
     if (visitor.host === undefined) return undefined;
     const wanted = visitor.host.toLowerCase();
     const found = this.all(nowMs).filter((origin) => hostOf(origin) === wanted);
-    // A proxy that speaks TLS for us and is not trusted hides it: then the listed scheme counts.
+    // An untrusted proxy that terminates TLS hides the scheme, so fall back to the configured one.
     const scheme = visitor.encrypted ? "https:" : "http:";
     return found.find((origin) => origin.startsWith(scheme)) ?? found[0];
   }
 
-  /** Whether pages of this origin may connect; who sends no `Origin` is no page. */
+  /**
+   * Whether pages of this origin may connect. A request without `Origin` is not from a page and is
+   * allowed.
+   */
   admits(origin: string | undefined, nowMs: number): boolean {
     return origin === undefined || this.all(nowMs).includes(origin);
   }
@@ -54,11 +58,11 @@ export class Origins {
     return this.#own;
   }
 
-  /** The one to print for the person who started the relay. */
+  /** The origin to print at startup. */
   shown(nowMs: number): string {
     const all = this.all(nowMs);
     const { host, encrypted, listed } = this.#options;
-    // Without TLS only the machine itself gets the whole app: show the address that works.
+    // Without TLS the app works only on loopback, so show that address.
     const prefersOwnName = listed === undefined && isUnspecified(host) && encrypted;
     const outside = all.find((origin) => !isLoopback(hostnameOf(origin)));
     return (prefersOwnName ? outside : undefined) ?? all[0] ?? "";
@@ -82,7 +86,7 @@ function ownOrigins({ host, port, encrypted }: OriginsOptions): string[] {
 function machineNames(): string[] {
   const addresses = Object.values(networkInterfaces())
     .flatMap((rows) => rows ?? [])
-    // Link-local addresses name an interface, which no browser sends along.
+    // Link-local addresses need an interface name, which browsers do not send.
     .filter(({ address }) => !address.toLowerCase().startsWith("fe80:"))
     .map(({ address }) => bracketed(address));
   const name = hostname();

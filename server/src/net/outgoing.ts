@@ -1,35 +1,40 @@
 /**
- * What goes out on WebSockets. A server's messages are not masked, so the same bytes serve every
- * reader, and a write to a socket costs about the same whatever it holds. So all that one turn of the
- * event loop sends on a socket is written at its end, at once, and sockets that are sent the same
- * share its bytes. A relay that is short of CPU time writes in rounds, and what comes between two goes
- * together. Every message stays a frame of its own (RFC 6455, section 5).
+ * Batches outgoing WebSocket messages, because a socket write costs about the same at any size.
+ * Messages sent in one event loop turn are written together at its end, or after a delay if the
+ * relay is short of CPU time. Server frames are not masked, so sockets that are sent the same
+ * messages share one buffer. Each message is still its own frame (RFC 6455, section 5).
  */
 import type { Duplex } from "node:stream";
 import type { WebSocket } from "ws";
 import { BatchDelay } from "./batch-delay.ts";
 
-/** How long a message may wait on a busy relay; the least patient takes along what waits before it. */
+/**
+ * Priorities that set how long a message may wait on a busy relay. An urgent message flushes those
+ * before it.
+ */
 export const paces = {
-  /** Somebody has asked for it, and does nothing until it is there. */
+  /** A reply that the client is waiting for. */
   answer: 0,
-  /** What others have written. */
+  /** Changes made by other clients. */
   news: 1,
-  /** What may be lost, as others' cursors. */
+  /** Messages that may be dropped, such as cursors. */
   lossy: 2,
 } as const;
 export type Pace = (typeof paces)[keyof typeof paces];
 
-/** Longer messages are written as they are: copying them costs more than another piece of a write. */
+/**
+ * Longer messages are written without copying, since the copy would cost more than another write
+ * chunk.
+ */
 const copiedBytesMax = 16_384;
 
-/** What a write that waits takes of memory beside its bytes: for a typed letter thirty times as much as they. */
+/** The memory overhead of a queued write, about thirty times the size of a keystroke's message. */
 const waitingWriteBytes = 768;
 
-/** Lossy messages wait this many times as long as news. */
+/** Lossy messages wait this many times as long as `paces.news`. */
 const lossyDelayFactor = 2.5;
 
-/** One for all sockets of a server. */
+/** The write scheduler shared by all sockets of a server. */
 export class Outgoing {
   #nothing = new Batch(undefined, new Uint8Array(0));
   readonly #delay: BatchDelay;
@@ -45,18 +50,21 @@ export class Outgoing {
     ];
   }
 
-  /** @param socket what `ws` was given: it writes its own frames there (pong, close), each whole. */
+  /**
+   * @param socket the socket underneath `ws`, which also writes its own complete pong and close
+   * frames to it.
+   */
   outlet(ws: WebSocket, socket: Duplex): Outlet {
     return new Outlet(this, ws, socket);
   }
 
-  /** What waits with one message more. */
+  /** Returns the batch with one more message. */
   add(batch: Batch | undefined, payload: Uint8Array): Batch {
     this.#delay.count(1);
     return (batch ?? this.#nothing).and(payload);
   }
 
-  /** The outlet has something to write. */
+  /** Schedules a flush of the outlet. */
   fill(outlet: Outlet, pace: Pace): void {
     this.#roundsByPace[pace].add(outlet);
   }
@@ -68,7 +76,10 @@ export class Outgoing {
   }
 }
 
-/** Outlets that are written to together: at the end of the turn, or after a delay since the last round. */
+/**
+ * Flushes a group of outlets together, at the end of the turn or after a delay since the last
+ * round.
+ */
 class Rounds {
   readonly #delayMs: () => number;
   readonly #write: (outlets: readonly Outlet[]) => void;
@@ -95,9 +106,9 @@ class Rounds {
   }
 }
 
-/** The way out of one WebSocket. Nothing else may send messages on it. */
+/** The send queue of one WebSocket. All messages on that socket must go through it. */
 export class Outlet {
-  /** Set by each write. Who wants to know of the next takes it back. */
+  /** Set by each write. A caller resets it to detect the next one. */
   hasWritten = false;
   /** `performance.now()` of the last write. */
   writtenAtMs: number = Number.NEGATIVE_INFINITY;
@@ -105,11 +116,14 @@ export class Outlet {
   readonly #ws: WebSocket;
   readonly #socket: Duplex;
   #batch: Batch | undefined;
-  /** Of the least patient in the batch. */
+  /** The most urgent priority in the batch. */
   #pace: Pace = paces.answer;
-  /** What the system had not taken after the last write: asking the socket costs as much as a message. */
+  /**
+   * The bytes still queued after the last write. Cached because asking the socket costs as much as
+   * a send.
+   */
   #leftBytes = 0;
-  /** Writes that wait behind another. */
+  /** Writes queued behind another write. */
   #waitingWrites = 0;
 
   constructor(outgoing: Outgoing, ws: WebSocket, socket: Duplex) {
@@ -118,24 +132,24 @@ export class Outlet {
     this.#socket = socket;
   }
 
-  /** What it takes to keep all that is sent and not yet taken by the system. */
+  /** The memory used by messages that the operating system has not accepted yet. */
   get waitingBytes(): number {
     const writtenBytes = this.#socket.writableLength + this.#waitingWrites * waitingWriteBytes;
     return writtenBytes + (this.#batch?.bytes ?? 0);
   }
 
-  /** Whether more than so many bytes are sent that the system does not take. */
+  /** Whether more than `bytes` are queued that the operating system will not accept. */
   isBehindBy(bytes: number): boolean {
     if (this.#leftBytes + (this.#batch?.bytes ?? 0) <= bytes) return false;
-    // What it was not offered yet says nothing of the reader.
+    // Flush first, since bytes that were never written do not show a slow client.
     this.flush();
     this.#leftBytes = this.waitingBytes;
     return this.#leftBytes > bytes;
   }
 
   /**
-   * A binary message. The array is not copied before it is written, if at all: nobody may write into
-   * it again. Who sends the same array on many sockets has it framed once.
+   * Queues a binary message without copying it, so the array must not be modified afterwards. An
+   * array that is sent on many sockets is framed only once.
    */
   send(payload: Uint8Array, pace: Pace): void {
     if (this.#batch === undefined || pace < this.#pace) {
@@ -145,17 +159,17 @@ export class Outlet {
     this.#batch = this.#outgoing.add(this.#batch, payload);
   }
 
-  /** Begins the closing handshake after what was sent. */
+  /** Flushes pending messages and starts the closing handshake. */
   close(code: number, words = ""): void {
     this.flush();
     this.#ws.close(code, words);
   }
 
-  /** Writes what was sent. */
+  /** Writes the queued messages to the socket. */
   flush(): void {
     const batch = this.#batch;
     this.#batch = undefined;
-    // After a close frame nothing may follow.
+    // Nothing may follow a close frame.
     if (batch === undefined || this.#ws.readyState !== this.#ws.OPEN) return;
     this.hasWritten = true;
     this.writtenAtMs = performance.now();
@@ -171,7 +185,7 @@ export class Outlet {
   }
 
   #writeBehind(piece: Uint8Array): void {
-    // A short piece lies in a buffer of Node's pool, and while it waits it would keep all of that alive.
+    // Copy a short piece, or it would keep Node's whole pool buffer alive while it is queued.
     const own = piece.length < Buffer.poolSize ? new Uint8Array(piece) : piece;
     this.#waitingWrites++;
     this.#socket.write(own, () => this.#waitingWrites--);
@@ -179,13 +193,13 @@ export class Outlet {
 }
 
 /**
- * Messages in their order, as a list that grows at its end and remembers who came next: sockets that are
- * sent the same one after the other hold the same batch.
+ * A linked list of messages. Each node caches its latest successor, so sockets that are sent the
+ * same sequence share the same batch.
  */
 class Batch {
   readonly before: Batch | undefined;
   readonly payload: Uint8Array;
-  /** Of all messages, framed. */
+  /** The total size of all messages, including frame headers. */
   readonly bytes: number;
   #next: Batch | undefined;
   #pieces: readonly Uint8Array[] | undefined;
@@ -202,7 +216,7 @@ class Batch {
     return this.#next;
   }
 
-  /** What to write, made once. */
+  /** The buffers to write, built once. */
   pieces(): readonly Uint8Array[] {
     return (this.#pieces ??= this.#frame());
   }
@@ -242,7 +256,7 @@ function payloadsOf(last: Batch): Uint8Array[] {
 
 const headerLength = (length: number): number => (length < 126 ? 2 : length < 0x1_0000 ? 4 : 10);
 
-/** A whole binary message, not masked; returns where its payload begins. */
+/** Writes the header of an unmasked, unfragmented binary frame. Returns the payload's offset. */
 function writeHeader(into: Buffer, at: number, length: number): number {
   into[at] = 0x82;
   if (length < 126) into[at + 1] = length;

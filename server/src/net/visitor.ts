@@ -1,7 +1,6 @@
 /**
- * Who is at the door: the address that limits count, the name the relay was reached under, and the id
- * under which the log tells what became of it. Behind a proxy a request's own address is the proxy's;
- * what headers say instead is believed from proxies that the operator trusts, and from nobody else.
+ * Identifies the client of a request: its address for rate limits, the host it asked for, and a
+ * request id for the log. `X-Forwarded-*` headers are honoured only from trusted proxies.
  */
 import { randomUUID } from "node:crypto";
 import type { IncomingMessage } from "node:http";
@@ -11,13 +10,13 @@ import { addressKey } from "../base/address.ts";
 import type { Log } from "../base/log.ts";
 
 export interface Visitor {
-  /** The same for all requests of one request's way: a trusted proxy's, or made here. */
+  /** The request id, from a trusted proxy or generated here. */
   readonly id: string;
   /** A key for limits; never logged. */
   readonly address: string;
   /** As in a `Host` header. */
   readonly host: string | undefined;
-  /** On its first way, whatever the proxy does on the last. */
+  /** Whether the client used TLS, even if a proxy terminated it. */
   readonly encrypted: boolean;
 }
 
@@ -29,7 +28,7 @@ export interface VisitorsOptions {
   readonly log: Log;
 }
 
-/** Asked again of one request, it answers the same. */
+/** The returned function caches its result per request. */
 export function visitors({ proxies = new BlockList(), log }: VisitorsOptions): VisitorOf {
   const known = new WeakMap<IncomingMessage, Visitor>();
   let warned = false;
@@ -70,8 +69,8 @@ function throughProxy(
 }
 
 /**
- * Each proxy adds whom it heard at the end, so the last one that is no trusted proxy is the client;
- * what stands before it is the client's own invention.
+ * Each proxy appends its peer's address, so the client is the last entry that is not a trusted
+ * proxy. Earlier entries can be forged.
  */
 function clientOf(header: string | string[] | undefined, proxies: BlockList): string | undefined {
   const hops = [header ?? []].flat().join(",").split(",").map(bareAddress);
@@ -102,5 +101,8 @@ function first(header: string | string[] | undefined): string | undefined {
   return text === "" ? undefined : text;
 }
 
-/** In one piece: Node puts it together of twenty, and each connection would keep them all. */
+/**
+ * Flattens the string. Node concatenates a UUID from twenty parts, which each connection would keep
+ * alive.
+ */
 const newId = (): string => Buffer.from(randomUUID()).toString();

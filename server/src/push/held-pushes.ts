@@ -28,7 +28,7 @@ export class HeldPushes {
   }
 
   /**
-   * Resolves once a withdrawal at another relay would be heard.
+   * Resolves once a withdrawal at another relay would be received.
    * @param key has no commas. @param send must not reject.
    */
   async hold(key: string, send: () => Promise<void>): Promise<void> {

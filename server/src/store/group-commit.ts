@@ -1,22 +1,24 @@
 /**
- * Group commit for a database over the wire: calls that come while one transaction is under way go
- * together into the next. One that cannot be done spoils no other: then they are done in halves, until
- * it stands alone. What waits is bounded by whoever calls.
+ * Group commit for a remote database: calls that arrive during one transaction share the next. If a
+ * batch fails because of one call, it is bisected until that call fails alone. Callers must bound
+ * the queue.
  */
 
 export interface GroupCommitOptions<Call, Answer> {
   /**
-   * Does them all, in their order, or none; answers when they are durable. An error among the answers
-   * is that call's own.
+   * Runs all calls atomically and in order, and resolves once they are durable. An `Error` in the
+   * result fails only that call.
    */
   readonly commit: (calls: readonly Call[]) => Promise<readonly (Answer | Error)[]>;
-  /** Whether a call may be at fault. If not, all that wait fail with the error, too. */
+  /**
+   * Whether one of the calls may have caused the error. If not, all queued calls fail with it too.
+   */
   readonly isCallAtFault: (error: unknown) => boolean;
-  /** From the beginning of one transaction to that of the next: many small ones cost more. */
+  /** The minimum interval between the starts of transactions, since many small ones cost more. */
   readonly paceMs: number;
   /** Transactions that may start ahead of that pace after a quiet period. Default 0. */
   readonly burst?: number;
-  /** Calls in one transaction. */
+  /** The most calls in one transaction. */
   readonly callsMax: number;
 }
 
@@ -46,7 +48,7 @@ export class GroupCommit<Call, Answer> {
     return answer;
   }
 
-  /** When such calls as were made until now are over, well or not. */
+  /** Waits until all matching calls made so far have succeeded or failed. */
   async settled(isMeant: (call: Call) => boolean): Promise<void> {
     const meant = [...this.#underWay, ...this.#waiting].filter(({ call }) => isMeant(call));
     await Promise.allSettled(meant.map(({ answer }) => answer));
@@ -55,7 +57,7 @@ export class GroupCommit<Call, Answer> {
   async #run(): Promise<void> {
     this.#isRunning = true;
     const { paceMs, burst = 0 } = this.#options;
-    // What else the present turn brings comes along.
+    // Let other calls from this event loop turn join the batch.
     await new Promise((resolve) => setImmediate(resolve));
     while (this.#waiting.length > 0) {
       this.#nextMs = Math.max(this.#nextMs, performance.now() - burst * paceMs) + paceMs;
@@ -64,7 +66,7 @@ export class GroupCommit<Call, Answer> {
       try {
         await this.#commit(this.#underWay);
       } catch (error) {
-        // Who waits would else wait for one deadline after the other.
+        // Fail queued calls too, or each batch would wait for its own timeout in turn.
         for (const { reject } of [...this.#underWay, ...this.#waiting]) reject(error);
         this.#waiting = [];
       }

@@ -1,7 +1,6 @@
 /**
- * A log as a store with rows holds it, and what becomes of a run or a base that is compared with it:
- * the part of the log store's rules that needs no SQL. Each hash covers the one before it, so the
- * last entry that both have decides for all.
+ * The rules for appending a run to a stored log and for pruning it, shared by the SQL stores.
+ * Entries are hash-chained, so comparing the last entry in common compares all of them.
  */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import { beginsAfter } from "@skein/shared/log/branch.ts";
@@ -19,16 +18,16 @@ export interface HeldLog {
   readonly base: Uint8Array;
 }
 
-/** The hash of an entry of that log, from `from` − 1 to `to`. */
+/** Returns the hash of a log's entry, for `seq` from `from` − 1 to `to`. */
 type HashAt<Log> = (log: Log, seq: number) => Uint8Array;
 
 export type JudgedRun<Log> =
   | { readonly kind: "gap"; readonly to: number }
   | { readonly kind: "fork" | "held"; readonly log: Log }
-  /** What the run adds, and the log as it is then. */
+  /** The run's new entries, and the log after appending them. */
   | { readonly kind: "news"; readonly fresh: RunRow; readonly log: HeldLog };
 
-/** @param log undefined where nothing is held of it. */
+/** @param log undefined if the log is not stored yet. */
 export function judgeRun<Log extends HeldLog>(
   log: Log | undefined,
   run: RunRow,
@@ -51,14 +50,17 @@ export function judgeRun<Log extends HeldLog>(
 function continues<Log extends HeldLog>(log: Log, run: RunRow, hashAt: HashAt<Log>): boolean {
   if (run.first === log.to + 1) return equalBytes(run.previous, log.hash);
   const common = Math.min(log.to, run.last);
-  // What was dropped can no longer be compared, and is not written again.
+  // Pruned entries cannot be compared, and are not written again.
   if (common < log.from - 1) return true;
   return equalBytes(hashIn(run.hashes, common - run.first), hashAt(log, common));
 }
 
 const emptyLog: HeldLog = { from: 1, to: 0, hash: zeroHash, base: zeroHash };
 
-/** "held": the log begins there or above already. Otherwise the log as it is when it begins there. */
+/**
+ * Returns the log after pruning it up to `seq`, "held" if it is already pruned that far, or "fork"
+ * if the hash differs.
+ */
 export function judgeBase<Log extends HeldLog>(
   log: Log | undefined,
   { seq, hash }: { readonly seq: number; readonly hash: Uint8Array },
@@ -77,13 +79,13 @@ export function judgeBase<Log extends HeldLog>(
   };
 }
 
-/** Undefined between the two ends of the log: there its runs know. */
+/** Returns the hash at either end of the log. Other hashes must be read from its runs. */
 export function hashAtEnd(log: HeldLog, seq: number): Uint8Array | undefined {
   if (seq === log.to) return log.hash;
   return seq === log.from - 1 ? log.base : undefined;
 }
 
-/** The entries of a run without those bodies; undefined if it has none of them. */
+/** The run's entries with the given bodies erased, or undefined if it contains none of them. */
 export function withoutBodies(
   { first, items, hashes }: Pick<RunRow, "first" | "items" | "hashes">,
   bodies: readonly DroppedBody[],
@@ -100,11 +102,11 @@ export function withoutBodies(
   return isChanged ? packEntries(first, entries) : undefined;
 }
 
-/** One of many that stand end to end. */
+/** One hash from a concatenation of hashes. */
 export const hashIn = (hashes: Uint8Array, index: number): Uint8Array =>
   hashes.subarray(index * hashBytes, (index + 1) * hashBytes);
 
-/** What a run adds to a log that ends at `seq`. */
+/** The part of a run after `seq`. */
 export function afterSeq<Part extends Pick<RunRow, "first" | "items" | "hashes">>(
   run: Part,
   seq: number,

@@ -1,11 +1,11 @@
-/** Work with the same key is done one after the other, in the order it came. */
+/** Runs tasks with the same key one at a time, in arrival order. */
 export class InOrder<Key> {
   readonly #lastByKey = new Map<Key, Promise<unknown>>();
 
   run<T>(key: Key, work: () => Promise<T>): Promise<T> {
     const before = this.#lastByKey.get(key);
     const done = before === undefined ? work() : before.then(work);
-    // Whether it went well is its caller's to hear.
+    // Only the caller sees the task's result or error.
     const over: Promise<void> = done
       .then(
         () => {},
@@ -18,7 +18,7 @@ export class InOrder<Key> {
     return done;
   }
 
-  /** When all that came until now is over, well or not; undefined if nothing is under way. */
+  /** Resolves when the key's current tasks have settled. Undefined if there are none. */
   settled(key: Key): Promise<unknown> | undefined {
     return this.#lastByKey.get(key);
   }

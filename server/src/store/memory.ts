@@ -1,6 +1,6 @@
 /**
- * The relay's store in memory: shared's memory store with certificates, counters and invites beside
- * it. For tests and the simulator; nothing outlives the process.
+ * An in-memory `RelayStore` for tests and the simulator. It adds certificates, usage counters,
+ * blobs and invites to `MemoryLogStore`.
  */
 import { compareBytes, equalBytes, toHex } from "@skein/shared/bytes/bytes.ts";
 import type { BlobId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
@@ -72,7 +72,7 @@ interface Space {
 }
 
 interface KeptBlob {
-  /** Undefined: an owner has let go of it. */
+  /** Undefined if an owner has deleted the blob. */
   readonly bytes: Uint8Array | undefined;
   untilMs: number;
 }
@@ -90,7 +90,7 @@ export class MemoryRelayStore implements RelayStore {
   readonly #invites = new Map<string, KeptInvite>();
   readonly #sponsors = new Map<SpaceTag, SpaceTag>();
   #closed = false;
-  /** The last write of logs and registers: the next begins after it. */
+  /** The latest write. The next one starts after it. */
   #writing: Promise<unknown> = Promise.resolve();
   readonly #bounds: SpaceBounds;
 
@@ -152,7 +152,7 @@ export class MemoryRelayStore implements RelayStore {
       if (outcome.kind === "split") {
         const counters = this.#space(space);
         const after = await this.#cost(space);
-        // What was held of the branch under both ids is counted once.
+        // Recount, since entries that were stored under both log ids now exist only once.
         counters.entries += after.entries - before.entries;
         counters.bytes += after.bytes - before.bytes;
         const { to } = counters;
@@ -165,7 +165,7 @@ export class MemoryRelayStore implements RelayStore {
     });
   }
 
-  /** Unless there is no room for it. */
+  /** Appends the run that proves the fork, if it fits the quota. */
   async #withProof(
     space: SpaceTag,
     off: Extract<SplitOff, { kind: "split" }>,
@@ -491,7 +491,7 @@ export class MemoryRelayStore implements RelayStore {
     return done;
   }
 
-  /** What all entries of a space count for. */
+  /** The quota cost of all entries of a space. */
   async #cost(space: SpaceTag): Promise<{ readonly entries: number; readonly bytes: number }> {
     const cost = { entries: 0, bytes: 0 };
     for (const { replica, publicKey, to: seq, hash } of await this.#logs.heads(space)) {
@@ -502,7 +502,7 @@ export class MemoryRelayStore implements RelayStore {
     return cost;
   }
 
-  /** What would go if the log began after `base`. */
+  /** The entries and body bytes that pruning the log up to `seq` would delete. */
   async #heldUpTo(space: SpaceTag, { replica, seq }: LogBase) {
     const heads = await this.#logs.heads(space);
     const head = heads.find((each) => each.replica === replica);
@@ -565,7 +565,7 @@ function comparePlaces(one: OrderPlace, other: OrderPlace): number {
   return Number(one.space > other.space) - Number(one.space < other.space);
 }
 
-/** Whether it is there; its lease then ends at `untilMs` at the earliest. */
+/** Returns whether the blob exists. If so, extends its lease to at least `untilMs`. */
 function renewed(blob: KeptBlob | undefined, untilMs: number): boolean {
   if (blob?.bytes === undefined) return false;
   blob.untilMs = Math.max(blob.untilMs, untilMs);

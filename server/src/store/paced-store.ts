@@ -1,6 +1,6 @@
 /**
- * The relay's store with a limit on how much is written into one space in a minute, by everybody
- * together. A write beyond it is not made; the room tells those whose it was when to come back.
+ * Wraps a store with a limit on the bytes written to each space per minute. A write over the limit
+ * rejects with `SpaceTooFast`, and the room tells the sender when to retry.
  */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { bodyBytes } from "@skein/shared/log/entry.ts";
@@ -39,7 +39,8 @@ export function pacedStore(
     async split(space, { proof, ...split }) {
       if (proof === undefined) return store.split(space, split);
       const bytes = entryCost(proof.entries.length, bodyBytes(proof));
-      // Not without what shows the fork: the next comparison comes by again.
+      // Never split without storing the proof of the fork. The next comparison of heads tries
+      // again.
       if ((await bytesBySpace.take(space, bytes)) > 0) return { kind: "moved" };
       return store.split(space, { ...split, proof });
     },

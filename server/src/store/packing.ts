@@ -1,7 +1,7 @@
 /**
- * Runs as rows: entries as the `list(item)` of docs/protocol.md section 8 with every epoch named,
- * hashes end to end. The same bytes cross to the store's worker, which takes most of them to the
- * disk without looking inside.
+ * Converts runs to and from database rows. Entries use the wire format's `list(item)` encoding with
+ * every epoch explicit, and hashes are concatenated. The SQLite worker stores most of these bytes
+ * without decoding them.
  */
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { decode } from "@skein/shared/bytes/reader.ts";
@@ -31,14 +31,14 @@ export interface RunRow {
   readonly branch: BranchRow | undefined;
 }
 
-/** What tells a branch, with its signer as bytes. */
+/** Identifies a branch of a forked log, with its signer as bytes. */
 export interface BranchRow {
   readonly signer: Uint8Array;
   readonly seq: number;
   readonly hash: Uint8Array;
 }
 
-/** What is held of a log. */
+/** The stored range and head hash of a log. */
 export interface HeadRow {
   readonly replica: Uint8Array;
   readonly publicKey: Uint8Array;
@@ -52,7 +52,7 @@ export interface HeadRow {
 
 export const headOf = (row: HeadRow): LogHead => headIn(replicaId(row.replica), row);
 
-/** For who knows the id. */
+/** `headOf` for callers that already have the replica id. */
 export const headIn = (
   replica: ReplicaId,
   { publicKey, from, to, hash, base, branch }: HeadRow,
@@ -74,8 +74,7 @@ export const branchRowOf = (branch: Branch): BranchRow => ({
 });
 
 /**
- * Every part is cut out of whatever it was a view of: what crosses to the worker is copied together
- * with the whole buffer below it.
+ * Copies every field, because posting a view to a worker would copy its whole underlying buffer.
  */
 export function packRun(run: VerifiedRun): RunRow {
   const row = viewRun(run);
@@ -88,7 +87,9 @@ export function packRun(run: VerifiedRun): RunRow {
   };
 }
 
-/** Shares most of its bytes with the run: for who copies them soon, and keeps none. */
+/**
+ * Shares most of its bytes with the run. Use it only if the row is copied soon and not retained.
+ */
 export const viewRun = (run: VerifiedRun): RunRow => rowOf(run, undefined);
 
 /** `viewRun` with `items` in Node's shared buffer pool: cheaper, but not for posting to a worker. */
@@ -136,7 +137,7 @@ export function packEntries(
   return { items: writer.finish(), bodyBytes: bodyBytes({ entries }) };
 }
 
-/** Throws when the bytes are none of `packEntries`: the file is damaged. */
+/** Decodes the output of `packEntries`. Throws if the bytes are corrupted. */
 export function unpackEntries(first: number, items: Uint8Array): Entry[] {
   const decoded = decode(items, (reader) => readItems(reader, first));
   const entries = isMalformed(decoded) ? decoded : entriesOfItems(decoded, undefined);

@@ -1,7 +1,7 @@
 /**
- * Appending runs to many logs within one transaction, whatever they are: the first of a log, held already,
- * overlapping, forks. What is held is read and locked first, then each run is compared with it
- * (held-log.ts) in the order of the calls, and what is new goes out together.
+ * The general path for appending runs to many logs in one transaction. It handles new logs,
+ * duplicates, overlaps and forks. It locks and reads the logs, checks each run in call order
+ * (`held-log.ts`), and then writes the new entries together.
  */
 import { bytesOfId, type ReplicaId, type SpaceTag } from "@skein/shared/id/id.ts";
 import type { Appended } from "@skein/shared/log/store.ts";
@@ -18,11 +18,11 @@ interface LogInHand {
   readonly id: ReplicaId;
   readonly space: Uint8Array;
   readonly replica: Uint8Array;
-  /** With what this transaction adds. */
+  /** The log's head, including this transaction's appends. */
   log: HeadRow | undefined;
   isStored: boolean;
   readonly added: RunRow[];
-  /** Of stored entries between its ends, as far as runs are compared there. */
+  /** The stored hashes that runs are compared with, by seq. */
   readonly hashes: Map<number, Uint8Array>;
 }
 
@@ -56,7 +56,7 @@ export class LogsInHand {
     this.#quotas = quotas;
   }
 
-  /** Everything is expected first, then locked, then appended by what this returns. */
+  /** Registers a run. After `lock` and `readHashes`, call the returned function to append it. */
   expect({ space, replica, row }: GivenRun): () => Appended | undefined {
     const hand = this.#hand(space, replica, row);
     this.#expected.push({ hand, run: row });
@@ -77,7 +77,7 @@ export class LogsInHand {
     }
   }
 
-  /** Few runs begin before the end of their log: those that come again. */
+  /** Reads the hashes needed to check resent runs that end inside a stored log. These are rare. */
   async readHashes(session: Session): Promise<void> {
     const compared = this.#expected.filter(
       ({ hand: { log }, run: { last } }) => log !== undefined && last >= log.from && last < log.to,
@@ -93,7 +93,7 @@ export class LogsInHand {
     for (const [index, seq, hash] of found) compared[index]?.hand.hashes.set(seq, hash);
   }
 
-  /** What is new; it is answered with the commit. */
+  /** Sends the new rows without waiting. Errors surface at the commit. */
   write(session: Session): void {
     const longer: ChangedLog[] = [];
     const begun: ChangedLog[] = [];
@@ -131,7 +131,7 @@ export class LogsInHand {
     );
   }
 
-  /** Undefined, and nothing is written, if the space would grow beyond its bounds. */
+  /** Returns undefined and writes nothing if the run would exceed the quota. */
   #append(space: SpaceTag, hand: LogInHand, run: RunRow): Appended | undefined {
     const judged = judgeRun(hand.log, run, (log, seq) => hashAt(hand, log, seq));
     switch (judged.kind) {
@@ -149,14 +149,14 @@ export class LogsInHand {
     const bytes = costOf(fresh);
     if (!this.#quotas.grow(space, { bytes, entries, registerBytes: 0 })) return undefined;
     const { replica, publicKey, branch } = hand.log ?? run;
-    // Not among those that were read, being the end until now.
+    // Keep the previous head's hash, which `readHashes` did not fetch.
     if (hand.log !== undefined) hand.hashes.set(hand.log.to, hand.log.hash);
     hand.log = { replica, publicKey, ...judged.log, branch };
     hand.added.push(fresh);
     return { kind: "held", head: headIn(hand.id, hand.log), news: true };
   }
 
-  /** Hexadecimal text sorts as its bytes do, and those as uuids. */
+  /** Lock order. Hexadecimal ids sort in the same order as their uuids. */
   #sorted(): LogInHand[] {
     return [...this.#logs].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, hand]) => hand);
   }

@@ -1,4 +1,7 @@
-/** Bytes of blobs in a table of their own: all relays of a fleet reach it, and its backup has them. */
+/**
+ * Stores blob contents in a PostgreSQL table, so that all relays can read them and database backups
+ * include them.
+ */
 import type { BlobBytes, CopyName } from "../blobs/blob-bytes.ts";
 import { type Database, statement } from "./postgres-database.ts";
 import { texts } from "./postgres-values.ts";

@@ -1,6 +1,6 @@
 /**
- * Blobs as rows: whose they are, until when, how large, and the name of the copy that holds the bytes
- * (`blobs/leased-blobs.ts`). A row without a copy is one that an owner let go of.
+ * The `BlobTable` in PostgreSQL: each blob's space, lease, size and the name of its stored copy
+ * (`blobs/leased-blobs.ts`). A row without a copy marks a blob that an owner deleted.
  */
 import { type BlobId, blobId, bytesOfId, type SpaceTag } from "@skein/shared/id/id.ts";
 import type { CopyName } from "../blobs/blob-bytes.ts";
@@ -22,7 +22,7 @@ const insert = statement(`
   INSERT INTO blobs (space, blob, until_ms, size, copy)
   VALUES ($1::uuid, $2::bytea, $3::bigint, $4::bigint, $5::text)`);
 
-/** Locked first: what a row was before it changed is not returned otherwise. */
+/** Selects and locks first, because RETURNING cannot give a row's old value. */
 const drop = statement<readonly [copy: CopyName]>(`
   WITH dropped AS (
     SELECT blob, copy FROM blobs
@@ -31,7 +31,7 @@ const drop = statement<readonly [copy: CopyName]>(`
   UPDATE blobs SET copy = NULL, size = 0, until_ms = $3::bigint
   FROM dropped WHERE space = $1::uuid AND blobs.blob = dropped.blob RETURNING dropped.copy`);
 
-/** Relays sweep side by side: each takes what no other has in hand. */
+/** SKIP LOCKED lets several relays sweep concurrently. */
 const sweepWhere = (condition: string) =>
   statement<readonly [copy: CopyName | null]>(`
   WITH ended AS (
@@ -93,7 +93,8 @@ async function name(
   untilMs: number,
 ): Promise<Naming> {
   const ids = [bytesOfId(space), bytesOfId(id)] as const;
-  // In this order: of one that another relay names meanwhile, the insertion fails, and all begins anew.
+  // Select first. If another relay inserts the blob meanwhile, our insert fails and the transaction
+  // is retried.
   const [held] = await session.query(select, ...ids);
   if (held !== undefined) {
     const renewed = await session.query(renew, ids[0], byteas([ids[1]]), untilMs);

@@ -1,4 +1,4 @@
-/** Access certificates as rows: the newest of each space. */
+/** Stores each space's newest access certificate in PostgreSQL. */
 import { bytesOfId, type SpaceTag } from "@skein/shared/id/id.ts";
 import { type Database, statement } from "./postgres-database.ts";
 import type { StoredCertificate } from "./store.ts";

@@ -1,7 +1,7 @@
 /**
- * A connection of `pg` that gives bytes as bytes. By itself `pg` reads every value of a result as
- * text, so that bytes have to come as hexadecimal digits: twice as many, and made and read for
- * nothing. Here rows are taken out of the stream first, and everything else goes where it went.
+ * A `pg` client that returns binary values. `pg` decodes every result value as text, which would
+ * force bytes to travel as hexadecimal at twice the size. This client parses data rows from the
+ * stream itself, and passes all other messages to `pg`'s parser.
  */
 import { EventEmitter } from "node:events";
 import { Client, type ClientConfig } from "pg";
@@ -9,7 +9,7 @@ import { parse } from "pg-protocol";
 import { tlsConfig } from "./postgres-tls.ts";
 import { parserOf } from "./postgres-values.ts";
 
-/** What `pg` does on a connection's stream; its types do not tell. */
+/** An internal method of `pg`'s connection that its types omit. */
 interface Listening {
   attachListeners(stream: EventEmitter): void;
 }
@@ -29,13 +29,13 @@ export async function isPooled(client: BytesClient): Promise<boolean> {
   return !("processID" in client && client.processID === Number(rows[0]?.pid));
 }
 
-/** Of a message: its kind, and its length without that. */
+/** A message header: one type byte, and a 32-bit length that excludes that byte. */
 const headBytes = 5;
 const dataRow = 0x44;
 
 function listen(connection: EventEmitter, stream: EventEmitter): void {
   const others = new EventEmitter();
-  // It takes of a stream only what it emits.
+  // `parse` only listens to events, so an emitter can stand in for a stream.
   void parse(others as unknown as NodeJS.ReadableStream, (message) => {
     connection.emit(message.name === "error" ? "errorMessage" : message.name, message);
   });
@@ -63,7 +63,7 @@ function listen(connection: EventEmitter, stream: EventEmitter): void {
   });
 }
 
-/** Copied, so that whoever keeps a hash does not keep all that came with it. */
+/** Copies the row, so that retaining one value does not retain the whole network buffer. */
 function fieldsOf(message: Buffer): (Uint8Array | null)[] {
   const row = new Uint8Array(message);
   const view = new DataView(row.buffer);

@@ -1,8 +1,7 @@
 /**
- * What relays write nearly all the time: runs that go on exactly where their logs end. That they do is
- * part of the statement, so nothing is read before, and all that makes up the transaction goes out at
- * once: a relay that dies or freezes holds no locks. Whatever else runs may be is the business of
- * `postgres-append.ts`.
+ * The fast path for appends, where a run starts exactly at the end of its log. The statement checks
+ * that condition itself, so the whole transaction is sent at once and a crashed or frozen relay
+ * holds no locks. `postgres-append.ts` handles all other runs.
  */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import type { ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
@@ -13,7 +12,7 @@ import { type Session, statement } from "./postgres-database.ts";
 import { bigints, byteas, hexUuids, uuids } from "./postgres-values.ts";
 import { wavesOf } from "./waves.ts";
 
-/** A run on its way into its log. */
+/** A run to be appended. */
 export interface GivenRun {
   readonly space: SpaceTag;
   readonly replica: ReplicaId;

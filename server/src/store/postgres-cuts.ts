@@ -1,6 +1,6 @@
 /**
- * Where logs in PostgreSQL are cut: they begin after a base, or are taken apart where they have forked.
- * What was appended goes on meanwhile in other logs, and waits in these.
+ * Removes parts of logs in PostgreSQL: pruned entries, forked branches and erased bodies. Only
+ * appends to the affected logs are blocked.
  */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import { bytesOfId, type ReplicaId, type SpaceTag } from "@skein/shared/id/id.ts";
@@ -16,10 +16,10 @@ import { insertLogs, lockLogs } from "./postgres-log-rows.ts";
 import type { Quotas } from "./postgres-usage.ts";
 import type { DroppedBody } from "./store.ts";
 
-/** Of one log in one transaction: whoever appends to it waits that long. */
+/** The most runs deleted in one transaction, during which appends to the log wait. */
 const droppedRunsMax = 5_000;
 
-/** A log and where it lies. */
+/** A log and its space. */
 interface Place {
   readonly space: Uint8Array;
   readonly log: HeadRow;
@@ -45,7 +45,7 @@ const selectStep = statement<readonly [last: number, hashes: Uint8Array]>(`
   WHERE space = $1::uuid AND replica = $2::uuid AND last < $3::bigint
   ORDER BY last OFFSET ${droppedRunsMax} LIMIT 1`);
 
-/** Whole runs among those seqs; what their bodies took up. */
+/** Deletes the whole runs within a seq range, and returns the size of their bodies. */
 const deleteRuns = statement<readonly [bodyBytes: number]>(`
   WITH gone AS (
     DELETE FROM runs WHERE space = $1::uuid AND replica = $2::uuid
@@ -70,8 +70,8 @@ const updateLog = statement(`
 const deleteLog = statement(`DELETE FROM logs WHERE space = $1::uuid AND replica = $2::uuid`);
 
 /**
- * A long log goes a piece at a time: it then begins after one base after the other, and whoever reads
- * it meanwhile sees a log that is whole.
+ * Prunes a log up to `base`. A long log is pruned in steps, each of which leaves it consistent for
+ * readers.
  */
 export async function begin(database: Database, space: SpaceTag, base: LogBase): Promise<Begun> {
   for (;;) {
@@ -80,7 +80,7 @@ export async function begin(database: Database, space: SpaceTag, base: LogBase):
   }
 }
 
-/** Undefined if the log begins nearer to the base, and not there yet. */
+/** One pruning step. Returns undefined if more steps are needed. */
 async function beginNearer(
   session: Session,
   tag: SpaceTag,
@@ -120,7 +120,10 @@ async function beginNearer(
   return { kind: "begun", head: headOf(begun), news: true };
 }
 
-/** Drops what lies below. A run that goes on behind it loses its beginning and keeps its signature. */
+/**
+ * Deletes the entries before `begun.from`. A run that spans that point is trimmed and keeps its
+ * signature.
+ */
 async function beginAt(session: Session, place: Place, begun: HeadRow): Promise<void> {
   const { space, log } = place;
   const ids = [space, log.replica] as const;
@@ -229,8 +232,8 @@ async function isHeld(
 }
 
 /**
- * Each hash covers the one before it, so comparing the last one in common compares all. Where the log ends
- * below the base that the branch begins after there is none.
+ * Whether the two logs agree where they overlap. Entries are hash-chained, so only the last common
+ * one is compared. There is no overlap if the log ends before the branch's base.
  */
 async function isSameWhereBoth(
   session: Session,
@@ -250,7 +253,7 @@ async function drop(session: Session, { space, log }: Place): Promise<void> {
   session.send(deleteLog, space, log.replica);
 }
 
-/** Of a seq from `from` − 1 to `to`. */
+/** The hash of an entry, for `seq` from `from` − 1 to `to`. */
 async function hashAt(session: Session, place: Place, seq: number): Promise<Uint8Array> {
   const atEnd = hashAtEnd(place.log, seq);
   if (atEnd !== undefined) return atEnd;

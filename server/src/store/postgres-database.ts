@@ -1,7 +1,7 @@
 /**
- * The way to PostgreSQL for all who keep something there: statements that are prepared once on each
- * connection, transactions, a deadline on everything, and a circuit breaker, so that a database that
- * is down or frozen costs a relay no more than a moment. What fails here fails as `StoreUnavailable`.
+ * The PostgreSQL access layer: connection pools, prepared statements, transactions, deadlines and a
+ * circuit breaker. A database that is down or frozen delays a relay only briefly. Database failures
+ * reject with `StoreUnavailable`.
  *
  * Behind a pooler such as PgBouncer, each transaction may run on a different server connection.
  * There, statements are not prepared and every transaction carries its own settings.
@@ -13,11 +13,11 @@ import { CircuitBreaker, CircuitOpen } from "../limits/circuit-breaker.ts";
 import { BytesClient, isPooled } from "./postgres-client.ts";
 import { StoreUnavailable } from "./store.ts";
 
-/** SQL with `$1`, `$2` …, whose types it says itself (`$1::uuid`). `Row`: the columns, in order. */
+/** SQL whose parameters have explicit casts (`$1::uuid`). `Row` is the tuple of result columns. */
 export interface Statement<Row extends readonly unknown[]> {
   readonly name: string;
   readonly text: string;
-  /** There for the type alone. */
+  /** Never set. It only carries the type. */
   readonly row?: Row;
 }
 
@@ -33,33 +33,32 @@ export const statement = <Row extends readonly unknown[] = []>(text: string): St
 export interface DatabaseOptions {
   readonly url: string;
   readonly clock: Clock;
-  /** From asking to the answer, waiting for a connection aside, which may take as long again. */
+  /** The deadline of a query or transaction. Waiting for a connection may take as long again. */
   readonly deadlineMs?: number;
-  /** Connections beside the one of the group commit. */
+  /** Connections in addition to the group commit's own. */
   readonly connectionsMax?: number;
   /** Shown in `pg_stat_activity`. */
   readonly name?: string;
 }
 
-/** The group commit waits for nobody's reads. */
+/** The group commit has its own connection, so it never waits for reads. */
 export type Lane = "commits" | "others";
 
 const deadlineMsStandard = 5_000;
-/** A relay that says nothing for so long between two statements of a transaction. */
+/** The server ends a transaction whose relay is idle for this long between two statements. */
 const frozenAfterMs = 1_000;
 const connectionsMaxStandard = 4;
-/** In a row: a connection that is cut is nothing; three of them are a database that is down. */
+/** Consecutive failures that open the circuit. A single one may be just a dropped connection. */
 const failuresMax = 3;
 const pauseMs = 1_000;
 const idleMs = 60_000;
-/** Relays that wrote into the same rows at the same time; who comes second finds them there. */
+/** Attempts of a transaction that conflicts with another relay's. A retry sees the other's rows. */
 const attemptsMax = 5;
 
 export class Database {
   readonly #pools: Readonly<Record<Lane, Pool>>;
   readonly #deadlineMs: number;
   readonly #breaker: CircuitBreaker;
-  /** For the operator. */
   readonly metrics: readonly Metric[];
 
   constructor({ url, clock, deadlineMs, connectionsMax, name = "skein" }: DatabaseOptions) {
@@ -71,7 +70,7 @@ export class Database {
     this.#pools = { commits: pool(1), others: pool(connectionsMax ?? connectionsMaxStandard) };
   }
 
-  /** One statement, committed when it is answered. */
+  /** Runs one statement and resolves once it is committed. */
   query<Row extends readonly unknown[]>(
     sql: Statement<Row>,
     ...values: readonly Value[]
@@ -83,8 +82,8 @@ export class Database {
   }
 
   /**
-   * What `work` asks for takes effect together, and is on the disk when this resolves. `work` is done
-   * again where another relay came first, so it changes nothing but the database.
+   * Runs `work` in a transaction and resolves once it is durable. `work` is retried after a
+   * conflict, so it must have no other side effects.
    */
   transact<T>(work: (session: Session) => Promise<T>, lane: Lane = "others"): Promise<T> {
     return this.#again(lane, (client) =>
@@ -97,20 +96,22 @@ export class Database {
   }
 
   /**
-   * The same, but the commit goes out with what `work` asks for before it first waits: no lock outlasts
-   * a relay that dies or freezes.
+   * Like `transact`, but sends COMMIT together with the statements that `work` issues before its
+   * first await. A crashed or frozen relay therefore never holds a lock.
    */
   transactAtOnce<T>(work: (session: Session) => Promise<T>, lane: Lane = "others"): Promise<T> {
     return this.#again(lane, (client) => inOneRoundTrip(client, work));
   }
 
-  /** Resolves if it answers and, as far as it knows or with `write` is seen, takes writes. */
+  /**
+   * Rejects if the database is unreachable or a standby. With `write`, it also attempts a write.
+   */
   async ping(write: boolean): Promise<void> {
     const [[isStandby] = [true]] = await this.query(write ? tryWriting : askRole);
     if (isStandby) throw new StoreUnavailable("failed", "the database is a standby");
   }
 
-  /** Waits for what was asked before. */
+  /** Waits for pending queries. */
   async close(): Promise<void> {
     await Promise.all(Object.values(this.#pools).map((pool) => pool.end()));
   }
@@ -167,7 +168,7 @@ const tryWriting = statement<readonly [isStandby: boolean]>(`
 export class Session {
   readonly #client: PoolClient;
   readonly #sent: Promise<unknown>[] = [];
-  /** The first error: what follows it in a transaction only says that there was one. */
+  /** The first error. Later ones only report that the transaction is aborted. */
   failure: StoreUnavailable | undefined;
   #isCorked = false;
 
@@ -185,7 +186,7 @@ export class Session {
     return (await this.#answerOf(this.#client.query<Row & unknown[]>(config))).rows;
   }
 
-  /** Nobody waits for its answer but the commit, which fails if this does. */
+  /** Sends a statement without waiting. If it fails, so does the commit. */
   send(sql: Statement<readonly unknown[]>, ...values: readonly Value[]): void {
     this.#later(this.query(sql, ...values));
   }
@@ -205,14 +206,14 @@ export class Session {
     if (command !== "COMMIT") throw failed(new Error(`COMMIT was answered with ${command}`));
   }
 
-  /** Where it fails the connection is broken, and not used again. */
+  /** Errors are ignored, since they mean that the connection is broken and will not be reused. */
   async rollBack(): Promise<void> {
     // A pooler hands the server connection on after a COMMIT, so nothing may be queued behind one.
     await Promise.allSettled(this.#sent);
     await this.#client.query("ROLLBACK").catch(() => {});
   }
 
-  /** What is asked for together travels together: one write here, and one waking up there. */
+  /** Combines statements issued in the same tick into one socket write. */
   #cork(): void {
     if (this.#isCorked) return;
     const { stream } = this.#client.connection;
@@ -225,7 +226,7 @@ export class Session {
   }
 
   #later(sent: Promise<unknown>): void {
-    // Heard of in `commit`, or not at all when something else has failed.
+    // `commit` reports this error, unless something else fails first.
     sent.catch(() => {});
     this.#sent.push(sent);
   }
@@ -240,7 +241,7 @@ export class Session {
   }
 }
 
-/** @param work commits. */
+/** @param work must commit. */
 async function inTransaction<T>(
   client: PoolClient,
   work: (session: Session) => Promise<T>,
@@ -264,7 +265,7 @@ const inOneRoundTrip = <T>(
     return value;
   });
 
-/** By then its connection is cut: the database takes back what was not committed. */
+/** Destroys the connection at the deadline, which makes the database roll back. */
 async function withDeadline<T>(
   client: Pick<PoolClient, "connection">,
   deadlineMs: number,
@@ -295,7 +296,8 @@ function newPool(url: string, name: string, max: number, deadlineMs: number): Po
     application_name: name,
     connectionTimeoutMillis: deadlineMs,
     idleTimeoutMillis: idleMs,
-    // It is waited for, though the types do not say so; and for ever, whatever the time for connecting.
+    // `pg` awaits this hook, although its types do not say so, and does not apply the connection
+    // timeout to it.
     onConnect: (client) =>
       withDeadline(
         client as BytesClient,
@@ -304,7 +306,7 @@ function newPool(url: string, name: string, max: number, deadlineMs: number): Po
         fullPoolHint,
       ) as unknown as undefined,
   });
-  // Whoever uses a connection hears that it broke from its own call; nobody else needs to.
+  // A broken connection is reported to the call that uses it, so these events can be ignored.
   pool.on("error", () => {});
   pool.on("connect", (client) => client.on("error", () => {}));
   return pool;
@@ -325,9 +327,8 @@ const fullPoolHint =
   `${connectionsMaxStandard + 1} server connections`;
 
 /**
- * Our statements are few and find their rows by keys: planned once, and never by reading whole tables.
- * A relay that freezes in the middle of a transaction loses it soon: its people are at other relays by then,
- * which wait for its rows.
+ * All statements look up rows by key, so table scans are disabled. A frozen relay's transaction is
+ * ended quickly, because its clients move to other relays that need the same rows.
  */
 const sessionSettings = (deadlineMs: number): string =>
   `SET search_path = skein;
@@ -344,7 +345,7 @@ const failed = (error: unknown): StoreUnavailable => {
   return new StoreUnavailable("failed", `the database: ${words}`, { cause: error });
 };
 
-/** SQLSTATE, where the database itself has answered. */
+/** The SQLSTATE code, if the error came from the server. */
 const codeOf = (error: unknown): string | undefined =>
   error instanceof StoreUnavailable && error.cause instanceof DatabaseError
     ? error.cause.code
@@ -354,15 +355,18 @@ const codeOf = (error: unknown): string | undefined =>
 const isConflict = (error: unknown): boolean =>
   ["23505", "40001", "40P01"].includes(codeOf(error) ?? "");
 
-/** Data, constraints, conflicts, SQL: these classes speak of a statement, not of the server. */
+/**
+ * SQLSTATE classes that blame the statement instead of the server: data, constraints, transaction
+ * state, conflicts and syntax.
+ */
 const aboutStatements = ["22", "23", "25", "40", "42"];
 
-/** Whether the database was at fault, and not what it was asked. */
+/** Whether the error means that the database is unavailable, as opposed to a bad statement. */
 export function isOutage(error: unknown): boolean {
   if (!(error instanceof StoreUnavailable)) return false;
   const code = codeOf(error);
   return code === undefined || code === readOnly || !aboutStatements.includes(code.slice(0, 2));
 }
 
-/** A standby answers so, and a server whose disk is full may be set to. */
+/** Returned by a standby, or by a server that was made read-only because its disk is full. */
 const readOnly = "25006";

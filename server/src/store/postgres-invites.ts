@@ -1,4 +1,7 @@
-/** Sealed invites as rows. Their codes are of all spaces: one belongs to whoever put it first. */
+/**
+ * Stores encrypted invites in PostgreSQL. Codes are unique across spaces, and belong to the first
+ * space that stores them.
+ */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import { bytesOfId, type SpaceTag } from "@skein/shared/id/id.ts";
 import { type Database, type Session, statement } from "./postgres-database.ts";
@@ -84,7 +87,9 @@ export async function peekInvite(
   return open ? { kind: "open", sealed } : { kind: "spent" };
 }
 
-/** Counted in one statement: of many who use the last one at once, one does. */
+/**
+ * One statement checks and counts, so only one of several concurrent requests gets the last use.
+ */
 export async function useInvite(
   database: Database,
   codeHash: Uint8Array,

@@ -1,9 +1,12 @@
-/** The row of a log in PostgreSQL, read and made. A log that is no branch is signed by itself. */
+/**
+ * Reads, locks and inserts the rows of the `logs` table in PostgreSQL. A log that is not a branch
+ * is its own signer.
+ */
 import type { HeadRow } from "./packing.ts";
 import { type Session, statement } from "./postgres-database.ts";
 import { bigints, byteas, uuids } from "./postgres-values.ts";
 
-/** As `logColumns` names them. */
+/** In the order of `logColumns`. */
 export type LogColumns = readonly [
   replica: Uint8Array,
   publicKey: Uint8Array,
@@ -12,7 +15,7 @@ export type LogColumns = readonly [
   hash: Uint8Array,
   base: Uint8Array,
   signer: Uint8Array,
-  /** 0 of a log that is no branch. */
+  /** 0 if the log is not a branch. */
   branchSeq: number,
   branchHash: Uint8Array,
 ];
@@ -33,9 +36,8 @@ const lock = statement<readonly [index: number, ...LogColumns]>(`
   ORDER BY wanted.n FOR NO KEY UPDATE OF logs`);
 
 /**
- * Logs by space and replica, given in the order of both, so that relays wait for each other and never
- * in a circle. One that is not there cannot be locked: who makes it second has its transaction done
- * again (`Database.transact`).
+ * Locks and returns logs. They must be sorted by space and replica, to avoid deadlocks. A missing
+ * log cannot be locked: if two relays create it, `Database.transact` retries the second.
  */
 export async function lockLogs(
   session: Session,
@@ -52,7 +54,7 @@ export async function lockLogs(
 export interface NewLog {
   readonly space: Uint8Array;
   readonly log: HeadRow;
-  /** Of its runs. */
+  /** The total size of the log's entry bodies. */
   readonly bodyBytes: number;
 }
 

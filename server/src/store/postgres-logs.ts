@@ -1,6 +1,6 @@
 /**
- * Reading logs in PostgreSQL. Each reading is one statement, so that it sees a log as it was at one
- * moment, whatever other relays write.
+ * Reads logs from PostgreSQL. Each read is a single statement, so it sees a consistent log while
+ * other relays write.
  */
 import { concatBytes } from "@skein/shared/bytes/bytes.ts";
 import { bytesOfId, type ReplicaId, type SpaceTag } from "@skein/shared/id/id.ts";
@@ -24,7 +24,7 @@ export async function heads(database: Database, space: SpaceTag): Promise<LogHea
   return rows.map((row) => headOf(headRowOf(row)));
 }
 
-/** Of the first run only a part may be wanted: the bytes allowed are counted from the second on. */
+/** The byte limit excludes the first run, of which only a part may be needed. */
 const selectRuns = statement<
   readonly [
     first: number,
@@ -99,7 +99,7 @@ export async function hashes(
 ): Promise<readonly Uint8Array[]> {
   if (last < first) return [];
   const ids = [bytesOfId(space), bytesOfId(replica)];
-  // No run is empty: there are no more of them than seqs.
+  // No run is empty, so the number of seqs bounds the number of rows.
   const rows = await database.query(selectHashes, ...ids, first, last, last - first + 1);
   const parts: Uint8Array[] = [];
   for (const [from, base, seq, held] of rows) {

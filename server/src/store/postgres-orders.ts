@@ -1,4 +1,7 @@
-/** Owners' orders to truncate, as rows: one of each space, and whether it is carried out. */
+/**
+ * Stores each space's newest order (an owner's signed command to prune logs) in PostgreSQL, and
+ * whether it has been executed.
+ */
 import { bytesOfId, type SpaceTag, spaceTag } from "@skein/shared/id/id.ts";
 import { type Database, statement } from "./postgres-database.ts";
 import type { DueOrder, OrderPlace, StoredOrder } from "./store.ts";
@@ -48,7 +51,7 @@ export async function dueOrders(
   countMax: number,
   after: OrderPlace | undefined,
 ): Promise<DueOrder[]> {
-  // Nothing was due before 1970.
+  // -1 sorts before every due time.
   const place = after ? [after.dueMs, bytesOfId(after.space)] : [-1, new Uint8Array(16)];
   const rows = await database.query(selectDue, nowMs, ...place, countMax);
   return rows.map(([space, ...order]) => ({ space: spaceTag(space), order: orderOf(order) }));

@@ -1,6 +1,6 @@
 /**
- * Registers in PostgreSQL: the newest of each name. Where there is room for all that is put, one statement
- * keeps what is newer; otherwise their sizes are looked at first (`RegistersInHand`).
+ * Stores the newest value of each register in PostgreSQL. If all writes fit the quota, `keepNewer`
+ * upserts them without reading. Otherwise `RegistersInHand` reads the stored sizes first.
  */
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import {
@@ -81,13 +81,16 @@ const put = statement<readonly [space: Uint8Array, replica: Uint8Array, name: Ui
   WHERE (registers.number, registers.body_hash) < (excluded.number, excluded.body_hash)
   RETURNING space, replica, name`);
 
-/** A register on its way. */
+/** A register to be stored. */
 export interface GivenRegister {
   readonly space: SpaceTag;
   readonly register: StoredRegister;
 }
 
-/** Those that were newer than what was held. Asks for everything before it waits. */
+/**
+ * Upserts registers and returns those that were newer than the stored ones. Sends all statements
+ * before it first waits.
+ */
 export async function keepNewer<Given extends GivenRegister>(
   session: Session,
   given: readonly Given[],
@@ -122,7 +125,7 @@ interface RegisterInHand {
   readonly space: SpaceTag;
   readonly replica: ReplicaId;
   readonly name: RegisterName;
-  /** With what this transaction changes. */
+  /** The current version, including this transaction's changes. */
   held: Pick<StoredRegister, "number" | "bodyHash"> | undefined;
   cost: number;
   newest: StoredRegister | undefined;
@@ -136,7 +139,7 @@ export class RegistersInHand {
     this.#quotas = quotas;
   }
 
-  /** Everything is expected first, then locked, then put by what this returns. */
+  /** Adds a register to the batch. After `lock`, call the returned function to apply it. */
   expect({ space, register }: GivenRegister): () => boolean | undefined {
     const { replica, name, bytes } = register;
     const cost = registerCost(bytes.length);
@@ -169,7 +172,7 @@ export class RegistersInHand {
     }
   }
 
-  /** What is new; it is answered with the commit. */
+  /** Sends the changes without waiting. Errors surface at the commit. */
   write(session: Session): void {
     const newest = [...this.#registers]
       .sort(([a], [b]) => (a < b ? -1 : 1))
@@ -177,7 +180,10 @@ export class RegistersInHand {
     if (newest.length > 0) session.send(put, ...columnsOf(newest));
   }
 
-  /** Whether it is newer than what is held; undefined if the space would grow beyond its bounds. */
+  /**
+   * Returns whether the register is newer than the stored one, or undefined if it would exceed the
+   * quota.
+   */
   #put(hand: RegisterInHand, register: StoredRegister): boolean | undefined {
     if (!newerRegister(register, hand.held)) return false;
     const cost = registerCost(register.bytes.length);

@@ -1,9 +1,9 @@
-/** Changes of keys, as rows: found by the certificate that they follow. */
+/** Stores key rotations in PostgreSQL, indexed by the certificate that each one follows. */
 import { bytesOfId, type SpaceTag } from "@skein/shared/id/id.ts";
 import { type Database, type Session, statement } from "./postgres-database.ts";
 import { type KeyChange, rotationBytesPerSpaceMax } from "./store.ts";
 
-/** Who comes second waits for the first, and finds another one held. */
+/** A compare-and-swap: of two concurrent rotations, the second waits and then matches no row. */
 const goOn = statement<readonly [n: number]>(`
   UPDATE certificates SET n = $3::bigint, bytes = $4::bytea, hash = $5::bytea
   WHERE space = $1::uuid AND hash = $2::bytea RETURNING n`);

@@ -1,12 +1,11 @@
 /**
- * Opening the database that a fleet shares: of the right kind and version, and migrated by whichever
- * relay comes first while the others wait. Everything of ours is in the schema `skein`, so that the
- * database may hold other things too. What can go wrong here goes wrong for the person who starts a
- * relay, so every refusal is a sentence that says what to do.
+ * Defines, checks and migrates the PostgreSQL schema. The first relay to start migrates while the
+ * others wait. All tables are in the schema `skein`, so the database can be shared. Errors here
+ * reach the operator, so each says what to do.
  *
- * Who needs tables of their own appends a script to `migrations`. Relays of the version before go on
- * while a fleet is updated one by one: a script adds, and what nobody uses any longer goes one version
- * later. Statements name their columns, because a plan for `SELECT *` breaks when one is added.
+ * To change the schema, append a script to `migrations`. The previous version keeps running during
+ * a rolling upgrade, so a script may only add; remove unused objects one version later. Statements
+ * must name their columns, because adding one breaks a prepared `SELECT *`.
  */
 import { unescape } from "node:querystring";
 import { DatabaseError } from "pg";
@@ -14,9 +13,8 @@ import { BytesClient } from "./postgres-client.ts";
 import { StoreRefused } from "./store.ts";
 
 /**
- * What is large lies in partitions, runs by the hash of their space: each is looked after by itself,
- * and relays write side by side. What is one small row for each replica or blob does not need it, and
- * a statement pays for every partition that it might touch.
+ * Large tables are hash-partitioned, so that each part is maintained separately and relays write in
+ * parallel. Small tables are not, because a statement pays for every partition that it might touch.
  */
 const partitions = 8;
 
@@ -41,9 +39,9 @@ const refuseBlocked = (...tables: readonly string[]): string =>
     .join("\n");
 
 /**
- * Script n leads from version n to n + 1. Never changed after a release, only continued. Sealed bytes
- * are `EXTERNAL`: PostgreSQL would else try in vain to compress them. Rows that change all the time
- * have room beside them, so that a change costs no index.
+ * Script n migrates from version n to n + 1. Never edit a released script. Encrypted columns are
+ * `EXTERNAL`, since compressing them is futile. Frequently updated tables have a low fillfactor, so
+ * that updates need no index changes.
  */
 const migrations: readonly string[] = [
   `CREATE TABLE logs (
@@ -91,7 +89,7 @@ const migrations: readonly string[] = [
      preview bytea NOT NULL, keys bytea NOT NULL
    );
    CREATE INDEX invites_by_space ON invites (space);`,
-  // Rooms for any Yjs editor: in clear, unlike all above. Snapshots are compressed already.
+  // Generic Yjs rooms, in plaintext unlike the tables above. Snapshots are already compressed.
   `CREATE TABLE yjs_rooms (
      room uuid PRIMARY KEY, name text NOT NULL, last bigint NOT NULL, bytes bigint NOT NULL
    ) WITH (fillfactor = 70);
@@ -100,7 +98,7 @@ const migrations: readonly string[] = [
    );
    CREATE TABLE yjs_snapshots (room uuid PRIMARY KEY, last bigint NOT NULL, bytes bytea NOT NULL);
    ALTER TABLE yjs_snapshots ALTER COLUMN bytes SET STORAGE EXTERNAL;`,
-  // Changes of keys, for devices that come later. Their order is that of their ids.
+  // Key rotations, stored for devices that connect later. Ordered by id.
   `CREATE TABLE rotations (
      id bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY, space uuid NOT NULL,
      previous bytea NOT NULL, next bytea NOT NULL, bytes bytea NOT NULL
@@ -135,7 +133,7 @@ const migrations: readonly string[] = [
    ${refuseBlocked("space_activity", "sponsored_spaces", "push_subscriptions")}`,
 ];
 
-/** "Skei": relays that start together migrate one after the other. */
+/** "Skei" in ASCII. The lock makes relays that start together migrate one at a time. */
 const migrationLock = 0x53_6b_65_69;
 
 const startingRetryMs = 500;
@@ -145,7 +143,7 @@ export async function prepareDatabase(url: string, startingWithinMs: number): Pr
   const deadlineMs = performance.now() + startingWithinMs;
   for (;;) {
     const client = new BytesClient({ connectionString: url, connectionTimeoutMillis: 10_000 });
-    // Told by the call that it fails.
+    // The failing call reports the error.
     client.on("error", () => {});
     try {
       await client.connect();
@@ -183,7 +181,7 @@ async function migrate(client: BytesClient): Promise<void> {
   await client.query(`SELECT pg_advisory_xact_lock(${migrationLock})`);
   const version = await versionOf(client);
   if (version === migrations.length) return void (await client.query("COMMIT"));
-  // An owner may have made it for a user who may not.
+  // The schema may already exist, created by the database's owner for a user who cannot create one.
   if (version === undefined) await client.query("CREATE SCHEMA skein");
   await client.query("SET LOCAL search_path = skein");
   if (!version) {
@@ -197,7 +195,7 @@ async function migrate(client: BytesClient): Promise<void> {
   await client.query("COMMIT");
 }
 
-/** 0 where there is nothing in the schema yet, and undefined where there is none. */
+/** Returns 0 if the schema is empty, and undefined if it does not exist. */
 async function versionOf(client: BytesClient): Promise<number | undefined> {
   const { rows } = await client.query<{ name: string | null }>(
     `SELECT relname AS name
@@ -223,7 +221,7 @@ async function versionOf(client: BytesClient): Promise<number | undefined> {
   return version;
 }
 
-/** What the server says of itself, as far as there is something to do about it. */
+/** The SQLSTATE codes that get special handling. */
 const sqlStates = {
   starting: "57P03",
   deadlock: "40P01",
@@ -234,7 +232,7 @@ const sqlStates = {
   readOnly: "25006",
 } as const;
 
-/** Without the address, in which a password may stand. */
+/** A message for the operator. It omits the URL, which may contain a password. */
 function explain(error: unknown, url: string): string {
   const what = error instanceof Error ? error.message || codeOf(error) : String(error);
   const { hostname, port, username, pathname, searchParams } = new URL(url);

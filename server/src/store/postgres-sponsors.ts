@@ -1,9 +1,9 @@
-/** Which admitted space's members brought a space. */
+/** Records in PostgreSQL each space's sponsor: the admitted space whose member created it. */
 import { bytesOfId, type SpaceTag } from "@skein/shared/id/id.ts";
 import { type Database, type Session, statement } from "./postgres-database.ts";
 import type { Sponsoring } from "./store.ts";
 
-/** Relays that count for the same sponsor take turns. */
+/** Serializes the count among relays that add to the same sponsor. */
 const lock = statement(`SELECT n FROM certificates WHERE space = $1::uuid FOR UPDATE`);
 
 const select = statement<readonly [isDependant: boolean, isKnown: boolean, count: number]>(`

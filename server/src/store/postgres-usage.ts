@@ -1,8 +1,7 @@
 /**
- * What spaces take up, for their quotas. The database keeps no counters, which every writer of a space
- * would have to wait for: it adds up what is there when somebody asks. A relay trusts a sum for some
- * seconds and adds what it writes itself, so that a quota may be passed by what others write meanwhile,
- * and nothing is refused before it was added up again.
+ * Tracks storage usage for quotas in PostgreSQL. Usage is summed on demand, because all writers of
+ * a space would contend for a counter. A relay caches a sum for some seconds and adds its own
+ * writes, so other relays' writes can overshoot a quota. A write is refused only after a fresh sum.
  */
 import type { Clock } from "@skein/shared/env.ts";
 import { bytesOfId, type SpaceTag } from "@skein/shared/id/id.ts";
@@ -21,9 +20,9 @@ import {
 import { addressedPrefix } from "@skein/shared/log/addressed.ts";
 
 const trustedMs = 10_000;
-/** Spaces that are added up with one statement. */
+/** The most spaces summed in one statement. */
 const renewedMax = 256;
-/** Spaces that are remembered: far more than are written to in that time. */
+/** The cache size, far above the number of spaces written within `trustedMs`. */
 const spacesMax = 16_384;
 
 type UsageRow = readonly [
@@ -55,7 +54,7 @@ const addUp = statement<UsageRow>(`
 const addUpBlobs = statement<readonly [count: number, bytes: number]>(`
   SELECT count(*), coalesce(sum(size), 0)::bigint FROM blobs WHERE space = $1::uuid`);
 
-/** Without blobs, which have a room of their own. */
+/** Usage without blobs, which have a separate quota. */
 export type Written = Omit<Usage, "blobBytes">;
 
 /** In the order of `spaces`. */
@@ -82,8 +81,8 @@ export async function blobBytesOf(session: Session | Database, space: SpaceTag):
 }
 
 /**
- * What the spaces of one transaction may still take up. `expect` everything that may be added, `read`,
- * then let it `grow`; when the transaction is over, `remember` what came of it, or `forget`.
+ * Checks the quotas of one transaction's spaces. Call `expect` for each possible write, then
+ * `read`, then `grow`. Afterwards call `remember` on success or `forget` on failure.
  */
 export class Quotas {
   readonly #bounds: SpaceBounds;
@@ -106,14 +105,14 @@ export class Quotas {
     }
   }
 
-  /** By what is known. */
+  /** Whether all expected writes fit, according to the cached usage. */
   hasRoomForAll(space: SpaceTag): boolean {
     if (this.#bounds === noBounds) return true;
     const { usage, bytes = 0, registerBytes = 0 } = this.#bySpace.get(space) ?? {};
     return usage !== undefined && mayGrow(this.#bounds, usage, bytes, registerBytes);
   }
 
-  /** Adds up what is not known, or where not all that is expected would fit by what is known. */
+  /** Sums the usage of spaces that are not cached, or whose expected writes do not seem to fit. */
   async read(session: Session): Promise<void> {
     if (this.#bounds === noBounds) return;
     const asked = [...this.#bySpace].filter(
@@ -131,7 +130,7 @@ export class Quotas {
     }
   }
 
-  /** False, and nothing counted, if the space would grow beyond its bounds. */
+  /** Counts a write. Returns false and counts nothing if it would exceed the quota. */
   grow(space: SpaceTag, by: Written): boolean {
     const quota = this.#bySpace.get(space);
     if (quota === undefined) throw new Error("a space grows of which nobody expected it");
@@ -154,10 +153,10 @@ export class Quotas {
 }
 
 interface SpaceQuota {
-  /** When the transaction began. */
+  /** The usage when the transaction began. */
   usage: Written | undefined;
   isRead: boolean;
-  /** What is expected at most. */
+  /** The maximum expected growth. */
   bytes: number;
   registerBytes: number;
   grown: Written;
@@ -175,7 +174,7 @@ export class KnownUsages {
   readonly #clock: Clock;
   /** The oldest first. */
   readonly #bySpace = new Map<SpaceTag, { readonly usage: Written; readonly untilMs: number }>();
-  /** Asked for, and older than is trusted. */
+  /** Spaces whose cached usage was read after it went stale. */
   readonly #old = new Set<SpaceTag>();
   #isLooking = false;
 
@@ -189,7 +188,7 @@ export class KnownUsages {
     return known?.usage;
   }
 
-  /** Adds up anew what is old, beside everything else: nobody who writes waits for it. */
+  /** Refreshes stale sums in the background. Writers do not wait for it. */
   async renew(database: Database): Promise<void> {
     if (this.#isLooking || this.#old.size === 0) return;
     this.#isLooking = true;
@@ -202,13 +201,13 @@ export class KnownUsages {
         if (usage !== undefined) this.set(space, usage);
       }
     } catch {
-      // Whatever it is, those who write hear it too; the next of them has it done again.
+      // Writers will report the same failure, and the next write triggers another refresh.
     } finally {
       this.#isLooking = false;
     }
   }
 
-  /** Just added up. */
+  /** Caches a fresh sum. */
   set(space: SpaceTag, usage: Written): void {
     this.#bySpace.delete(space);
     this.#bySpace.set(space, { usage, untilMs: this.#clock.now() + trustedMs });
@@ -218,14 +217,14 @@ export class KnownUsages {
     }
   }
 
-  /** What this relay has written since. */
+  /** Adds this relay's own writes to the cached sum. */
   grow(space: SpaceTag, by: Written): void {
     const known = this.#bySpace.get(space);
     if (known === undefined) return;
     this.#bySpace.set(space, { usage: sum(known.usage, by), untilMs: known.untilMs });
   }
 
-  /** Something was dropped, or nobody knows. */
+  /** Invalidates the sum after a deletion, or after a write with an unknown outcome. */
   forget(space: SpaceTag): void {
     this.#bySpace.delete(space);
   }

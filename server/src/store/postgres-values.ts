@@ -1,9 +1,9 @@
 /**
- * Values as PostgreSQL sends and takes them in binary: bytes stay bytes, instead of twice as many
- * digits. Many values of one kind travel as one array, which `unnest` turns into rows.
+ * Encodes and decodes PostgreSQL's binary format, which is half the size of hexadecimal text. Many
+ * values of one type are sent as one array, which `unnest` turns into rows.
  */
 
-/** Oids of the types that our tables are made of (pg_type.dat). */
+/** The OIDs of the types that the tables use (pg_type.dat). */
 const types = {
   boolean: 16,
   bytea: 17,
@@ -39,7 +39,7 @@ export function bigints(values: readonly number[]): Uint8Array {
   let at = start;
   for (const value of values) {
     view.setInt32(at, 8);
-    // In two halves, without a BigInt for each.
+    // Written in two halves, to avoid a BigInt per value.
     view.setInt32(at + 4, Math.floor(value / 2 ** 32));
     view.setUint32(at + 8, value % 2 ** 32);
     at += 12;
@@ -60,7 +60,10 @@ function arrayOf(type: number, values: readonly Uint8Array[]): Uint8Array {
   return bytes;
 }
 
-/** One dimension, no nulls, counted from 1; each value stands behind its length. */
+/**
+ * Allocates an array and writes its header: one dimension, no nulls, first index 1. Each value is
+ * then prefixed with its length.
+ */
 function newArray(type: number, count: number, length: number) {
   const headBytes = 20;
   const bytes = Buffer.allocUnsafe(headBytes + 4 * count + length);
@@ -74,7 +77,9 @@ function newArray(type: number, count: number, length: number) {
   return { bytes, view, at: headBytes };
 }
 
-/** What a value of a result is to us; `format` is text where a statement was not prepared. */
+/**
+ * Returns the decoder for a result column. `format` is text for statements that were not prepared.
+ */
 export function parserOf(type: number, format: string | undefined): (value: Uint8Array) => unknown {
   if (format !== "binary") return textOf;
   switch (type) {
@@ -100,7 +105,7 @@ export function parserOf(type: number, format: string | undefined): (value: Uint
 const utf8 = new TextDecoder();
 const textOf = (value: Uint8Array): string => utf8.decode(value);
 
-/** Ours stay below 2^53. */
+/** Stored values are below 2^53. */
 function bigintOf(value: Uint8Array): number {
   const view = viewOf(value);
   return view.getInt32(0) * 2 ** 32 + view.getUint32(4);

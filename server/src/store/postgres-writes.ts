@@ -1,7 +1,7 @@
 /**
- * What relays write all the time, runs and registers of many spaces. Nearly all of it is what was to be
- * expected next and finds room: that is written in one round trip (`postgres-continue.ts`). What is left
- * is looked at first, in a transaction of its own.
+ * Commits a batch of runs and registers from many spaces. Nearly all runs continue their log and
+ * fit the quota, and take one round trip (`postgres-continue.ts`). The rest go into a second
+ * transaction that reads before it writes.
  */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { Appended, StoredRegister, VerifiedRun } from "@skein/shared/log/store.ts";
@@ -21,10 +21,10 @@ export type Write =
       readonly registers: readonly StoredRegister[];
     };
 
-/** Each kind of write is answered in kind. */
+/** The result of a write: one item per run, or one per register. */
 export type Written = readonly Appended[] | readonly boolean[];
 
-/** `answer` is undefined as long as it is not written, and stays so where there is no room. */
+/** `answer` is undefined until the item is written, and stays undefined if it exceeds the quota. */
 type RunToWrite = GivenRun & { answer: Appended | undefined };
 type RegisterToWrite = GivenRegister & { answer: boolean | undefined };
 
@@ -51,7 +51,10 @@ export async function writeAll(
   });
 }
 
-/** All that goes on where its log ends, or may be newer than what is held, of spaces with room for all. */
+/**
+ * The fast path: writes registers, and runs that continue their log, for spaces where everything
+ * fits the quota.
+ */
 async function writeExpected(
   database: Database,
   calls: readonly Call[],
@@ -85,7 +88,7 @@ async function writeExpected(
     }
     for (const register of registers) {
       register.answer = newer.has(register);
-      // One that took the place of another has grown by less: the next sum knows.
+      // This overcounts a register that replaced another, until the next sum corrects it.
       const bytes = register.answer ? registerCost(register.register.bytes.length) : 0;
       const registerBytes = cappedCost(register.register.name, bytes);
       quotas.grow(register.space, { bytes, entries: 0, registerBytes });
@@ -97,7 +100,10 @@ async function writeExpected(
   }
 }
 
-/** Two round trips, however much there is: what is held is read and locked, then what is new is written. */
+/**
+ * The general path, in two round trips: it locks and reads the stored rows, then writes the
+ * changes.
+ */
 async function writeOthers(
   database: Database,
   calls: readonly Call[],
@@ -130,8 +136,8 @@ async function writeOthers(
 }
 
 /**
- * Stops at what would not fit; what came before it stays.
- * @param expect gives what judges it when all is known.
+ * Returns a function that applies the items in order, up to the first that exceeds the quota.
+ * @param expect registers an item, and returns the function that applies it.
  */
 function judgeInTurn<Answer, Item extends { answer: Answer | undefined }>(
   items: readonly Item[],

@@ -1,11 +1,10 @@
 /**
- * The relay's store in a PostgreSQL database that many relays share. Nothing is remembered here that
- * is not in the database; any relay may write into any log at any time.
+ * The `RelayStore` for a PostgreSQL database that many relays share. Any relay may write to any log
+ * at any time, so the database is the only source of truth.
  *
- * Runs and registers, which come all the time, are gathered into few transactions (`group-commit.ts`).
- * Everything else has one of its own, and waits for what was written into the same space before, as
- * that waits for it. All of this is on the event loop: what there is to do here is to put bytes end to
- * end, which costs no more than handing them to a thread would.
+ * Frequent writes (runs and registers) are batched by `group-commit.ts`. Other writes get their own
+ * transaction, and are ordered with the batched writes of the same space. Everything runs on the
+ * event loop, since encoding costs no more than posting to a worker would.
  */
 import type { Metric } from "prom-client";
 import type { Random } from "@skein/shared/env.ts";
@@ -77,32 +76,35 @@ export interface PostgresOptions extends DatabaseOptions {
   /** Stores the bytes of blobs in S3 instead. */
   readonly bucket?: Bucket | undefined;
   readonly bounds?: SpaceBounds;
-  /** So many blobs were gone or not what they should be; whoever holds them will bring them again. */
+  /**
+   * Called with the number of missing or corrupted blobs. Devices that hold them will upload them
+   * again.
+   */
   readonly onBlobsLost?: (count: number) => void;
-  /** Calls, and bytes given with them, that may wait. Beyond, calls reject as "busy". */
+  /** Limits on pending calls and their bytes. Above them, calls reject as "busy". */
   readonly waitingCallsMax?: number;
   readonly waitingBytesMax?: number;
-  /** How long a database may take to start, as it does beside a relay when a machine does. */
+  /** How long to wait for a database that is still starting, as after a reboot. */
   readonly startingWithinMs?: number;
 }
 
 const startingWithinMsStandard = 30_000;
 
-/** A database that stalls for a second under full load leaves about this much waiting. */
+/** About the backlog of a one-second database stall under full load. */
 const waitingCallsMaxStandard = 16_384;
 const waitingBytesMaxStandard = 33_554_432;
 
-/** A transaction costs its statements, whatever is in it: a few hundred of them a second are enough. */
+/** Each transaction has a fixed cost, so they are limited to a few hundred per second. */
 const paceMs = 3;
 /** Below that rate on average, a write waits for no timer. */
 const commitBurst = 32;
 const commitCallsMax = 1_000;
 
 export class PostgresStore implements RelayStore {
-  /** Rooms for any Yjs editor, in the same database. */
+  /** Generic Yjs rooms, in the same database. */
   readonly yjs: YjsStore;
   readonly push: PushStore;
-  /** For the relay's sweeper. */
+  /** Background jobs for the relay's sweeper. */
   readonly upkeep: readonly Job[];
   readonly registry: Registry;
   readonly #database: Database;
@@ -116,12 +118,12 @@ export class PostgresStore implements RelayStore {
   readonly #apart = new InOrder<string>();
   #waitingCalls = 0;
   #waitingBytes = 0;
-  /** The last write failed: `ping` then tries to write. */
+  /** True after a failed write. `ping` then attempts a write. */
   #isFailing = false;
   #closed: Promise<void> | undefined;
   #onIdle = (): void => {};
 
-  /** Opens the store at `url`, or says why it cannot be opened. */
+  /** Opens the store at `url`, or returns the reason why it cannot. */
   static async open(options: PostgresOptions): Promise<PostgresStore | StoreRefused> {
     try {
       await prepareDatabase(options.url, options.startingWithinMs ?? startingWithinMsStandard);
@@ -165,7 +167,6 @@ export class PostgresStore implements RelayStore {
     });
   }
 
-  /** For the operator. */
   get metrics(): readonly Metric[] {
     return this.#database.metrics;
   }
@@ -194,7 +195,7 @@ export class PostgresStore implements RelayStore {
     const bytes = wanted.proof === undefined ? 0 : bodyBytes(wanted.proof);
     return this.#cut(space, bytes, () =>
       this.#database.transact((session) => {
-        // Nothing that is known may be trusted any longer, and so nothing is remembered.
+        // A split invalidates the cached usage, so use a throwaway cache.
         const quotas = new Quotas(this.#bounds, new KnownUsages({ now: () => 0 }));
         return split(session, space, wanted, quotas);
       }),
@@ -306,7 +307,7 @@ export class PostgresStore implements RelayStore {
     return this.#admit(0, () => this.#blobs.sweep(nowMs, countMax));
   }
 
-  // Orders
+  // Orders (signed commands to prune logs)
 
   putOrder(space: SpaceTag, order: StoredOrder): Promise<StoredOrder> {
     return this.#inOrder(space, order.bytes.length, () => putOrder(this.#database, space, order));
@@ -344,7 +345,7 @@ export class PostgresStore implements RelayStore {
     return this.#admit(0, () => useInvite(this.#database, codeHash, nowMs));
   }
 
-  // The store itself
+  // Health and lifecycle
 
   ping(): Promise<void> {
     return this.#admit(0, async () => {
@@ -353,7 +354,7 @@ export class PostgresStore implements RelayStore {
     });
   }
 
-  /** Waits for what was asked before. */
+  /** Waits for pending calls. */
   close(): Promise<void> {
     this.#closed ??= this.#close();
     return this.#closed;
@@ -367,7 +368,9 @@ export class PostgresStore implements RelayStore {
     await this.#database.close();
   }
 
-  /** All calls come through here: while there is room, and until the store is closed. */
+  /**
+   * Every call passes through here. Rejects if the store is closed or too many calls are pending.
+   */
   #admit<T>(bytes: number, work: () => Promise<T>): Promise<T> {
     if (this.#closed !== undefined) {
       return Promise.reject(new StoreUnavailable("closed", "the store is closed"));
@@ -399,7 +402,7 @@ export class PostgresStore implements RelayStore {
     return this.#admit(bytes, () => this.#apart.run(key, work));
   }
 
-  /** Something that changes logs and is not appending. */
+  /** Runs a log change other than an append, after the space's pending appends. */
   #cut<T>(space: SpaceTag, bytes: number, work: () => Promise<T>): Promise<T> {
     const before = this.#commits.settled((write) => write.space === space);
     return this.#inOrder(space, bytes, async () => {

@@ -1,4 +1,7 @@
-/** The VAPID key pair and push subscriptions, shared by all relays of a fleet. Values are opaque text. */
+/**
+ * Stores the VAPID key pair and push subscriptions, shared by all relays of a cluster. Values are
+ * opaque text.
+ */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 
 export const subscriptionsPerSpaceMax = 3_000;

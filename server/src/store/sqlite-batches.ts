@@ -1,8 +1,7 @@
 /**
- * Group commit. Of all calls that wait, reads are answered first, from what is committed; then all
- * writes go into one transaction (one wait for the disk, however many asked), and only after its
- * commit is any of them answered. If the transaction fails, each write has one of its own, so that
- * a call that cannot be done spoils no other.
+ * Group commit in the SQLite worker. Reads in a batch run first, on committed data. All writes then
+ * share one transaction and one disk flush, and get their replies after the commit. If it fails,
+ * each write is retried alone, so one bad call cannot fail the others.
  */
 import type { DatabaseSync } from "node:sqlite";
 import { Tables } from "./sqlite-tables.ts";
@@ -72,7 +71,7 @@ const isRead: Record<Call["verb"], boolean> = {
 export class Batches {
   readonly #database: DatabaseSync;
   readonly #tables: Tables;
-  /** The last commit failed: `ping` then tries to write. */
+  /** True after a failed commit. `ping` then attempts a write. */
   #failing = false;
 
   constructor(database: DatabaseSync, bounds: SpaceBounds) {
@@ -80,7 +79,7 @@ export class Batches {
     this.#tables = new Tables(database, bounds);
   }
 
-  /** Calls in the order they were made; `send` is given answers as soon as they are true. */
+  /** Runs calls, given in arrival order. `send` receives each group of results once it is final. */
   run(calls: readonly Call[], send: (answers: readonly Answer[]) => void): void {
     const reads = calls.filter(({ verb }) => isRead[verb]);
     if (reads.length > 0) send(reads.map((call) => answer(call, () => this.#perform(call))));
@@ -114,7 +113,7 @@ export class Batches {
       this.#database.exec("COMMIT");
       return value;
     } catch (error) {
-      // Where the disk failed, SQLite may have rolled back by itself.
+      // After a disk error, SQLite may already have rolled back.
       if (this.#database.isTransaction) this.#database.exec("ROLLBACK");
       throw error;
     }

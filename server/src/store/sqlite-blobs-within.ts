@@ -1,11 +1,11 @@
 /**
- * Bytes of blobs that an earlier version has put into the database itself: read from there until they
- * have been moved out (`blobs/moving-bytes.ts`). Their names end in the number of their row.
+ * Reads and deletes blobs that older versions stored inside the SQLite database, until
+ * `blobs/moving-bytes.ts` has moved them out. Their names end in their row id.
  */
 import { type CopyName, writtenAtMs } from "../blobs/blob-bytes.ts";
 import { blob, type Rows } from "./sqlite-rows.ts";
 
-/** Whether a name is of one of them: nothing was written in 1970. */
+/** Whether the name is of such a blob. The migration gave them a write time of 0. */
 export const isWithin = (name: CopyName): boolean => writtenAtMs(name) === 0;
 
 const rowNumber = (name: CopyName): number => Number.parseInt(name.slice(-8), 16);
@@ -19,7 +19,7 @@ export function deleteWithin(rows: Rows, names: readonly CopyName[]): void {
   for (const name of names) rows.run(`DELETE FROM blobs_within WHERE id = ?`, rowNumber(name));
 }
 
-/** As the migration has named them in `blobs`. */
+/** Lists remaining blobs, under the names that the migration gave them in `blobs`. */
 export const someWithin = (rows: Rows, countMax: number): CopyName[] =>
   rows
     .all(

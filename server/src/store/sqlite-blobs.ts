@@ -1,6 +1,6 @@
 /**
- * Blobs as rows: whose they are, until when, how large, and the name of the copy that holds the bytes
- * (`blobs/leased-blobs.ts`). A row without a copy is one that an owner let go of.
+ * The SQL behind `BlobTable` in SQLite: each blob's space, lease, size and the name of its stored
+ * copy (`blobs/leased-blobs.ts`). A row without a copy marks a blob that an owner deleted.
  */
 import type { CopyName } from "../blobs/blob-bytes.ts";
 import type { Copy, Naming, SweptBlobs } from "../blobs/leased-blobs.ts";
@@ -9,7 +9,7 @@ import { integer, type Row, type Rows } from "./sqlite-rows.ts";
 import { count, makeSpace, usageOf } from "./sqlite-spaces.ts";
 import { blobCost, mayKeepBlob, type SpaceBounds } from "./store.ts";
 
-/** Those that are not there. */
+/** Renews leases, and returns the ids that are not stored. */
 export function keepBlobs(
   rows: Rows,
   space: Uint8Array,
@@ -80,7 +80,9 @@ export function sweepBlobs(rows: Rows, nowMs: number, countMax: number): SweptBl
   return forgetAll(rows, ended);
 }
 
-/** The `+` avoids the index of leases, in which idle spaces have any number of ended ones. */
+/**
+ * The `+` stops SQLite from using the lease index, which idle spaces can fill with expired leases.
+ */
 export function reclaimBlobs(
   rows: Rows,
   scope: Uint8Array | "released",
@@ -133,7 +135,7 @@ const rowOf = (rows: Rows, space: Uint8Array, id: Uint8Array): Row | undefined =
     id,
   );
 
-/** Nothing else is ever written there. */
+/** The cast is safe because the column holds only copy names. */
 const copyIn = (row: Row): CopyName | undefined =>
   (row["copy"] ?? undefined) as CopyName | undefined;
 
@@ -142,7 +144,7 @@ function forget(rows: Rows, row: Row): void {
   count(rows, integer(row, "space"), { blobBytes: -blobCost(integer(row, "size")) });
 }
 
-/** Whether it is there; its lease then ends at `untilMs` at the earliest. */
+/** Returns whether the blob exists. If so, extends its lease to at least `untilMs`. */
 const renewed = (rows: Rows, space: Uint8Array, id: Uint8Array, untilMs: number): boolean =>
   rows.run(
     `UPDATE blobs SET until_ms = max(until_ms, ?)

@@ -68,7 +68,9 @@ function beginLog(rows: Rows, space: Uint8Array, base: BaseRow): BegunRow {
   return { kind: "begun", head: begun, news: true };
 }
 
-/** Runs go over as they are. What a log costs stays the same. */
+/**
+ * Splits a forked log by moving whole runs to the branch. The moved runs' quota cost is unchanged.
+ */
 export function splitLog(
   rows: Rows,
   bounds: SpaceBounds,
@@ -137,8 +139,8 @@ export function dropBodies(
 }
 
 /**
- * Each hash covers the one before it, so comparing the last one in common compares all. Where the log ends
- * below the base that the branch begins after there is none.
+ * Whether the two logs agree where they overlap. Entries are hash-chained, so only the last common
+ * one is compared. There is no overlap if the log ends before the branch's base.
  */
 function isSameWhereBoth(rows: Rows, log: Log, branch: Log): boolean {
   const common = Math.min(log.to, branch.to);
@@ -147,7 +149,7 @@ function isSameWhereBoth(rows: Rows, log: Log, branch: Log): boolean {
   return equalBytes(hashAt(rows, log, common), hashAt(rows, branch, common));
 }
 
-/** Whole runs, from the one that begins at `first` on. */
+/** Deletes the run that begins at `first` and all later ones. */
 function dropFrom(rows: Rows, log: Log, first: number): void {
   const row = rows.get(
     `SELECT coalesce(sum(last - first + 1), 0) AS entries,
@@ -163,7 +165,9 @@ function dropFrom(rows: Rows, log: Log, first: number): void {
   count(rows, log.space, { bytes, entries: -entries });
 }
 
-/** Entries up to `seq`. A run that goes on behind it loses its beginning and keeps its signature. */
+/**
+ * Deletes the entries up to `seq`. A run that spans that point is trimmed and keeps its signature.
+ */
 function dropUpTo(rows: Rows, log: Log, seq: number): void {
   const row = rows.get(
     `SELECT coalesce(sum(last - first + 1), 0) AS entries,

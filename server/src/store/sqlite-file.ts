@@ -1,8 +1,7 @@
 /**
- * Opening the database file: locked against a second relay, of the right kind and version, migrated
- * and set up so that a commit is on the disk before it is reported (WAL with `synchronous=FULL`).
- * What can go wrong here goes wrong for the person who starts a relay, so every refusal is a
- * sentence that says what to do.
+ * Opens the SQLite file: locks it against a second relay, checks its type and version, and migrates
+ * it. Commits are durable (WAL with `synchronous=FULL`). Errors here reach the operator, so each
+ * says what to do.
  */
 import { existsSync, mkdirSync } from "node:fs";
 import { join } from "node:path";
@@ -14,10 +13,10 @@ export interface OpenedFile {
   readonly close: () => void;
 }
 
-/** "Skei", in the header of every database of ours: tells a foreign file. */
+/** "Skei" in ASCII. It marks the file header, so that other programs' databases are recognized. */
 const applicationId = 0x53_6b_65_69;
 
-/** Script n leads from version n to n + 1. Never changed after a release, only continued. */
+/** Script n migrates from version n to n + 1. Never edit a released script. */
 const migrations: readonly string[] = [
   `CREATE TABLE spaces (
      id INTEGER PRIMARY KEY,
@@ -73,7 +72,7 @@ const migrations: readonly string[] = [
      keys BLOB NOT NULL
    ) STRICT;
    CREATE INDEX invites_by_space ON invites (space);`,
-  // Logs that begin after a base: the hash of the entry before `first`.
+  // For pruned logs: the hash of the entry before `first`.
   `ALTER TABLE logs ADD COLUMN base BLOB NOT NULL DEFAULT x'${"00".repeat(32)}';`,
   `CREATE TABLE blobs (
      id INTEGER PRIMARY KEY,
@@ -92,12 +91,12 @@ const migrations: readonly string[] = [
      bytes BLOB NOT NULL
    ) STRICT;
    CREATE INDEX orders_by_due ON orders (due_ms) WHERE done = 0;`,
-  // Branches of logs that have forked: all three or none.
+  // For branches of forked logs. All three columns are set, or none.
   `ALTER TABLE logs ADD COLUMN branch_signer BLOB;
    ALTER TABLE logs ADD COLUMN branch_seq INTEGER;
    ALTER TABLE logs ADD COLUMN branch_hash BLOB;`,
-  // Bytes of blobs lie outside, those of before in a table of their own until they have been moved: the
-  // time in their names is 0, and the rest is their row (sqlite-blobs-within.ts). No bytes are read here.
+  // Blob contents move to files. Existing ones stay in `blobs_within` until moved, named with time
+  // 0 and their row id (`sqlite-blobs-within.ts`). This script reads no contents.
   `DROP INDEX blobs_by_lease;
    ALTER TABLE blobs RENAME TO blobs_within;
    CREATE TABLE blobs (
@@ -113,7 +112,7 @@ const migrations: readonly string[] = [
    INSERT INTO blobs (space, blob, until_ms, size, copy)
      SELECT space, blob, until_ms, length(bytes), printf('%s-%020x', lower(hex(blob)), id)
      FROM blobs_within;`,
-  // Rooms for any Yjs editor: in clear, unlike all above.
+  // Generic Yjs rooms, in plaintext unlike the tables above.
   `CREATE TABLE yjs_rooms (
      id INTEGER PRIMARY KEY,
      name TEXT NOT NULL UNIQUE,
@@ -131,12 +130,12 @@ const migrations: readonly string[] = [
      last INTEGER NOT NULL,
      bytes BLOB NOT NULL
    ) STRICT;`,
-  // Blobs have a room of their own, where each counts for its size and 128 bytes.
+  // Blobs get a separate quota. Each costs its size plus 128 bytes.
   `ALTER TABLE spaces ADD COLUMN blob_bytes INTEGER NOT NULL DEFAULT 0;
    UPDATE spaces SET blob_bytes =
      (SELECT coalesce(sum(size + 128), 0) FROM blobs WHERE space = spaces.id);
    UPDATE spaces SET bytes = bytes - blob_bytes;`,
-  // Changes of keys, for devices that come later. Their order is that of their ids.
+  // Key rotations, stored for devices that connect later. Ordered by id.
   `CREATE TABLE rotations (
      id INTEGER PRIMARY KEY AUTOINCREMENT,
      space INTEGER NOT NULL REFERENCES spaces,
@@ -175,7 +174,7 @@ const migrations: readonly string[] = [
 /** A program that backs the file up may hold a lock for a moment. */
 const busyTimeoutMs = 5_000;
 
-/** Opens or makes the store in `folder`. Throws `StoreRefused`. */
+/** Opens or creates the store in `folder`. Throws `StoreRefused`. */
 export function openFile(folder: string): OpenedFile {
   makeFolder(folder);
   const lock = lockFolder(folder);
@@ -225,9 +224,9 @@ function makeFolder(folder: string): void {
 }
 
 /**
- * Two relays on one file would each believe in their own counters and heads. The lock is an open
- * transaction on a file of its own: the system lets go of it when the process dies, however it
- * dies, and the database itself stays readable for backups.
+ * Locks the folder, because two relays on one file would each trust their own stale state. The lock
+ * is an open transaction on a separate file. The operating system releases it when the process
+ * dies, and the database stays readable for backups.
  */
 export function lockFolder(folder: string): DatabaseSync {
   const path = join(folder, "skein.lock");
@@ -272,7 +271,7 @@ function prepare(database: DatabaseSync): void {
   database.exec("PRAGMA synchronous = FULL");
   // On macOS, plain fsync leaves the data in the drive's cache.
   database.exec("PRAGMA fullfsync = ON");
-  // After a burst the log shrinks to this again.
+  // The WAL shrinks back to this size after a burst of writes.
   database.exec("PRAGMA journal_size_limit = 67108864");
   database.exec("PRAGMA cache_size = -32768");
 }

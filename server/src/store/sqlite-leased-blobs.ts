@@ -1,6 +1,6 @@
 /**
- * The blobs of a store in SQLite: leases as rows of its file, bytes as files in the folder beside it.
- * Earlier versions kept the bytes in the rows; they are moved out while the relay runs.
+ * Sets up blob storage for SQLite: leases in the database, and contents in files or a bucket.
+ * Contents that older versions stored in the database are moved out in the background.
  */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
@@ -18,7 +18,7 @@ import { StoreRefused } from "./store.ts";
 import type { StoreThread } from "./sqlite-thread.ts";
 
 export interface SqliteBlobsOptions {
-  /** The store's. */
+  /** The data folder. */
   readonly folder: string;
   readonly bucket?: Bucket | undefined;
   readonly env: Env;
@@ -27,7 +27,7 @@ export interface SqliteBlobsOptions {
 
 export interface SqliteBlobs {
   readonly blobs: LeasedBlobs;
-  /** For the relay's sweeper. */
+  /** Background jobs for the relay's sweeper. */
   readonly upkeep: readonly Job[];
 }
 
@@ -69,7 +69,7 @@ const movingOut = (moving: MovingBytes): Job => ({
   slice: (countMax) => moving.move(countMax),
 });
 
-/** Stock is taken of files: each day, from when all are. */
+/** Skips the daily reconciliation until all blobs have left the database. */
 const whenMoved = (moving: MovingBytes, stocktaking: Job): Job => ({
   ...stocktaking,
   slice: async (countMax) => ((await moving.isDone()) ? stocktaking.slice(countMax) : 0),

@@ -58,7 +58,7 @@ export function insertLog(rows: Rows, log: Omit<Log, "id">): number {
   );
 }
 
-/** Of a seq from `from` − 1 to `to`. */
+/** The hash of an entry, for `seq` from `from` − 1 to `to`. */
 export function hashAt(rows: Rows, log: Log, seq: number): Uint8Array {
   const atEnd = hashAtEnd(log, seq);
   if (atEnd !== undefined) return atEnd;

@@ -35,7 +35,7 @@ export function readHeads(rows: Rows, space: Uint8Array): HeadRow[] {
     .map((row) => headOf(logOf(row)));
 }
 
-/** Stops at a run that would not fit; those before it stay. */
+/** Stops at the first run that exceeds the quota. Earlier runs stay stored. */
 export function appendRuns(
   rows: Rows,
   bounds: SpaceBounds,
@@ -127,7 +127,7 @@ export function readRun(
   return { pieces, signature, branch: log.branch };
 }
 
-/** End to end, from `first` on. */
+/** Returns the concatenated hashes of entries `first` to `last`. */
 export function readHashes(
   rows: Rows,
   space: Uint8Array,
@@ -140,7 +140,7 @@ export function readHashes(
     return new Uint8Array();
   }
   const runs = rows.all(
-    // No run is empty: more rows than seqs would only be walked over, to the end of the log.
+    // No run is empty, so LIMIT loses nothing. Without it, SQLite would scan to the end of the log.
     `SELECT first, hashes FROM runs WHERE log = ? AND last >= ? AND first <= ? ORDER BY last
      LIMIT ?`,
     log.id,

@@ -1,4 +1,7 @@
-/** Owners' orders to truncate, as rows: one of each space, and whether it is carried out. */
+/**
+ * Stores each space's newest order (an owner's signed command to prune logs) in SQLite, and whether
+ * it has been executed.
+ */
 import { blob, integer, type Row, type Rows } from "./sqlite-rows.ts";
 import { makeSpace } from "./sqlite-spaces.ts";
 import type { StoredOrder } from "./store.ts";
@@ -69,7 +72,7 @@ export function orderDone(rows: Rows, space: Uint8Array, number: number): void {
   );
 }
 
-/** Nothing was due before 1970. */
+/** Sorts before every due time. */
 const beforeAll: OrderPlaceRow = { space: new Uint8Array(), dueMs: -1 };
 
 const orderOf = (row: Row): StoredOrder => ({

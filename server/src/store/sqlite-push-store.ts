@@ -1,3 +1,4 @@
+/** The `PushStore` in SQLite. It forwards each call to the worker thread. */
 import type { PushStore } from "./push-store.ts";
 import type { PushChange } from "./sqlite-push-tables.ts";
 import type { StoreThread } from "./sqlite-thread.ts";

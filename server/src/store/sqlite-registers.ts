@@ -61,7 +61,7 @@ export function readRegisters(rows: Rows, space: Uint8Array, filter?: InboxFilte
   }));
 }
 
-/** Stops at a register that would not fit; those before it stay. */
+/** Stops at the first register that exceeds the quota. Earlier ones stay stored. */
 export function putRegisters(
   rows: Rows,
   bounds: SpaceBounds,

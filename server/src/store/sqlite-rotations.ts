@@ -1,4 +1,4 @@
-/** Changes of keys, as rows: found by the certificate that they follow. */
+/** Stores key rotations in SQLite, indexed by the certificate that each one follows. */
 import { blob, type Rows } from "./sqlite-rows.ts";
 import { makeSpace } from "./sqlite-spaces.ts";
 import { rotationBytesPerSpaceMax, type StoredRotation } from "./store.ts";

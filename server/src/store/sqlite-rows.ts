@@ -1,4 +1,6 @@
-/** Statements prepared once, and what their rows hold, checked: all SQL of the store goes through here. */
+/**
+ * Runs the SQLite store's SQL with cached prepared statements, and reads columns with type checks.
+ */
 import type { DatabaseSync, SQLInputValue, SQLOutputValue, StatementSync } from "node:sqlite";
 
 export type Row = Record<string, SQLOutputValue>;
@@ -19,7 +21,7 @@ export class Rows {
     return this.#statement(sql).all(...values);
   }
 
-  /** How many rows changed. */
+  /** Returns the number of changed rows. */
   run(sql: string, ...values: SQLInputValue[]): number {
     return Number(this.#statement(sql).run(...values).changes);
   }

@@ -1,9 +1,9 @@
-/** The row of a space: where everything of it hangs, and the counters of its quota. */
+/** The `spaces` table in SQLite, which other tables refer to and which holds the usage counters. */
 import { blockedMessage } from "./registry.ts";
 import { integer, type Rows } from "./sqlite-rows.ts";
 import type { Usage } from "./store.ts";
 
-/** The id of the space's row, which is made where there is none. Throws if the space is blocked. */
+/** Returns the id of the space's row, creating it if needed. Throws if the space is blocked. */
 export function makeSpace(rows: Rows, tag: Uint8Array): number {
   const row = rows.get(
     `SELECT id, blocked_ms FROM spaces LEFT JOIN blocked_spaces ON space = id WHERE tag = ?`,
@@ -26,7 +26,7 @@ export function usageOf(rows: Rows, tag: Uint8Array): Usage {
   };
 }
 
-/** Adds to the counters of a space; what is negative is freed. */
+/** Adds to a space's usage counters. Negative values free storage. */
 export function count(
   rows: Rows,
   spaceId: number,
@@ -43,6 +43,6 @@ export function count(
   );
 }
 
-/** Nothing was written, because the space would have grown beyond its bounds. */
+/** The result of a write that was skipped because it would exceed the quota. */
 export const overQuota = "over quota";
 export type OverQuota = typeof overQuota;

@@ -1,4 +1,4 @@
-/** Which admitted space's members brought a space. */
+/** Records in SQLite each space's sponsor: the admitted space whose member created it. */
 import { integer, type Rows } from "./sqlite-rows.ts";
 import type { Sponsoring } from "./store.ts";
 

@@ -202,7 +202,7 @@ export class Tables {
     return someWithin(this.#rows, countMax);
   }
 
-  // Changes of keys
+  // Sponsors and key rotations
 
   sponsorSpace(space: Uint8Array, sponsor: Uint8Array, countMax: number): Sponsoring {
     return sponsorSpace(this.#rows, space, sponsor, countMax);
@@ -220,7 +220,7 @@ export class Tables {
     return rotationsAfter(this.#rows, space, previous);
   }
 
-  // Orders
+  // Orders (signed commands to prune logs)
 
   putOrder(space: Uint8Array, order: StoredOrder): StoredOrder {
     return putOrder(this.#rows, space, order);
@@ -306,7 +306,10 @@ export class Tables {
     return redeemInvite(this.#rows, codeHash, nowMs);
   }
 
-  /** Reads, and with `write` also writes a page, to see whether the disk takes it again. */
+  /**
+   * Reads from the database. With `write`, also writes a page to see whether the disk has
+   * recovered.
+   */
   ping(write: boolean): void {
     const row = this.#rows.get(`PRAGMA user_version`);
     if (row === undefined) throw new Error("the database does not answer");

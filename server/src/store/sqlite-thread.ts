@@ -1,6 +1,6 @@
 /**
- * Calls to the store's thread: how many may wait, what becomes of them when the thread dies, and how it
- * is told to end.
+ * The main thread's handle to the SQLite worker. It batches calls, limits how many are pending, and
+ * handles the worker's shutdown or crash.
  */
 import { Worker } from "node:worker_threads";
 import type { Answer, Call, Verb } from "./sqlite-batches.ts";
@@ -12,20 +12,26 @@ import { noBounds, type SpaceBounds, StoreUnavailable } from "./store.ts";
 export interface ThreadOptions {
   readonly folder: string;
   readonly bounds?: SpaceBounds;
-  /** The thread died: a bug or no memory. Nothing of it can be used again; end the process. */
+  /**
+   * Called if the worker crashes from a bug or lack of memory. The store is then unusable, so end
+   * the process.
+   */
   readonly onDied: (error: Error) => void;
-  /** Calls, and bytes given with them, that may wait. Beyond, calls reject as "busy". */
+  /** Limits on pending calls and their bytes. Above them, calls reject as "busy". */
   readonly waitingCallsMax?: number;
   readonly waitingBytesMax?: number;
-  /** From one commit of what people write to the next, where they write all the time. */
+  /** The minimum interval between batches of runs and registers. */
   readonly paceMs?: number;
 }
 
-/** A disk that stalls for a second under full load leaves about this much waiting. */
+/** About the backlog of a one-second disk stall under full load. */
 const waitingCallsMax = 8_192;
 const waitingBytesMax = 33_554_432;
 
-/** What may wait for others like it. Who writes after a pause, or asks for something, waits for nothing. */
+/**
+ * Calls that may be delayed to share a commit. Other calls, and the first write after a pause, are
+ * not delayed.
+ */
 const isWritten: ReadonlySet<Call["verb"]> = new Set(["append", "putRegisters"]);
 
 interface Waiting {
@@ -40,18 +46,18 @@ export class StoreThread {
   readonly #bytesMax: number;
   readonly #paceMs: number;
   readonly #waiting = new Map<number, Waiting>();
-  /** Of one turn of the event loop: a message to the thread costs more than a call in it. */
+  /** Calls not yet posted. They are batched because each message to the worker has a fixed cost. */
   #calls: Call[] = [];
   #isPosting = false;
   #pausing: NodeJS.Timeout | undefined;
-  /** When something that people wrote went there last. */
+  /** When runs or registers were last posted. */
   #writtenAtMs = Number.NEGATIVE_INFINITY;
   #waitingBytes = 0;
   #nextId = 0;
   #closed: Promise<void> | undefined;
   #died: Error | undefined;
 
-  /** Opens the database in `folder`, or says why it cannot be opened. */
+  /** Opens the database in `folder`, or returns the reason why it cannot. */
   static async open(options: ThreadOptions): Promise<StoreThread | StoreRefused> {
     const { folder, bounds = noBounds } = options;
     const worker = new Worker(new URL("./sqlite-worker.ts", import.meta.url), {
@@ -89,7 +95,7 @@ export class StoreThread {
     });
   }
 
-  /** @param bytes how many go with it. */
+  /** @param bytes the payload size, counted against the limit on pending bytes. */
   call<V extends Verb>(
     verb: V,
     args: Parameters<Tables[V]>,
@@ -105,7 +111,7 @@ export class StoreThread {
     await this.#send("ping", 0, (id) => ({ id, verb: "ping", args: [] }));
   }
 
-  /** Waits for what was asked before, writes the log back into the file and lets go of the lock. */
+  /** Waits for pending calls, checkpoints the WAL and releases the lock. */
   close(): Promise<void> {
     this.#closed ??= this.#close();
     return this.#closed;

@@ -1,25 +1,27 @@
 /**
- * The store's thread: opens the file, takes everything that waits at once, answers it in batches,
- * and lets go of the file when told to close.
+ * The SQLite worker thread. It opens the file, runs queued calls in batches, and closes the file on
+ * request.
  */
 import { parentPort, receiveMessageOnPort, workerData } from "node:worker_threads";
 import { type Answer, Batches, type Call } from "./sqlite-batches.ts";
 import { openFile, type OpenedFile } from "./sqlite-file.ts";
 import { type SpaceBounds, StoreRefused } from "./store.ts";
 
-/** What it is started with. */
 export interface WorkerData {
   readonly folder: string;
   readonly bounds: SpaceBounds;
 }
 
-/** What goes back: once how opening went, then answers. */
+/**
+ * Messages to the main thread: first the result of opening, then call results. `words` is an error
+ * message.
+ */
 export type Message =
   | { readonly kind: "opened" }
   | { readonly kind: "refused"; readonly words: string }
   | { readonly kind: "answers"; readonly answers: readonly Answer[] };
 
-/** In one transaction, or a few more: enough to share a commit, few enough to answer soon. */
+/** The approximate batch size: large enough to share a commit, small enough to reply quickly. */
 const batchMax = 512;
 
 if (parentPort === null) throw new Error("sqlite-worker.ts runs as a worker");
@@ -57,7 +59,7 @@ function serve({ database, close }: OpenedFile): void {
   });
 }
 
-/** What else has arrived, without waiting for it. */
+/** Takes calls that are already queued, without blocking. */
 function waiting(count: number): Call[] {
   const calls: Call[] = [];
   while (calls.length < count) {

@@ -1,4 +1,4 @@
-/** Yjs rooms as rows, in clear: what `../yjs/store.ts` asks of a store. */
+/** The SQL behind `YjsStore` (`yjs-store.ts`) in SQLite. Rooms are stored in plaintext. */
 import { roomBytes, type StoredRoom, type StoredSnapshot, type YjsBatch } from "./yjs-store.ts";
 import { blob, integer, type Rows } from "./sqlite-rows.ts";
 

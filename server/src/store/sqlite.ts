@@ -1,7 +1,8 @@
 /**
- * The relay's store in one SQLite file, in a thread of its own, so that no wait for the disk ever
- * stands on the event loop. This side packs and unpacks; `sqlite-worker.ts` gathers calls into
- * transactions; `sqlite-tables.ts` is the SQL. Only the bytes of blobs lie in files beside it.
+ * The `RelayStore` for a single relay: one SQLite file, with blob contents in files beside it.
+ * SQLite runs in a worker so that disk waits never block the event loop. This class converts
+ * arguments and results, `sqlite-batches.ts` groups calls into transactions, and `sqlite-tables.ts`
+ * dispatches them to SQL.
  */
 import type { Env } from "@skein/shared/env.ts";
 import {
@@ -62,16 +63,19 @@ export interface SqliteOptions extends ThreadOptions {
   readonly env?: Env;
   /** Stores the bytes of blobs in S3 instead. */
   readonly bucket?: Bucket | undefined;
-  /** The disk has spoilt or lost so many blobs; whoever holds them will bring them again. */
+  /**
+   * Called with the number of missing or corrupted blobs. Devices that hold them will upload them
+   * again.
+   */
   readonly onBlobsLost?: (count: number) => void;
 }
 
 export class SqliteStore implements RelayStore {
-  /** What is to be done in here now and then, beside what every store is asked for. */
+  /** This store's own background jobs. */
   readonly upkeep: readonly Job[];
-  /** For the operator: how long it takes to answer says it all. */
+  /** None, since the generic call durations are enough. */
   readonly metrics = [];
-  /** Rooms for any Yjs editor, in the same file. */
+  /** Generic Yjs rooms, in the same file. */
   readonly yjs: YjsStore;
   readonly push: PushStore;
   readonly registry: Registry;
@@ -79,7 +83,7 @@ export class SqliteStore implements RelayStore {
   readonly #blobs: LeasedBlobs;
   #closed: Promise<void> | undefined;
 
-  /** Opens the store in `folder`, or says why it cannot be opened. */
+  /** Opens the store in `folder`, or returns the reason why it cannot. */
   static async open(options: SqliteOptions): Promise<SqliteStore | StoreRefused> {
     const { folder, bucket, env = systemEnv, onBlobsLost: onLost } = options;
     const thread = await StoreThread.open(options);
@@ -327,7 +331,7 @@ export class SqliteStore implements RelayStore {
     return this.#thread.ping();
   }
 
-  /** Waits for what was asked before, writes the log back into the file and lets go of the lock. */
+  /** Waits for pending calls, checkpoints the WAL and releases the lock. */
   close(): Promise<void> {
     this.#closed ??= this.#blobs.close().then(() => this.#thread.close());
     return this.#closed;
@@ -341,7 +345,7 @@ const registryOf = (thread: StoreThread): Registry => ({
   initState: (name, value) => thread.call("initState", [name, value]),
 });
 
-/** Cut out of the frame it came in, as in `packRun`. */
+/** Copies the fields out of the received frame, for the same reason as `packRun`. */
 const registerRowOf = (register: StoredRegister): RegisterRow => ({
   replica: bytesOfId(register.replica),
   publicKey: register.publicKey.slice(),

@@ -1,9 +1,8 @@
 /**
- * What a relay keeps, and all that it keeps: logs and registers (the port they share with every
- * device), one access certificate, the counters and the newest order to truncate of each space,
- * blobs, and sealed invites. Nothing about people. One process uses
- * `sqlite.ts`, a fleet shares `postgres.ts`; `store.contract.ts` holds every implementation to the
- * same rules.
+ * The relay's storage interface. Per space it holds logs and registers (as devices do, through
+ * `LogStore`), the access certificate, key rotations, usage counters, the newest pruning order,
+ * blobs and encrypted invites. It holds no personal data. `sqlite.ts` serves one process and
+ * `postgres.ts` a cluster. `store.contract.ts` tests every implementation.
  */
 import type { BlobId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { LogStore, StoredRegister } from "@skein/shared/log/store.ts";
@@ -17,39 +16,47 @@ export type { PutBlob } from "../blobs/blob-bytes.ts";
 /** @public */
 export { StoreUnavailable, QuotaExceeded } from "../base/store-errors.ts";
 
-/** The newest access certificate of a space (docs/protocol.md section 3), checked by the room. */
+/** A space's newest access certificate, already verified (docs/protocol/access.md). */
 export interface StoredCertificate {
   readonly n: number;
   /** 214 bytes, signature included. */
   readonly bytes: Uint8Array;
-  /** `H("skein/access-certificate", …)`: of two with the same n the smaller wins. */
+  /**
+   * `H("skein/access-certificate", …)`. Between two certificates with the same n, the smaller hash
+   * wins.
+   */
   readonly hash: Uint8Array;
 }
 
-/** A change of keys (docs/protocol.md section 9.1), checked by the room. */
+/** A key rotation, already verified (docs/protocol/keys.md). */
 export interface StoredRotation {
-  /** Hashes of the certificate that it follows, and of the first one that it brings. */
+  /**
+   * The hashes of the certificate before the rotation, and of the first certificate that it adds.
+   */
   readonly previous: Uint8Array;
   readonly next: Uint8Array;
   readonly bytes: Uint8Array;
 }
 
-/** With the certificate that is the newest from then on, and the hash of the one that is until then. */
+/** A rotation with the new certificate, and the hash of the stored one that it replaces. */
 export interface KeyChange extends StoredRotation {
   readonly before: Uint8Array;
   readonly certificate: StoredCertificate;
 }
 
-/** The newest order of a space's owners to let its logs begin elsewhere; the store reads no more of it. */
+/**
+ * An order: a command to prune a space's logs, signed by an owner. The store treats `bytes` as
+ * opaque.
+ */
 export interface StoredOrder {
-  /** Of two orders of a space the one with the greater number counts. */
+  /** A greater number supersedes a smaller one. */
   readonly number: number;
   readonly bytes: Uint8Array;
-  /** Milliseconds since 1970: from then on it is to be carried out. */
+  /** When the order is to be executed, in milliseconds since 1970. */
   readonly dueMs: number;
 }
 
-/** Where an order stands among those that are due. */
+/** A cursor into the list of due orders. */
 export interface OrderPlace {
   readonly space: SpaceTag;
   readonly dueMs: number;
@@ -60,20 +67,22 @@ export interface DueOrder {
   readonly order: StoredOrder;
 }
 
-/** What a space takes up, for its quota. */
+/** A space's storage usage, for its quota. */
 export interface Usage {
-  /** By `entryCost` and `registerCost`. */
+  /** The sum of `entryCost` and `registerCost`. */
   readonly bytes: number;
   readonly entries: number;
-  /** The part of `bytes` that registers take up: a room holds them in memory. */
+  /**
+   * The registers' share of `bytes`. It has its own limit because rooms hold registers in memory.
+   */
   readonly registerBytes: number;
-  /** By `blobCost`, and in no other number. */
+  /** The sum of `blobCost`. Not included in `bytes`. */
   readonly blobBytes: number;
 }
 
 /**
- * What an operator allows each space. Blobs have a room of their own: files never keep anybody from
- * writing, and a space that is full of entries can still take the snapshot that lets go of them.
+ * The quotas of each space. Blobs have a separate one, so files never block writing, and a space
+ * full of entries can still upload the snapshot needed to prune them.
  */
 export interface SpaceBounds {
   readonly bytesMax: number;
@@ -87,20 +96,20 @@ export const noBounds: SpaceBounds = {
   blobBytesMax: Number.POSITIVE_INFINITY,
 };
 
-/** An entry whose body is to go. */
+/** An entry whose body is to be erased. */
 export interface DroppedBody {
   readonly seq: number;
-  /** Of the entry: at its seq may stand another one since. */
+  /** The entry's hash. After a fork, a different entry may have the same seq. */
   readonly hash: Uint8Array;
-  /** What stays of its body. */
+  /** The hash that replaces the body. */
   readonly bodyHash: Uint8Array;
 }
 
-/** A sealed invite (docs/protocol.md section 10). */
+/** An encrypted invite (docs/protocol/invites.md). */
 export interface Invite {
   /** 16 bytes. */
   readonly codeHash: Uint8Array;
-  /** Milliseconds since 1970; from then on it is spent. */
+  /** The expiry time, in milliseconds since 1970. */
   readonly expiresMs: number;
   /** How often it may be used; 0 = any number of times. */
   readonly uses: number;
@@ -109,33 +118,33 @@ export interface Invite {
 }
 
 export type PutInvite =
-  /** Kept, or it was already; what was used of it stays used. */
+  /** Stored or updated. An existing invite keeps its use count. */
   | "kept"
   /** The code belongs to another space. */
   | "taken"
-  /** It was revoked, and stays so. */
+  /** The invite was revoked, which is permanent. */
   | "revoked"
-  /** The space has as many invites as it may. */
+  /** The space has reached its limit of invites. */
   | "full";
 
 export type Sponsoring =
-  /** Recorded, or it was already. */
+  /** Recorded, now or earlier. */
   | "admitted"
-  /** The sponsor was itself brought by a member. */
+  /** The sponsor was itself created by a member of another space. */
   | "not a sponsor"
   | "full";
 
 export type FoundInvite =
   | { readonly kind: "open"; readonly sealed: Uint8Array }
-  /** Expired, or used as often as it may be. */
+  /** Expired or used up. */
   | { readonly kind: "spent" }
-  /** Never there, or revoked: nobody can tell which. */
+  /** Never stored, or revoked. The two are indistinguishable on purpose. */
   | { readonly kind: "unknown" };
 
 /**
- * The log store's rules hold for every verb: writes take effect in order, what is answered survives
- * a power cut, a rejection promises nothing. A rejection is `StoreUnavailable`, or, of `append`,
- * `putRegisters` and `putBlob`, `QuotaExceeded`: the space would have grown beyond its bounds.
+ * The rules of `LogStore` apply to every method: writes take effect in order, a resolved write
+ * survives a power cut, and a rejected one may or may not have happened. Methods reject with
+ * `StoreUnavailable`. `append`, `putRegisters` and `putBlob` can also reject with `QuotaExceeded`.
  */
 export interface RelayStore extends LogStore {
   /**
@@ -146,9 +155,9 @@ export interface RelayStore extends LogStore {
   certificate(space: SpaceTag): Promise<StoredCertificate | undefined>;
 
   /**
-   * Keeps the certificate if its n is greater than the held one's, or equal with a smaller hash.
-   * Answers with the one that is held afterwards. @param before the hash of the one after which it was judged: no
-   * other one makes way for it.
+   * Stores the certificate if its n is greater than the stored one's, or equal with a smaller hash.
+   * Returns the certificate that is stored afterwards.
+   * @param before if given, only a certificate with this hash is replaced.
    */
   putCertificate(
     space: SpaceTag,
@@ -157,52 +166,56 @@ export interface RelayStore extends LogStore {
   ): Promise<StoredCertificate>;
 
   /**
-   * Keeps it and its certificate, both or none. False if `before` is not the one that is held: of two changes at once
-   * the first counts. It stands beside others that go on with the same certificate; those that follow the same one
-   * and go on with another go. Outside the quota; of a space that has more than `rotationBytesPerSpaceMax` the
-   * oldest go.
+   * Atomically stores a rotation and its certificate. Returns false if `before` is not the stored
+   * certificate's hash, so the first of two concurrent rotations wins. Rotations with the same
+   * `previous` are kept if they have the same `next`, and deleted otherwise. Rotations are outside
+   * the quota, but the oldest are deleted above `rotationBytesPerSpaceMax`.
    */
   putRotation(space: SpaceTag, change: KeyChange): Promise<boolean>;
 
-  /** The bytes of those that follow the certificate with that hash, oldest first. */
+  /** The rotations that follow the certificate with this hash, oldest first. */
   rotations(space: SpaceTag, previous: Uint8Array): Promise<readonly Uint8Array[]>;
 
   /**
-   * Records that a member of `sponsor` brought the space, unless `sponsor` has `countMax` of them. Atomic.
-   * With a store that lacks these two methods, every new space on a private relay needs the token.
+   * Atomically records that a member of `sponsor` created the space, unless `sponsor` already has
+   * `countMax` such spaces. With a store that lacks these two methods, every new space on a private
+   * relay needs the token.
    */
   sponsorSpace?(space: SpaceTag, sponsor: SpaceTag, countMax: number): Promise<Sponsoring>;
 
-  /** The operator's token was shown for the space: it may sponsor, and counts against no quota. */
+  /**
+   * Called when the operator's token is presented for the space. It may then sponsor others, and no
+   * longer counts against its sponsor's limit.
+   */
   clearSponsor?(space: SpaceTag): Promise<void>;
 
   usage(space: SpaceTag): Promise<Usage>;
 
   /**
-   * Lets the leases of those that are kept end at `untilMs` at the earliest; answers with those that
-   * are not kept, in order.
+   * Extends the leases of stored blobs to at least `untilMs`. Returns the ids that are not stored,
+   * in order.
    */
   keepBlobs(space: SpaceTag, ids: readonly BlobId[], untilMs: number): Promise<readonly BlobId[]>;
 
   /**
-   * Keeps what the caller has found to have that id; of one that is known only the lease is renewed,
-   * as by `keepBlobs`, whatever the bounds.
-   * @param bytes stay as they are until this is answered.
+   * Stores a blob whose hash the caller has verified. If it exists, only renews its lease, even
+   * over quota.
+   * @param bytes must not change until the call settles.
    */
   putBlob(space: SpaceTag, id: BlobId, bytes: Uint8Array, untilMs: number): Promise<PutBlob>;
 
-  /** Undefined if the space has none by that id, whatever others have. */
+  /** Undefined if this space has no such blob, even if another space does. */
   blob(space: SpaceTag, id: BlobId): Promise<Uint8Array | undefined>;
 
   /**
-   * Drops those that are kept, whatever their lease; how many there were. Until `untilMs` none of them
-   * is taken again: others who hold one would bring it back.
+   * Deletes blobs regardless of their lease, and returns how many existed. They cannot be uploaded
+   * again until `untilMs`, or other devices would restore them.
    */
   dropBlobs(space: SpaceTag, ids: readonly BlobId[], untilMs: number): Promise<number>;
 
   /**
-   * Drops at most `countMax` blobs of any space whose lease ended by `nowMs`, those that ended first
-   * first, and forgets what was dropped until then; how many there were.
+   * Deletes up to `countMax` blobs and deletion records whose lease ended by `nowMs`, oldest first
+   * and across all spaces. Returns their number.
    */
   sweepBlobs(nowMs: number, countMax: number): Promise<number>;
 
@@ -213,53 +226,55 @@ export interface RelayStore extends LogStore {
   reclaimBlobs?(scope: ReclaimScope, endedByMs: number, countMax: number): Promise<number>;
 
   /**
-   * Keeps the order as one to be carried out if none is held, or one with a smaller number that was
-   * carried out; otherwise the held one stays, and is due when it was: an owner who orders oftener
-   * than the retention lasts would else never be obeyed. Answers with the one that is held afterwards.
-   * Orders are outside the quota: a space that has used its own up needs them most.
+   * Stores the order as pending if there is none, or if the stored one is older and already
+   * executed. A pending order is never replaced, or frequent orders would postpone pruning forever.
+   * Returns the order that is stored afterwards. Orders are outside the quota, since a full space
+   * needs them most.
    */
   putOrder(space: SpaceTag, order: StoredOrder): Promise<StoredOrder>;
 
-  /** The newest one, carried out or not. */
+  /** The newest order, executed or not. */
   order(space: SpaceTag): Promise<StoredOrder | undefined>;
 
   /**
-   * Orders of any space that are due by `nowMs` and not carried out, those due first first; only
-   * those behind `after`, if it is given. Those due at the same time always come in the same order.
+   * Pending orders of all spaces that are due by `nowMs`, earliest first, starting after `after`.
+   * Ties have a stable order.
    */
   dueOrders(nowMs: number, countMax: number, after?: OrderPlace): Promise<readonly DueOrder[]>;
 
   /**
-   * Makes those entries of a log hollow that it holds, and whose body it has; the space takes up so much
-   * less. By ascending seq.
+   * Erases the bodies of these entries where they are stored, and frees their quota. `bodies` must
+   * be sorted by seq.
    */
   dropBodies(space: SpaceTag, log: ReplicaId, bodies: readonly DroppedBody[]): Promise<void>;
 
-  /** Marks the order as carried out, unless a newer one has taken its place. */
+  /** Marks the order as executed, unless a newer one has replaced it. */
   orderDone(space: SpaceTag, number: number): Promise<void>;
 
-  /** Also forgets invites of the space that expired `inviteMemoryMs` ago or earlier. */
+  /** Also deletes the space's invites that expired at least `inviteMemoryMs` ago. */
   putInvite(space: SpaceTag, invite: Invite, nowMs: number): Promise<PutInvite>;
 
-  /** False if the space has no such invite. Its sealed parts are gone at once. */
+  /**
+   * Erases the invite's encrypted parts immediately. Returns false if the space has no such invite.
+   */
   revokeInvite(space: SpaceTag, codeHash: Uint8Array): Promise<boolean>;
 
-  /** The preview; counts nothing. */
+  /** Returns the preview without counting a use. */
   peekInvite(codeHash: Uint8Array, nowMs: number): Promise<FoundInvite>;
 
-  /** The keys; counts one use, atomically. */
+  /** Returns the keys and atomically counts one use. */
   useInvite(codeHash: Uint8Array, nowMs: number): Promise<FoundInvite>;
 
-  /** Resolves if the store can answer and, as far as it knows, write. */
+  /** Resolves if the store is reachable and is believed to accept writes. */
   ping(): Promise<void>;
 }
 
-/** Why a store cannot be opened, in words for whoever starts the relay. */
+/** A store cannot be opened. The message is written for the operator. */
 export class StoreRefused extends Error {
   override readonly name = "StoreRefused";
 }
 
-/** Whether a space that takes up `usage` may grow by `bytes`, so many of them registers. */
+/** Whether `bytes` more fit the quota, of which `registerBytes` count toward the register limit. */
 export const mayGrow = (
   bounds: SpaceBounds,
   usage: Pick<Usage, "bytes" | "registerBytes">,
@@ -273,7 +288,7 @@ export const mayGrow = (
 export const mayKeepBlob = (bounds: SpaceBounds, blobBytes: number, bytes: number): boolean =>
   blobBytes + bytes <= bounds.blobBytesMax;
 
-/** Hash, chain position and its share of a row, so that a million empty entries are not free. */
+/** Covers an entry's hash, position and share of a row, so that empty entries are not free. */
 const entryOverheadBytes = 64;
 /** Key, name, number and index of a register's row. */
 const registerOverheadBytes = 128;
@@ -295,9 +310,9 @@ export const addressedDivisor = 4;
 export const cappedCost = (name: string, cost: number): number =>
   isAddressed({ name }) ? Math.floor(cost / addressedDivisor) : cost;
 
-/** A dozen changes of the largest space, eight hundred of one with fifty devices. */
+/** About a dozen rotations of the largest space, or eight hundred of one with fifty devices. */
 export const rotationBytesPerSpaceMax = 8 * 1_048_576;
-/** Live and revoked invites of one space: more than a space could mean, few enough to keep. */
+/** Live and revoked invites per space. Far more than normal use needs. */
 export const invitesPerSpaceMax = 256;
-/** How long an expired invite is still told from one that never was. */
+/** How long an expired invite is still reported as expired instead of unknown. */
 export const inviteMemoryMs = 30 * 86_400_000;

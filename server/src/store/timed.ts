@@ -1,4 +1,4 @@
-/** A store as it is, with a note of how long it takes to answer. */
+/** Wraps a store to record the duration of each call in a Prometheus histogram. */
 import { Histogram } from "prom-client";
 import type { RelayStore } from "./store.ts";
 
@@ -9,7 +9,7 @@ export const newStoreTimes = (): StoreTimes =>
     name: "skein_store_seconds",
     help: "Duration of store calls.",
     labelNames: ["verb", "outcome"],
-    // An embedded store answers within one; a database that is going down takes more.
+    // From an embedded store's sub-millisecond replies to a failing database's timeouts.
     buckets: [0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 1, 5],
     registers: [],
   });

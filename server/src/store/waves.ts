@@ -1,10 +1,10 @@
 /**
- * What is written into many rows with one statement may name each row once. So items with the same key
- * go into one wave after the other, in the order they came; within a wave keys are in order, which is
- * that of locks.
+ * Splits items into batches ("waves") in which each key occurs once, because one SQL statement can
+ * write a row only once. Items with the same key go into successive waves in arrival order. Each
+ * wave is sorted by key, which is the lock order.
  */
 
-/** Items by their key, the keys in order. */
+/** Groups items by key, with the groups sorted by key. */
 export function chainsOf<Item>(
   items: readonly Item[],
   keyOf: (item: Item) => string,

@@ -1,30 +1,29 @@
 /**
- * What a relay keeps of Yjs rooms: a snapshot and the updates that came after it, by the room's name and in
- * clear. Updates are numbered by room, 1 first, so that relays on one store know what they have missed.
- * `store.contract.ts` holds every implementation to the same rules.
+ * The storage interface for Yjs rooms. Each room has a snapshot and the updates after it, in
+ * plaintext. Updates are numbered from 1 per room, so that relays sharing a store can detect missed
+ * ones. `yjs-store.contract.ts` tests every implementation.
  */
 export interface YjsStore {
-  /** What was appended after number `after`, with the snapshot if that reaches further. */
+  /** Returns the updates after number `after`, and the snapshot if it covers any of that range. */
   read(room: string, after: number): Promise<StoredRoom>;
 
   /**
-   * Appends to many rooms at once, each of them once, and answers for each in turn: with the number of its last update, or
-   * "full" if the room would have grown beyond `bytesMax`; then nothing of it is kept. Durable when it
-   * answers.
+   * Durably appends to several distinct rooms. Returns each room's last update number, or "full" if
+   * its batch would exceed `bytesMax` and was not stored.
    */
   append(batches: readonly YjsBatch[], bytesMax: number): Promise<readonly (number | "full")[]>;
 
   /**
-   * Puts the snapshot in the place of everything up to `snapshot.last`; false, and nothing changed, if the
-   * room's snapshot is another than the one up to `base` (0: none).
+   * Replaces everything up to `snapshot.last` with the snapshot. Returns false and changes nothing
+   * unless the stored snapshot ends at `base` (0 for none).
    */
   compact(room: string, snapshot: StoredSnapshot, base: number): Promise<boolean>;
 
-  /** What all rooms take up together, in bytes, and `roomBytes` for each. Looks at every one of them. */
+  /** The total size of all rooms in bytes, plus `roomBytes` for each. Scans every room. */
   total(): Promise<number>;
 }
 
-/** What a room costs in which hardly anything is written: its name, its rows, their places in indexes. */
+/** The fixed cost of a room: its name, rows and index entries. */
 export const roomBytes = 4_096;
 
 export interface YjsBatch {
@@ -34,7 +33,7 @@ export interface YjsBatch {
 }
 
 export interface StoredSnapshot {
-  /** It holds all updates up to this number. */
+  /** The number of the last update that the snapshot includes. */
   readonly last: number;
   readonly bytes: Uint8Array;
 }
@@ -42,8 +41,8 @@ export interface StoredSnapshot {
 export interface StoredRoom {
   readonly snapshot: StoredSnapshot | undefined;
   readonly updates: readonly Uint8Array[];
-  /** The number of the newest update, 0 before there was one; the others' count down from it. */
+  /** The number of the newest update, or 0. `updates` are numbered consecutively up to it. */
   readonly last: number;
-  /** What the room takes up. */
+  /** The room's stored size. */
   readonly bytes: number;
 }

@@ -1,6 +1,7 @@
 /**
- * Orders to let go of what entries say: carried out at once, since devices have done the same already, and
- * whoever signs has the keys to do worse. What is not held, or stands in another branch, is stepped over.
+ * Executes signed commands to erase the bodies of entries. They take effect immediately, because
+ * devices have already erased their copies and the signer's keys could do worse anyway. Entries
+ * that are missing or on another branch are skipped.
  */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
@@ -14,12 +15,12 @@ import { limits } from "@skein/shared/protocol/limits.ts";
 import type { DroppedBody } from "../store/store.ts";
 import type { OrderDesk } from "./truncation.ts";
 
-/** Clocks of honest devices differ by less. */
+/** The tolerated clock difference between a device and the relay. */
 const slackMs = 24 * 3_600_000;
 
 /**
- * Undefined when it is done. "early": a device whose clock runs years ahead is not to take from others what
- * they have not seen yet.
+ * Returns undefined on success. Returns "early" if the entries are not due yet, so that a device
+ * with a fast clock cannot erase what others have not read.
  */
 export async function dropBodies(
   { store, suite }: OrderDesk,
@@ -44,7 +45,7 @@ export async function dropBodies(
   for (let at = 0; at < held.length;) {
     const first = held[at]?.seq ?? 0;
     const run = await store.read(space, drop.log, first, limits.runBytesMax);
-    // Somebody else has let the log begin elsewhere meanwhile.
+    // The log was pruned in the meantime.
     if (run === undefined) return undefined;
     const named = held.slice(at).filter(({ seq }) => seq <= lastSeq(run));
     const hashes = await store.hashes(space, drop.log, first, lastSeq(run));

@@ -1,7 +1,7 @@
 /**
- * One relay: its connections, its rooms, and who may enter them. Pure like the core it is made of:
- * sockets, disk and time reach it through ports, so the simulator runs it as it is. It verifies
- * and can open nothing.
+ * The relay's sync core: it tracks connections, authorizes each hello, and opens one room per
+ * active space. Sockets, storage and time are injected, so the simulator runs it unchanged. It
+ * verifies signatures but cannot decrypt anything.
  */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
@@ -47,30 +47,33 @@ export interface RelayOptions {
     readonly retryAfterMs: number;
     readonly detail: string;
   };
-  /** Without it, whispers have no limit. */
+  /** Without it, ephemeral messages have no rate limit. */
   readonly mayWhisper?: RoomOptions["mayWhisper"];
-  /** When the next head is checked that can wait; without it, and where it is undefined, now. */
+  /** Throttles signature checks that can wait. Without it, they run immediately. */
   readonly turnToCheck?: RoomOptions["turnToCheck"];
-  /** Signatures that one connection may have checked by its hellos; without it, any number. */
+  /** Limits the signatures in one connection's hello frames. Unlimited by default. */
   readonly helloSignatures?: Rate;
-  /** Whether who enters a space that the relay does not know brings it along; without it, yes. */
+  /** Whether joining an unknown space creates it. True by default. */
   readonly takesNewSpaces?: boolean;
-  /** How long what an owner lets go of stays all the same; without it, thirty days. */
+  /** How long entries are retained after an owner prunes them. Thirty days by default. */
   readonly retentionMs?: number;
   /** A device has entered the space. */
   readonly onVisit?: (space: SpaceTag) => void;
   /** How long an upload or renewal protects a blob from being reclaimed. Thirty days by default. */
   readonly leaseMs?: number;
-  /** Counts what happened, by reason; never what was said. */
+  /** For metrics. Record the reason, never message content. */
   readonly onEnded: (connection: Connection, end: Ending) => void;
   readonly onBug: (error: unknown) => void;
 }
 
 interface Visit {
-  /** Under which it was opened: access proofs name it. */
+  /** The origin that the client connected to. Access proofs are bound to it. */
   readonly origin: string;
   readonly helloSignatures: TokenBucket | undefined;
-  /** Spaces that were asked for with earlier keys, by the asker's number. One whisper each may go there. */
+  /**
+   * Spaces that the client requested with outdated keys, by its number for the space. It may send
+   * one ephemeral message to each.
+   */
   readonly outside: Map<number, Outsider>;
 }
 
@@ -94,7 +97,7 @@ export class Relay implements ConnectionHost {
   readonly #nextLog = newCounter();
   readonly #connections = new Map<Connection, Visit>();
   readonly #rooms = new Map<SpaceTag, Room>();
-  /** Rooms on their way from the store. */
+  /** Rooms that are being loaded from the store. */
   readonly #opening = new Map<SpaceTag, Promise<Room>>();
   readonly #orders: OrderSweep;
   readonly #turns = new Turns(relayLimits.looksAtOnceMax);
@@ -107,7 +110,7 @@ export class Relay implements ConnectionHost {
       store,
       suite,
       began: (space, heads) => this.#began(space, heads),
-      // Whoever explains it tells the operator, too.
+      // `explain` also logs the error.
       onFailed: (error) => void explain(error),
     });
   }
@@ -125,8 +128,8 @@ export class Relay implements ConnectionHost {
   }
 
   /**
-   * A transport has been opened by somebody: hand its frames to the result. `origin` is what they
-   * connected to, which the transport has found to be ours.
+   * Registers a new transport. Pass its incoming frames to the returned connection. The caller must
+   * have checked that `origin` is one of this relay's.
    */
   connect(wire: Wire, origin: string): Connection {
     const connection = new Connection({
@@ -147,17 +150,16 @@ export class Relay implements ConnectionHost {
   }
 
   /**
-   * Lets go of what owners have ordered to, where the retention is over; how many spaces had their
-   * turn. One whose order fails has it again when all others had theirs.
+   * Executes pruning orders whose retention period has ended, and returns how many it attempted. A
+   * failed order is retried after all others.
    */
   carryOutOrders(countMax: number): Promise<number> {
     return this.#orders.slice(this.#options.env.clock.now(), countMax);
   }
 
   /**
-   * Lets rooms look at what other relays have written into the store, those that have not for long; how
-   * many. The bus tells of most of it at once, but not of what a relay wrote before it died, and while it
-   * is down of nothing.
+   * Starts a store poll in each room that is due, and returns their number. Polling finds writes
+   * that the bus did not announce, because their relay died or the bus was down.
    */
   lookAround(countMax: number): number {
     const now = this.#options.env.clock.now();
@@ -166,7 +168,7 @@ export class Relay implements ConnectionHost {
       if (count === countMax) break;
       if (!room.lookIfDue(now)) continue;
       count++;
-      // To the end of the line, or the first ones would be due again before the last had their turn.
+      // Move it to the end, so that the first rooms cannot starve the others.
       this.#rooms.delete(tag);
       this.#rooms.set(tag, room);
     }
@@ -215,7 +217,7 @@ export class Relay implements ConnectionHost {
       if (known !== undefined && checked.kind === "refused" && mayBeEarlier(checked)) {
         await this.#tellChanges(connection, context);
       }
-      // Only who holds its keys learns that a space is not known.
+      // Only a client with the space's keys may learn that the space is unknown.
       const isNew = known === undefined && checked.kind === "accepted";
       return isNew && !takesNewSpaces ? newSpaceRefused : checked;
     });
@@ -232,8 +234,8 @@ export class Relay implements ConnectionHost {
   }
 
   /**
-   * Who holds earlier keys of a space has nothing of it but what came since, and may say one thing: that they
-   * were forgotten.
+   * Forwards the one ephemeral message allowed to a device with outdated keys, which it uses to
+   * report that a key rotation left it out.
    */
   onOutsideWhisper(
     connection: Connection,
@@ -256,7 +258,7 @@ export class Relay implements ConnectionHost {
     return true;
   }
 
-  /** To who holds earlier keys. Who does not understand it is only refused. */
+  /** Sends the missed key rotations to a device with outdated keys, if it supports them. */
   async #tellChanges(connection: Connection, context: HelloContext): Promise<void> {
     const { hello } = context;
     if (!connection.theyCan(capabilities.rotations)) return;
@@ -288,7 +290,8 @@ export class Relay implements ConnectionHost {
       (newest) => {
         if (equalBytes(newest.hash, certificate.hash)) {
           this.#rooms.get(hello.tag)?.rekeyed(newest);
-          // A room on its way may have read the one before, and the bus tells other relays alone.
+          // A loading room may have read the old certificate, and the bus notifies only other
+          // relays.
           void this.#opening.get(hello.tag)?.then(
             (room) => room.rekeyed(newest),
             () => {},
@@ -296,7 +299,7 @@ export class Relay implements ConnectionHost {
           this.#options.bus.publish(hello.tag, encodePublication({ kind: "rekeyed" }));
           this.#enter(connection, hello, checked);
         } else {
-          // A rival was kept meanwhile.
+          // A competing certificate was stored in the meantime.
           connection.refuse(hello, codes.unproven, 0, "keys have changed");
         }
       },
@@ -309,7 +312,7 @@ export class Relay implements ConnectionHost {
       this.#room(hello.tag),
       (room) => {
         if (connection.ended) return this.#forget(hello.tag, room);
-        // The last session may have left it meanwhile.
+        // The room may have closed because its last session left in the meantime.
         if (this.#rooms.get(hello.tag) !== room) {
           return this.#enter(connection, hello, checked);
         }
@@ -336,7 +339,7 @@ export class Relay implements ConnectionHost {
 
   async #openRoom(tag: SpaceTag): Promise<Room> {
     const { env, suite, store, bus, explain, retentionMs, leaseMs } = this.#options;
-    // From before the store is read: of what is committed later it says nothing.
+    // Subscribe before reading the store, so that no later commit is missed.
     const meanwhile: Uint8Array[] = [];
     let missed = false;
     const subscription = bus.subscribe(
@@ -387,7 +390,7 @@ export class Relay implements ConnectionHost {
   #began(space: SpaceTag, heads: readonly LogHead[]): void {
     if (heads.length === 0) return;
     this.#rooms.get(space)?.began(heads);
-    // A room on its way has read the store before or after: hearing it again does no harm.
+    // A loading room may have read the store before the pruning. Telling it twice is harmless.
     void this.#opening.get(space)?.then(
       (room) => room.began(heads),
       () => {},

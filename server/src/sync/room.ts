@@ -1,8 +1,8 @@
 /**
- * A space on this relay: the sessions about it, what the store holds of it, and the relay's own
- * three rules. Everything verified goes to everybody else at once; whispers go where they are
- * addressed and nowhere else; invites are kept for whoever may write. A room keeps nothing that
- * the store does not have, and is forgotten when the last session has left.
+ * A room is the in-memory state of one space on this relay: its sessions, log heads and registers.
+ * It forwards verified data to all other sessions, routes ephemeral messages ("whispers") to their
+ * recipients, and stores invites and signed commands from writers. The store is the source of
+ * truth, so a room is discarded after its last session leaves.
  */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import type { Env } from "@skein/shared/env.ts";
@@ -43,7 +43,7 @@ import type { Turns } from "../limits/turns.ts";
 import { isAddressed } from "@skein/shared/log/addressed.ts";
 import { Inboxes } from "./inboxes.ts";
 
-/** Present replicas named to a newcomer, to gossip with. */
+/** The most connected replicas that a new session is given as gossip partners. */
 const presentMax = 20;
 
 export interface RoomOptions {
@@ -58,27 +58,29 @@ export interface RoomOptions {
   readonly effects: Effects;
   readonly heads: readonly LogHead[];
   readonly registers: readonly StoredRegister[];
-  /** The newest. Whoever is on their way in may have been judged by one before it. */
+  /**
+   * The newest access certificate. A joining session may have been checked against an older one.
+   */
   readonly certificate: StoredCertificate | undefined;
-  /** What other relays have published since before heads and registers were read. */
+  /** Bus messages received while the room was loading. */
   readonly meanwhile: readonly Uint8Array[];
-  /** Some of that was lost. */
+  /** True if some of those messages were lost. */
   readonly missed: boolean;
-  /** In which rooms look at the store. */
+  /** Limits concurrent store polls across rooms. */
   readonly turns: Turns;
-  /** Why the store refused, as a code and words for the party that was writing. */
+  /** Converts a store error to a code and message for the client. */
   readonly explain: (error: unknown) => {
     readonly code: Code;
     readonly retryAfterMs: number;
     readonly detail: string;
   };
-  /** Whether whispers may go to so many sessions now; beyond what a space may, they are lost. */
+  /** Whether an ephemeral message may be sent to `copies` sessions now. If not, it is dropped. */
   readonly mayWhisper: (space: SpaceTag, copies: number) => boolean;
-  /** How long what an owner lets go of stays all the same. */
+  /** How long entries are retained after an owner prunes them. */
   readonly retentionMs: number;
-  /** How long a blob stays that nobody speaks of. */
+  /** How long an upload or renewal protects a blob. */
   readonly leaseMs: number;
-  /** When the next head is checked that can wait; undefined is now. */
+  /** Resolves when the next signature check that can wait may run. Undefined means immediately. */
   readonly turnToCheck: () => Promise<void> | undefined;
   readonly onEmpty: (room: Room) => void;
 }
@@ -88,11 +90,11 @@ export interface Entrant {
   readonly hello: Hello;
   readonly mode: Mode;
   readonly replicas: readonly ReplicaId[];
-  /** Whose keys they have shown. */
+  /** The certificate whose keys the client has proved it holds. */
   readonly certificate: StoredCertificate;
 }
 
-/** What tells keys that somebody has shown from others. */
+/** Identifies the certificate that a session joined with. */
 type Shown = Pick<StoredCertificate, "n" | "hash">;
 
 export class Room implements ExchangeHost {
@@ -101,15 +103,18 @@ export class Room implements ExchangeHost {
   readonly #inboxes: Inboxes;
   readonly #catchingUp: CatchingUp;
   readonly #subscription: Subscription;
-  /** Who has a relay let go of many entries keeps it busy: each with one order at a time. */
+  /**
+   * Sessions with a command to erase bodies in progress. These are costly, so each may run only
+   * one.
+   */
   readonly #dropping = new WeakSet<Session>();
   readonly #certificates = new WeakMap<Session, Shown>();
-  /** Hardly ever another than the one before: kept once for all. */
+  /** Nearly all sessions join with the same certificate, so they share one object. */
   #lastShown: Shown | undefined;
   #newest: StoredCertificate | undefined;
-  /** When the store was read, or is to be. */
+  /** When the last poll of the store was requested. */
   #lookedAtMs: number;
-  /** Since then: what was to be read anew may not have been. */
+  /** True if the store failed since then, so the room may be out of date. */
   #storeFailed = false;
 
   constructor(options: RoomOptions) {
@@ -140,7 +145,7 @@ export class Room implements ExchangeHost {
     if (store.addressedRegisters !== undefined) this.#exchange.inbox = this.#inboxes;
     this.#catchingUp = new CatchingUp({
       ...{ tag, store, exchange: this.#exchange, turns: options.turns },
-      // Whoever explains it tells the operator, too.
+      // `explain` also logs the error.
       onFailed: (error) => void options.explain(error),
     });
     this.#lookedAtMs = env.clock.now();
@@ -151,7 +156,7 @@ export class Room implements ExchangeHost {
     );
     for (const message of options.meanwhile) this.#onPublication(message);
     if (options.missed) this.#lost();
-    // A relay that died between a commit and its publication has left nobody to tell of it.
+    // Lets other relays detect writes by a relay that died between committing and publishing.
     const { holdings } = this.#exchange;
     const [logs, registers] = [holdings.logDigest(), holdings.registerDigest()];
     this.#publish({ kind: "opened", logs, registers });
@@ -161,7 +166,7 @@ export class Room implements ExchangeHost {
     return this.#exchange.sessions.size;
   }
 
-  /** Nobody is here and nothing is on its way to the disk. */
+  /** True if there are no sessions and no pending writes. */
   get isEmpty(): boolean {
     return this.#exchange.sessions.size === 0 && this.#exchange.idle && this.#inboxes.isIdle;
   }
@@ -191,7 +196,7 @@ export class Room implements ExchangeHost {
     connection.accept(hello, session, certificate.n, present);
   }
 
-  /** Only the newest keys open the space: who came with others has to come again. */
+  /** Ends the sessions that joined with older keys. They must rejoin with the newest. */
   rekeyed(newest: StoredCertificate): void {
     this.#newest = newest;
     for (const session of [...this.#exchange.sessions]) {
@@ -207,13 +212,16 @@ export class Room implements ExchangeHost {
     for (const session of [...this.#exchange.sessions]) session.leave(codes.forbidden, 0, detail);
   }
 
-  /** From somebody outside. */
+  /** Delivers an ephemeral message from a device that has no session. */
   whisper(to: ReplicaId | "all", publicKey: Uint8Array, whisper: Uint8Array): void {
     if (!this.#options.mayWhisper(this.#options.tag, this.#copies(to))) return;
     this.#deliverWhisper(undefined, to, publicKey, whisper);
   }
 
-  /** Looks at the store if that was long ago, or did not go well; whether it does. */
+  /**
+   * Polls the store if the interval has passed, which is shorter after a failure. Returns whether
+   * it did.
+   */
   lookIfDue(nowMs: number): boolean {
     const isBehind = this.#catchingUp.isBehind || this.#storeFailed;
     const afterMs = lookAgainMs(relayLimits, this.#options.bus, isBehind, this.#options.tag);
@@ -239,7 +247,7 @@ export class Room implements ExchangeHost {
     this.#publish({ kind: "register", register });
   }
 
-  /** The other relays have not heard of it. */
+  /** Other relays have not been told of this register yet. */
   onRegisterReadEarly(register: StoredRegister): void {
     this.onRegister(register);
   }
@@ -249,7 +257,7 @@ export class Room implements ExchangeHost {
     if (isMalformed(parts)) {
       return session.connection.end(codeOfFault(parts.fault), parts.message);
     }
-    // The proof of the replica key in hello stands for the signature, which receivers check.
+    // The hello proved the sender's replica key, so only recipients check the signature.
     if (parts.space !== this.#options.tag || !session.proven.has(parts.from)) {
       return session.connection.end(codes.forbidden, "whisper in another's name");
     }
@@ -316,7 +324,8 @@ export class Room implements ExchangeHost {
     const taken = takeOrder({ store, suite }, tag, frame.order.slice(), dueMs).then(
       async (bases) => {
         if (isRefusal(bases)) return bases;
-        // Where nothing is held nothing is lost: such a log could never begin at 1 again.
+        // Logs that are not stored here get their base immediately. Nothing is lost, and devices
+        // could no longer upload them from seq 1.
         const unheld = bases.filter(({ replica }) => !this.#exchange.isKnown(replica));
         return begin(store, tag, await unheldOf(store, tag, unheld));
       },
@@ -333,11 +342,11 @@ export class Room implements ExchangeHost {
     );
   }
 
-  /** Logs begin elsewhere now, as the store has it. */
+  /** Applies the new bases of logs that were pruned in the store. */
   began(heads: readonly LogHead[]): void {
     if (heads.length === 0) return;
     for (const head of heads) this.#exchange.began(head);
-    // Who is behind where a log begins now has to hear it.
+    // Sessions that are behind a new base must learn of it.
     this.#exchange.compare();
   }
 
@@ -386,7 +395,8 @@ export class Room implements ExchangeHost {
   onStoreFailed(error: unknown): void {
     this.#storeFailed = true;
     const { code, retryAfterMs, detail } = this.#options.explain(error);
-    // Those whose entries did not reach the disk come back with them; readers stay.
+    // End the sessions whose entries were not stored, so that they reconnect and resend. Others
+    // stay.
     for (const session of [...this.#exchange.sessions]) {
       if (session.receiving) session.leave(code, retryAfterMs, detail);
     }
@@ -402,7 +412,7 @@ export class Room implements ExchangeHost {
     publicKey: Uint8Array,
     whisper: Uint8Array,
   ): void {
-    // The space has one number on all connections: framed once for all.
+    // The space has the same number on all connections, so one frame serves them all.
     const space = this.#options.number;
     const frame = encodeFrame({ type: "whisper", space, publicKey, whisper });
     for (const session of this.#exchange.sessions) {
@@ -417,16 +427,18 @@ export class Room implements ExchangeHost {
     if (bus.isAlone !== true) bus.publish(tag, encodePublication(publication));
   }
 
-  /** From another relay on the same store: durable already, and checked there. */
+  /**
+   * Handles a bus message from another relay, which has already verified it and stored any data.
+   */
   #onPublication(message: Uint8Array): void {
     const publication = decodePublication(this.#options.tag, message);
-    // The bus is a hint: what cannot be read is found again by comparing with the store.
+    // A later poll of the store finds whatever an unreadable message announced.
     if (isMalformed(publication)) return;
     switch (publication.kind) {
       case "run": {
         const { run } = publication;
         this.#exchange.heldElsewhere(run);
-        // What came before it was lost, or it continues something else than what is held here.
+        // The run did not apply: an earlier one was lost, or the log has forked.
         if (this.#exchange.holdings.to(run.replica) < lastSeq(run)) this.#lost();
         return;
       }
@@ -457,7 +469,7 @@ export class Room implements ExchangeHost {
     }
   }
 
-  /** The store may know more than the bus has told. */
+  /** Polls the store, because bus messages may have been lost. */
   #lost(isRoutine = false): void {
     this.#inboxes.askForLists(isRoutine);
     this.#lookedAtMs = this.#options.env.clock.now();
@@ -471,7 +483,7 @@ export class Room implements ExchangeHost {
     effects.start(
       store.certificate(tag),
       (newest) => newest && this.rekeyed(newest),
-      // Whoever explains it tells the operator, too; the next look tries again.
+      // `explain` also logs the error. The next poll retries.
       (error) => void explain(error),
     );
   }
@@ -501,18 +513,24 @@ export class Room implements ExchangeHost {
 
 const keysHaveChanged = "keys have changed";
 
-/** Whether others than the newest keys: of two with the same number the other one is older. */
+/**
+ * Whether `newest` supersedes the certificate. A different certificate with the same number counts
+ * as older.
+ */
 const isOlder = (certificate: Shown, newest: Shown): boolean =>
   certificate.n <= newest.n && !equalBytes(certificate.hash, newest.hash);
 
-/** Blobs as the store keeps them; what is asked for stays for another lease. */
+/**
+ * Adapts the relay's store to the blob interface of the sync protocol, renewing leases on upload
+ * and on `keep`.
+ */
 function shelfOf({ store, suite, tag, env, leaseMs }: RoomOptions): BlobShelf {
   const untilMs = () => env.clock.now() + leaseMs;
   return {
     keep: (blobs) => store.keepBlobs(tag, blobs, untilMs()),
     async get(blob) {
       const bytes = await store.blob(tag, blob);
-      // What came over HTTP may fit no frame, and is fetched as it came.
+      // A blob uploaded over HTTP may be too large for a frame, and must be downloaded over HTTP.
       return bytes !== undefined && bytes.length > framedBlobBytesMax ? undefined : bytes;
     },
     async put(bytes) {
@@ -520,7 +538,7 @@ function shelfOf({ store, suite, tag, env, leaseMs }: RoomOptions): BlobShelf {
         const outcome = await store.putBlob(tag, blobIdOf(suite, bytes), bytes, untilMs());
         return outcome === "kept" ? 0 : codes.forbidden;
       } catch (error) {
-        // Entries may still fit: the session goes on.
+        // Entries have a separate quota, so the session continues.
         if (error instanceof QuotaExceeded) return codes.quota;
         throw error;
       }

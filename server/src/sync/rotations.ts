@@ -1,7 +1,7 @@
 /**
- * Changes of a space's keys (docs/protocol.md section 9.1): an owner brings the new access certificate with
- * what the members' devices are given; from then on only the new keys open the space, and whoever comes with
- * earlier ones gets what came since, and nothing else.
+ * Handles key rotations (docs/protocol/keys.md). An owner uploads the new access certificate with
+ * the new keys encrypted for members' devices. From then on only the new keys open the space. A
+ * device with older keys receives the rotations that it missed, and nothing else.
  */
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
@@ -19,7 +19,7 @@ import {
 import { parseRotation, verifyRotation } from "@skein/shared/protocol/rotation.ts";
 import type { OrderDesk } from "./truncation.ts";
 
-/** Whether the space has other keys now than before. */
+/** Verifies and stores a rotation. `news` is true if it changed the space's keys. */
 export async function takeRotation(
   { store, suite }: OrderDesk,
   space: SpaceTag,
@@ -36,18 +36,24 @@ export async function takeRotation(
   const { certificate, news } = judged;
   const next = certificateHash(suite, first);
   const change = { previous: first.previous, next, bytes, before: known.hash, certificate };
-  // Another owner may have changed them while this was judged.
+  // Another owner may have rotated the keys during verification.
   return (await store.putRotation(space, change))
     ? { news }
     : refused("foreign", "the keys have just changed");
 }
 
 export interface Earlier extends EarlierHello {
-  /** What leads on from their certificates to any that they have not shown, from the newest of them first. */
+  /**
+   * The rotations from the device's certificates to ones that it has not presented, starting from
+   * its newest.
+   */
   readonly rotations: readonly Uint8Array[];
 }
 
-/** Undefined for who never could enter. */
+/**
+ * Finds the rotations that a device with outdated keys has missed. Undefined if its keys were never
+ * valid.
+ */
 export async function readEarlier(
   { store, suite }: OrderDesk,
   context: HelloContext,
@@ -56,7 +62,8 @@ export async function readEarlier(
   const isKnown = async (hash: Uint8Array) => (await store.rotations(tag, hash)).length > 0;
   const earlier = await checkEarlierHello(suite, context, isKnown);
   if (earlier === undefined) return undefined;
-  // Of a certificate that the log has told them of they may lack the keys, and what follows it they cannot open.
+  // A device can learn of a certificate from the log without getting its keys, so check what
+  // follows each certificate that it presented.
   const shown = new Set(earlier.certificates.map(({ hash }) => toHex(hash)));
   const rotations: Uint8Array[] = [];
   for (const { hash } of earlier.certificates) {
@@ -66,7 +73,7 @@ export async function readEarlier(
   return { ...earlier, rotations };
 }
 
-/** In hexadecimal, the hash of the certificate to which a stored change leads. */
+/** The hexadecimal hash of the last certificate in a stored rotation. */
 function newestOf(suite: VerifyingSuite, bytes: Uint8Array): string | undefined {
   const rotation = parseRotation(bytes);
   const last = isMalformed(rotation) ? undefined : rotation.certificates.at(-1);

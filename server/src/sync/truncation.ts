@@ -1,7 +1,7 @@
 /**
- * Orders of owners to let go of what a snapshot covers: taken in when they are signed, carried out
- * when the retention is over. Until then everything stays as it is, so that a device whose owner was
- * mistaken, or robbed, has that long to say so.
+ * Handles pruning orders: an owner's signed commands to delete log entries that a snapshot covers.
+ * An order is stored on receipt and executed after the retention period, which leaves time to
+ * recover from a mistake or a stolen key.
  */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
@@ -21,9 +21,9 @@ export interface OrderDesk {
 }
 
 /**
- * Keeps the order if an owner has signed it and it may follow the one that is kept. Answers with
- * the logs it speaks of: those that are not held here at all may begin there at once. With none if
- * another order stays in its place, even one of the same number.
+ * Stores an order if an owner signed it and it may replace the stored one. Returns its new log
+ * bases, so that logs not stored here can adopt them immediately. Returns none if another order
+ * stays in place, even one with the same number.
  */
 export async function takeOrder(
   { store, suite }: OrderDesk,
@@ -38,7 +38,7 @@ export async function takeOrder(
   if (isRefusal(order)) return order;
   const put = () => store.putOrder(space, { number: order.number, bytes, dueMs });
   let kept = await put();
-  // Nobody is left to give the last order again, and it covers all that the one which waits does.
+  // A final order replaces a pending one: it covers everything, and no device remains to resend it.
   if (kept.number < order.number && isLast(bytes) && !isLast(kept.bytes)) {
     await store.orderDone(space, kept.number);
     kept = await put();
@@ -46,15 +46,18 @@ export async function takeOrder(
   return equalBytes(kept.bytes, bytes) ? order.bases : [];
 }
 
-/** Of a space that is deleted for everybody: no snapshot stands for it (docs/protocol.md section 10.5). */
+/**
+ * Whether this is the final order, which deletes the space for everyone and names no snapshot
+ * (docs/protocol/lifecycle.md).
+ */
 function isLast(order: Uint8Array): boolean {
   const parsed = parseTruncation(order);
   return !isMalformed(parsed) && parsed.snapshot.every((byte) => byte === 0);
 }
 
 /**
- * Those of the logs that may begin at once, of which nothing is held. Of a branch another log may hold
- * something still, where nobody has heard of the fork yet: that stays for the time of its retention.
+ * Filters the bases of unstored logs down to those that can apply immediately. If this relay has
+ * not seen a fork yet, a branch's entries may be stored under another log, and must be retained.
  */
 export async function unheldOf(
   store: RelayStore,
@@ -87,9 +90,9 @@ async function holdsAny(
 }
 
 /**
- * The logs that begin elsewhere now. One that has another entry there stays as it is, and so does one of
- * which the order has what is a branch by now; one of which nothing is held counts like any other, and
- * does not begin where the space has as many as it may.
+ * Prunes logs to the given bases and returns the heads that changed. It skips a log with a
+ * different entry at the base, or whose base entry has since moved to a branch. It creates missing
+ * logs, up to the space's limit.
  */
 export async function begin(
   store: RelayStore,
@@ -110,25 +113,27 @@ export async function begin(
 }
 
 export interface OrderSweepOptions extends OrderDesk {
-  /** Hears of each space's logs that begin elsewhere now. */
+  /** Called with each space's pruned logs. */
   readonly began: (space: SpaceTag, heads: readonly LogHead[]) => void;
   readonly onFailed: (error: unknown) => void;
 }
 
 /**
- * Carries out what is due, those due first first. An order that fails is stepped over, so that it
- * holds up no other space's, and tried again when all others had their turn.
+ * Executes due orders, earliest first. A failed order is skipped so that it does not block other
+ * spaces, and is retried in the next pass.
  */
 export class OrderSweep {
   readonly #options: OrderSweepOptions;
-  /** The last one that had its turn; undefined before the first. */
+  /** The last order attempted in this pass, or undefined at its start. */
   #after: OrderPlace | undefined;
 
   constructor(options: OrderSweepOptions) {
     this.#options = options;
   }
 
-  /** At most so many orders; how many had their turn. Less than that: no other is due. */
+  /**
+   * Attempts up to `countMax` orders and returns their number. Fewer means that no more are due.
+   */
   async slice(nowMs: number, countMax: number): Promise<number> {
     const { store, onFailed } = this.#options;
     const due = await store.dueOrders(nowMs, countMax, this.#after);
@@ -147,7 +152,8 @@ export class OrderSweep {
   async #carryOut({ space, order }: DueOrder): Promise<void> {
     const { store, suite, began } = this.#options;
     const parsed = parseTruncation(order.bytes);
-    // It was read before it was kept: a form that this version no longer knows does nothing.
+    // Orders are validated before they are stored. One in a format that is no longer supported has
+    // no effect.
     const rows = isMalformed(parsed) ? [] : parsed.rows;
     const bases = rows.map((row) => baseOfRow(suite, row));
     began(space, await begin(store, space, bases));

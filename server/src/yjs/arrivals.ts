@@ -1,28 +1,28 @@
 /**
- * Which of a room's updates are here, by the numbers that the store gave them. Relays tell of theirs each in
- * its own time, so some come before others that they follow. What the bus has lost leaves a gap, until the
- * store is read.
+ * Tracks which of a Yjs room's updates this relay has received, by their numbers in the store.
+ * Updates from different relays can arrive out of order. A message lost on the bus leaves a gap
+ * until the store is read.
  */
 
-/** Runs behind a gap that are remembered: with so many the store is to be read anyway. */
+/** The most ranges remembered after a gap. With more, the store must be read anyway. */
 const aheadMax = 64;
 
 export class Arrivals {
   #through = 0;
-  /** Behind a gap: first → last number. */
+  /** Ranges received after a gap: first → last number. */
   readonly #ahead = new Map<number, number>();
 
-  /** Every update up to this number is here. */
+  /** Every update up to this number has been received. */
   get through(): number {
     return this.#through;
   }
 
-  /** Something is here, and not all that comes before it. */
+  /** True if an update was received while an earlier one is missing. */
   get hasGap(): boolean {
     return this.#ahead.size > 0;
   }
 
-  /** From `first` to `last` they are here. */
+  /** Records the updates `first` to `last`. */
   add(first: number, last: number): void {
     if (last <= this.#through) return;
     if (first <= this.#through + 1) return this.reach(last);
@@ -30,7 +30,7 @@ export class Arrivals {
     if (held > 0 || this.#ahead.size < aheadMax) this.#ahead.set(first, Math.max(held, last));
   }
 
-  /** From the first to `last` they are here. */
+  /** Records all updates up to `last`. */
   reach(last: number): void {
     this.#through = Math.max(this.#through, last);
     for (let isMore = this.hasGap; isMore;) {

@@ -1,10 +1,13 @@
-/** Who is in a Yjs room at this relay: told things together, and sent away one by one or all at once. */
+/**
+ * The clients of a Yjs room on this relay, with methods to broadcast to them and to disconnect
+ * them.
+ */
 import type { Meter, YjsRefusal } from "../base/meter.ts";
 import { paces } from "../net/outgoing.ts";
 import type { YjsClient } from "./client.ts";
 import { closeCodes, type CloseCode } from "./protocol.ts";
 
-/** What is said to whoever meets a limit. What may be otherwise in a moment is worth coming back for. */
+/** The close code and reason for each limit. Temporary limits ask the client to retry. */
 const refusals: Record<YjsRefusal, readonly [code: CloseCode, words: string]> = {
   room: [closeCodes.tooLarge, "the room has used up its quota"],
   store: [closeCodes.tooLarge, "this relay has no more room for what Yjs editors write"],
@@ -37,7 +40,9 @@ export class Audience {
     for (const client of this.#clients) if (client !== except) client.send(message, paces.news);
   }
 
-  /** For awareness, which is renewed before anybody misses it: lost where much waits already. */
+  /**
+   * Broadcasts awareness, which clients renew regularly, so it may be dropped for a slow client.
+   */
   tellLossy(message: Uint8Array, except?: YjsClient): void {
     for (const client of this.#clients) if (client !== except) client.send(message, paces.lossy);
   }

@@ -1,16 +1,17 @@
 /**
- * Who is in a Yjs room, and where their cursors are: the newest state of each client, by its own clock,
- * as y-protocols/awareness has it. The relay forwards states as they come and keeps them only to tell
- * newcomers, for as long as they are renewed.
+ * A Yjs room's awareness (presence and cursors): each client's newest state by its own clock, as in
+ * y-protocols/awareness. The relay forwards states, and keeps them until they expire so that it can
+ * inform new clients.
  *
- * Every client sends on whatever it hears, so most of what comes in is old: only news go out again.
+ * Clients echo every state that they receive, so most input is stale. Only new states are
+ * forwarded.
  */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import { type AwarenessState, encodeAwareness } from "./protocol.ts";
 
-/** A connection by which states come. */
+/** A connection that sends awareness states. */
 export interface AwarenessSource {
-  /** What is kept of it. */
+  /** The size of the states kept for this connection. */
   awarenessBytes: number;
   send(message: Uint8Array): void;
 }
@@ -21,12 +22,12 @@ interface Row extends AwarenessState {
   readonly source: AwarenessSource | undefined;
 }
 
-/** Clients renew theirs every 15 s, and forget what is older than this. */
+/** Clients renew their state every 15 s, and drop states older than this. */
 const outdatedMs = 30_000;
 
-/** Kept of one connection: its own state, and those of other tabs of its browser. */
+/** The limit per connection, which carries its own state and those of its browser's other tabs. */
 const sourceBytesMax = 131_072;
-/** Kept of a room, which every newcomer is told at once. */
+/** The limit per room. A new client receives all of it in one message. */
 const roomBytesMax = 2_097_152;
 
 const nobody = new TextEncoder().encode("null");
@@ -35,17 +36,17 @@ export class Awareness {
   readonly #rows = new Map<number, Row>();
   #bytes = 0;
 
-  /** What it takes up in memory, about. */
+  /** The approximate memory use. */
   get bytes(): number {
     return this.#bytes;
   }
 
-  /** All who are here, for a newcomer. */
+  /** The states of all present clients. */
   present(): readonly AwarenessState[] {
     return [...this.#rows.values()].filter(isPresent);
   }
 
-  /** Whether any of it is news; keeps copies of those. */
+  /** Stores copies of the new states, and returns whether there were any. */
   take(
     states: readonly AwarenessState[],
     source: AwarenessSource | undefined,
@@ -67,8 +68,9 @@ export class Awareness {
   }
 
   /**
-   * Those of `states` that have left by what is known here. A client that lost its connection comes back
-   * under the clock it was taken off the list with, and nobody would take it in again under that.
+   * Returns the "left" records that override some of `states`. A reconnecting client reuses the
+   * clock at which it was removed, so others ignore it until it sees that record and raises its
+   * clock.
    */
   leftBehind(states: readonly AwarenessState[]): readonly AwarenessState[] {
     return states.flatMap((state) => {
@@ -79,9 +81,9 @@ export class Awareness {
   }
 
   /**
-   * Tells everybody here that they have left. Whoever loses the connection forgets who else is here, but not
-   * under which clocks, and would see nobody until that is renewed, up to 15 s. A client that hears this of
-   * itself rises above its clock at once, and everybody hears of it.
+   * Makes local clients announce themselves again, by telling each that it has left. A client then
+   * raises its clock and broadcasts its state. Without this, a reconnecting client would see nobody
+   * for up to 15 s, because it forgets the others' states but remembers their clocks.
    */
   askToRise(): void {
     for (const { client, clock, source, json } of this.#rows.values()) {
@@ -90,7 +92,7 @@ export class Awareness {
     }
   }
 
-  /** The connection is gone, and with it whoever spoke by it last. */
+  /** Marks the clients of a closed connection as left, and returns those states. */
   leave(source: AwarenessSource, nowMs: number): readonly AwarenessState[] {
     const left: AwarenessState[] = [];
     for (const row of this.#rows.values()) {
@@ -102,7 +104,7 @@ export class Awareness {
     return left;
   }
 
-  /** Forgets what nobody has renewed; clients do the same by themselves. */
+  /** Drops states that were not renewed. Clients do the same on their own. */
   expire(nowMs: number): void {
     for (const row of this.#rows.values()) {
       if (nowMs - row.atMs < outdatedMs) continue;
@@ -129,6 +131,6 @@ const bytesOf = (state: AwarenessState | undefined): number =>
 
 const isPresent = ({ json }: AwarenessState): boolean => !equalBytes(json, nobody);
 
-/** A client that leaves says so under the clock it had. */
+/** A client announces that it left without raising its clock. */
 const isNewer = (state: AwarenessState, held: AwarenessState): boolean =>
   state.clock > held.clock || (state.clock === held.clock && !isPresent(state) && isPresent(held));

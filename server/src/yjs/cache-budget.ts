@@ -1,15 +1,15 @@
 /**
- * Memory for what can be read again from the store, shared by all rooms: whoever has not used theirs for
- * the longest gives it back first.
+ * A memory budget shared by the caches of all Yjs rooms. The least recently used cache is evicted
+ * first.
  */
 export interface CacheHolder {
-  /** Lets go of everything it could read again. */
+  /** Drops everything that can be read again from the store. */
   forget(): void;
 }
 
 export class CacheBudget {
   readonly #bytesMax: number;
-  /** The one used last stands last. */
+  /** Ordered from least to most recently used. */
   readonly #bytesByHolder = new Map<CacheHolder, number>();
   #bytes = 0;
 
@@ -21,7 +21,7 @@ export class CacheBudget {
     return this.#bytes;
   }
 
-  /** The holder uses what it has, which is so much now. */
+  /** Marks the holder as recently used and records its current size. */
   use(holder: CacheHolder, bytes: number): void {
     this.release(holder);
     this.#bytesByHolder.set(holder, bytes);
@@ -33,7 +33,7 @@ export class CacheBudget {
     }
   }
 
-  /** It has nothing any more. */
+  /** Removes the holder from the budget. */
   release(holder: CacheHolder): void {
     this.#bytes -= this.#bytesByHolder.get(holder) ?? 0;
     this.#bytesByHolder.delete(holder);

@@ -1,6 +1,6 @@
 /**
- * One client of a Yjs room: a line on which the y-websocket protocol is spoken. Whatever a client does
- * wrong costs it its connection, with a code that says whether to come back.
+ * One client connection of a Yjs room, speaking the y-websocket protocol. Any violation closes the
+ * connection, with a code that says whether to reconnect.
  */
 import type { Env } from "@skein/shared/env.ts";
 import type { Line, Speaker } from "../net/line.ts";
@@ -9,7 +9,7 @@ import { type Pace, paces } from "../net/outgoing.ts";
 import type { AwarenessSource } from "./awareness.ts";
 import { closeCodes, type CloseCode, encodeDenied, silence } from "./protocol.ts";
 
-/** What a client needs of its line. */
+/** The part of a connection that a client needs. */
 export type YjsLine = Pick<Line, "send" | "close" | "ping">;
 
 export interface ClientHost {
@@ -28,7 +28,7 @@ export class YjsClient implements Speaker, AwarenessSource {
   awarenessBytes = 0;
   readonly #options: ClientOptions;
   #ended = false;
-  /** Since the last tick, which alone asks for the time. */
+  /** Activity since the last tick. Flags avoid reading the clock for each message. */
   #hasSent = false;
   #hasHeard = false;
   #sentAtMs: number;
@@ -60,7 +60,7 @@ export class YjsClient implements Speaker, AwarenessSource {
     this.#options.host.leave(this);
   }
 
-  // Speaker
+  // `Speaker`
 
   onMessage(bytes: Uint8Array, isBinary: boolean): void {
     this.onPong();
@@ -110,8 +110,8 @@ export class YjsClient implements Speaker, AwarenessSource {
 }
 
 /**
- * Somebody who may not come in: told so in the protocol's own words, which clients show, and sent away a
- * little later. Versions before 3.1 come back at once whatever the code says.
+ * Sends a "permission denied" message, which clients display, and closes after a delay. The delay
+ * is needed because y-websocket before 3.1 reconnects immediately after any close code.
  */
 export class DeniedClient implements Speaker {
   readonly ended = true;

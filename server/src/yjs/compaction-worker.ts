@@ -1,8 +1,8 @@
-/** The thread in which rooms' documents are compacted, one after the other. */
+/** The worker thread that compacts Yjs documents, one at a time. */
 import { parentPort } from "node:worker_threads";
 import { compact, type Compacted, type CompactionInput } from "./compaction.ts";
 
-/** What goes back: when it begins, and how it went. */
+/** Messages to the main thread: "begun", then the result or an error. */
 export type CompactionMessage = "begun" | Compacted | Error;
 
 if (parentPort === null) throw new Error("compaction-worker.ts runs as a worker");

@@ -1,6 +1,7 @@
 /**
- * A Yjs room's updates, taken into a document once so that what was deleted and overwritten goes: the only
- * place where the relay lets Yjs itself at them. Runs in a thread of its own (`compaction-worker.ts`).
+ * Compacts a Yjs room by applying its updates to a document, which drops deleted and overwritten
+ * content. This is the only place where the relay runs Yjs on them, and it runs in a worker
+ * (`compaction-worker.ts`).
  */
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import * as Y from "yjs";
@@ -10,20 +11,20 @@ import { decodeSnapshot, encodeSnapshot, type Snapshot } from "./snapshot.ts";
 import { readUpdate, type StructRun, type Update } from "./update.ts";
 
 export interface CompactionInput {
-  /** As stored. */
+  /** The stored snapshot, still encoded. */
   readonly snapshot: Uint8Array | undefined;
-  /** What came after it, in order. */
+  /** The updates after the snapshot. */
   readonly updates: readonly Uint8Array[];
   /**
-   * Whether Yjs may have a say. Updates can be made that keep it busy for hours; without it they are put
-   * together as they are.
+   * Whether to apply the updates with Yjs, which crafted input can keep busy for hours. If false,
+   * they are only merged.
    */
   readonly throughDocument: boolean;
 }
 
 export interface Compacted {
   readonly snapshot: Uint8Array;
-  /** Structs that Yjs cannot take in, and that nobody is sent any more. */
+  /** The number of structs that Yjs could not apply, and whose content was dropped. */
   readonly leftOut: number;
 }
 
@@ -45,7 +46,7 @@ const heldIn = ({ runs, deletions }: Snapshot): Update => ({
   deletions: [...deletions.ranges()],
 });
 
-/** What lies in the store was read before it went there: anything else is damage. */
+/** Updates are validated before they are stored, so a parse error means corruption. */
 function read(bytes: Uint8Array): Update {
   const update = readUpdate(bytes);
   if (isMalformed(update)) throw update;
@@ -58,10 +59,11 @@ function merged(updates: readonly Update[]): Update {
   return all.whole();
 }
 
-/** What a document makes of it; undefined if Yjs throws. */
+/** Applies the update to a new document and re-encodes it. Undefined if Yjs throws. */
 function takenIn(update: Update): Update | undefined {
   const doc = new Y.Doc({ guid: "" });
-  // Else it would take away formatting marks that others still build on: each by what it happens to see.
+  // Yjs's cleanup depends on what a document has seen, and would remove formatting marks that
+  // clients still rely on.
   doc.on("afterTransaction", (transaction) => {
     transaction._needFormattingCleanup = false;
   });
@@ -86,12 +88,12 @@ function takenIn(update: Update): Update | undefined {
 }
 
 /**
- * Of what stands under a key of a map, or of an element's attributes, only the last unit can be read. An update
- * that no editor has written may let others live there, and then Yjs throws when their parent is deleted.
+ * Deletes all but the last value under each map key or attribute. Only that one is readable. A
+ * crafted update can leave others alive, and Yjs then throws when their parent is deleted.
  */
 function keepLastUnderKeys(transaction: Y.Transaction): void {
   for (const structs of transaction.doc.store.clients.values()) {
-    // Some are cut on the way, which makes the list longer.
+    // Splitting an item lengthens the list during the loop.
     for (let at = 0; at < structs.length; at++) {
       const item = structs[at];
       if (!(item instanceof Y.Item) || item.parentSub === null || item.deleted) continue;
@@ -101,10 +103,12 @@ function keepLastUnderKeys(transaction: Y.Transaction): void {
   }
 }
 
-/** Types within types: Yjs deletes them by recursion, and its stack ends at some 3,000. */
+/**
+ * The limit on nested types. Yjs deletes them recursively and overflows its stack at about 3,000.
+ */
 const depthMax = 1_000;
 
-/** Those that lie deeper, the deepest first. */
+/** The items nested deeper than `depthMax`, deepest first. */
 function tooDeep({ store }: Y.Doc): Y.Item[] {
   const depths = new Map<Y.Item, number>();
   for (const structs of store.clients.values()) {
@@ -118,7 +122,7 @@ function tooDeep({ store }: Y.Doc): Y.Item[] {
     .map(([item]) => item);
 }
 
-/** Its own, and that of all it lies in. */
+/** Records the depth of the item and its ancestors. */
 function noteDepth(item: Y.Item, depths: Map<Y.Item, number>): void {
   const path: Y.Item[] = [];
   let outer: Y.Item | null = item;
@@ -130,26 +134,26 @@ function noteDepth(item: Y.Item, depths: Map<Y.Item, number>): void {
   for (const each of path.toReversed()) depths.set(each, ++depth);
 }
 
-/** Deletes them some at a time, so that there is never much below what goes. */
+/** Deletes the items in batches, deepest first, to keep the recursion shallow. */
 function fromTheBottom(doc: Y.Doc, deepest: readonly Y.Item[]): void {
   for (let at = 0; at < deepest.length; at += depthMax) {
     doc.transact((transaction) => {
       for (const item of deepest.slice(at, at + depthMax)) item.delete(transaction);
-      // Nobody observes them, and Yjs would climb to the top for each.
+      // Nothing observes them, and Yjs would walk up to the root for each.
       transaction.changed.clear();
     });
   }
 }
 
 /**
- * Bytes can be well-formed and still make no sense in their place, so that Yjs throws halfway, in every
- * client that loads the room. Whatever does is emptied, down to the single struct, and keeps its place: what
- * others have written beside it would else wait for it for ever.
+ * Handles well-formed updates that still make Yjs throw, in every client that loads the room. It
+ * finds the offending structs and empties them. They keep their position, or structs that refer to
+ * them would stay pending forever.
  */
 function withoutBroken(pieces: readonly Update[]): Compacted {
   let held = nothing;
   let leftOut = 0;
-  // All at once where that goes well, else each half for itself.
+  // Try all pieces together, and bisect on failure.
   const take = (some: readonly Update[]): void => {
     const together = takenIn(merged([held, ...some]));
     if (together !== undefined) {

@@ -1,8 +1,7 @@
 /**
- * Keeps Yjs rooms small in the store: reads what a room has there, has it compacted in a thread, and puts
- * the result in its place, unless another relay was faster. Knows nothing of who is in the room. Yjs can
- * be kept busy for hours by updates made for it, so the thread has a deadline and a limit of memory; then
- * the room's updates are put together without Yjs, and no other room waits for it.
+ * Compacts Yjs rooms in the store. It reads a room, compacts it in a worker, and stores the result
+ * unless another relay was faster. Crafted updates can keep Yjs busy for hours, so the worker has
+ * time and memory limits. A room that exceeds them is merged without Yjs instead.
  */
 import { Worker } from "node:worker_threads";
 import { RecentMap } from "@skein/shared/bytes/recent-map.ts";
@@ -13,10 +12,10 @@ import type { StoredSnapshot, YjsStore } from "../store/yjs-store.ts";
 
 export interface CompactorOptions {
   readonly store: YjsStore;
-  /** For one document in the thread. */
+  /** The deadline for one document. */
   readonly withinMs: number;
   readonly heapMegabytesMax: number;
-  /** Somebody has written what Yjs cannot take in, or what keeps it busy. */
+  /** Called when Yjs cannot apply a room's updates, or exceeds the limits. */
   readonly onTrouble: (what: { readonly leftOut: number } | { readonly error: unknown }) => void;
 }
 
@@ -26,7 +25,7 @@ export class Compactor {
   readonly #options: CompactorOptions;
   readonly #turns = new Turns(1);
   #worker: Worker | undefined;
-  /** Rooms that have kept Yjs busy too long: they would again. */
+  /** Rooms that exceeded the limits before. They skip Yjs from then on. */
   readonly #busy = new RecentMap<string, true>(busyRoomsMax);
   #closed = false;
 
@@ -34,7 +33,10 @@ export class Compactor {
     this.#options = options;
   }
 
-  /** The snapshot that the room has afterwards, if this relay made it. Rejects as the store does. */
+  /**
+   * Returns the room's up-to-date snapshot, or undefined if this relay's compaction was not stored.
+   * Rejects if the store fails.
+   */
   compact(room: string): Promise<StoredSnapshot | undefined> {
     return this.#turns.run(async () => {
       if (this.#closed) return undefined;
@@ -49,7 +51,7 @@ export class Compactor {
     });
   }
 
-  /** What is under way comes to nothing. */
+  /** Aborts any running compaction. */
   async close(): Promise<void> {
     this.#closed = true;
     await this.#worker?.terminate();
@@ -80,14 +82,14 @@ export class Compactor {
         clearTimeout(deadline);
         worker.off("message", hear).off("error", settle).off("exit", onExit);
         if (!(outcome instanceof Error)) return resolve(outcome);
-        // Whatever it is doing, the next room does not wait for it.
+        // Replace the worker, so that the next room does not wait for it.
         this.#worker = undefined;
         void worker.terminate();
         reject(outcome);
       };
       const hear = (message: CompactionMessage): void => {
         if (message !== "begun") return settle(message);
-        // A thread that has just been started takes its time before.
+        // The deadline starts only now, to exclude the worker's startup time.
         const late = new Error(`a document was not compacted within ${withinMs} ms`);
         deadline = setTimeout(settle, withinMs, late);
         return undefined;

@@ -1,19 +1,18 @@
 /**
- * Which clocks of a Yjs document are deleted: per client ranges that ascend and never touch. Yjs names
- * everything that is deleted whenever two sides compare, so a relay has to know what of it is news.
+ * A Yjs delete set: for each client, sorted and non-adjacent ranges of deleted clocks. Yjs sends
+ * its whole delete set on every sync, so the relay needs this to tell which deletions are new.
  */
 import type { Writer } from "@skein/shared/bytes/writer.ts";
 import type { DeletedRanges } from "./update.ts";
 
 export class Deletions {
-  /** Start and end of each range in turns. */
+  /** Each list alternates a range's start and end. */
   readonly #byClient = new Map<number, number[]>();
   #rangeCount = 0;
 
-  /** Of several sets together. */
   static union(...sets: readonly Deletions[]): Deletions {
     const union = new Deletions();
-    // The largest is copied, the others are worked in.
+    // Start with the largest set, which is simply copied.
     const ordered = sets.toSorted((a, b) => b.rangeCount - a.rangeCount);
     for (const set of ordered) for (const each of set.ranges()) union.add(each);
     return union;
@@ -27,7 +26,7 @@ export class Deletions {
     return this.#rangeCount;
   }
 
-  /** What it takes up in memory, about. */
+  /** The approximate memory use. */
   get bytes(): number {
     return this.#byClient.size * 128 + this.#rangeCount * 16;
   }
@@ -50,7 +49,7 @@ export class Deletions {
     this.#rangeCount += (union.length - before) / 2;
   }
 
-  /** The clock behind the range that holds `clock`; undefined if it is not deleted. */
+  /** The exclusive end of the range that contains `clock`, or undefined if it is not deleted. */
   endAround(client: number, clock: number): number | undefined {
     const ranges = this.#byClient.get(client);
     if (ranges === undefined) return undefined;
@@ -58,7 +57,7 @@ export class Deletions {
     return (ranges[at] ?? Number.POSITIVE_INFINITY) <= clock ? ranges[at + 1] : undefined;
   }
 
-  /** As an update of version 1 ends. */
+  /** Writes the delete set in the format that ends a version 1 update. */
   write(to: Writer): void {
     to.varint(this.#byClient.size);
     for (const [client, ranges] of this.#byClient) {
@@ -71,7 +70,7 @@ export class Deletions {
   }
 }
 
-/** Whether all of that is deleted already, by what those sets say together. */
+/** Whether the sets together cover all the given ranges. */
 export function coveredBy(sets: readonly Deletions[], { client, ranges }: DeletedRanges): boolean {
   for (let at = 0; at < ranges.length; at += 2) {
     let clock = ranges[at] ?? 0;
@@ -85,7 +84,7 @@ export function coveredBy(sets: readonly Deletions[], { client, ranges }: Delete
   return true;
 }
 
-/** Index of the first range that ends at `clock` or behind it. */
+/** The index of the first range that ends at or after `clock`. */
 function firstEndingAt(ranges: readonly number[], clock: number): number {
   let low = 0;
   let high = ranges.length / 2;
@@ -97,7 +96,7 @@ function firstEndingAt(ranges: readonly number[], clock: number): number {
   return low * 2;
 }
 
-/** Each range that is put between others moves all behind it: with more than these, all are written anew. */
+/** Each insertion shifts the later ranges, so for more than eight a full merge is cheaper. */
 const fewRanges = 2 * 8;
 
 function unionOf(some: readonly number[], more: readonly number[]): number[] {
@@ -123,7 +122,7 @@ function addRange(ranges: number[], start: number, end: number): void {
   let behind = first;
   let from = start;
   let to = end;
-  // Those it overlaps or touches become one with it.
+  // Merge the ranges that overlap or touch the new one.
   while (behind < ranges.length && (ranges[behind] ?? 0) <= end) {
     from = Math.min(from, ranges[behind] ?? 0);
     to = Math.max(to, ranges[behind + 1] ?? 0);

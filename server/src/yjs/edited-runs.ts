@@ -1,6 +1,6 @@
 /**
- * Runs of structs that are changed on their way: cut in the midst of one, or emptied of what they say. Yjs
- * cuts, too, where it holds the first half already; but it throws if it has thrown that half away.
+ * Slices, halves and empties runs of encoded Yjs structs. Yjs can skip a struct's known prefix
+ * itself, but throws if it has garbage-collected that prefix, so the relay slices first.
  */
 import { skipValue } from "@skein/shared/bytes/lib0-value.ts";
 import { Reader } from "@skein/shared/bytes/reader.ts";
@@ -15,18 +15,18 @@ import {
   type StructRun,
 } from "./update.ts";
 
-/** One struct, as views of its run. The run was read before: its bounds are known to hold. */
+/** One struct, as views into its run. The run has already been validated. */
 interface Struct {
   readonly clock: number;
   readonly length: number;
   readonly info: number;
-  /** Its neighbours, or its parent. */
+  /** The encoded neighbours or parent. */
   readonly place: Uint8Array;
-  /** Undefined for what Yjs has thrown away. */
+  /** Undefined for a garbage-collected struct. */
   readonly content: Uint8Array | undefined;
 }
 
-/** What a run holds from `clock` on, which lies within it. */
+/** The part of a run from `clock` on. `clock` must lie within the run. */
 export function runFrom(run: StructRun, clock: number): StructRun {
   const mark = run.marks.findLast((each) => each.clock <= clock);
   const from = new Reader(run.bytes);
@@ -50,7 +50,7 @@ export function runFrom(run: StructRun, clock: number): StructRun {
   };
 }
 
-/** In two; as it is if it is one struct. */
+/** Splits a run in two, unless it is a single struct. */
 export function halves(run: StructRun): readonly StructRun[] {
   const count = run.count >>> 1;
   if (count === 0) return [run];
@@ -63,7 +63,10 @@ export function halves(run: StructRun): readonly StructRun[] {
   ];
 }
 
-/** The same places, with nothing in them: what others have written beside stays where it is. */
+/**
+ * Replaces the content with deleted placeholders, so that structs that refer to it keep their
+ * position.
+ */
 export function emptied(run: StructRun): StructRun {
   const from = new Reader(run.bytes);
   const to = new Writer(run.bytes.length);
@@ -92,7 +95,7 @@ function readStruct(from: Reader, client: number, clock: number): Struct {
   return { clock, info, length, place, content: from.since(contentAt) };
 }
 
-/** As Yjs writes a struct of which somebody holds the beginning. */
+/** Writes a struct without its first `offset` clocks, as Yjs does. */
 function writeStructFrom(to: Writer, client: number, struct: Struct, offset: number): void {
   const { clock, length, info, place, content } = struct;
   if (content === undefined) return void to.u8(0).varint(length - offset);

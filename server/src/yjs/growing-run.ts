@@ -1,24 +1,24 @@
 /**
- * Structs of one client that grow at their end. What somebody types character by character arrives as one
- * struct each; here the next character is put into the struct before it, which is what Yjs does in its
- * own documents (`Item.mergeWith`): cut anywhere, that struct has exactly the parts it was made of.
+ * An appendable run of one client's Yjs structs. Typing produces one struct per character, so
+ * consecutive text is merged into the previous struct, as Yjs does in `Item.mergeWith`. Splitting
+ * the merged struct gives back the original parts.
  */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import { Reader } from "@skein/shared/bytes/reader.ts";
 import { varintLength } from "@skein/shared/bytes/writer.ts";
 import { type Mark, markEveryBytes, type StructRun } from "./update.ts";
 
-/** A run that is one struct of text: where its parts lie. */
+/** The layout of a run that is a single text struct. */
 interface TextStruct {
-  /** Of the character before it, if that is its client's. */
+  /** The clock of the left neighbour, if the same client wrote it. */
   readonly origin: number | undefined;
-  /** What it names as its right neighbour: empty if nothing. */
+  /** The encoded id of the right neighbour, or empty. */
   readonly right: Uint8Array;
   readonly lengthAt: number;
   readonly textAt: number;
 }
 
-/** The last struct, where that is text. */
+/** The layout of the last struct, if it is text. */
 interface OpenText {
   readonly right: Uint8Array;
   readonly lengthAt: number;
@@ -43,7 +43,7 @@ export class GrowingRun {
     this.append(run);
   }
 
-  /** Bytes so far. */
+  /** The size in bytes. */
   get length(): number {
     return this.#length;
   }
@@ -55,7 +55,7 @@ export class GrowingRun {
     this.end = run.end;
   }
 
-  /** Good until something is appended. */
+  /** The result is valid until the next append. */
   view(): StructRun {
     return {
       client: this.client,
@@ -85,13 +85,13 @@ export class GrowingRun {
     };
   }
 
-  /** Puts text that follows the last struct's into that; false if it does not. */
+  /** Merges the text into the last struct. Returns false if it cannot. */
   #type({ bytes }: StructRun, text: TextStruct): boolean {
     const open = this.#openText;
     if (open === undefined || text.origin !== this.end - 1) return false;
     const held = this.#length - open.textAt;
     const length = held + bytes.length - text.textAt;
-    // Who has a part of a struct is sent all of it.
+    // Limit the size, because a client that has part of a struct is sent all of it.
     if (length > markEveryBytes || !equalBytes(open.right, text.right)) return false;
     const wider = varintLength(length) - (open.textAt - open.lengthAt);
     this.#grow(bytes.length - text.textAt + wider);
@@ -99,7 +99,7 @@ export class GrowingRun {
     if (wider > 0) buffer.copyWithin(open.textAt + wider, open.textAt, open.textAt + held);
     open.textAt += wider;
     writeVarint(buffer, open.lengthAt, length);
-    // A few bytes as a rule, for which a view costs more than to copy them.
+    // Usually only a few bytes, for which a loop is cheaper than creating a view.
     let to = open.textAt + held;
     for (let at = text.textAt; at < bytes.length; at++) buffer[to++] = bytes[at] ?? 0;
     return true;
@@ -126,7 +126,7 @@ function writeVarint(into: Uint8Array, position: number, value: number): void {
 
 const none = new Uint8Array(0);
 
-/** Undefined for anything but text in a list. The run was read before: its bounds are known to hold. */
+/** Undefined unless the struct is text in a sequence. The run has already been validated. */
 function readText({ client, bytes }: StructRun): TextStruct | undefined {
   const info = bytes[0] ?? 0;
   const hasOrigin = (info & 0x80) !== 0;

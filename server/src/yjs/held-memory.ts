@@ -1,14 +1,14 @@
 /**
- * What open rooms hold in memory and could not read again from the store at once: what came since their
- * snapshots, and who is there. Beyond a limit for all of them together the room that holds most is given up;
- * its people come back in a moment, and by then it is compacted.
+ * Limits the memory that open Yjs rooms cannot simply evict: updates since their snapshots, and
+ * awareness. Over the limit, the largest room is closed. It is compacted by the time its clients
+ * reconnect.
  */
 export interface MemoryHolder {
-  /** Lets go of everything, as soon as it is stored. */
+  /** Disconnects the room's clients, and frees its memory once everything is stored. */
   giveUp(): void;
 }
 
-/** A room in which nothing has happened yet: its maps, and its place on the bus. */
+/** The fixed memory cost of an open room. */
 export const emptyRoomBytes = 4_096;
 
 export class HeldMemory {
@@ -24,19 +24,19 @@ export class HeldMemory {
     return this.#bytes;
   }
 
-  /** Another room may be opened, and nobody is given up for it. */
+  /** Whether another room can open without closing one. */
   get hasRoom(): boolean {
     return this.#bytes + emptyRoomBytes <= this.#bytesMax;
   }
 
-  /** The holder has so much now. */
+  /** Records the holder's current size. */
   use(holder: MemoryHolder, bytes: number): void {
     this.#bytes += bytes - (this.#bytesByHolder.get(holder) ?? 0);
     this.#bytesByHolder.set(holder, bytes);
     while (this.#bytes > this.#bytesMax) this.#giveUpLargest();
   }
 
-  /** It has nothing any more. */
+  /** Removes the holder from the total. */
   release(holder: MemoryHolder): void {
     this.#bytes -= this.#bytesByHolder.get(holder) ?? 0;
     this.#bytesByHolder.delete(holder);

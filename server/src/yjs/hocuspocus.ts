@@ -34,7 +34,7 @@ export interface HocuspocusOptions {
 }
 
 export class HocuspocusSocket implements ClientHost {
-  /** Stands for the whole socket: keeps it alive, and ends it. */
+  /** The client that represents the whole socket. It sends keep-alives and closes the socket. */
   readonly speaker: YjsClient;
   readonly #options: HocuspocusOptions;
   readonly #documents = new Map<string, OpenDocument>();

@@ -1,6 +1,6 @@
 /**
- * When a room reads the store again: because something may be lost, or because it is time. One look after
- * the other, in turns with other rooms, and once more if that was asked for meanwhile.
+ * Runs a Yjs room's polls of the store, one at a time and within a concurrency limit shared by all
+ * rooms. A request during a poll schedules one more.
  */
 import type { Clock } from "@skein/shared/env.ts";
 import type { Turns } from "../limits/turns.ts";
@@ -8,7 +8,7 @@ import type { Turns } from "../limits/turns.ts";
 export interface LooksOptions {
   readonly turns: Turns;
   readonly clock: Clock;
-  /** Rejects as the store does. */
+  /** Rejects if the store fails. */
   readonly read: () => Promise<void>;
   readonly onFailed: (error: unknown) => void;
 }
@@ -25,12 +25,12 @@ export class Looks {
     this.#lookedAtMs = options.clock.now();
   }
 
-  /** The last one has. */
+  /** Whether the last poll failed. */
   get hasFailed(): boolean {
     return this.#hasFailed;
   }
 
-  /** When the last one ended. */
+  /** When the last poll ended. */
   get lookedAtMs(): number {
     return this.#lookedAtMs;
   }

@@ -1,4 +1,4 @@
-/** Yjs rooms in memory, for tests and for relays that are to forget. */
+/** An in-memory `YjsStore`, for tests and for relays that need no persistence. */
 import {
   roomBytes,
   type StoredRoom,

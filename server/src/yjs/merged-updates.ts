@@ -1,6 +1,6 @@
 /**
- * Any number of Yjs updates as one, without a document and in linear time: runs of structs that follow
- * each other are put end to end. `Y.mergeUpdates` decodes them all and is quadratic beyond a few hundred.
+ * Merges Yjs updates in linear time without a document, by concatenating consecutive runs of
+ * structs. `Y.mergeUpdates` decodes them all, and is quadratic beyond a few hundred.
  */
 import { varintLength, Writer } from "@skein/shared/bytes/writer.ts";
 import { Deletions } from "./deletions.ts";
@@ -8,14 +8,14 @@ import { runFrom } from "./edited-runs.ts";
 import { GrowingRun } from "./growing-run.ts";
 import { gapStruct, type StructRun, type Update } from "./update.ts";
 
-/** What a run takes up in memory beside its bytes, which may be no more than three. */
+/** The memory overhead of a run, whose encoding can be as short as three bytes. */
 export const runBytes = 512;
 
 export class MergedUpdates {
   readonly deletions = new Deletions();
-  /** The last of each client. */
+  /** Each client's latest run. */
   readonly #runs = new Map<number, GrowingRun>();
-  /** Before those above, with a gap, or overlapping them. */
+  /** Runs that precede the latest with a gap, or overlap it. */
   readonly #others: StructRun[] = [];
   #bytes = 0;
 
@@ -23,13 +23,13 @@ export class MergedUpdates {
     return this.#runs.size === 0 && this.deletions.isEmpty;
   }
 
-  /** What it takes up in memory, about. */
+  /** The approximate memory use. */
   get bytes(): number {
     const runs = this.#runs.size + this.#others.length;
     return this.#bytes + runs * runBytes + this.deletions.bytes;
   }
 
-  /** Copies what it keeps. */
+  /** Copies the update's bytes. */
   add({ structs, deletions }: Update): void {
     for (const run of structs) {
       const held = this.#runs.get(run.client);
@@ -39,7 +39,7 @@ export class MergedUpdates {
       else if (held !== undefined && run.start < held.end) {
         this.#others.push({ ...run, bytes: run.bytes.slice() });
       } else {
-        // What comes next is likely to follow this one.
+        // The next run will probably continue this one.
         if (held !== undefined) this.#others.push(held.view());
         this.#runs.set(run.client, new GrowingRun(run));
       }
@@ -48,12 +48,12 @@ export class MergedUpdates {
     for (const each of deletions) this.deletions.add(each);
   }
 
-  /** Views, good until something is added. */
+  /** Views that are valid until the next `add`. */
   runs(): StructRun[] {
     return [...Array.from(this.#runs.values(), (run) => run.view()), ...this.#others];
   }
 
-  /** As one update that was read; a client may have several runs in it. */
+  /** Everything as one parsed update, in which a client may have several runs. */
   whole(): Update {
     return { structs: this.runs(), deletions: [...this.deletions.ranges()] };
   }
@@ -63,7 +63,7 @@ export class MergedUpdates {
   }
 }
 
-/** An update that was read, as bytes again. */
+/** Encodes a parsed update. */
 export function encodeParts({ structs, deletions }: Update): Uint8Array<ArrayBuffer> {
   const deleted = new Deletions();
   for (const each of deletions) deleted.add(each);
@@ -71,8 +71,8 @@ export function encodeParts({ structs, deletions }: Update): Uint8Array<ArrayBuf
 }
 
 /**
- * All of that in one update of version 1, which has each clock once: where runs of a client overlap, the
- * later one is cut.
+ * Encodes runs and deletions as one version 1 update. Each clock may appear only once, so the later
+ * of two overlapping runs is trimmed.
  */
 export function encodeAsOne(
   runs: readonly StructRun[],
@@ -87,8 +87,8 @@ export function encodeAsOne(
 }
 
 /**
- * Ascending, without those that lie within others: each of a client's that are left overlaps the one
- * before it and the one behind it at most, however many there were.
+ * Sorts runs and drops those that others cover. Each remaining run overlaps at most its two
+ * neighbours.
  */
 function withoutSpare(runs: readonly StructRun[]): StructRun[] {
   const needed: StructRun[] = [];
@@ -110,13 +110,13 @@ function withoutSpare(runs: readonly StructRun[]): StructRun[] {
   return needed;
 }
 
-/** Up to where a client's clocks are there, and which run leads furthest from there. */
+/** How far a client's clocks are covered, and the run that extends that furthest. */
 interface Front {
   end: number;
   next: StructRun | undefined;
 }
 
-/** What a run holds from `clock` on, and at most `markEveryBytes` before it. */
+/** The part of a run from `clock` on, plus at most `markEveryBytes` before it. */
 export function runSince(run: StructRun, clock: number): StructRun | undefined {
   if (clock >= run.end) return undefined;
   const mark = run.marks.findLast((each) => each.clock <= clock);
@@ -130,7 +130,7 @@ export function runSince(run: StructRun, clock: number): StructRun | undefined {
   };
 }
 
-/** The structs of one client in an update that is being put together. */
+/** One client's structs in the update being built. */
 interface Line {
   readonly start: number;
   end: number;

@@ -1,7 +1,7 @@
 /**
- * The y-websocket protocol as bytes, read with bounds (github.com/yjs/y-protocols, PROTOCOL.md). Its
- * numbers are varints like ours; awareness states are JSON, which every client parses: what is not JSON
- * would throw in all of them.
+ * Encodes and decodes the y-websocket protocol, with bounds checks (github.com/yjs/y-protocols,
+ * PROTOCOL.md). Awareness states are validated as JSON, because an invalid one would throw in every
+ * client.
  */
 import { checkJson } from "@skein/shared/bytes/lib0-value.ts";
 import { Malformed } from "@skein/shared/bytes/malformed.ts";
@@ -9,19 +9,21 @@ import { decode, type Reader } from "@skein/shared/bytes/reader.ts";
 import { varintLength, Writer } from "@skein/shared/bytes/writer.ts";
 
 export type YjsMessage =
-  /** What the sender holds, as it came and read: the answer is what it lacks. */
+  /** The sender's state vector, raw and parsed. The reply contains what the sender lacks. */
   | { readonly type: "step 1"; readonly vector: Uint8Array; readonly state: StateVector }
-  /** An answer to step 1, or news: in either case an update of version 1, a view of the message. */
+  /**
+   * A reply to step 1, or a new change. Either is a version 1 update, as a view into the message.
+   */
   | { readonly type: "update"; readonly update: Uint8Array }
   | { readonly type: "awareness"; readonly states: readonly AwarenessState[] }
   | { readonly type: "query awareness" };
 
-/** Client → the clock behind the last struct that is held of it. */
+/** Client id → the clock after its last known struct. */
 export type StateVector = ReadonlyMap<number, number>;
 
 export interface AwarenessState {
   readonly client: number;
-  /** Of two states of a client the one with the greater clock counts. */
+  /** The state with the greater clock wins. */
   readonly clock: number;
   /** JSON; `null` says that the client has left. */
   readonly json: Uint8Array;
@@ -33,10 +35,13 @@ const permissionDenied = 0;
 
 const nestingMax = 64;
 
-/** In one message, whose reader makes an object of each: everybody who has ever written into a document. */
+/**
+ * Clients per message, each of which allocates an object. It must cover everyone who ever edited a
+ * document.
+ */
 const clientsMax = 65_536;
 
-/** One person's cursor, name and whatever an app adds: an avatar as a data URL is not rare. */
+/** One client's cursor, name and app data, which often includes an avatar as a data URL. */
 const awarenessJsonBytesMax = 65_536;
 
 export function readMessage(bytes: Uint8Array): YjsMessage | Malformed {
@@ -116,24 +121,26 @@ export function encodeAwareness(states: readonly AwarenessState[]): Uint8Array<A
   return new Writer().varint(kinds.awareness).bytes(update.finish()).finish();
 }
 
-/** Says nothing: clients give a connection up on which they hear nothing for 30 s. */
+/** An empty keep-alive message. Clients drop a connection that is silent for 30 s. */
 export const silence = encodeAwareness([]);
 
 export const encodeDenied = (reason: string): Uint8Array<ArrayBuffer> =>
   new Writer().varint(kinds.auth).varint(permissionDenied).text(reason).finish();
 
-/** Close codes: clients from y-websocket 3.1 on stay away after 44xx and come back after any other. */
+/**
+ * From version 3.1 on, y-websocket does not reconnect after a 44xx code, but does after any other.
+ */
 export const closeCodes = {
   /** The relay restarts. */
   restart: 1012,
-  /** Too fast, too slow, or the store is out of reach: come back a little later. */
+  /** A rate limit, a slow reader or a store outage. The client should retry later. */
   tryAgainLater: 1013,
   malformed: 4400,
-  /** No token, or not the right one. */
+  /** The token is missing or wrong. */
   denied: 4401,
-  /** No room can have that name. */
+  /** The room name is invalid. */
   badRoomName: 4404,
-  /** The message, or the room with it, would be larger than this relay allows. */
+  /** The message or the room would exceed this relay's size limit. */
   tooLarge: 4413,
 } as const;
 

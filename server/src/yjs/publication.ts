@@ -1,20 +1,20 @@
 /**
- * What one relay tells the others of a Yjs room, as bytes: updates that the store has, or that it has some;
- * awareness as it came; and, when a room opens, the question who is there.
+ * Encodes the bus messages that relays exchange about a Yjs room: stored updates, awareness, and a
+ * newly opened room's request for awareness ("who").
  */
 import { Malformed } from "@skein/shared/bytes/malformed.ts";
 import { decode } from "@skein/shared/bytes/reader.ts";
 import { Writer } from "@skein/shared/bytes/writer.ts";
 
 export type YjsPublication =
-  /** In order; the last one has the number `last`. */
+  /** Consecutive updates, ending with number `last`. */
   | { readonly kind: "updates"; readonly last: number; readonly updates: readonly Uint8Array[] }
-  /** More than is worth sending twice: it is to be read from the store. */
+  /** The updates are too large for the bus, and must be read from the store. */
   | { readonly kind: "stored"; readonly last: number }
-  /** A whole message of the protocol. */
+  /** A complete y-websocket message. */
   | { readonly kind: "awareness"; readonly message: Uint8Array }
   | { readonly kind: "who" }
-  /** Somebody came back: see `Awareness.askToRise`. */
+  /** A client has reconnected. See `Awareness.askToRise`. */
   | { readonly kind: "rise" };
 
 const version = 1;

@@ -1,8 +1,8 @@
 /**
- * What a relay knows of a room's document while somebody is there. No document: the clocks that are held
- * of each client, the updates since the last snapshot put together, and, while there is memory for it, the
- * snapshot and what newcomers were answered. That is enough to tell news from what is known, and to give
- * anybody exactly what they lack, by copying bytes.
+ * An open Yjs room's document, held as encoded bytes instead of a `Y.Doc`. It keeps a state vector
+ * and the merged updates since the snapshot (the "tail"), and caches the snapshot and recent
+ * replies. That is enough to detect new content, and to send each client what it lacks by copying
+ * bytes.
  */
 import type { CacheBudget, CacheHolder } from "./cache-budget.ts";
 import { coveredBy, Deletions } from "./deletions.ts";
@@ -13,37 +13,40 @@ import { decodeSnapshot, type Snapshot } from "./snapshot.ts";
 import type { StoredSnapshot } from "../store/yjs-store.ts";
 import type { StructRun, Update } from "./update.ts";
 
-/** An answer to step 1: the message after which a client calls itself synced. */
+/** The reply to sync step 1, after which a client considers itself synced. */
 export type Answer = Uint8Array;
 
 export interface RoomDocumentOptions {
   readonly cache: CacheBudget;
-  /** The snapshot that the store has now, which may reach further than the one that was forgotten. */
+  /** Reads the stored snapshot, which may be newer than the one that was evicted. */
   readonly readSnapshot: () => Promise<StoredSnapshot | undefined>;
 }
 
-/** Longer state vectors are not worth remembering. */
+/** Replies to longer state vectors are not cached. */
 const rememberedVectorBytesMax = 4_096;
-/** What an answer takes up beside its bytes, and what all of a short document's may. */
+/** The overhead of a cached reply, and the minimum size of the reply cache. */
 const answerBytes = 256;
 const answersBytesMin = 65_536;
 
-/** A client's clock, and its place in step 1. */
+/** The memory for one client's clock, in the map and in step 1. */
 const clientBytes = 96;
 
 export class RoomDocument implements CacheHolder {
   readonly #options: RoomDocumentOptions;
-  /** Of each client, the clock up to which nothing is missing. */
+  /** For each client, the clock up to which nothing is missing. */
   readonly #known = new Map<number, number>();
-  /** The last grows; those before it are being compacted. */
+  /** Updates since the snapshot. The last element grows, and earlier ones are being compacted. */
   #tails = [new MergedUpdates()];
-  /** Up to which number the snapshot reaches; 0: there is none. */
+  /** The number of the last update in the snapshot, or 0 if there is none. */
   #snapshotLast = 0;
   #snapshotBytes = 0;
   #snapshot: Snapshot | undefined;
   #loading: Promise<Snapshot | undefined> | undefined;
   #step1: Uint8Array | undefined;
-  /** By state vector, for the document as it is now: after a restart everybody asks the same. */
+  /**
+   * Cached replies by state vector, cleared on each change. After a restart, all clients send the
+   * same vector.
+   */
   readonly #answers = new Map<string, Answer>();
   #answersBytes = 0;
 
@@ -51,36 +54,36 @@ export class RoomDocument implements CacheHolder {
     this.#options = options;
   }
 
-  /** Something came since the snapshot. */
+  /** True if there are updates since the snapshot. */
   get isBehind(): boolean {
     return this.#tails.some(({ isEmpty }) => !isEmpty);
   }
 
-  /** Of what came since the snapshot. */
+  /** The size of the updates since the snapshot. */
   get tailBytes(): number {
     let sum = 0;
     for (const { bytes } of this.#tails) sum += bytes;
     return sum;
   }
 
-  /** What it cannot let go of, about: the cache's memory is not in it. */
+  /** The approximate memory that cannot be evicted. */
   get heldBytes(): number {
     return this.tailBytes + this.#known.size * clientBytes;
   }
 
-  /** What it takes to hold all of it, about. */
+  /** The approximate size of the whole document. */
   get bytes(): number {
     return this.#snapshotBytes + this.tailBytes;
   }
 
-  /** Asks for what is not here yet. */
+  /** The sync step 1 message, which asks a client for missing updates. */
   get step1(): Uint8Array {
     return (this.#step1 ??= encodeStep1(this.#known));
   }
 
   /**
-   * Copies what it keeps, and returns what others have to hear: the same, or without what is here already.
-   * Yjs would skip that, too, but not in every place.
+   * Stores a copy of the update and returns the part to broadcast, without known structs. Yjs does
+   * not skip those safely in every case.
    */
   add(update: Update): Update {
     const news = this.#newsIn(update);
@@ -90,7 +93,7 @@ export class RoomDocument implements CacheHolder {
     return news;
   }
 
-  /** Whether any of it is not here yet. */
+  /** Whether the update contains anything new. */
   isNews({ structs, deletions }: Update): boolean {
     for (const { client, end } of structs) if (end > (this.#known.get(client) ?? 0)) return true;
     if (deletions.length === 0) return false;
@@ -99,7 +102,7 @@ export class RoomDocument implements CacheHolder {
     return deletions.some((each) => !coveredBy(held, each));
   }
 
-  /** Everything that a client lacks who holds what `state` says. */
+  /** The reply with everything that a client with this state vector lacks. */
   answer(vector: Uint8Array, state: StateVector): Answer | Promise<Answer> {
     const isRemembered = vector.length <= rememberedVectorBytesMax;
     const key = isRemembered ? Buffer.from(vector).toString("latin1") : "";
@@ -118,8 +121,8 @@ export class RoomDocument implements CacheHolder {
   }
 
   /**
-   * What came up to now will be compacted, once all but `unsaved` is in the store. What is returned is
-   * called with the snapshot that holds it, or without one if that failed.
+   * Begins a compaction of all updates so far, except the `unsaved` ones. Call the returned
+   * function with the resulting snapshot, or without one on failure.
    */
   compacting(unsaved: readonly MergedUpdates[]): (stored?: StoredSnapshot) => Promise<void> {
     const covered = this.#tails.length;
@@ -139,14 +142,14 @@ export class RoomDocument implements CacheHolder {
     };
   }
 
-  /** Takes a snapshot of the store for its own, unless it has a newer one; returns what it holds. */
+  /** Adopts a stored snapshot unless a newer one is loaded. Returns it decoded. */
   async replace(stored: StoredSnapshot): Promise<Snapshot> {
     const snapshot = await decodeSnapshot(stored.bytes);
     this.#replace(stored.last, snapshot);
     return snapshot;
   }
 
-  /** The same for one that may hold more than was heard of here: returns that, as an update. */
+  /** Like `replace`, for a snapshot that may contain unseen changes. Returns those as an update. */
   async catchUp(stored: StoredSnapshot): Promise<Uint8Array | undefined> {
     const snapshot = await decodeSnapshot(stored.bytes);
     const { runs, deletions } = snapshot;
@@ -208,7 +211,10 @@ export class RoomDocument implements CacheHolder {
     if (this.#answers.size > 0) this.#forgetAnswers();
   }
 
-  /** Anybody can ask for a part that nobody has asked for: all answers together are as long as one. */
+  /**
+   * Clients can request any number of different parts, so the cache is limited to about the
+   * document's size.
+   */
   #remember(vector: string, answer: Answer): void {
     const bytes = answer.length + vector.length + answerBytes;
     if (this.#answersBytes + bytes > this.bytes + answersBytesMin) this.#forgetAnswers();
@@ -225,7 +231,7 @@ export class RoomDocument implements CacheHolder {
     const stored = await this.#options.readSnapshot();
     if (stored === undefined) return undefined;
     const snapshot = await this.replace(stored);
-    // Meanwhile it may have been compacted, and the updates in between are not kept here any more.
+    // A compaction may have finished during the read and dropped the updates after this snapshot.
     return stored.last < this.#snapshotLast ? (this.#snapshot ?? this.#load()) : snapshot;
   }
 

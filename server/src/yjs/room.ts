@@ -1,12 +1,10 @@
 /**
- * A room that any Yjs editor may enter. An update goes to everybody else as it came, and to the store with
- * the next group commit; awareness goes to everybody and is kept for newcomers only. Other relays on the
- * same store hear of updates once they are durable, and count them as the store does: what the bus loses
- * is read there.
+ * A room for any Yjs editor. Updates are broadcast immediately and stored with the next batch.
+ * Awareness is broadcast, and kept only for new clients. Other relays are notified once an update
+ * is durable, and read the store if they miss a notification.
  *
- * y-websocket clients are not told when an update is stored: their protocol has no word for it. So a room never goes on
- * as if it held what the store has not: if that cannot be had, the room ends, and whoever comes back brings
- * what is missing.
+ * The y-websocket protocol has no acknowledgements. So if an update cannot be stored, the room
+ * disconnects its clients, which resend it when they reconnect.
  */
 import { isMalformed, type Malformed } from "@skein/shared/bytes/malformed.ts";
 import type { Env } from "@skein/shared/env.ts";
@@ -44,7 +42,7 @@ import { type PartLimits, readUpdate, type Update } from "./update.ts";
 
 export interface YjsRoomOptions {
   readonly name: string;
-  /** Where other relays are told of it. */
+  /** The room's bus channel. */
   readonly address: SpaceTag;
   readonly env: Env;
   readonly limits: RelayLimits;
@@ -53,15 +51,15 @@ export interface YjsRoomOptions {
   readonly saver: Saver;
   readonly compactor: Compactor;
   readonly cache: CacheBudget;
-  /** Shared by all rooms, and so is the next. */
+  /** `memory` and `stored` are shared by all rooms. */
   readonly memory: HeldMemory;
   readonly stored: StoredTotal;
   readonly meter: Pick<Meter, "yjsRefused">;
-  /** In which rooms are read from the store to be opened. */
+  /** Limits how many rooms load at the same time. */
   readonly openings: Turns;
-  /** In which rooms look at the store. */
+  /** Limits concurrent store polls across rooms. */
   readonly turns: Turns;
-  /** Final: nobody is here, and nothing is on its way to the store. */
+  /** Called once, when the room closes with no clients and no pending writes. */
   readonly onEmpty: (room: YjsRoom) => void;
   readonly onFailed: (error: unknown) => void;
 }
@@ -74,25 +72,25 @@ export class YjsRoom implements ClientHost, SavesUpdates, MemoryHolder {
   readonly #partLimits: PartLimits;
   readonly #written: TokenBucket;
   readonly #subscription: Subscription;
-  /** What other relays have told while the room was read from the store. */
+  /** Bus messages received while the room is loading. Undefined afterwards. */
   #early: Uint8Array[] | undefined = [];
   #unsaved = new MergedUpdates();
   #saving: MergedUpdates | undefined;
-  /** Who waits for `#unsaved`, and for `#saving`. */
+  /** Callbacks that wait for `#unsaved` and for `#saving` to be stored. */
   #afterUnsaved: (() => void)[] = [];
   #afterSaving: (() => void)[] = [];
   readonly #arrivals = new Arrivals();
-  /** How far they were when the store was last given something. */
+  /** The last contiguous update number that was known when the current save began. */
   #seenBefore = 0;
   readonly #looks: Looks;
   #isCompacting = false;
-  /** Since the last tick. */
+  /** True if a client has reconnected since the last tick. */
   #hasReturned = false;
   #changedAtMs: number;
   #compactedAtMs = 0;
   #closed = false;
 
-  /** Rejects if the store does not answer. */
+  /** Rejects if the store fails. */
   static async open(options: YjsRoomOptions): Promise<YjsRoom> {
     const room = new YjsRoom(options);
     try {
@@ -145,7 +143,7 @@ export class YjsRoom implements ClientHost, SavesUpdates, MemoryHolder {
     return this.#closed;
   }
 
-  /** Something was written since the last snapshot, which Yjs has not taken in yet. */
+  /** True if there are updates that have not been compacted yet. */
   get isBehind(): boolean {
     return this.#document.isBehind;
   }
@@ -177,7 +175,7 @@ export class YjsRoom implements ClientHost, SavesUpdates, MemoryHolder {
       this.#publish({ kind: "rise" });
     }
     const { address, bus, limits } = this.#options;
-    // What the bus has lost without a word, the store knows.
+    // Poll periodically, because the bus can lose messages silently.
     const isBehind = this.#looks.hasFailed || this.#arrivals.hasGap;
     if (nowMs - this.#looks.lookedAtMs >= lookAgainMs(limits, bus, isBehind, address)) this.#look();
     const { yjsCompactIdleMs, yjsCompactIdleBytes } = limits;
@@ -241,7 +239,7 @@ export class YjsRoom implements ClientHost, SavesUpdates, MemoryHolder {
     this.#options.stored.add(bytes + (isFirst ? roomBytes : 0));
     const isSmall = bytes <= this.#options.limits.yjsPublishedBytesMax;
     this.#publish(isSmall ? { kind: "updates", last, updates } : { kind: "stored", last });
-    // Numbers that were given before: the store was put back to what it was then.
+    // The store reused update numbers, so it must have been restored from a backup.
     if (last - updates.length < this.#seenBefore) return this.#restart();
     for (const callback of this.#afterSaving.splice(0)) callback();
     this.#arrivals.add(last - updates.length + 1, last);
@@ -260,11 +258,11 @@ export class YjsRoom implements ClientHost, SavesUpdates, MemoryHolder {
     this.#emptyPerhaps();
   }
 
-  // What clients send
+  // Messages from clients
 
   #answer(client: YjsClient, { vector, state }: Extract<YjsMessage, { type: "step 1" }>): void {
     this.#provePerhaps();
-    // With something in their document they were here before.
+    // A client with a non-empty document is reconnecting.
     if (state.size > 0) this.#hasReturned = true;
     const answer = this.#document.answer(vector, state);
     if (!(answer instanceof Promise)) return client.send(answer);
@@ -281,7 +279,7 @@ export class YjsRoom implements ClientHost, SavesUpdates, MemoryHolder {
     const { env, saver } = this.#options;
     const update = readUpdate(bytes, this.#partLimits);
     if (isMalformed(update)) return client.end(codeOf(update), update.message);
-    // Whoever comes back to a room that is full, and brings nothing, may stay.
+    // A client that brings nothing new may stay, even in a full room.
     if (!this.#document.isNews(update) || !this.#hasRoomFor(client, update, bytes.length)) return;
     const news = this.#document.add(update);
     const now = env.clock.now();
@@ -294,7 +292,10 @@ export class YjsRoom implements ClientHost, SavesUpdates, MemoryHolder {
     this.#weigh();
   }
 
-  /** Else the client is sent away, before anybody else has heard of it. */
+  /**
+   * Checks the quotas before the update is broadcast, and disconnects the client if it does not
+   * fit.
+   */
   #hasRoomFor(client: YjsClient, { structs }: Update, bytes: number): boolean {
     const { limits, stored } = this.#options;
     const isRoomFull = this.#document.bytes + bytes > limits.yjsDocumentBytesMax;
@@ -330,12 +331,12 @@ export class YjsRoom implements ClientHost, SavesUpdates, MemoryHolder {
 
   #onPublication(bytes: Uint8Array): void {
     if (this.#early !== undefined) {
-      // Beyond that, the store is asked once more.
+      // On overflow, the store is polled again after loading.
       if (this.#early.length <= this.#options.limits.meanwhileMax) this.#early.push(bytes);
       return;
     }
     const publication = decodeYjsPublication(bytes);
-    // The bus is a hint: what cannot be read is found in the store.
+    // Whatever an unreadable message announced is in the store.
     if (isMalformed(publication)) return this.#look();
     switch (publication.kind) {
       case "updates": {
@@ -376,7 +377,7 @@ export class YjsRoom implements ClientHost, SavesUpdates, MemoryHolder {
     this.#weigh();
   }
 
-  /** What the store has and the bus has not told. */
+  /** Applies and broadcasts stored data that the bus did not deliver. */
   async #takeIn({ snapshot, updates, last }: StoredRoom): Promise<void> {
     if (last < this.#arrivals.through) return this.#restart();
     if (snapshot !== undefined) {
@@ -387,7 +388,7 @@ export class YjsRoom implements ClientHost, SavesUpdates, MemoryHolder {
     this.#arrivals.reach(last);
   }
 
-  /** Whether any of it was new. */
+  /** Applies and broadcasts stored updates. Returns whether any was new. */
   #takeStored(updates: readonly Uint8Array[]): boolean {
     let isNews = false;
     for (const bytes of updates) {
@@ -402,16 +403,16 @@ export class YjsRoom implements ClientHost, SavesUpdates, MemoryHolder {
     return isNews;
   }
 
-  /** For what the bus has not told; a room that is just read is read to its end. */
+  /** Polls the store, unless the room is still loading or closed. */
   #look(): void {
     if (this.#early === undefined && !this.#closed) this.#looks.look();
   }
 
-  // The end, and what leads there
+  // Compaction and closing
 
   /**
-   * An update can be well-formed and still break Yjs in every newcomer, until it is left out of a snapshot.
-   * So whoever enters has what came before looked at, for those who enter next.
+   * A well-formed update can still break Yjs in every new client, until compaction removes it. So a
+   * joining client triggers a compaction, which protects later ones.
    */
   #provePerhaps(): void {
     const { env, limits } = this.#options;
@@ -435,7 +436,7 @@ export class YjsRoom implements ClientHost, SavesUpdates, MemoryHolder {
       .finally(() => (this.#isCompacting = false));
   }
 
-  /** The store is not what it was: everybody comes back and brings what it has lost. */
+  /** After a restore of the store, makes all clients reconnect and resend what it lost. */
   #restart(): void {
     this.#audience.end(closeCodes.restart, "the relay's store was restored");
     this.#emptyPerhaps();
@@ -467,7 +468,10 @@ export class YjsRoom implements ClientHost, SavesUpdates, MemoryHolder {
 const codeOf = ({ fault }: Malformed): CloseCode =>
   fault === "size" ? closeCodes.tooLarge : closeCodes.malformed;
 
-/** An answer to our step 1 is news to the others, who would take it for the answer to theirs. */
+/**
+ * Relabels a step 2 message as an update. Other clients would mistake it for the reply to their own
+ * step 1.
+ */
 function asUpdate(message: Uint8Array): Uint8Array {
   const update = message.slice();
   update[1] = 2;

@@ -1,6 +1,7 @@
 /**
- * All Yjs rooms of a relay, and who may enter them. A room is opened before the WebSocket is, so that a
- * store that does not answer is told over HTTP, and forgotten when the last one has left.
+ * Manages a relay's Yjs rooms and authorizes their clients. A y-websocket room is loaded before the
+ * WebSocket upgrade, so that a store failure can be reported over HTTP. It is closed after its last
+ * client leaves.
  */
 import type { Env } from "@skein/shared/env.ts";
 import type { Bus } from "../bus/bus.ts";
@@ -34,20 +35,23 @@ export interface YjsRoomsOptions {
   readonly bus: Bus;
   readonly env: Env;
   readonly limits: RelayLimits;
-  /** What one room may take up in the store. */
+  /** The storage quota of one room. */
   readonly roomBytesMax: number;
-  /** And all rooms together, others' on the same store included. */
+  /** The storage quota of all rooms, across all relays on the store. */
   readonly bytesMax: number;
   readonly meter: Pick<Meter, "yjsRefused">;
   readonly log: Log;
-  /** The relay ends: what is not needed is left for when it is back. */
+  /** True during shutdown, when optional work is skipped. */
   readonly isDraining: () => boolean;
 }
 
-/** What is spoken on a line that has just opened. */
+/** Creates the protocol handler for a new connection. */
 export type Speak = (line: YjsLine) => Speaker;
 
-/** Why nobody is let in just now: the store does not answer, or open rooms have all the memory there is. */
+/**
+ * Why a room cannot be opened now: the store has failed, or open rooms have reached the memory
+ * limit.
+ */
 export type NotNow = "no_store" | "yjs_full";
 
 export class YjsRooms {
@@ -102,17 +106,17 @@ export class YjsRooms {
     return this.#options.access.mode;
   }
 
-  /** Rooms that somebody is in, or that have something on its way to the store. */
+  /** Rooms that have clients or pending writes. */
   get roomCount(): number {
     return this.#rooms.size;
   }
 
-  /** What they hold in memory and could not read again. */
+  /** The memory of open rooms, excluding caches. */
   get heldBytes(): number {
     return this.#memory.bytes;
   }
 
-  /** What all of them take up in the store, open or not, as far as is known here. */
+  /** The estimated stored size of all rooms, open or not. */
   get storedBytes(): number {
     return this.#stored.bytes;
   }
@@ -199,7 +203,7 @@ export class YjsRooms {
   }
 }
 
-/** As it was meant by whoever wrote the address; undefined if no room can have it. */
+/** Decodes a room name from a URL path. Undefined if it is invalid. */
 function roomName(path: string): string | undefined {
   let name: string;
   try {

@@ -1,26 +1,25 @@
 /**
- * Brings what rooms have gathered to the store: one call for all of them, and the next when that is
- * answered, so that a slow disk makes calls larger and not more. While the store is out of reach it tries
- * again; when that takes too long the rooms are told that nothing of theirs is safe, and when too much
- * waits, those that have most of it.
+ * Writes the pending updates of all Yjs rooms to the store, in one call at a time, so that a slow
+ * disk causes larger batches instead of more calls. It retries while the store is unreachable, and
+ * fails the batch after a deadline. If too much is pending, the room with the most is failed.
  */
 import { StoreUnavailable } from "../store/store.ts";
 import type { YjsBatch, YjsStore } from "../store/yjs-store.ts";
 
 export interface SavesUpdates {
-  /** What it has gathered since it was asked last. */
+  /** Returns the updates collected since the last call. */
   takeUnsaved(): YjsBatch;
-  /** All of that batch is durable; its last update has this number. */
+  /** The batch is durable. `last` is the number of its last update. */
   onSaved(last: number, batch: YjsBatch): void;
-  /** None of it is, nor will be. */
+  /** The room's pending updates will not be stored. */
   onNotSaved(reason: "full" | "out of reach" | "too much"): void;
 }
 
 export interface SaverOptions {
   readonly store: YjsStore;
-  /** What one room may take up there. */
+  /** The storage quota of one room. */
   readonly roomBytesMax: number;
-  /** From the first update to the call that carries it. */
+  /** How long updates are collected before a write. */
   readonly gatherMs: number;
   readonly retryMs: number;
   readonly giveUpAfterMs: number;
@@ -30,7 +29,7 @@ export interface SaverOptions {
 
 export class Saver {
   readonly #options: SaverOptions;
-  /** What each room has gathered, in bytes. */
+  /** The pending bytes of each room. */
   readonly #waiting = new Map<SavesUpdates, number>();
   #waitingBytes = 0;
   #state: "idle" | "gathering" | "saving" = "idle";
@@ -39,7 +38,7 @@ export class Saver {
     this.#options = options;
   }
 
-  /** The room has so many bytes more to be stored. */
+  /** Notes that the room has more bytes to store. */
   add(room: SavesUpdates, bytes: number): void {
     this.#waiting.set(room, (this.#waiting.get(room) ?? 0) + bytes);
     this.#waitingBytes += bytes;
@@ -73,7 +72,7 @@ export class Saver {
     }
   }
 
-  /** Undefined if the store was out of reach for too long. */
+  /** Undefined if the store stayed unreachable for too long. */
   async #append(batches: readonly YjsBatch[]): Promise<readonly (number | "full")[] | undefined> {
     const { store, roomBytesMax, retryMs, giveUpAfterMs, onFailed } = this.#options;
     for (let waitedMs = 0; ; waitedMs += retryMs) {

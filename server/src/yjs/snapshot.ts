@@ -1,12 +1,12 @@
 /**
- * What a Yjs room's document adds up to, as it lies in the store: its structs by client with an index, so
- * that a relay can answer anybody from the bytes, whatever they hold, without Yjs and without reading
- * the whole. Version 1 of Yjs' format under zstd is as small as version 2, and decoded ten times faster.
+ * The stored format of a Yjs room's snapshot: structs grouped by client, with an index. A relay can
+ * answer any sync request from it without Yjs and without parsing every struct. Yjs's version 1
+ * encoding with zstd is as small as version 2, and decodes ten times faster.
  *
  *   u8 2 ‖ zstd( runs ‖ deletions ‖ structs )
  *
- * with the runs as a list of `client ‖ start ‖ end − start ‖ count ‖ bytes ‖ marks`, the
- * deletions as an update ends, and the structs of all runs end to end.
+ * `runs` is a list of `client ‖ start ‖ end − start ‖ count ‖ bytes ‖ marks`, `deletions` is a Yjs
+ * delete set, and `structs` concatenates the bytes of all runs.
  */
 import { promisify } from "node:util";
 import { zstdCompressSync, zstdDecompress } from "node:zlib";
@@ -21,7 +21,7 @@ import { type Mark, readDeletions, type StructRun, type Update } from "./update.
 export interface Snapshot {
   readonly runs: readonly StructRun[];
   readonly deletions: Deletions;
-  /** What it takes up in memory, about. */
+  /** The approximate memory use. */
   readonly bytes: number;
 }
 
@@ -49,7 +49,7 @@ export function encodeSnapshot({ structs, deletions }: Update): Uint8Array {
 
 const decompress = promisify(zstdDecompress);
 
-/** Rejects if the store has spoilt it, or if a newer relay has written it. */
+/** Rejects if the snapshot is corrupted, or was written by a newer version. */
 export async function decodeSnapshot(stored: Uint8Array): Promise<Snapshot> {
   if (stored[0] !== version) throw new Malformed(`snapshot of version ${stored[0]}`, "version");
   const whole = await decompress(stored.subarray(1));

@@ -1,6 +1,6 @@
 /**
- * What all Yjs rooms take up in the store, as far as one relay knows: counted there now and then, and in
- * between what it has written itself. What other relays of a fleet write shows at the next count.
+ * Estimates the stored size of all Yjs rooms, from a periodic count plus this relay's writes since.
+ * Other relays' writes appear at the next count.
  */
 import type { Clock } from "@skein/shared/env.ts";
 import type { YjsStore } from "../store/yjs-store.ts";
@@ -13,7 +13,7 @@ export interface StoredTotalOptions {
   readonly onFailed: (error: unknown) => void;
 }
 
-/** A count looks at every room: of the store's time it takes one part in so many at most. */
+/** A count scans every room, so counts are spaced to take at most 1% of the store's time. */
 const partOfTime = 100;
 
 const deletingPart = 17 / 16;
@@ -21,7 +21,7 @@ const deletingPart = 17 / 16;
 export class StoredTotal {
   readonly #options: StoredTotalOptions;
   #counted = 0;
-  /** Since that count was asked for. */
+  /** Bytes written since the last count began. */
   #written = 0;
   #isCounting = false;
   #countAtMs = Number.NEGATIVE_INFINITY;
@@ -34,18 +34,18 @@ export class StoredTotal {
     return this.#counted + this.#written;
   }
 
-  /** What only deletes has a little room left: it is how others make some. */
+  /** Updates that only delete may exceed the quota slightly, since they free storage. */
   isFull(isOnlyDeleting: boolean): boolean {
     const { bytesMax } = this.#options;
     return this.bytes >= (isOnlyDeleting ? bytesMax * deletingPart : bytesMax);
   }
 
-  /** So much more is in the store. */
+  /** Records bytes that this relay has stored. */
   add(bytes: number): void {
     this.#written += bytes;
   }
 
-  /** Counts anew when it is time. */
+  /** Starts a count if one is due. */
   tick(nowMs: number): void {
     if (this.#isCounting || nowMs < this.#countAtMs) return;
     this.#isCounting = true;

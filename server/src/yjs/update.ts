@@ -1,11 +1,10 @@
 /**
- * A Yjs update (version 1) read to its last byte without Yjs: what it adds, per client, as bytes that can
- * be put together again with others'. Every struct stands for itself in that version, so whoever holds
- * runs of them can answer newcomers, and merge any number of updates, by copying.
+ * Parses a version 1 Yjs update without Yjs, into runs of encoded structs per client. Structs are
+ * self-contained in that version, so runs can be merged and served by copying bytes.
  *
- * It is the border guard, too. Yjs trusts its input: a false count allocates gigabytes, a struct that
- * refers to a later one of its own client throws in the middle of a document, and everybody who is sent
- * such an update meets the same. What is let through here, Yjs can take in.
+ * It also validates the update, because Yjs trusts its input. A false count allocates gigabytes,
+ * and a reference to a later struct of the same client throws, in every client that receives it.
+ * `compaction.ts` handles the errors that only applying an update reveals.
  *
  * The format: github.com/yjs/yjs, src/utils/encoding.js and src/structs/, at 13.6.
  */
@@ -14,41 +13,46 @@ import { Malformed } from "@skein/shared/bytes/malformed.ts";
 import { Reader } from "@skein/shared/bytes/reader.ts";
 import { Deletions } from "./deletions.ts";
 
-/** Structs of one client, end to end and without a gap. */
+/** Consecutive structs of one client. */
 export interface StructRun {
   readonly client: number;
   readonly start: number;
-  /** The clock behind the last struct. */
+  /** The clock after the last struct. */
   readonly end: number;
   readonly count: number;
   readonly bytes: Uint8Array;
-  /** Where else one may begin to read, in ascending order. */
+  /** Index points at which reading can start, in ascending order. */
   readonly marks: readonly Mark[];
 }
 
-/** The struct that begins at `clock` lies at `at` in a run, with `before` others before it. */
+/**
+ * The struct that begins at `clock` is at byte offset `at` in its run, after `before` other
+ * structs.
+ */
 export interface Mark {
   readonly clock: number;
   readonly at: number;
   readonly before: number;
 }
 
-/** Clocks of one client that are deleted: start and end of each range in turns, ascending, apart. */
+/** One client's deleted clocks, as alternating starts and ends of sorted, disjoint ranges. */
 export interface DeletedRanges {
   readonly client: number;
   readonly ranges: readonly number[];
 }
 
 export interface Update {
-  /** Of each client in ascending order: several where something is missing in between. */
+  /** Ascending for each client. A client with gaps has several runs. */
   readonly structs: readonly StructRun[];
   readonly deletions: readonly DeletedRanges[];
 }
 
-/** Between two marks of a run: what is sent twice at most to whoever has a part of it. */
+/**
+ * The distance between marks, and so the most that is resent to a client that has part of a run.
+ */
 export const markEveryBytes = 8_192;
 
-/** Depth of arrays and objects inside one value: Yjs reads and writes them by recursion. */
+/** The nesting limit within one value, which Yjs reads and writes recursively. */
 export const nestingMax = 256;
 
 export const hasOrigin = 0x80;
@@ -56,26 +60,26 @@ export const hasRightOrigin = 0x40;
 const hasParentSub = 0x20;
 const noMarks: readonly Mark[] = [];
 
-/** Those that may take several clocks. */
+/** The content kinds that can span several clocks. */
 export const contentKinds = { deleted: 1, text: 4, values: 8 } as const;
 
-/** A struct that says how many clocks are not there. */
+/** Yjs's Skip struct, which stands for missing clocks. */
 export const gapStruct = 10;
 
-/** How many parts are read: each takes memory, however short it is. */
+/** Limits on the parts of an update, each of which takes memory however short it is. */
 export interface PartLimits {
-  /** And clients that have deleted something. */
+  /** Also limits the number of clients with deletions. */
   readonly runsMax: number;
   readonly rangesMax: number;
 }
 
-/** For what was read before it was stored. */
+/** For stored updates, which were validated on receipt. */
 const noLimits: PartLimits = {
   runsMax: Number.POSITIVE_INFINITY,
   rangesMax: Number.POSITIVE_INFINITY,
 };
 
-/** The update in parts, which are views of `bytes`; never throws on hostile input. */
+/** Parses an update into views of `bytes`. Never throws on hostile input. */
 export function readUpdate(bytes: Uint8Array, limits = noLimits): Update | Malformed {
   const from = new Reader(bytes);
   try {
@@ -92,12 +96,12 @@ export function readUpdate(bytes: Uint8Array, limits = noLimits): Update | Malfo
 }
 
 /**
- * Items of several units under one key each, of which only the last may live: editors delete the others in the
- * same update, and where somebody has not, Yjs throws when the parent is deleted.
+ * Checks items that hold several values under one map key. Editors delete all but the last in the
+ * same update. Otherwise Yjs throws when the parent is deleted.
  */
 class UnderKeys {
   readonly #countMax: number;
-  /** Made when there is one: hardly ever. */
+  /** Allocated lazily, since such items are rare. */
   #spans: { readonly client: number; readonly start: number; readonly end: number }[] | undefined;
 
   constructor(countMax: number) {
@@ -135,7 +139,7 @@ function readRuns(from: Reader, countMax: number, underKeys?: UnderKeys): Struct
   return runs;
 }
 
-/** Adds the runs of one client; returns whose they are. */
+/** Appends one client's runs to `runs`, and returns the client id. */
 function readClient(
   from: Reader,
   runs: StructRun[],
@@ -163,7 +167,7 @@ function readClient(
   return client;
 }
 
-/** Structs up to the next gap, `countMax` at most. */
+/** Reads up to `countMax` structs, stopping at a gap. */
 function readRun(
   from: Reader,
   client: number,
@@ -199,13 +203,13 @@ function ahead(clock: number, length: number): number {
   return clock + length;
 }
 
-/** One item that begins at `clock`; how many clocks it takes. */
+/** Reads the item that begins at `clock`, and returns its length in clocks. */
 function readItem(from: Reader, info: number, client: number, clock: number): number {
   skipPlace(from, info, client, clock);
   return readContent(from, info & 0x1f);
 }
 
-/** Its neighbours, or its parent and the key there. */
+/** Skips an item's neighbours, or its parent and key. */
 export function skipPlace(from: Reader, info: number, client: number, clock: number): void {
   if (info & hasOrigin) skipReference(from, client, clock);
   if (info & hasRightOrigin) skipReference(from, client, clock);
@@ -218,14 +222,14 @@ export function skipPlace(from: Reader, info: number, client: number, clock: num
   }
 }
 
-/** Yjs looks up what its author has written without asking whether it is there. */
+/** Yjs looks up a client's own earlier structs without checking that they exist. */
 function skipReference(from: Reader, client: number, clock: number): void {
   const named = from.varint();
   const at = from.varint();
   if (named === client && at >= clock) throw new Malformed("a struct refers to a later one");
 }
 
-/** How many clocks it takes. */
+/** Skips an item's content, and returns its length in clocks. */
 export function readContent(from: Reader, kind: number): number {
   switch (kind) {
     case contentKinds.deleted:
@@ -255,7 +259,7 @@ export function readContent(from: Reader, kind: number): number {
       for (let index = 0; index < values; index++) skipValue(from, nestingMax);
       return values;
     }
-    case 9: // a document within the document
+    case 9: // subdocument
       skipText(from);
       skipDocumentOptions(from);
       return 1;
@@ -266,7 +270,9 @@ export function readContent(from: Reader, kind: number): number {
 
 const skipText = (from: Reader): number => utf16Length(from.raw(from.varint()));
 
-/** Those that Yjs writes: any other would overwrite something of the document it makes of them. */
+/**
+ * Accepts only the options that Yjs writes. Others would overwrite properties of the subdocument.
+ */
 function skipDocumentOptions(from: Reader): void {
   if (from.u8() !== 118) throw new Malformed("options that are no object");
   const count = from.varint();
@@ -281,9 +287,11 @@ function skipDocumentOptions(from: Reader): void {
   }
 }
 
-/** Ranges ascend without overlap, so that their work is the document's size, not its square. */
+/**
+ * Ranges must be sorted and disjoint, so that applying them takes linear time instead of quadratic.
+ */
 export function readDeletions(from: Reader, { runsMax, rangesMax } = noLimits): DeletedRanges[] {
-  // As of nearly all updates, which are letters.
+  // Fast path: most updates only insert text.
   if (from.peek() === 0) {
     from.u8();
     return [];
@@ -303,7 +311,7 @@ export function readDeletions(from: Reader, { runsMax, rangesMax } = noLimits): 
       if (clock < reached) throw new Malformed("deletions out of order");
       if (end === clock) throw new Malformed("empty deletion");
       if (end > Number.MAX_SAFE_INTEGER) throw new Malformed("clock above 2^53 − 1");
-      // Some versions write neighbours one by one.
+      // Some Yjs versions write adjacent ranges separately.
       if (clock === reached && range > 0) ranges[ranges.length - 1] = end;
       else ranges.push(clock, end);
       reached = end;
@@ -315,5 +323,5 @@ export function readDeletions(from: Reader, { runsMax, rangesMax } = noLimits): 
   return deletions;
 }
 
-/** Yjs would forget the first of two parts. */
+/** Yjs would silently drop the first of the two parts. */
 const clientTwice = "a client twice in one update";
