@@ -1,7 +1,7 @@
 /**
- * The only doors through which time and chance enter the core. Everything in `shared/` receives
- * an `Env`; nothing in it reads a clock, rolls dice or sets a timer. The browser and the relay pass
- * the real ones, the simulator passes virtual time and one seeded generator.
+ * The core's only sources of time and randomness. Code in `shared/` receives an `Env`, and never
+ * reads a clock, generates random numbers or sets a timer itself. The browser and the relay pass
+ * real ones; the simulator passes virtual time and a seeded generator.
  */
 export interface Env {
   readonly clock: Clock;
@@ -10,9 +10,9 @@ export interface Env {
 
 export interface Clock {
   /**
-   * Milliseconds since 1970. It only goes forward (forward-clock.ts), so waits and deadlines end while
-   * a person sets their clock back; between processes and devices it may be off by years, and order
-   * never depends on it.
+   * Milliseconds since 1970. It never goes back (forward-clock.ts), so deadlines still expire if
+   * the user sets the clock back. It may differ by years between devices, so ordering never depends
+   * on it.
    */
   now(): number;
 }

@@ -1,11 +1,12 @@
 /**
- * The real clock of `env.ts`, from the two that every platform has (docs/design/logs.md). It only goes
- * forward, but it follows the wall clock where that jumps ahead: the steady one stands still while a computer
- * sleeps, and a small computer without a battery starts in 1970 and learns the time from the network.
+ * The real `Clock` of env.ts, built from the platform's wall and monotonic clocks
+ * (docs/design/logs.md). It never goes back, but follows the wall clock when that jumps ahead. That
+ * is needed because the monotonic clock pauses during sleep, and a computer without a clock battery
+ * starts in 1970 until it syncs.
  */
 import type { Clock } from "./env.ts";
 
-/** Both in ms; `wall` since 1970, `steady` since whenever. */
+/** Both return ms: `wall` since 1970, and `steady` (monotonic) since any origin. */
 export function forwardClock(wall: () => number, steady: () => number): Clock {
   let aheadMs = Number.NEGATIVE_INFINITY;
   return {

@@ -1,6 +1,6 @@
 /**
- * The only two names the core takes from its surroundings besides the language itself. Browsers and
- * Node agree on them byte for byte, so they need no port. Time, dice, timers and keys come through one.
+ * The only two platform globals that the core uses. They behave identically in browsers and Node,
+ * so they need no abstraction. Time, randomness, timers and keys are passed in instead.
  */
 declare class TextEncoder {
   /** UTF-8; a lone surrogate becomes U+FFFD. */

@@ -1,23 +1,23 @@
 /**
- * A device's side of one space, as its leading tab runs it: everything that arrives is verified,
- * committed, opened, delivered in causal order and applied; everything that is ours goes out; and
- * registers tell everybody what has come through. The public face of the core: a transport hands
- * it connections, a device store its disk, and the views hear of what changed.
+ * A device's replica of one space, run by the leader tab. It verifies, stores, decrypts and applies
+ * incoming entries in causal order, sends own entries, and publishes its progress in registers.
+ * This is the core's main entry point: a transport supplies connections, a `DeviceStore` supplies
+ * storage, and the host is notified of changes.
  *
- *   leading ──another tab took over (fenced)──▶ deposed
+ *     leading ──another tab took over (fenced)──▶ deposed
  *
- * A snapshot may take the place of what was applied (`install`); delivery goes on from there.
+ * A snapshot may replace the applied state (`install`), and delivery then continues from it.
  *
  * Invariants:
- *  1. Nothing is applied that is not in the log, strictly committed, of an admitted replica, with
- *     its causal past applied; each entry once (device/store.ts 2 to 4).
- *  2. The delivery clock that is published never names more than is applied.
- *  3. A deposed leader changes nothing and sends nothing.
- *  4. What is opened ahead of delivery is bounded (device/log-opener.ts 1).
- *  5. While parts of a snapshot are still to come the delivery clock stays where it was.
- *  6. What the host shows while it is on its way to the disk (`onArriving`) is signed, of a member, and builds on
- *     what is in front of people already. Nothing else follows from it, and nobody is told.
- *  7. Who holds the same entries and keys sees the same members (device/log-opener.ts 2).
+ * 1. An entry is applied once, and only if it is durably stored, its replica is admitted and its
+ *    dependencies are applied (device/store.ts 2 to 4).
+ * 2. The published delivery clock never exceeds what is applied.
+ * 3. A deposed leader changes nothing and sends nothing.
+ * 4. The entries decrypted ahead of delivery are bounded (device/log-opener.ts 1).
+ * 5. The delivery clock does not advance while snapshot parts are pending.
+ * 6. An entry that the host shows before it is stored (`onArriving`) is signed, from a member, and
+ *    depends only on entries already shown. It has no other effect, and is not acknowledged.
+ * 7. Devices with the same entries and keys see the same members (device/log-opener.ts 2).
  */
 import { entriesWithin } from "./clock/version-vector.ts";
 import { Delivery, readyOf } from "./device/delivery.ts";
@@ -48,49 +48,53 @@ import { ReceiptScope, type ScopeFacts, spansOf } from "./receipt/scope.ts";
 import { inboxNameOf, type ReceiptRoutes } from "./device/addressed-receipts.ts";
 import { InboxSync } from "./device/inbox-sync.ts";
 
-/** Of a run with more people do not see each entry come. */
+/** Longer runs are not shown before they are stored, as users would not notice single entries. */
 const arrivingMax = 8;
-/** A tab that dies right after its commit tells nobody of it: so often the own log is asked itself. */
+/**
+ * How often to poll the own log's head. A tab that crashes right after a commit never announces it.
+ */
 const ownHeadEveryMs = 30_000;
-/** Everything is applied anew at most so often: whoever signs branch after branch costs no more. */
+/** The minimum interval between full reapplications. It bounds the cost of repeated forks. */
 const anewEveryMs = 60_000;
-/** Second copies of own entries that others have are dropped when there may be so many. */
+/** Spare copies of acknowledged own entries are deleted in batches of at least this many. */
 const sparesMany = 32;
 /** After a failed commit, how long until the next try. */
 const retryAfterMs = 5_000;
 
 export interface ReplicaHost {
-  /** In the read models now, in this order: paint, pass on to the other tabs. */
+  /** Called with entries in the order applied. Update the views and notify other tabs. */
   onApplied(entries: readonly ReadyEntry[], state: AppliedState): void;
   /**
-   * On its way to the disk, and applied after that unless the disk refuses or its log turns out to have forked.
-   * Returns whether it is shown already.
+   * Called before an entry is stored, so it can be shown early. It is applied later unless storing
+   * fails or its log has forked. Returns whether it is now shown.
    */
   onArriving?(entry: ReadyEntry): boolean;
-  /** Outbox, sync state or members' knowledge may have changed; coalesce and look. */
+  /**
+   * Called when the outbox, the sync state or receipts may have changed. Calls should be coalesced.
+   */
   onChanged(): void;
-  /** A register was kept, ours or another's. */
+  /** Called when a register was stored, whether this device's or another's. */
   onRegister(register: StoredRegister): void;
   onWhisper(session: Session, publicKey: Uint8Array, whisper: Uint8Array): void;
-  /** `party` has committed our log up to `seq`; less than before if it lost some. */
+  /** Called when the peer has stored the own log up to `seq`. It drops if the peer lost entries. */
   onOwnStored(session: Session, seq: number): void;
   /** See `ExchangeHost`. */
   beforeLending?(): Promise<void> | undefined;
   onFork(replica: ReplicaId, seq: number): void;
-  /** The log was taken apart: what was held of it here is a log of its own now, `branch`. */
+  /** Called when a log was split. Its local entries after the fork are now the log `branch`. */
   onSplit(replica: ReplicaId, branch: ReplicaId): void;
   /**
-   * Not everything is held that was applied: a snapshot to begin with instead, where the log is taken
-   * apart. Undefined while there is none at hand; the next comparison asks again.
+   * Returns a snapshot to restart from when a log is split and applied entries were pruned.
+   * Undefined if none is ready; the next comparison asks again.
    */
   foundation(split: Split): Installation | undefined;
-  /** What another party holds, as it lists it. */
+  /** Called when a peer lists its heads or registers. */
   onListed(session: Session, listed: Listed): void;
-  /** Which entries of a log cannot be read on this device has changed: `exchange.holes`. */
+  /** Called when a log's corrupted ranges (`exchange.holes`) have changed. */
   onHoles(replica: ReplicaId): void;
-  /** The disk refused; everything waits and is tried again. Undefined when it works again. */
+  /** Called on a storage error before retrying, and with undefined once storage works again. */
   onStoreTrouble(error: unknown): void;
-  /** Another tab leads now. Final. */
+  /** Called last, when another tab has become the leader. */
   onDeposed(): void;
 }
 
@@ -104,7 +108,7 @@ export interface ReplicaOptions {
   readonly keyring: Keyring;
   readonly gate: Gate;
   readonly registers: RegisterDesk;
-  /** Blobs of snapshots that this device holds, for whoever asks. */
+  /** The blob store that serves this device's snapshot chunks to peers. */
   readonly shelf: BlobShelf;
   /** See `ExchangeOptions`. */
   readonly turnToStore?: () => Promise<void> | undefined;
@@ -112,14 +116,14 @@ export interface ReplicaOptions {
   readonly onBug: (error: unknown) => void;
 }
 
-/** What the store holds of the space, read before the replica is made. */
+/** The space's stored state, read before the replica is constructed. */
 export interface ReplicaBase {
   readonly heads: readonly LogHead[];
   readonly registers: readonly StoredRegister[];
   readonly applied: AppliedState;
   /** Parts of a snapshot are still to come. */
   readonly isPartial: boolean;
-  /** Where this device's own entries go on. */
+  /** The log that this device writes to. */
   readonly ownLog: ReplicaId;
 }
 
@@ -138,7 +142,7 @@ export async function readReplicaBase(
   return { heads, registers, applied, isPartial, ownLog };
 }
 
-/** One transaction that puts a snapshot in the place of what `before` says. */
+/** One transaction that replaces the state `before` with a snapshot. */
 export type Fill = (before: AppliedState) => Promise<Outcome>;
 
 interface Application {
@@ -152,25 +156,25 @@ export class Replica implements ExchangeHost {
   readonly inbox: InboxSync;
   readonly #options: ReplicaOptions;
   readonly #effects: Effects;
-  /** Another one after every installation. */
+  /** Replaced after every snapshot installation. */
   #opener: LogOpener;
   #ownLog: ReplicaId;
   readonly #scope = new ReceiptScope();
   #sparesDroppedTo = 0;
-  /** When everything was applied anew last. */
+  /** When all entries were last reapplied. */
   #anewAtMs = Number.NEGATIVE_INFINITY;
-  /** Up to where entries of a log are shown that are not applied yet. */
+  /** For each log, the last entry that is shown but not yet applied. */
   readonly #arriving = new Map<ReplicaId, number>();
   #installing: { readonly fill: Fill; readonly done: (outcome: Outcome) => void } | undefined;
   #isPartial: boolean;
   #applied: AppliedState;
   #applying: Application | undefined;
-  /** The disk has refused it: it is not on its way, and tried again with everything else. */
+  /** Storing `#applying` failed, and it waits for the next retry. */
   #applyFailed = false;
   #retryAtMs = Number.POSITIVE_INFINITY;
   #lookedAtMs: number;
   #troubled = false;
-  /** Own registers that the disk has refused. */
+  /** Own registers that could not be stored, and wait for the next retry. */
   readonly #unpublished = new Map<RegisterName, StoredRegister>();
   #deposed = false;
 
@@ -216,7 +220,7 @@ export class Replica implements ExchangeHost {
     this.exchange.ownLogs.add(options.self).add(base.ownLog);
     for (const head of base.heads) this.#opener.know(head);
     for (const head of base.heads) this.#opener.load(head.replica);
-    // The last leader may have died between applying and telling.
+    // The previous leader may have crashed between applying entries and publishing its clock.
     this.#tellClock();
   }
 
@@ -241,12 +245,12 @@ export class Replica implements ExchangeHost {
     return this.#opener.delivery;
   }
 
-  /** Where this device's own entries go: its replica's log, or the branch of it that it wrote. */
+  /** The log that this device writes to: its replica's log, or its branch after a fork. */
   get ownLog(): ReplicaId {
     return this.#ownLog;
   }
 
-  /** What receipts need to tell this device's entries from those of its copies. */
+  /** The data that receipts need to distinguish this device's entries from those of its copies. */
   get scopeFacts(): ScopeFacts {
     const { sessions, holdings } = this.exchange;
     const branches = spansOf(holdings.logs.values());
@@ -266,7 +270,7 @@ export class Replica implements ExchangeHost {
     return this.#applied;
   }
 
-  /** Entries that are held and not applied: on their way, waiting for their past, or parked. */
+  /** The number of stored entries that are not applied: in progress, blocked or held back. */
   get unapplied(): number {
     let count = 0;
     for (const head of this.exchange.holdings.logs.values()) {
@@ -276,7 +280,7 @@ export class Replica implements ExchangeHost {
     return count;
   }
 
-  /** Most entries of one log that are read and wait for their past. */
+  /** The largest number of decrypted entries that wait for dependencies in any one log. */
   get ahead(): number {
     let most = 0;
     for (const replica of this.exchange.holdings.logs.keys()) {
@@ -285,46 +289,50 @@ export class Replica implements ExchangeHost {
     return most;
   }
 
-  /** Whether nothing is being read, opened or applied. */
+  /** Whether nothing is being read, decrypted or applied. */
   get isAtRest(): boolean {
     return this.#opener.isIdle && this.#applying === undefined && this.#installing === undefined;
   }
 
-  /** Whether the rest of that log is kept and not applied, because of who wrote it. */
+  /**
+   * Whether the rest of this log is stored but not applied, because its author is not authorised.
+   */
   isHeldBack(replica: ReplicaId): boolean {
     return this.#delivery.isHeldBack(replica);
   }
 
   /**
-   * Whether that log stands still for something that it builds on, while nothing is being applied that could be it.
-   * Anybody may name an entry that nobody has written.
+   * Whether this log is blocked on a dependency, and nothing is being applied that could satisfy
+   * it. The dependency may not even exist.
    */
   waitsForOthers(replica: ReplicaId): boolean {
     const isBusy = this.#applying !== undefined || this.#installing !== undefined;
     return !isBusy && this.#opener.standsStill(replica);
   }
 
-  // What the tab tells
+  // Calls from the tab
 
-  /** A tab of this device has appended: the log's new head, and the entries if this very tab has. */
+  /**
+   * Call after any tab of this device has appended. Pass `newest` if this tab wrote the entries.
+   */
   ownAppended(head: LogHead, newest?: VerifiedRun): void {
     if (this.#deposed) return;
-    // Told late, of what has been taken apart since.
+    // A late notification about a log that was split since.
     if (head.replica !== this.#ownLog) return;
     this.exchange.ownHeld(head, newest);
     this.#opener.know(head);
-    // Nothing that is at hand is read from the disk again.
+    // Cache the run to avoid reading it back.
     if (newest !== undefined) this.#opener.keep(newest);
     this.#opener.load(head.replica);
     this.#options.host.onChanged();
   }
 
-  /** Logs whose next entry to be read is sealed under a key that this device was not given. */
+  /** Logs whose next entry is encrypted with a key that this device does not have. */
   get unknownEpochs(): ReadonlyMap<ReplicaId, EpochId> {
     return this.#opener.unknownEpochs;
   }
 
-  /** Keys or members are known now that were not: try again what waited for them. */
+  /** Retries waiting entries after new keys or members have become known. */
   reconsider(): void {
     this.#opener.reconsider();
     this.#deliver();
@@ -353,14 +361,17 @@ export class Replica implements ExchangeHost {
         host.onRegister(register);
       },
       (error) => {
-        // A newer value of the same register takes its place.
+        // A newer value of the same register replaces this one.
         this.#unpublished.set(register.name, register);
         this.#failed(error);
       },
     );
   }
 
-  /** One of ours from a time this device forgot has come in under this number: we go above it. */
+  /**
+   * A register that this device wrote before a restore already has this version number. Read it
+   * back to publish above it.
+   */
   #overtaken({ replica, name }: StoredRegister): void {
     const { store, tag, registers, host } = this.#options;
     const readBack = store.registers(tag).then(async (held) => {
@@ -396,14 +407,14 @@ export class Replica implements ExchangeHost {
     if (now >= this.#retryAtMs) {
       this.#retry();
     }
-    // Either way: the clock may have jumped back.
+    // Use the absolute difference, in case the clock has jumped back.
     if (Math.abs(now - this.#lookedAtMs) >= ownHeadEveryMs) this.#look(now);
     this.#publishDue();
     this.#giveHeldBack(false);
     this.inbox.listIfDue();
   }
 
-  /** This device may be gone in a moment: others get what they would have got later. */
+  /** Sends deferred registers now, because the device may be about to close. */
   beforeLeaving(): void {
     if (!this.#deposed) this.#giveHeldBack(true);
   }
@@ -424,11 +435,11 @@ export class Replica implements ExchangeHost {
     if (host.onArriving === undefined || branch !== undefined || this.#opener.hasBranches(replica))
       return;
     if (entries.length > arrivingMax || first > this.#shownTo(replica) + 1) return;
-    // While somebody types in a note here, what others say is drawn when its turn comes.
+    // Skip showing entries early while the user is typing in a note.
     if (this.#options.turnToStore?.() !== undefined) return;
     this.#opener.peek(run, (opened) => {
       const now = env.clock.now();
-      // After the disk has refused them some come again, and are shown.
+      // After a failed write, some entries arrive again that are already shown.
       const news = opened.filter(({ seq }) => seq > this.#shownTo(replica));
       for (const each of this.#delivery.foresee(news, (log) => this.#shownTo(log))) {
         if (host.onArriving?.(readyOf(each, now)) !== true) return;
@@ -443,7 +454,7 @@ export class Replica implements ExchangeHost {
 
   onHeld(run: VerifiedRun): void {
     const { replica, first, branch } = run;
-    // Others have taken our log apart: the copy that stayed in it hears of the other one like this.
+    // A peer has split our log. This is how the copy that kept the log learns of the fork.
     const isNewBranch = branch !== undefined && first <= branch.seq;
     if (isNewBranch && branch.signer === this.#options.self) {
       this.#options.host.onFork(branch.signer, branch.seq);
@@ -479,7 +490,7 @@ export class Replica implements ExchangeHost {
     this.#effects.start(
       store.dropSpares(tag, this.#options.self, seq),
       () => {},
-      // They lie there for longer.
+      // If it fails, the spares are simply deleted later.
       () => {},
     );
   }
@@ -496,7 +507,7 @@ export class Replica implements ExchangeHost {
     this.#options.host.onFork(replica, seq);
   }
 
-  /** What this device writes is a branch now. */
+  /** Switches the own log to a branch. */
   #goOnIn(log: ReplicaId): void {
     if (log === this.#ownLog) return;
     const left = this.#ownLog;
@@ -619,9 +630,9 @@ export class Replica implements ExchangeHost {
   // Snapshots
 
   /**
-   * Lets `fill` put a snapshot in the place of what was applied, between two applications, and goes on
-   * from there. Resolves with its outcome; `moved` also where another installation is under way.
-   * Rejects when the store failed.
+   * Runs `fill` between two applications to install a snapshot, and continues from the new state.
+   * Resolves with its outcome, or `moved` if another installation is in progress. Rejects if the
+   * store failed.
    */
   install(fill: Fill): Promise<Outcome> {
     if (this.#deposed) return Promise.resolve("fenced");
@@ -637,7 +648,9 @@ export class Replica implements ExchangeHost {
     });
   }
 
-  /** Where the branch was applied under the log's id, everything is applied anew. */
+  /**
+   * Splits a forked log. If the branch was applied under the log's id, all entries are reapplied.
+   */
   async #takeApart(split: Split): Promise<SplitOff> {
     const { store, tag, leaderEpoch, host } = this.#options;
     let off = { kind: "moved" } as SplitOff;
@@ -646,7 +659,8 @@ export class Replica implements ExchangeHost {
     await this.install(async (before) => {
       const isAnew = (before.vector.get(split.replica) ?? 0) >= split.branch.seq;
       const isOwn = split.replica === this.#ownLog;
-      // The next comparison comes by again. The own log cannot wait: nothing is sent until it is split.
+      // The next comparison retries. The own log cannot wait, because nothing is sent until it is
+      // split.
       const isTooSoon = now < this.#anewAtMs + anewEveryMs && now >= this.#anewAtMs;
       if (isAnew && isTooSoon && !isOwn) return "moved";
       const takeApart = (foundation?: Installation) =>
@@ -667,7 +681,7 @@ export class Replica implements ExchangeHost {
     return off;
   }
 
-  /** A snapshot has taken the place of these logs: the store may hold less of them now. */
+  /** Reloads the heads of logs that a snapshot has replaced, which may be shorter now. */
   async replaced(logs: ReadonlySet<ReplicaId>): Promise<void> {
     if (logs.size === 0) return;
     const { store, tag } = this.#options;
@@ -675,7 +689,7 @@ export class Replica implements ExchangeHost {
     if (!this.#deposed) this.exchange.replaced(heads.filter(({ replica }) => logs.has(replica)));
   }
 
-  /** No part of a snapshot is missing any more. */
+  /** Call when the last pending snapshot part has arrived. */
   completed(): void {
     if (this.#deposed) return;
     this.#isPartial = false;
@@ -718,10 +732,10 @@ export class Replica implements ExchangeHost {
     this.#opener = this.#newOpener(this.#opener);
     for (const head of base.heads) this.exchange.began(head);
     this.#goOnIn(base.ownLog);
-    // Those among them that came in since the base was read.
+    // Include the logs that arrived since the base was read.
     const { logs } = this.exchange.holdings;
     for (const head of logs.values()) this.#opener.know(head);
-    // Told without entries: whoever keeps something of the read models reads it anew.
+    // An empty list tells the host to reload whatever it caches from the read models.
     this.#options.host.onApplied([], base.applied);
     this.#opener.loadAll();
     this.#tellClock();
@@ -755,7 +769,7 @@ export class Replica implements ExchangeHost {
     }
   }
 
-  /** Everything that the disk refused is tried again, and what it lost is asked for. */
+  /** Retries all failed writes, and compares with peers to fetch entries that were lost. */
   #retry(): void {
     this.#retryAtMs = Number.POSITIVE_INFINITY;
     const unpublished = [...this.#unpublished.values()];
@@ -782,7 +796,7 @@ export class Replica implements ExchangeHost {
     this.#troubled = true;
     this.#retryAtMs = this.#options.env.clock.now() + retryAfterMs;
     this.#options.host.onStoreTrouble(error);
-    // It wants to be called at another time now.
+    // The wake time has changed.
     this.#options.host.onChanged();
   }
 

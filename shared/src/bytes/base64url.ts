@@ -1,6 +1,6 @@
 /**
- * Base64url without padding (RFC 4648 section 5), for what stands in links. The decoder takes the
- * one canonical form only, so that two different links never mean the same bytes.
+ * Base64url without padding (RFC 4648 section 5), used in links. The decoder accepts only the
+ * canonical form, so two different links never decode to the same bytes.
  */
 import { Malformed } from "./malformed.ts";
 
@@ -24,10 +24,10 @@ export function toBase64Url(bytes: Uint8Array): string {
   return text;
 }
 
-/** Letters that `length` bytes take. */
+/** The number of characters that encode `length` bytes. */
 export const base64UrlLength = (length: number): number => Math.ceil((length * 4) / 3);
 
-/** Throws `Malformed` for letters outside the alphabet, an impossible length or unused bits set. */
+/** Throws `Malformed` for an invalid character, an impossible length or nonzero unused bits. */
 export function fromBase64Url(text: string): Uint8Array<ArrayBuffer> {
   if (text.length % 4 === 1) throw new Malformed("base64url of an impossible length");
   const bytes = new Uint8Array(Math.floor((text.length * 3) / 4));

@@ -1,4 +1,4 @@
-/** Small arithmetic on byte strings that every folder above needs: compare, join, hexadecimal. */
+/** Helpers for byte strings: comparison, concatenation and hexadecimal conversion. */
 import { Malformed } from "./malformed.ts";
 
 export function equalBytes(a: Uint8Array, b: Uint8Array): boolean {
@@ -7,7 +7,7 @@ export function equalBytes(a: Uint8Array, b: Uint8Array): boolean {
   return true;
 }
 
-/** Order by bytes, shorter first where one is a prefix of the other. */
+/** Lexicographic order. A prefix sorts before the longer string. */
 export function compareBytes(a: Uint8Array, b: Uint8Array): number {
   const common = Math.min(a.length, b.length);
   for (let index = 0; index < common; index++) {
@@ -30,12 +30,12 @@ export function concatBytes(...parts: readonly Uint8Array[]): Uint8Array<ArrayBu
 }
 
 const codeOfDigit = Array.from("0123456789abcdef", (digit) => digit.charCodeAt(0));
-/** As many arguments as a call may have anywhere. */
+/** A number of bytes whose digits fit in one call's arguments on every engine. */
 const hexedMax = 4_096;
 
 /**
- * Made at one go: engines keep a text that grew letter by letter as the tree of its parts, and copy it
- * together whenever it is looked up.
+ * Builds the string in one call. Engines store a string built by concatenation as a rope, which has
+ * to be flattened for a lookup.
  */
 export function toHex(bytes: Uint8Array): string {
   if (bytes.length > hexedMax) {
@@ -50,11 +50,11 @@ export function toHex(bytes: Uint8Array): string {
 const valueOfDigit = new Uint8Array(128).fill(0xff);
 for (let value = 0; value < 16; value++) valueOfDigit[value.toString(16).charCodeAt(0)] = value;
 
-/** The bytes of a lower-case hexadecimal text. Throws `Malformed` for anything else. */
+/** Decodes lowercase hexadecimal. Throws `Malformed` for anything else. */
 export function fromHex(text: string): Uint8Array<ArrayBuffer> {
   if (text.length % 2 !== 0) throw new Malformed("not hexadecimal");
   const bytes = new Uint8Array(text.length / 2);
-  // By table: every header of every entry spells three ids, and parsing slices costs ten times this.
+  // A table is ten times faster than parsing slices, and every entry header has three ids.
   for (let index = 0; index < bytes.length; index++) {
     const high = valueOfDigit[text.charCodeAt(2 * index)] ?? 0xff;
     const low = valueOfDigit[text.charCodeAt(2 * index + 1)] ?? 0xff;

@@ -1,6 +1,7 @@
 /**
- * CRC-32 as in Ethernet and PNG (ISO 3309, reflected polynomial 0xEDB88320): finds every damaged run
- * of up to 32 bits, and others but for one in four milliards. Against accidents, not against people.
+ * CRC-32 as in Ethernet and PNG (ISO 3309, reflected polynomial 0xEDB88320). It detects every error
+ * burst of up to 32 bits, and misses one in four billion others. It does not protect against
+ * tampering.
  */
 const table = Uint32Array.from({ length: 256 }, (_, byte) => {
   let rest = byte;
@@ -8,7 +9,7 @@ const table = Uint32Array.from({ length: 256 }, (_, byte) => {
   return rest;
 });
 
-/** A number of 32 bits. A megabyte takes about 3 ms. */
+/** Returns an unsigned 32-bit number. A megabyte takes about 3 ms. */
 export function crc32(bytes: Uint8Array): number {
   let rest = 0xffff_ffff;
   for (let at = 0; at < bytes.length; at++) {

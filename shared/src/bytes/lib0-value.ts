@@ -1,13 +1,13 @@
 /**
- * Values as lib0 writes them into Yjs updates, read to their end before Yjs sees them: its own decoder
- * trusts what it is given, throws in the middle of a document or exhausts the stack.
+ * Validates lib0 values in Yjs updates before Yjs decodes them. The lib0 decoder trusts its input,
+ * so a bad value would throw midway through an update or overflow the stack.
  *
  * The format: github.com/dmonad/lib0, `writeAny` in src/encoding.js.
  */
 import { Malformed } from "./malformed.ts";
 import type { Reader } from "./reader.ts";
 
-/** Reads over one value, in which arrays and objects are nested at most `nestingMax` deep. */
+/** Validates and skips one value, whose arrays and objects may nest `nestingMax` deep. */
 export function skipValue(from: Reader, nestingMax: number): void {
   if (nestingMax < 0) throw new Malformed("value nested too deeply");
   const kind = from.u8();
@@ -70,7 +70,7 @@ function skipSignedVarint(from: Reader): void {
   }
 }
 
-/** The UTF-16 units of well-formed UTF-8 (RFC 3629): Yjs counts text in them. */
+/** Validates UTF-8 (RFC 3629) and returns its length in UTF-16 units, which Yjs counts. */
 export function utf16Length(bytes: Uint8Array): number {
   let units = 0;
   let at = 0;
@@ -102,7 +102,7 @@ const isProto = (key: Uint8Array): boolean =>
 
 const utf8 = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 
-/** Refuses what `JSON.parse` would throw on, and nesting that would exhaust a stack. */
+/** Rejects invalid JSON, and nesting deep enough to overflow the stack. */
 export function checkJson(bytes: Uint8Array, nestingMax: number): void {
   let depth = 0;
   let quoted = false;
@@ -130,7 +130,7 @@ function checkKeys(value: unknown): void {
   if (typeof value !== "object" || value === null) return;
   const isList = Array.isArray(value);
   if (!isList && Object.hasOwn(value, "__proto__")) throw new Malformed("key __proto__");
-  // A list may have millions of items: no name is made for each.
+  // An array may have millions of items, so avoid enumerating its keys.
   const items: readonly unknown[] = isList ? value : Object.values(value);
   for (const item of items) checkKeys(item);
 }

@@ -1,13 +1,11 @@
 /**
- * What a decoder answers when bytes from outside do not have the form they should have.
- * Inside a decoder a `Reader` throws it; `decode` turns it into a value, so nothing hostile
- * ever unwinds past a codec.
+ * The error for untrusted bytes that cannot be decoded. A `Reader` throws it and `decode` returns
+ * it as a value, so hostile input never throws past a codec.
  */
 
 /**
- * What kind of wrong: `form` bytes that mean nothing, `size` more than a limit allows, `type` a
- * frame nobody knows, `version` a format or suite this party does not speak. Sessions answer each
- * with another code.
+ * `form`: invalid bytes. `size`: a limit was exceeded. `type`: an unknown frame type. `version`: an
+ * unsupported format or cipher suite. Sessions reply to each with a different code.
  */
 export type Fault = "form" | "size" | "type" | "version";
 

@@ -1,6 +1,6 @@
 /** Results of pure functions from an earlier run. A key must name the function's whole input. */
 export class Memo {
-  /** What the next run should be given. */
+  /** The results of this run, to pass to the next one. */
   readonly used = new Map<string, unknown>();
   misses = 0;
   readonly #earlier: ReadonlyMap<string, unknown> | undefined;

@@ -1,6 +1,6 @@
 /**
- * Reads byte strings in the notation of docs/protocol.md section 1. Every read checks its bounds
- * before it allocates; a refusal is a `Malformed`, which `decode` returns as a value.
+ * Decodes the binary notation of docs/protocol.md section 1. Every read checks bounds before it
+ * allocates. Invalid input throws `Malformed`, which `decode` returns as a value.
  */
 import { Malformed } from "./malformed.ts";
 
@@ -34,7 +34,7 @@ export class Reader {
     return flag === 1;
   }
 
-  /** The next byte, which stays; 0 at the end. */
+  /** Returns the next byte without consuming it, or 0 at the end. */
   peek(): number {
     return this.#bytes[this.#at] ?? 0;
   }
@@ -102,18 +102,18 @@ export class Reader {
     return items;
   }
 
-  /** How many items follow: what `list` reads first, for a reader that keeps them its own way. */
+  /** Reads only a list's length prefix, for callers that collect the items themselves. */
   listLength(countMax: number): number {
     const count = this.varint();
     if (count > countMax) {
       throw new Malformed(`${count} items where ${countMax} are the most`, "size");
     }
-    // No item is empty: a count beyond the bytes left is a lie, found before allocating.
+    // Every item takes at least one byte, so a false count is caught before allocating.
     if (count > this.remaining) throw new Malformed("list longer than its bytes");
     return count;
   }
 
-  /** A view of what was read since `position` was `start`. */
+  /** A view of the bytes from `start` to the current position. */
   since(start: number): Uint8Array {
     return this.#bytes.subarray(start, this.#at);
   }
@@ -127,7 +127,7 @@ export class Reader {
     if (this.remaining > 0) throw new Malformed(`${this.remaining} bytes too many`);
   }
 
-  // `take` has checked the bounds; the default is for the compiler alone.
+  // `#take` has checked the bounds. The default only satisfies the compiler.
   #byte(at: number): number {
     return this.#bytes[at] ?? 0;
   }

@@ -1,7 +1,6 @@
 /**
- * A map with a limit: it forgets the row that was not asked for the longest. For caches of what can
- * be computed again (imported public keys, derived content keys), so that nobody who invents new
- * keys can grow our memory.
+ * A least-recently-used (LRU) cache, for values such as imported public keys and derived content
+ * keys. The size limit stops a peer from exhausting memory by inventing keys.
  */
 export class RecentMap<K, V> {
   readonly #rows = new Map<K, V>();
@@ -15,11 +14,11 @@ export class RecentMap<K, V> {
     return this.#rows.size;
   }
 
-  /** The row, which thereby becomes the newest. */
+  /** Also marks the key as the most recently used. */
   get(key: K): V | undefined {
     const value = this.#rows.get(key);
     if (value === undefined) return undefined;
-    // A Map keeps the order of insertion: the oldest stands first.
+    // A Map iterates in insertion order, so the oldest key comes first.
     this.#rows.delete(key);
     this.#rows.set(key, value);
     return value;

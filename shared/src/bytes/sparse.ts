@@ -1,11 +1,11 @@
 /**
- * A map and a set for what is there ten thousand times and mostly empty, as in the sessions of a relay: V8
- * takes two hundred bytes for an empty `Map`, these take thirty until something is in them.
+ * A map and a set that allocate lazily, for collections that exist in thousands and are mostly
+ * empty, as in a relay's sessions. An empty `Map` takes 200 bytes in V8; these take 30.
  */
 export class SparseMap<K, V> {
   #rows: Map<K, V> | undefined;
 
-  /** As they are now; changed by what is set and deleted, perhaps. */
+  /** The current contents. Later changes may or may not show in the returned map. */
   get rows(): ReadonlyMap<K, V> {
     return this.#rows ?? noRows;
   }
@@ -39,7 +39,7 @@ export class SparseMap<K, V> {
 export class SparseSet<T> {
   #items: Set<T> | undefined;
 
-  /** As they are now; changed by what is added and deleted, perhaps. */
+  /** The current contents. Later changes may or may not show in the returned set. */
   get items(): ReadonlySet<T> {
     return this.#items ?? noItems;
   }

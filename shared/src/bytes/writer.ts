@@ -1,15 +1,15 @@
 /**
- * Builds byte strings in the notation of docs/protocol.md section 1: big-endian fixed widths,
- * shortest-form LEB128 varints, length-prefixed bytes and text. A writer of exactly the right
- * capacity copies nothing twice, which is what the frames of a hot path want.
+ * Encodes the binary notation of docs/protocol.md section 1: big-endian fixed-width integers,
+ * shortest-form LEB128 varints, and length-prefixed bytes and text. On hot paths, pass the exact
+ * capacity to avoid a copy.
  */
 export class Writer {
   #buffer: Uint8Array<ArrayBuffer>;
   #length = 0;
 
   /**
-   * Without a capacity it begins in a buffer that serves one such writer after the other.
-   * @param beginIn the capacity, or the caller's own buffer.
+   * @param beginIn the initial capacity, or a buffer to write into. By default the writer borrows a
+   * shared scratch buffer.
    */
   constructor(beginIn?: number | Uint8Array<ArrayBuffer>) {
     if (beginIn instanceof Uint8Array) this.#buffer = beginIn;
@@ -73,7 +73,7 @@ export class Writer {
     return this;
   }
 
-  /** Raw bytes of a width the format fixes; any other is a bug. */
+  /** Writes a fixed-width field. A different length is a bug, and throws. */
   fixed(bytes: Uint8Array, width: number): this {
     if (bytes.length !== width) throw new RangeError(`${bytes.length} bytes, not ${width}`);
     return this.raw(bytes);
@@ -100,8 +100,8 @@ export class Writer {
   }
 
   /**
-   * The bytes written so far; they are the caller's. A full buffer is handed over without a copy:
-   * whatever is written later goes to a larger one.
+   * Returns the bytes written so far, which the caller then owns. A full buffer is returned without
+   * a copy, because any later write moves to a larger buffer.
    */
   finish(): Uint8Array<ArrayBuffer> {
     const buffer = this.#buffer;
@@ -109,7 +109,7 @@ export class Writer {
     const bytes = buffer.slice(0, this.#length);
     if (buffer.length === spareBytes) {
       spare = buffer;
-      // Full, and copied by whatever is written later: so nobody writes into bytes handed over.
+      // This buffer is full, so a later write copies it and cannot change the returned bytes.
       this.#buffer = bytes;
     }
     return bytes;
@@ -140,13 +140,13 @@ export class Writer {
 const utf8 = new TextEncoder();
 
 /**
- * Most byte strings are shorter than this, and a fresh buffer of this size costs as much as all that
- * is written into it. Who takes it leaves none, so writers that overlap have one each.
+ * The size of the shared scratch buffer. Most outputs are smaller, and allocating it costs as much
+ * as filling it. A writer takes it exclusively, so an overlapping writer allocates its own.
  */
 const spareBytes = 1_024;
 let spare: Uint8Array<ArrayBuffer> | undefined;
 
-/** Bytes that `value` takes as a varint. */
+/** The encoded length of a varint, in bytes. */
 export function varintLength(value: number): number {
   let length = 1;
   for (let rest = value; rest >= 0x80; rest = Math.floor(rest / 0x80)) length++;

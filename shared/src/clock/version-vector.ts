@@ -1,8 +1,8 @@
 /**
- * What somebody holds of a space: for each replica the greatest seq of an unbroken run from 1.
- * As a state it is a join semilattice under pointwise maximum (Parker et al., "Detection of mutual
- * inconsistency in distributed systems", 1983); the maximum of maxima makes merge commutative,
- * associative and idempotent.
+ * Version vectors describe which entries of a space a peer has: for each replica, the highest
+ * sequence number with no gap from 1. Merging takes the pointwise maximum, so it is commutative,
+ * associative and idempotent (Parker et al., "Detection of mutual inconsistency in distributed
+ * systems", 1983).
  */
 import { Malformed } from "../bytes/malformed.ts";
 import type { Reader } from "../bytes/reader.ts";
@@ -14,7 +14,7 @@ export type VersionVector = ReadonlyMap<ReplicaId, number>;
 export const seqOf = (vector: VersionVector, replica: ReplicaId): number =>
   vector.get(replica) ?? 0;
 
-/** How far all logs come, together. What a branch has in common with others is counted in each. */
+/** The sum of all sequence numbers. Entries that branches share are counted once per branch. */
 export function entriesWithin(vector: VersionVector): number {
   let count = 0;
   for (const seq of vector.values()) count += seq;
@@ -24,7 +24,7 @@ export function entriesWithin(vector: VersionVector): number {
 export const covers = (vector: VersionVector, replica: ReplicaId, seq: number): boolean =>
   seqOf(vector, replica) >= seq;
 
-/** True when `a` holds everything `b` holds. */
+/** Whether `a` covers every entry that `b` covers. */
 export function dominates(a: VersionVector, b: VersionVector): boolean {
   for (const [replica, seq] of b) if (seqOf(a, replica) < seq) return false;
   return true;
@@ -43,7 +43,7 @@ export function writeVector(writer: Writer, vector: VersionVector): void {
   writer.list(rows, (to, [replica, seq]) => to.raw(bytesOfId(replica)).varint(seq));
 }
 
-/** Takes the canonical form only, so that equal vectors are equal bytes. */
+/** Accepts only the canonical form, so equal vectors have equal bytes. */
 export function readVector(reader: Reader, replicasMax: number): VersionVector {
   const vector = new Map<ReplicaId, number>();
   let before = "";

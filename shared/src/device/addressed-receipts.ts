@@ -1,6 +1,7 @@
 /**
- * Splits this device's delivery clock and read marks into one addressed register per author. Each holds
- * the rows about that member's logs that the broadcast registers lack, so both together are complete.
+ * Sends delivery and read receipts to each author separately instead of broadcasting them. This
+ * device's delivery clock and read marks (both version vectors) are split into one register per
+ * author. Each holds the rows about that member's logs that the broadcast registers lack.
  */
 import { isMalformed } from "../bytes/malformed.ts";
 import { getOrInsert } from "../bytes/maps.ts";
@@ -22,7 +23,7 @@ const marksMax = 8;
 const rowsMax = 100;
 /** A device that catches up with more authors than this broadcasts once, which stores less. */
 const newAuthorsMax = 32;
-/** Per round, to stay within a relay's rate limit. */
+/** The most registers written per round, to stay within a relay's rate limit. */
 const writesMax = 64;
 
 export interface ReceiptRoutes {
@@ -32,7 +33,7 @@ export interface ReceiptRoutes {
   readonly isAddressing: boolean;
   /** Members with a device that cannot fetch its inbox. */
   readonly withoutInbox: ReadonlySet<MemberId>;
-  /** Whose log a row is about. */
+  /** Returns the member who owns a log. */
   memberOf(row: ReplicaId): MemberId | undefined;
 }
 
@@ -41,11 +42,11 @@ interface Unpublished extends ReceiptPart {
   readonly given: ReceiptPart["vector"];
 }
 
-/** Vectors are identified by their document, and the clock by undefined. */
+/** Read marks are identified by their document, and the delivery clock by undefined. */
 interface ReceiptPlan {
-  /** To broadcast at once. Nothing is addressed until then. */
+  /** Vectors to broadcast immediately. No addressed register is written until then. */
   readonly oversized: Set<DocumentId | undefined>;
-  /** To broadcast as well, at the usual pace. */
+  /** Vectors that must also be broadcast, at the usual pace. */
   readonly broadcast: Set<DocumentId | undefined>;
   readonly inboxes: Map<RegisterName, ReceiptPart[]>;
 }
@@ -82,7 +83,7 @@ export class AddressedReceipts {
     return written?.number !== number || written.parts.some(isMark);
   }
 
-  /** The rows of an own register from the disk or a relay. Undefined if it was written just now. */
+  /** Decodes an own register from the disk or a relay. Undefined if this instance wrote it. */
   async readBack(register: StoredRegister): Promise<readonly ReceiptPart[] | undefined> {
     if (this.#sealed.has(register)) return undefined;
     const plain = await openRegister(this.#sealer.keyring, register.bytes);
@@ -119,7 +120,9 @@ export class AddressedReceipts {
     return plan;
   }
 
-  /** Seals the registers that change. Without `sharesReads`, it also withdraws all read marks. */
+  /**
+   * Encrypts the changed registers. If `sharesReads` is false, it also withdraws all read marks.
+   */
   write(
     inboxes: ReceiptPlan["inboxes"] | undefined,
     sharesReads: boolean,
@@ -143,7 +146,8 @@ export class AddressedReceipts {
     const isLarge = own.vector.size > registerPace.smallSpaceLogs;
     for (const [log, seq] of own.vector) {
       if (seq <= seqOf(own.given, log)) continue;
-      // A first entry is a join and has no tick. Confirming it would store a register for every pair.
+      // A first entry is a join, which shows no delivery status. Confirming it would store a
+      // register for every pair.
       if (!isMark(own) && (log === this.#sealer.replica || (seq === 1 && isLarge))) continue;
       // The clock can be derived again, but every row of a mark has to be stored somewhere.
       const author = routes.memberOf(log) ?? (isMark(own) ? routes.me : undefined);

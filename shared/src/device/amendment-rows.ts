@@ -1,7 +1,8 @@
 /**
- * What became of messages, in the database: beside their segments, under the Lamport time of the message
- * that is meant, so that a page of messages finds all of its own in one range and a reaction rewrites no
- * segment. Pins have a store of their own: they are asked for by channel. Writing one again changes nothing.
+ * Stores amendments to messages (edits, deletions, reactions, reply links and pins). They are keyed
+ * by the Lamport time of the target message, so one range query covers a page of messages and a
+ * reaction rewrites no message segment. Pins have their own store, because they are queried by
+ * channel. Writes are idempotent.
  */
 import { orderKey } from "../chat/order-key.ts";
 import type { Delivered } from "../crdt/crdt.ts";
@@ -42,7 +43,7 @@ export function removeAmendment(
   if (answer !== undefined) tx.delete(stores.answers, keyOfAnswer(space, channel, answer));
 }
 
-/** Of messages with Lamport times from `first` to `last`. */
+/** The amendments to messages with Lamport times from `first` to `last`. */
 export async function amendmentsOf(
   tx: Reading,
   space: SpaceTag,
@@ -57,7 +58,7 @@ export async function amendmentsOf(
   return rows.map(({ value }) => value as Delivered<Amendment>);
 }
 
-/** The next `limit` from a Lamport time on, or behind one that was read. */
+/** Up to `limit` amendments, starting at a Lamport time or after a given amendment. */
 export async function amendmentsAfter(
   tx: Reading,
   space: SpaceTag,

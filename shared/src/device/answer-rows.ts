@@ -1,7 +1,7 @@
 /**
- * Who answers whom, the other way round: an `answer` amendment lies beside the message that answers
- * (amendment-rows.ts), and its row here under the Lamport time of the one that is answered. So a page of
- * messages finds its answers in one range however much later they came, and a thread skips what is no part of it.
+ * Indexes replies by their parent message. An `answer` amendment (a reply link) is stored with the
+ * reply (amendment-rows.ts); its row here is keyed by the parent's Lamport time. One range query
+ * therefore finds all replies to a page of messages or a thread, however late they came.
  */
 import { orderKey } from "../chat/order-key.ts";
 import type { Delivered, Stamp } from "../crdt/crdt.ts";
@@ -11,13 +11,13 @@ import { beginningWith, partOf } from "./key.ts";
 import type { Key, Kv, Reading } from "./kv.ts";
 import { stores } from "./stores.ts";
 
-/** The stamp of a message that answers. A modified app can make one of what is no message. */
+/** The stamp of a reply. A modified client can create a row that refers to no message. */
 export interface AnswerRow extends Stamp {
-  /** As amendments name it; always of an earlier time. */
+  /** The parent message, as amendments refer to it. Its Lamport time is always earlier. */
   readonly answered: Stamp;
 }
 
-/** Undefined for other amendments, and for one that claims to answer what came no earlier: there are no cycles. */
+/** Undefined unless it is a reply link to an earlier message, which rules out cycles. */
 export function answerIn({ id, lamport, op }: Delivered<Amendment>): AnswerRow | undefined {
   if (op.kind !== "answer" || id.index === 0 || op.message.lamport >= lamport) return undefined;
   return { id: { ...id, index: id.index - 1 }, lamport, answered: op.message };
@@ -30,7 +30,7 @@ export const keyOfAnswer = (space: SpaceTag, channel: DocumentId, answer: Answer
   orderKey(answer),
 ];
 
-/** To messages with Lamport times from `first` to `last`. */
+/** The replies to messages with Lamport times from `first` to `last`. */
 export async function answersBetween(
   tx: Reading,
   space: SpaceTag,
@@ -45,7 +45,7 @@ export async function answersBetween(
   return rows.map(({ value }) => value as AnswerRow);
 }
 
-/** The next `limit`, by the time of what they answer: from such a time on, or behind one that was read. */
+/** Up to `limit` replies by their parent's Lamport time, from a time or after a given row. */
 export async function answersAfter(
   tx: Reading,
   space: SpaceTag,
@@ -60,28 +60,29 @@ export async function answersAfter(
   return rows.map(({ value }) => value as AnswerRow);
 }
 
-/** In one transaction, for which whoever reads a channel waits. */
+/** Amendments indexed per transaction. Readers of a channel wait for that transaction. */
 const indexedAtOnce = 1_000;
 
-/** The row under a space's tag alone: true once all is indexed, until then the key from which it goes on. */
+/** Indexing progress, keyed by the space tag: true when done, or else the key to resume from. */
 type Indexed = true | Key;
 
 export interface IndexStep {
   readonly isDone: boolean;
-  /** In which this step has found answers. */
+  /** The channels in which this step found replies. */
   readonly channels: ReadonlySet<DocumentId>;
 }
 
 /**
- * Makes the next rows of what was applied before version 13 of the schema, on this device or on the one whose backup it
- * has. A step writes what it has just read, and how far it has come: so it may meet an application or another tab's step.
+ * Indexes the next batch of replies that were applied before schema version 13, here or on the
+ * device whose backup was restored. A step reads, writes and records its progress in one
+ * transaction, so it may run concurrently with applying entries or with another tab's step.
  */
 export async function indexAnswers(kv: Kv, space: SpaceTag): Promise<IndexStep> {
   const channels = new Set<DocumentId>();
   const all = beginningWith(space);
   const indexedIn = async (tx: Reading) =>
     ((await tx.get(stores.answers, space)) as Indexed | undefined) ?? all.from;
-  // Nearly always: then nothing is written, and nobody waits.
+  // This is the usual case, and a read-only transaction blocks nobody.
   if ((await kv.read([stores.answers], indexedIn)) === true) return { isDone: true, channels };
   return kv.write([stores.amendments, stores.answers], "relaxed", async (tx) => {
     const from = await indexedIn(tx);
@@ -94,7 +95,7 @@ export async function indexAnswers(kv: Kv, space: SpaceTag): Promise<IndexStep> 
       tx.put(stores.answers, keyOfAnswer(space, channel, answer), answer);
       channels.add(channel);
     }
-    // The next step has the last one again, which changes nothing.
+    // The next step repeats the last row, which is harmless.
     const next: Indexed = rows[indexedAtOnce - 1]?.key ?? true;
     tx.put(stores.answers, space, next);
     return { isDone: next === true, channels };

@@ -1,4 +1,4 @@
-/** From updates as a device keeps them to updates as a document takes them: who wrote under which id. */
+/** Decodes stored updates, and derives each author's Yjs client id or Automerge actor. */
 import { toHex } from "../bytes/bytes.ts";
 import { isMalformed } from "../bytes/malformed.ts";
 import { decode } from "../bytes/reader.ts";
@@ -13,7 +13,7 @@ import type { TailUpdate } from "./tail-rows.ts";
 import { changeKind, updateKind } from "./operation-kinds.ts";
 import { getOrInsert } from "../bytes/maps.ts";
 
-/** Of one note: an editing session writes many updates under few ids. */
+/** The cache size per note. An editing session writes many updates under few client ids. */
 const clientsMax = 1_024;
 
 export class NoteAuthors {
@@ -26,7 +26,7 @@ export class NoteAuthors {
     this.#document = document;
   }
 
-  /** Those that can be read; the others are void for everybody. */
+  /** Skips updates that cannot be decoded, as every device does. */
   authored(updates: readonly TailUpdate[]): AuthoredUpdate[] {
     return updates.flatMap(({ kind, payload, id, nonce }) => {
       if (kind !== updateKind) return [];
@@ -45,7 +45,7 @@ export class NoteAuthors {
   }
 }
 
-/** Changes of the catalog. Those that can be read; the others are void for everybody. */
+/** Decodes catalog changes. Skips those that cannot be decoded, as every device does. */
 export const authoredChanges = (
   suite: VerifyingSuite,
   catalog: DocumentId,

@@ -1,6 +1,6 @@
 /**
- * Has a relay let go of what has disappeared here (expiring.ts): of what this device wrote by the key of its
- * own log, and of all else if its person owns the space.
+ * Orders a relay to erase the bodies of entries that this device has erased (see expiring.ts). A
+ * device may order this for its own log, and for every log if its member owns the space.
  */
 import type { SigningKey, Suite } from "../crypto/suite.ts";
 import type { Clock } from "../env.ts";
@@ -19,16 +19,18 @@ export interface BodyDropsOptions {
   readonly kv: Kv;
   readonly suite: Suite;
   readonly space: SpaceTag;
-  /** What orders about that log are signed with; undefined if this device may give none. */
+  /**
+   * Returns the key that signs orders about a log, or undefined if this device is not authorised.
+   */
   readonly keyOf: (
     log: ReplicaId,
   ) => Promise<{ readonly by: DropsBy; readonly secret: SigningKey } | undefined>;
   readonly clock: Clock;
-  /** False if the relay has not carried it out. */
+  /** Resolves to false if the relay did not carry out the order. */
   readonly send: (order: Uint8Array) => Promise<boolean>;
 }
 
-/** False if something is left to be told another time. */
+/** Sends all orders that are due. Resolves to false if some must be retried later. */
 export async function orderDrops(options: BodyDropsOptions): Promise<boolean> {
   const { kv, suite, space, clock, keyOf, send } = options;
   for (;;) {

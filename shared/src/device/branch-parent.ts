@@ -1,4 +1,4 @@
-/** Which log a branch left: its past, and the writer sessions that it goes on with. */
+/** Finds the log that a branch forked from, whose history and writer sessions it inherits. */
 import { equalBytes } from "../bytes/bytes.ts";
 import type { ReplicaId } from "../id/id.ts";
 import { ownFirst } from "../log/branch.ts";
@@ -7,10 +7,10 @@ import type { LogHead } from "../log/store.ts";
 type Hashes = (replica: ReplicaId, first: number, last: number) => Promise<readonly Uint8Array[]>;
 
 /**
- * The log of the same key that has the entry before `seq`, a branch's own first, as its own. Where a
- * snapshot has that entry and no hash of it is here, the only log that can have it; undefined where it is
- * not held yet. Rejects with `DamagedEntries` where that cannot be read.
- * @param kin the logs of its key.
+ * Returns the log that holds, as its own, the entry before `seq` (the branch's first entry). If
+ * that entry was pruned and its hash is unknown, returns the only possible log. Returns undefined
+ * if the entry is not stored yet, and rejects with `DamagedEntries` if it is corrupted.
+ * @param kin all logs signed with the branch's key.
  */
 export async function parentOf(
   branch: ReplicaId,

@@ -1,7 +1,7 @@
 /**
- * Bulk rows by column: many small records as a few long arrays, because a structured clone spells the
- * name of every field of every object. A hundred messages are stored five times faster this way and
- * take half the room.
+ * Packs many small records into a few long arrays, because a structured clone stores the field
+ * names of every object. A hundred messages are stored five times faster this way, in half the
+ * space.
  */
 import { concatBytes, toHex } from "../bytes/bytes.ts";
 import type { ReplicaId } from "../id/id.ts";
@@ -11,7 +11,7 @@ import type { TailUpdate } from "./tail-rows.ts";
 /** Messages of one channel, in any order. */
 export interface MessageColumns {
   readonly authors: readonly ReplicaId[];
-  /** For each message: place of its author, seq, index, Lamport time, `timeMs`, `appliedAtMs`. */
+  /** Per message: index into `authors`, seq, index, Lamport time, `timeMs`, `appliedAtMs`. */
   readonly numbers: readonly number[];
   readonly texts: readonly string[];
 }
@@ -49,11 +49,11 @@ export function unpackMessages({ authors, numbers, texts }: MessageColumns): Kep
 
 /** Updates of one document, in the order they were applied. */
 export interface UpdateColumns {
-  /** Who wrote in which writer session. */
+  /** The distinct writer sessions of the updates. */
   readonly sessions: readonly { readonly replica: ReplicaId; readonly nonce: Uint8Array }[];
   /**
-   * For each update: place of its session, seq, index, Lamport time, kind, `timeMs` (−1 if it is not
-   * known), `appliedAtMs`, end of its payload.
+   * Eight numbers per update: index into `sessions`, seq, index, Lamport time, kind, `timeMs` (−1
+   * if unknown), `appliedAtMs`, end offset in `payloads`.
    */
   readonly numbers: readonly number[];
   readonly payloads: Uint8Array;
@@ -75,7 +75,7 @@ export function packUpdates(updates: readonly TailUpdate[]): UpdateColumns {
   return { sessions: sessions.items, numbers, payloads };
 }
 
-/** Payloads are views of the columns'. */
+/** The returned payloads are views into `payloads`, not copies. */
 export function unpackUpdates({ sessions, numbers, payloads }: UpdateColumns): TailUpdate[] {
   const updates: TailUpdate[] = [];
   let begin = 0;
@@ -97,7 +97,7 @@ export function unpackUpdates({ sessions, numbers, payloads }: UpdateColumns): T
   return updates;
 }
 
-/** Each item once, with its place. */
+/** Deduplicates items and assigns each an index. */
 class Places<Item> {
   readonly items: Item[] = [];
   readonly #places = new Map<string, number>();

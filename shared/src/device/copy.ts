@@ -1,14 +1,12 @@
 /**
- * What of a value goes into a database: plain objects, arrays, maps, sets, byte strings, primitives,
- * and handles that nobody can look into (a `CryptoKey`). All that a structured clone keeps of our
- * rows, with one difference: of a view only its own bytes, where a clone would drag the whole buffer
- * under it to the disk.
+ * Copies values for storage in a database: plain objects, arrays, maps, sets, byte strings,
+ * primitives and opaque handles such as `CryptoKey`. Unlike a structured clone, it copies only the
+ * bytes of a view and not its whole underlying buffer.
  */
 
 /**
- * A copy that shares nothing with `value` except what is in `owned`: parts of earlier copies, which
- * nobody changes any more. The copy's own parts are added. Throws for functions and symbols, which
- * no database stores.
+ * Deep-copies `value`. Objects in `owned` are immutable parts of earlier copies, and are shared.
+ * The new copy's parts are added to `owned`. Throws for functions and symbols.
  */
 export function ownCopy(value: unknown, owned: WeakSet<object>): unknown {
   const own = (part: unknown): unknown => {
@@ -21,7 +19,7 @@ export function ownCopy(value: unknown, owned: WeakSet<object>): unknown {
   return own(value);
 }
 
-/** `value`, or a copy of as much of it as it takes to have no view of more than its own bytes. */
+/** Replaces every view into a larger buffer by a copy. Parts without such a view are shared. */
 export function tightened(value: unknown): unknown {
   if (typeof value !== "object" || value === null || isTight(value)) return value;
   return copyOf(value, tightened);
@@ -39,7 +37,7 @@ function isTight(value: unknown): boolean {
 }
 
 export function copyOf(value: object, copyPart: (part: unknown) => unknown): object {
-  // Not `slice`: that of Node's Buffer is a view.
+  // `slice` would return a view for Node's Buffer.
   if (value instanceof Uint8Array) return new Uint8Array(value);
   if (Array.isArray(value)) return value.map(copyPart);
   if (value instanceof Map) {
@@ -49,7 +47,7 @@ export function copyOf(value: object, copyPart: (part: unknown) => unknown): obj
   return isPlain(value) ? copyOfPlain(value, copyPart) : value;
 }
 
-/** Copied whole first, which keeps the shape that engines know, for the many small records of a bulk row. */
+/** Spreading first preserves the hidden class, which speeds up rows with many small records. */
 function copyOfPlain(value: object, copyPart: (part: unknown) => unknown): object {
   const copy: Record<string, unknown> = { ...value };
   for (const key in copy) {

@@ -8,7 +8,7 @@ import type { Key, Kv, Reading, Writing } from "./kv.ts";
 import { stores } from "./stores.ts";
 
 export interface CoveredEntry extends OpenedEntry {
-  /** The hash of the entry before it, which a prune order names to spare this one. */
+  /** The hash of the previous entry. A prune order cites it in order to keep this entry. */
   readonly previous: Uint8Array;
 }
 

@@ -1,20 +1,21 @@
 /**
- * Causal delivery: the entries of all logs of a space come out in an order in which nothing comes
- * before what it depends on, each exactly once (Birman, Schiper and Stephenson, "Lightweight
- * causal and atomic group multicast", 1991; dependencies by frontier as in Hypercore's Autobase).
- * The applied vector is the memory: an entry at or below it has come out before.
+ * Causal delivery: releases the entries of all logs of a space exactly once, each after its
+ * dependencies (Birman, Schiper and Stephenson, "Lightweight causal and atomic group multicast",
+ * 1991; dependencies are frontiers, as in Hypercore's Autobase). The applied vector records which
+ * entries have been delivered.
  *
  * Invariants:
- *  1. An entry comes out when its log's previous entry and all its dependencies have.
- *  2. The frontier is the set of maximal elements of what has come out; while all of it comes out anew,
- *     of what had before, too (`comingAnew`).
- *  3. A branch (log/branch.ts) comes out from its own first entry on. Who depends on an entry of a log
- *     that has forked may have seen either of two: any branch that has come that far will do.
- *  4. Nothing is skipped: an entry that can do nothing (void, hollow) comes out without operations.
- *  5. What the gate holds back (of strangers, and beyond where somebody was removed) waits, and its log with
- *     it; unless something that the gate lets through builds on it, directly or not.
- *  6. An entry waits whose Lamport time nobody can have counted to by then (`lamportAfter`), and so does what
- *     builds on it. The more has come out the more may: so the same comes out everywhere, in whatever order.
+ * 1. An entry is delivered after the previous entry of its log and all its dependencies.
+ * 2. The frontier is the set of maximal delivered entries. During a redelivery it also covers the
+ *    entries delivered earlier (`comingAnew`).
+ * 3. A branch (log/branch.ts) is delivered from its own first entry. A dependency on a forked log
+ *    is ambiguous, so any branch that has reached that sequence number satisfies it.
+ * 4. No entry is skipped. A void or erased entry is delivered without operations.
+ * 5. An entry that the gate holds back (from a non-member, or after its author's removal) blocks
+ *    its log, unless an entry that the gate admits depends on it, directly or indirectly.
+ * 6. An entry waits, with its dependents, while its Lamport time is implausibly high for the number
+ *    of entries delivered (`lamportAfter`). That bound only grows, so all devices deliver the same
+ *    entries in any order of arrival.
  */
 import { entriesWithin } from "../clock/version-vector.ts";
 import { type EpochId, prefixOf, type ReplicaId, type ReplicaPrefix } from "../id/id.ts";
@@ -24,26 +25,26 @@ import type { Split } from "../log/store.ts";
 import type { Gate } from "./gate.ts";
 import type { AppliedState, Dependency, ReadyEntry, WriterNonces } from "./store.ts";
 
-/** An opened entry that waits for its causal past. */
+/** A decrypted entry that waits for its dependencies. */
 export interface OpenedEntry {
   readonly replica: ReplicaId;
   readonly seq: number;
   readonly hash: Uint8Array;
   /** Identifies the key that it was encrypted with. */
   readonly epoch?: EpochId;
-  /** Undefined for void and hollow entries: what they said is not known. */
+  /** Undefined for void and erased entries. */
   readonly plain: Plain | undefined;
   readonly nonces: WriterNonces;
   readonly openedAt: number;
-  /** Of the log, if it is one. */
+  /** Set if the entry's log is a branch. */
   readonly branch?: Branch;
 }
 
-/** An entry that came out, with its dependencies by full id. */
+/** A delivered entry, with its dependencies resolved to full replica ids. */
 export interface DeliveredEntry {
   readonly entry: OpenedEntry;
   readonly deps: readonly Dependency[];
-  /** As the entry names them: where a log has forked, another of its branches may have fulfilled it. */
+  /** As the entry states them. In `deps`, another branch of a forked log may stand in for one. */
   readonly named: readonly Dependency[];
   readonly lamport: number;
 }
@@ -55,29 +56,30 @@ export class Delivery {
   readonly #vector: Map<ReplicaId, number>;
   readonly #frontier: Map<ReplicaId, number>;
   #lamport: number;
-  /** How far all logs have come out, together. */
+  /** The sum of the applied vector. */
   #outCount: number;
   readonly #queues = new Map<ReplicaId, OpenedEntry[]>();
   readonly #bytes = new Map<ReplicaId, number>();
   #bytesInAll = 0;
   /** Known replicas by the prefix that dependencies use. */
   readonly #byPrefix = new Map<ReplicaPrefix, ReplicaId[]>();
-  /** Where each branch begins: the seq before its own first entry. */
+  /** For each branch, the sequence number before its own first entry. */
   readonly #begins = new Map<ReplicaId, number>();
-  /** Of each branch. */
+  /** The signer of each branch. */
   readonly #signers = new Map<ReplicaId, ReplicaId>();
   /** The branches of a signer's log. */
   readonly #branches = new Map<ReplicaId, ReplicaId[]>();
-  /** Up to where entries of a signer come out, in all branches, because others build on them. */
+  /** For each signer, the highest seq that other entries depend on, across all its branches. */
   readonly #builtOn = new Map<ReplicaId, number>();
-  /** Those among them that are to be tried again. */
+  /** Logs to retry because their `#builtOn` has grown. */
   readonly #called: ReplicaId[] = [];
   readonly #passageOf: Gate["passes"];
   readonly #needsNamed: boolean;
 
   /**
-   * @param needsNamed nothing comes out before something of each log that it names has, though another branch fulfils
-   *   it: a snapshot keeps the names, and can name its own logs only.
+   * @param needsNamed delays an entry until each log that it names has a delivered entry, even if
+   * another branch satisfies the dependency. A snapshot stores these names, and can refer only to
+   * logs that it contains.
    */
   constructor(applied: AppliedState, passes: Gate["passes"], { needsNamed = false } = {}) {
     this.#needsNamed = needsNamed;
@@ -90,7 +92,7 @@ export class Delivery {
     for (const replica of this.#vector.keys()) this.know(replica);
   }
 
-  /** What has come out so far, as it is to be stored. */
+  /** The delivery state in its stored form. */
   get state(): AppliedState {
     return {
       version: this.#version,
@@ -104,7 +106,7 @@ export class Delivery {
     return this.#vector.get(replica) ?? this.#begins.get(replica) ?? 0;
   }
 
-  /** The seq after everything of this log that came out or waits here. */
+  /** The sequence number that follows this log's delivered and queued entries. */
   nextSeq(replica: ReplicaId): number {
     return this.appliedTo(replica) + (this.#queues.get(replica)?.length ?? 0) + 1;
   }
@@ -113,21 +115,21 @@ export class Delivery {
     return this.#queues.get(replica)?.length ?? 0;
   }
 
-  /** Whether what waits of this log is held back by the gate, and not by its past. */
+  /** Whether the gate or the Lamport limit blocks this log, as opposed to a mere dependency. */
   isHeldBack(replica: ReplicaId): boolean {
     const next = this.#queues.get(replica)?.[0];
     if (next === undefined) return false;
-    // Nobody who may write has had it, and its past may be held back for good.
+    // No authorised writer depends on it, and its own dependencies may be held back forever.
     const isInVain = !this.#callsOut(next) && typeof this.#resolve(next, () => {}) !== "object";
     return isInVain || !this.#passes(next) || !this.#isTimely(next);
   }
 
-  /** Bytes of what waits of one log, or of all. */
+  /** The queued payload bytes of one log, or of all logs. */
   waitingBytes(replica?: ReplicaId): number {
     return replica === undefined ? this.#bytesInAll : (this.#bytes.get(replica) ?? 0);
   }
 
-  /** A log exists: dependencies may name it. @param branch if it is one. */
+  /** Registers a log so that dependencies can refer to it. Pass `branch` if the log is a branch. */
   know(replica: ReplicaId, branch?: Branch): void {
     if (branch !== undefined && !this.#begins.has(replica)) {
       this.#begins.set(replica, branch.seq - 1);
@@ -142,7 +144,7 @@ export class Delivery {
     else if (!known.includes(replica)) known.push(replica);
   }
 
-  /** The next entry of its log: `nextSeq` of it. */
+  /** Queues an entry, whose sequence number must be the log's `nextSeq`. */
   add(entry: OpenedEntry): void {
     this.know(entry.replica, entry.branch);
     if (entry.seq !== this.nextSeq(entry.replica)) {
@@ -159,13 +161,13 @@ export class Delivery {
     this.#bytes.set(replica, (this.#bytes.get(replica) ?? 0) + bytes);
   }
 
-  /** Everything that can come out now, at most `countMax`, in causal order. */
+  /** Delivers up to `countMax` entries that are ready, in causal order. */
   take(countMax: number): DeliveredEntry[] {
     const delivered: DeliveredEntry[] = [];
-    /** Logs by the signer whose entries their next one waits for. */
+    /** Blocked logs, keyed by the signer that they wait for. */
     const waiting = new Map<ReplicaId, readonly ReplicaId[]>();
     const toTry = [...this.#queues.keys()];
-    // Grows while it is walked: who waited is tried again behind the others.
+    // The array grows during iteration, as unblocked logs are appended for a retry.
     for (const replica of toTry) {
       const before = delivered.length;
       const missing = this.#takeFrom(replica, delivered, countMax);
@@ -180,7 +182,7 @@ export class Delivery {
     return delivered;
   }
 
-  /** The same of one log, added to `delivered`. Returns whose entry it waits for, as far as known. */
+  /** Appends one log's ready entries to `delivered`. Returns the blocking signer, if known. */
   #takeFrom(
     replica: ReplicaId,
     delivered: DeliveredEntry[],
@@ -194,7 +196,7 @@ export class Delivery {
         if (this.#callsOut(entry)) this.#buildOn(log, seq);
       });
       if (typeof resolved !== "object") return resolved;
-      // What it builds on has come out, and counts.
+      // Checked last, because delivering the dependencies raises the bound.
       if (!this.#isTimely(entry)) break;
       queue.shift();
       this.#count(replica, -bytesOf(entry));
@@ -213,10 +215,10 @@ export class Delivery {
     return passage === "built on" ? this.#isBuiltOn(entry) : passage !== "held back";
   }
 
-  /** Whether what it builds on comes out for its sake. */
+  /** Whether this entry releases its dependencies from the gate (invariant 5). */
   #callsOut(entry: OpenedEntry): boolean {
     if (this.#passageOf(entry) === "through") return true;
-    // Where a log has forked nothing says which entry somebody has built on.
+    // After a fork, a dependency does not say which branch's entry it means.
     const branches = this.#branches.get(this.#signerOf(entry.replica)) ?? [];
     const isOneOfTwo = branches.some((each) => entry.seq > (this.#begins.get(each) ?? 0));
     return this.#isBuiltOn(entry) && !isOneOfTwo;
@@ -235,10 +237,10 @@ export class Delivery {
   }
 
   /**
-   * Those of a log's next entries that come out as soon as they are in the log, as far as anybody can tell now.
-   * Nothing changes by it.
+   * Predicts which of a log's next entries will be delivered as soon as they are stored. It changes
+   * no state.
    *
-   * @param shownTo how far a log is in front of people: what an entry builds on must be.
+   * @param shownTo how far a log is displayed. An entry's dependencies must already be displayed.
    */
   foresee(
     entries: readonly OpenedEntry[],
@@ -258,9 +260,10 @@ export class Delivery {
   }
 
   /**
-   * Full ids of the entry's dependencies. While one has not come out: whose it is, as far as known.
+   * Resolves the entry's dependencies to full ids. If one is undelivered, returns its signer, or
+   * undefined for an unknown log.
    *
-   * @param waitsFor is told which one.
+   * @param waitsFor is called with the undelivered dependency.
    */
   #resolve(
     entry: OpenedEntry,
@@ -271,7 +274,8 @@ export class Delivery {
     for (const { replica: prefix, seq } of entry.plain?.deps ?? []) {
       const named = this.#byPrefix.get(prefix);
       if (named === undefined) return undefined;
-      // Two ids with one prefix take 2^32 replicas or a grinder; waiting for both is right for both.
+      // A prefix collision takes 2^32 replicas or brute force. Waiting for all matches is always
+      // safe.
       for (const replica of named) {
         const one = this.#outAs(replica, seq);
         if (one === undefined || (this.#needsNamed && !this.#vector.has(replica))) {
@@ -286,8 +290,8 @@ export class Delivery {
   }
 
   /**
-   * The log whose entry of that seq has come out: itself first; then those of the same key, for what it
-   * held may be a branch of its own now.
+   * Finds a log whose entry `seq` was delivered. It tries `replica` first, then the other logs of
+   * the same signer, because the entry may have moved to a branch.
    */
   #outAs(replica: ReplicaId, seq: number): ReplicaId | undefined {
     const isOut = (log: ReplicaId): boolean => (this.#vector.get(log) ?? 0) >= seq;
@@ -311,7 +315,7 @@ export class Delivery {
     }
     if (entry.branch?.seq === seq) {
       const { signer } = entry.branch;
-      // What both have in common comes before it.
+      // The branch's first entry follows the history that it shares with the signer's log.
       if ((this.#frontier.get(signer) ?? seq) < seq) this.#frontier.delete(signer);
     }
     if ((this.#frontier.get(replica) ?? 0) < seq) this.#frontier.set(replica, seq);
@@ -322,8 +326,9 @@ export class Delivery {
 }
 
 /**
- * Delivery begins anew at `begun`, and what has come out beyond it comes out again. What is written
- * meanwhile comes after all that had, and names it.
+ * Returns the state for restarting delivery at `begun`; later entries are then delivered again. It
+ * keeps the old frontier and Lamport time, so entries written meanwhile still depend on everything
+ * delivered before.
  */
 export function comingAnew(before: AppliedState, begun: AppliedState, split?: Split): AppliedState {
   const frontier = new Map(begun.frontier.map(({ replica, seq }) => [replica, seq]));
@@ -346,7 +351,7 @@ function bytesOf({ plain }: OpenedEntry): number {
   return bytes;
 }
 
-/** The entry as it is applied. */
+/** Converts a delivered entry to the form that the store applies. */
 export function readyOf(
   { entry, deps, named, lamport }: DeliveredEntry,
   appliedAtMs: number,

@@ -1,10 +1,10 @@
 /**
- * The logs and registers of a device: the `LogStore` port over a `Kv`, and the one way in which own
- * entries get into it. Everything here is strict: what was answered survives a power cut.
+ * Stores a device's logs and registers: it implements `LogStore` on a `Kv`. All writes use strict
+ * durability, so a resolved write survives a power failure.
  *
- * A log is a head, which names its tail, and its segments. `sessions` repeats the nonces that open
- * writer sessions: whoever wants to open the newest entry need not read the log from the start, and
- * where a log begins after a base those below it are there still.
+ * A log consists of segments and a head row that points to the last segment (the tail). The
+ * `sessions` store duplicates the nonces that start writer sessions. An entry can thus be decrypted
+ * without reading its log from the start, even after pruning.
  */
 import { equalBytes } from "../bytes/bytes.ts";
 import type { RegisterName, ReplicaId, SpaceTag } from "../id/id.ts";
@@ -57,12 +57,12 @@ import { stores } from "./stores.ts";
 /** A row of `registers`. Its key holds replica and name. */
 type RegisterRow = Omit<StoredRegister, "replica" | "name">;
 
-/** What a transaction that appends needs. */
+/** The stores that an append transaction needs. */
 export const appendingStores = [stores.heads, stores.segments, stores.sessions] as const;
 
 /**
- * Reading what is damaged rejects with `DamagedEntries`, all else as a `LogStore` does. So does
- * beginning after a base that lies there, without effect on any of the logs.
+ * Reading corrupted entries rejects with `DamagedEntries`. So does `begin` with a base among
+ * corrupted entries, and then no log changes.
  */
 export class DeviceLog implements LogStore, RepairableStore {
   readonly #kv: Kv;
@@ -119,7 +119,7 @@ export class DeviceLog implements LogStore, RepairableStore {
           for (const run of runs) if (!cut.take(run)) return cut.run(replica, head.branch);
         }
       } catch (error) {
-        // What comes before the damage is as good as ever.
+        // Entries before the corruption are still valid.
         if (!(error instanceof DamagedEntries) || cut.isEmpty) throw error;
       }
       return cut.run(replica, head.branch);
@@ -149,7 +149,7 @@ export class DeviceLog implements LogStore, RepairableStore {
       try {
         await collect(Math.max(first, head.from));
       } catch (error) {
-        // Who goes on behind damage needs no more of it than its last hash.
+        // Continuing after a corrupted range needs only its last hash, which is stored twice.
         const isFirst = error instanceof DamagedEntries && hashes.length === 0;
         const repeated = isFirst ? await hashRepeated(log, first) : undefined;
         if (repeated === undefined) throw error;
@@ -166,7 +166,7 @@ export class DeviceLog implements LogStore, RepairableStore {
     );
   }
 
-  /** The nonce of the writer session which that entry opens; undefined if it opens none. */
+  /** The nonce of the writer session that this entry starts, or undefined if it starts none. */
   async sessionNonce(
     space: SpaceTag,
     replica: ReplicaId,
@@ -175,7 +175,7 @@ export class DeviceLog implements LogStore, RepairableStore {
     return this.#kv.read([stores.sessions], (tx) => readSessionNonce(tx, space, replica, seq));
   }
 
-  /** Those of all replicas, or of one. */
+  /** The registers of all replicas, or only those of the replica `of`. */
   async registers(space: SpaceTag, of?: ReplicaId): Promise<readonly StoredRegister[]> {
     return this.#kv.read([stores.registers], async (tx) => {
       const rows = await tx.range(
@@ -207,7 +207,9 @@ export class DeviceLog implements LogStore, RepairableStore {
   }
 }
 
-/** Keeps the register if it is newer than the held one, in a transaction over `registers`. */
+/**
+ * Stores the register if it is newer than the stored one. The transaction must include `registers`.
+ */
 export async function putRegister(
   tx: Writing,
   space: SpaceTag,
@@ -217,12 +219,12 @@ export async function putRegister(
   const held = (await tx.get(stores.registers, key)) as RegisterRow | undefined;
   if (!newerRegister(row, held)) return false;
   tx.put(stores.registers, key, row);
-  // The space's summary was made from the earlier registers.
+  // Invalidate the space's summary, which was computed from the earlier registers.
   tx.delete(stores.registers, space);
   return true;
 }
 
-/** Undefined while nothing is held of the log. */
+/** Undefined if the log is not stored. */
 export async function readHead(
   tx: Reading,
   space: SpaceTag,
@@ -265,7 +267,9 @@ export async function appendRuns(
   return outcomes;
 }
 
-/** Keeps what shows that a branch is one with what stays of the log that was taken apart. */
+/**
+ * After a split, stores the run that proves the branch conflicts with the rest of the original log.
+ */
 export async function keepProof<Off extends SplitOff>(
   tx: Writing,
   suite: VerifyingSuite,
@@ -278,7 +282,7 @@ export async function keepProof<Off extends SplitOff>(
   return kept?.kind === "held" ? { ...off, proven: kept.head } : off;
 }
 
-/** What of its head row a log has for good. */
+/** The fields of a head row that appending never changes. */
 function baseAndBranch(
   head: HeadRow | undefined,
   { first, previous, branch }: VerifiedRun,
@@ -288,7 +292,7 @@ function baseAndBranch(
   return { ...(first > 1 && { base: previous.slice() }), ...ifBranch(branch) };
 }
 
-/** One log within one transaction. Its tail and head are written when they are full or at the end. */
+/** Appends to one log within one transaction. `flush` writes the last segment and the head. */
 class GrowingLog {
   readonly #tx: Writing;
   readonly #suite: VerifyingSuite;
@@ -321,10 +325,10 @@ class GrowingLog {
     replica: ReplicaId,
   ): Promise<GrowingLog> {
     const head = await headRow(tx, space, replica);
-    // A full one takes nothing more: reading and checking it again would cost as much as writing it did.
+    // A full tail takes no more entries, so skip the cost of reading and checking it.
     const isOpen = head && !isFull(head.tail, head.to);
     const tail = isOpen ? await segmentRow(tx, space, replica, head.tail) : undefined;
-    // What joined a damaged tail, or one that was repaired in part, could not be read either.
+    // Entries added to a corrupted or partly repaired tail would be unreadable too.
     const whole = tail && tail.last === head?.to && isWhole(suite, tail) ? tail : undefined;
     return new GrowingLog(tx, suite, space, replica, head, whole);
   }
@@ -351,25 +355,25 @@ class GrowingLog {
     this.#tx.put(stores.heads, [this.#space, this.#replica], this.#head);
   }
 
-  /** Whether the newest entry that both hold is the same one: then all before it are. */
+  /** Compares the newest entry that the log and the run share. Its hash covers earlier ones. */
   async #continuedBy(run: VerifiedRun, head: HeadRow): Promise<boolean> {
     const common = Math.min(head.to, lastSeq(run));
     const theirs = common < run.first ? run.previous : run.hashes[common - run.first];
     if (theirs === undefined) throw new Error(`a run without the hash of seq ${common}`);
-    // What lies below the base cannot be compared, and is not wanted.
+    // Entries below the base cannot be compared, and are not needed.
     if (common < head.from - 1) return true;
     return equalBytes(theirs, await this.#hashAt(common, head));
   }
 
   async #hashAt(seq: number, head: HeadRow): Promise<Uint8Array> {
     if (seq === head.to) return head.hash;
-    // The tail in hand may be newer than its row.
+    // The tail in memory may be newer than its row.
     if (this.#changed && this.#tail !== undefined) this.#putTail(head.tail, this.#tail);
     const log = { tx: this.#tx, suite: this.#suite, space: this.#space, replica: this.#replica };
     return hashAt({ ...log, head }, seq);
   }
 
-  /** The entries of `run` after `to`. */
+  /** Appends the entries of `run` after `to`. */
   #add(run: VerifiedRun, to: number): void {
     const first = to + 1;
     const entries = run.entries.slice(first - run.first);
@@ -425,7 +429,7 @@ class Cut {
     return this.#signature === undefined;
   }
 
-  /** False when there is no room for `run`. The first one always has. */
+  /** Returns false if `run` does not fit. The first run is always accepted. */
   take(run: StoredRun): boolean {
     const next = this.#first + this.#entries.length;
     const entries = run.entries.slice(Math.max(0, next - run.first));

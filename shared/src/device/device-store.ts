@@ -1,11 +1,10 @@
 /**
- * What a device keeps, over any `Kv`: the logs (device-log.ts), the state of delivery, and read models
- * that change with it (projection.ts). store.ts has the invariants; the numbers below are theirs.
+ * Implements `DeviceStore` on any `Kv`: the logs (device-log.ts), the delivery state, and the read
+ * models (projection.ts). The invariant numbers below refer to store.ts.
  *
- * Only the leader's transactions change what is derived from the logs, and the device's own
- * registers. Each of them reads the epoch
- * of the newest leader in the same breath, so that a tab that was frozen while another took over
- * finds itself fenced and leaves nothing behind (invariant 3).
+ * Only the leader tab changes derived data and the device's own registers. Each such transaction
+ * checks the current leader epoch, so a tab that was frozen while another took over is fenced and
+ * writes nothing (invariant 3).
  */
 import { equalBytes } from "../bytes/bytes.ts";
 import { isMalformed } from "../bytes/malformed.ts";
@@ -54,7 +53,7 @@ export class KvDeviceStore extends DeviceLog implements DeviceStore {
   readonly #suite: VerifyingSuite;
   readonly #known: ModelOf;
 
-  /** @param known what this version of the app knows; tabs of two versions may share a database. */
+  /** @param known this app version's operation kinds. Two versions may share a database. */
   constructor(kv: Kv, suite: VerifyingSuite, known: ModelOf = modelOf) {
     super(kv, suite);
     this.#kv = kv;
@@ -113,7 +112,8 @@ export class KvDeviceStore extends DeviceLog implements DeviceStore {
     const scope = [...appendingStores, stores.spares, stores.writers];
     let attempted: LogHead | undefined;
     return this.#kv.write(scope, "strict", async (tx) => {
-      // A connection lost during the commit hides its outcome. "moved" would have the entries written twice.
+      // On a retry, the first attempt may have committed. Returning "moved" would then write the
+      // entries twice.
       if (attempted !== undefined && (await this.#holds(tx, space, attempted)))
         return { kind: "appended", head: attempted };
       const [writer, head] = await Promise.all([
@@ -308,7 +308,7 @@ export class KvDeviceStore extends DeviceLog implements DeviceStore {
     });
   }
 
-  /** @param durability relaxed for what is derived: it can be derived again. */
+  /** Runs `body` only if `epoch` is still the leader's. Derived data uses relaxed durability. */
   async #asLeader<Outcome>(
     epoch: number,
     durability: Durability,
@@ -322,13 +322,12 @@ export class KvDeviceStore extends DeviceLog implements DeviceStore {
 }
 
 /**
- * What fills a database from a snapshot or mends it: few devices ever do, so that it is not with them before the
- * first paint. Where it is loaded already (in the simulator, by whoever makes snapshots) nothing is
- * waited for but promises.
+ * Snapshot installation and repair are rarely needed, so they load lazily to keep startup fast. If
+ * the module is already loaded, as in the simulator, this waits only for promises.
  */
 const loadInstall = () => import("./snapshot/install.ts");
 
-/** 0 while nobody has ever led. */
+/** 0 if no tab has been leader yet. */
 const leaderEpochOf = async (tx: Reading): Promise<number> =>
   ((await tx.get(stores.leadership, leaderEpochKey)) as number | undefined) ?? 0;
 
@@ -337,7 +336,9 @@ const nothingApplied: AppliedState = { version: 0, vector: new Map(), frontier: 
 const appliedOf = async (tx: Reading, space: SpaceTag): Promise<AppliedState> =>
   ((await tx.get(stores.applied, space)) as AppliedState | undefined) ?? nothingApplied;
 
-/** Invariants 2 and 4: the step is exactly these entries, and none comes before its past. */
+/**
+ * Checks invariants 2 and 4: `after` adds exactly these entries, and each follows its dependencies.
+ */
 function assertStep(
   before: AppliedState,
   entries: readonly ReadyEntry[],

@@ -1,6 +1,6 @@
 /**
- * Files that somebody has chosen for a message and not sent yet: they come back with the text of the composer,
- * in whatever tab opens the channel next. Their pieces are on the shelf (file-shelf.ts).
+ * Stores the files attached to an unsent message, so any tab that opens the channel restores them
+ * with the draft text. Their chunks are in the file store (file-shelf.ts).
  */
 import { type AttachedFile, nameOfObject, objectsOf } from "../chat/file.ts";
 import type { BlobId, DocumentId, SpaceTag } from "../id/id.ts";
@@ -11,7 +11,7 @@ import { stores } from "./stores.ts";
 /** A row of `draftFiles`. */
 interface DraftFile {
   readonly file: AttachedFile;
-  /** They stand in the order in which they were chosen. */
+  /** The sort position: files are listed in the order they were attached. */
   readonly place: number;
 }
 
@@ -28,7 +28,7 @@ export class DraftFiles {
     return (await this.#rows(this.#space, channel)).map(({ file }) => file);
   }
 
-  /** Names of all that drafts of the space hold on to, previews among them. */
+  /** The ids of all files and previews that the space's drafts refer to. */
   async names(): Promise<ReadonlySet<BlobId>> {
     const rows = await this.#rows(this.#space);
     return new Set(rows.flatMap(({ file }) => objectsOf(file)).map(nameOfObject));

@@ -23,7 +23,7 @@ export {
   type PlacedOperation,
 } from "./operation-kinds.ts";
 
-/** What operations add up to, by document, each list in the order they were given. */
+/** The rows that operations produce, grouped by document, in input order. */
 export interface Effects {
   readonly messages: ReadonlyMap<DocumentId, readonly KeptMessage[]>;
   readonly amendments: ReadonlyMap<DocumentId, readonly Delivered<Amendment>[]>;
@@ -34,8 +34,8 @@ export interface Effects {
 }
 
 /**
- * The operations of `entries`, which are in causal order. Wall clocks go into `clocks`, which holds
- * those of the logs before, and their replicas into `ticked`.
+ * Flattens causally ordered `entries` into operations. `clocks` holds each log's last wall-clock
+ * time. Clock operations update it and add their replica to `ticked`.
  */
 export function placedIn(
   entries: readonly ReadyEntry[],
@@ -58,7 +58,7 @@ export function placedIn(
       }
       const nonceAt = (opened: number) => nonces.get(opened);
       const timeMs = clocks.get(entry.replica);
-      // An engine's peers are derived from whose key signs the log, also on a branch of it.
+      // CRDT peer ids are derived from the log's signer, also on a branch.
       const replica = known(kind) === "tail" ? signerOf(entry) : entry.replica;
       const stamp = { id: { replica, seq, index }, lamport };
       placed.push({ ...stamp, kind, payload, hash, deps, timeMs, appliedAtMs, document, nonceAt });

@@ -1,6 +1,7 @@
 /**
- * Erases deleted messages from a device. In one transaction the entries of the message and its edits become hollow,
- * its rows give way to a placeholder, and an order to the relay is queued (body-drops.ts). Repeating it is harmless.
+ * Erases deleted messages from a device. One transaction erases the entries of the message and its
+ * edits, replaces its rows with a placeholder, and queues an order to the relay (body-drops.ts). It
+ * is idempotent.
  */
 import { amendmentOf } from "../chat/amendment.ts";
 import { fileKind, fileOf, type PlacedFile } from "../chat/file.ts";
@@ -40,7 +41,7 @@ export interface Erased {
   readonly stamps: readonly Stamp[];
   readonly edits: readonly Delivered<Amendment>[];
   readonly files: readonly PlacedFile[];
-  /** The entries that become hollow. */
+  /** The entries whose bodies are erased. */
   readonly entries: readonly OpenedEntry[];
 }
 
@@ -49,7 +50,7 @@ export interface ErasingOptions extends Pick<
   "kv" | "store" | "keyring" | "mayOrder"
 > {
   readonly authors: Authors;
-  /** Removes what is stored elsewhere, which could not be found again afterwards. False postpones the erasure. */
+  /** Removes related data that could not be found afterwards. False postpones the erasure. */
   readonly beforeErasing: (erased: Erased) => Promise<boolean>;
   readonly onErased: (erased: Erased) => void;
 }
@@ -63,7 +64,7 @@ export async function eraseQueued(options: ErasingOptions, nowMs: number): Promi
   const rows = await kv.read([stores.expiries], (tx) => tx.range(stores.expiries, range));
   if (rows.length === 0) return true;
   const pending = await new ReadModels(kv).pending(keyring.space);
-  // A snapshot part that is still to come would bring the text back.
+  // A pending snapshot part would restore the text.
   const incomplete = new Set(pending.map(({ document }) => document));
   let isDone = true;
   // Imported messages share a Lamport time, and are erased in one go.
@@ -134,7 +135,7 @@ async function collect(
   return found;
 }
 
-/** Whether the entry holds the post or edit at `stamp` and nothing that must stay, such as other imported messages. */
+/** Whether the entry holds only the post or edit at `stamp`, and not other imported messages. */
 function holdsOnly({ plain }: OpenedEntry, stamp: Stamp, message: Stamp): boolean {
   if (plain?.lamport !== stamp.lamport || stamp.id.index >= plain.operations.length) return false;
   const isPost = stamp.lamport === message.lamport;
@@ -172,7 +173,7 @@ async function carryOut(
         const { replica, seq, hash, plain } = entry;
         await hollowIn(tx, suite, space, replica, seq, hash);
         deleteCovered(tx, space, entry);
-        // Expiry skips hollow entries, so it would never remove the placeholder.
+        // Expiry skips erased entries, so it would never remove the placeholder.
         if (plain !== undefined && disappears(entry)) await undo(tx, space, entry, plain);
         if (mayOrder?.(replica) === true) keepLeft(tx, space, { replica, seq, hash, dueMs: 0 });
       }

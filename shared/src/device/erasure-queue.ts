@@ -10,7 +10,10 @@ import { stores } from "./stores.ts";
 
 export const queuedErasures = "erase";
 
-/** Also for an edit that arrives after its message was erased. Deletions by other devices get a `Review`. */
+/**
+ * Also queues an edit that arrives after its message was erased. A deletion by another device than
+ * the author's gets a `Review`.
+ */
 export async function queueErasure(
   tx: Writing,
   space: SpaceTag,
@@ -31,7 +34,7 @@ export async function queueErasure(
 
 const reviews = "review";
 
-/** A deletion that may be an owner's, whose effect depends on roles and on other devices' versions. */
+/** A possible deletion by an owner. Its effect depends on roles and other devices' versions. */
 export interface Review {
   readonly channel: DocumentId;
   readonly message: Stamp;

@@ -1,10 +1,10 @@
 /**
- * Lets go of what has stayed as long as it was to (docs/design/chat.md): the
- * entry becomes hollow in its log, and what it did to messages is undone, in one transaction. Whoever leads
- * does this by their own clock; what is hollow stays hollow, so doing it twice changes nothing.
+ * Erases disappearing messages when they expire (docs/design/chat.md). One transaction erases the
+ * entry's body from its log and undoes its effect on the read models. The leader tab does this by
+ * its own clock, and it is idempotent.
  *
- * Invariant: what disappears takes along nothing that others need. Its entry names no dependency and no time
- * and says nothing but what messages say; what would, stays (`disappears`).
+ * Invariant: expiry removes nothing that other entries need. An entry expires only if it has no
+ * dependencies, no clock operation and only message content (`disappears`).
  */
 import { expiryOf } from "../chat/amendment.ts";
 import { seqOf, type VersionVector } from "../clock/version-vector.ts";
@@ -27,28 +27,28 @@ export interface ExpiringOptions {
   readonly store: DeviceStore;
   readonly keyring: Keyring;
   /**
-   * What else is kept of entries that are about to go is to go first: a tab may die in between.
-   * Answers false if they are to wait.
+   * Deletes related data before the entries are erased, because the tab may crash in between.
+   * Resolve to false to postpone the erasure.
    */
   readonly beforeGoing?: (entries: readonly OpenedEntry[]) => Promise<boolean>;
-  /** When an entry that was due at `dueMs` goes: others may not have had it by then. */
+  /** Can delay erasure past `dueMs`, because other devices may not have the entry yet. */
   readonly goesAtMs?: (log: ReplicaId, seq: number, dueMs: number) => number;
-  /** Whether this device can have a relay let go of what that log says; without it, of none. */
+  /** Whether this device may order a relay to erase entries of that log. The default is no. */
   readonly mayOrder?: (log: ReplicaId) => boolean;
 }
 
-/** Entries let go of in one transaction: views hear of progress, other tabs get a turn. */
+/** Entries erased per transaction. Small batches let views update and other tabs write. */
 const atOnce = 64;
-/** Read for one entry: the next ones are mostly due as well. */
+/** The read-ahead for one entry, because the following entries are usually due too. */
 const runBytes = 16_384;
 
 export interface Expired {
   readonly entries: readonly OpenedEntry[];
-  /** There may be more of them that are due. */
+  /** More entries may be due. */
   readonly isMore: boolean;
 }
 
-/** Whether an entry is one that says how long it stays, and can go. The same for everybody. */
+/** Whether an entry has an expiry time and can be erased. All devices get the same result. */
 export const disappears = (entry: Pick<OpenedEntry, "plain">): boolean =>
   canBeHollow(entry) &&
   entry.plain?.operations.some((operation) => expiryOf(operation) !== undefined) === true &&
@@ -58,7 +58,7 @@ export const disappears = (entry: Pick<OpenedEntry, "plain">): boolean =>
 export const saidToGoAtMs = ({ operations }: Plain): number =>
   Math.max(...operations.flatMap((each) => expiryOf(each) ?? []).map(saidToExpireAtMs));
 
-/** The longest due go first. What a disk has spoilt waits until it is mended. */
+/** Erases a batch of due entries, oldest first. Corrupted entries wait until they are repaired. */
 export async function expire(options: ExpiringOptions, nowMs: number): Promise<Expired> {
   const { kv, keyring, beforeGoing, mayOrder } = options;
   const { suite, space } = keyring;
@@ -114,8 +114,8 @@ export async function expire(options: ExpiringOptions, nowMs: number): Promise<E
 }
 
 /**
- * Entries within that vector that are still to disappear, and `matter`. A snapshot has none of them, and leaves no
- * word of when they were due.
+ * Returns the unexpired disappearing entries within `vector` that satisfy `matters`. A snapshot
+ * contains neither these entries nor their expiry times.
  */
 export async function stillToGo(
   options: ExpiringOptions,
@@ -143,7 +143,7 @@ export async function stillToGo(
   return found;
 }
 
-/** Looked at beyond those that are let go of, for some may lie on damaged ground. */
+/** More rows are read than one batch erases, because some entries may be corrupted. */
 const dueMax = 16 * atOnce;
 
 /** Like `openHeld`, but also finds a disappearing entry below the log's base. */

@@ -1,7 +1,7 @@
 /**
- * When which entries are gone from this device: one row for each that says how long it stays, under the time
- * at which it is due, so that whoever looks reads those and no others. expiring.ts does what they say. Then
- * another row may take its place, until a relay has let go of the entry as well.
+ * Stores the schedule of disappearing entries: one row per entry, keyed by its due time.
+ * expiring.ts erases the entries. A `LeftEntry` row may then take the row's place until a relay has
+ * erased the entry too.
  */
 import { dayMs, type Expiry, expiresAtMs } from "../crdt/op/expiry.ts";
 import type { DocumentId, ReplicaId, SpaceTag } from "../id/id.ts";
@@ -28,7 +28,7 @@ export function keepExpiry(
   tx.put(stores.expiries, [space, dueMs, id.replica, id.seq], document);
 }
 
-/** The first that are due at `nowMs`; the longest due first. */
+/** Up to `limit` entries that are due at `nowMs`, oldest first. */
 export async function dueEntries(
   tx: Reading,
   space: SpaceTag,
@@ -49,10 +49,10 @@ export async function dueEntries(
   }));
 }
 
-/** Undefined if nothing here will ever be. */
+/** The earliest due time, or undefined if no entry is scheduled. */
 export const nextExpiryMs = (kv: Kv, space: SpaceTag): Promise<number | undefined> =>
   kv.read([stores.expiries], async (tx) => {
-    // Behind all numbers.
+    // The empty string sorts after all numbers.
     const times = { from: [space], before: [space, ""], limit: 1 };
     const [first] = await tx.range(stores.expiries, times);
     return first && partOf<number>(first.key, 1);
@@ -64,18 +64,18 @@ export const forgetExpiry = (
   { dueMs, replica, seq }: DueEntry,
 ): void => tx.delete(stores.expiries, [space, dueMs, replica, seq]);
 
-/** It is looked at again then. */
+/** Reschedules the entry for `untilMs`. */
 export function putOff(tx: Writing, space: SpaceTag, entry: DueEntry, untilMs: number): void {
   forgetExpiry(tx, space, entry);
   tx.put(stores.expiries, [space, untilMs, entry.replica, entry.seq], entry.document);
 }
 
-/** Gone from this device; a relay has its body still, as far as is known. */
+/** An entry that this device has erased, and that a relay presumably still stores. */
 export interface LeftEntry {
   readonly replica: ReplicaId;
   readonly seq: number;
   readonly hash: Uint8Array;
-  /** When it was to go by its author's clock, which a relay compares with its own. */
+  /** The expiry time by the author's clock, which a relay compares with its own. */
   readonly dueMs: number;
 }
 
@@ -87,7 +87,7 @@ export const keepLeft = (
   { dueMs, replica, seq, hash }: LeftEntry,
 ): void => tx.put(stores.expiries, [space, left, dueMs, replica, seq], hash);
 
-/** The longest due first; only such as were to go within one day. */
+/** Pending relay erasures, oldest first, limited to those due within a day of the oldest. */
 export async function leftEntries(
   kv: Kv,
   space: SpaceTag,
@@ -105,7 +105,7 @@ export async function leftEntries(
   return entries.filter(({ dueMs }) => dueMs < (entries[0]?.dueMs ?? 0) + dayMs);
 }
 
-/** A relay has let go of them. */
+/** Called after a relay has erased the entries. */
 export const forgetLeft = (kv: Kv, space: SpaceTag, entries: readonly LeftEntry[]): Promise<void> =>
   kv.write([stores.expiries], "relaxed", async (tx) => {
     for (const { dueMs, replica, seq } of entries)

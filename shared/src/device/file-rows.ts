@@ -1,6 +1,6 @@
 /**
- * Which files the messages of a channel have, in the database: under their place in the total order, so that
- * a page of messages finds its own in one range, and a channel lists its newest first.
+ * Indexes a channel's file attachments by their position in the total order. One range query finds
+ * the files of a page of messages, or a channel's newest files.
  */
 import type { PlacedFile } from "../chat/file.ts";
 import { type OrderKey, orderKey, timeKey } from "../chat/order-key.ts";
@@ -23,7 +23,7 @@ export function keepFile(
   tx.put(stores.files, [space, channel, orderKey(placed)], placed);
 }
 
-/** Of messages with Lamport times from `first` to `last`. */
+/** The files of messages with Lamport times from `first` to `last`. */
 export async function filesBetween(
   tx: Reading,
   space: SpaceTag,

@@ -1,8 +1,9 @@
 /**
- * The files that a device has something of: sealed pieces as they travel, so that what came in part goes on
- * where it stopped, what a relay has lost is brought again, and other devices can be given any of it.
+ * Stores attached files on a device as encrypted chunks ("pieces"), in their wire form. This lets a
+ * partial download resume, and lets the device serve chunks to other devices or to a relay that
+ * lost them.
  *
- * Invariant: pieces are put in order, so a file is here up to a piece, and from there on it is not.
+ * Invariant: chunks are stored in order, so the device always has a prefix of a file.
  */
 import { nameOfObject } from "../chat/file.ts";
 import type { Blob, ObjectRef } from "../crypto/sealed-object.ts";
@@ -19,15 +20,15 @@ export { outgoingFiles } from "./outgoing-files.ts";
 export interface KeptFile {
   readonly object: ObjectRef;
   /**
-   * `chosen`: for a message that is not sent yet. `coming`: in part. `shared`: whole, and another device has
-   * told that it has all of it as well.
+   * The file's state. `chosen`: attached to an unsent message. `coming`: partly downloaded.
+   * `whole`: complete. `shared`: complete, and another device has reported a complete copy too.
    */
   readonly as: "chosen" | "coming" | "whole" | "shared";
-  /** When it was last put or looked at. */
+  /** When the file was last stored or viewed. */
   readonly atMs: number;
 }
 
-/** Pieces that are put together while a file is being chosen. */
+/** Chunks written per transaction while a file is being attached. */
 export const partPieces = 4;
 
 export const isWhole = (kept: KeptFile | undefined): boolean =>
@@ -48,7 +49,7 @@ export class FileShelf {
     });
   }
 
-  /** The next pieces of a file, in order. Relaxed: those that a power cut takes are fetched again. */
+  /** Stores a file's next chunks in order. Durability is relaxed, as they can be fetched again. */
   async put(pieces: readonly Blob[]): Promise<void> {
     await this.#kv.write([stores.pieces], "relaxed", async (tx) => {
       for (const { id, bytes } of pieces) tx.put(stores.pieces, [this.#space, id], bytes);
@@ -56,8 +57,8 @@ export class FileShelf {
   }
 
   /**
-   * The next `partPieces` of a file that is being chosen, while there are more. Each part has a row until all
-   * are here: what nobody finishes is known, and goes with what was chosen and never sent.
+   * Stores the next `partPieces` chunks of a file that is being attached. Each part has its own row
+   * until the file is complete, so an abandoned file is cleaned up like any unsent attachment.
    */
   async putPart(pieces: readonly Blob[], atMs: number): Promise<void> {
     const chunks = pieces.map(({ id }) => id);
@@ -68,7 +69,9 @@ export class FileShelf {
     });
   }
 
-  /** All of it is here with the last pieces. Strict. */
+  /**
+   * Stores the last chunks of an attached file and replaces its part rows, with strict durability.
+   */
   async keepChosen(object: ObjectRef, last: readonly Blob[], atMs: number): Promise<void> {
     await this.#kv.write([stores.keptFiles, stores.pieces], "strict", async (tx) => {
       for (const { id, bytes } of last) tx.put(stores.pieces, [this.#space, id], bytes);
@@ -80,20 +83,21 @@ export class FileShelf {
     });
   }
 
-  /** Somebody has thought better of it before all were. */
+  /** Deletes the parts of an attachment that was cancelled before it was complete. */
   async dropParts(object: Pick<ObjectRef, "chunks">): Promise<void> {
     for (const part of partsOf(object)) await this.drop(part, "chosen");
   }
 
-  /** All pieces of one file, asked for together, unless all of them are here. */
+  /** Given all chunks of one file, returns none if the file is complete here, and otherwise all. */
   async lacking(pieces: readonly BlobId[]): Promise<readonly BlobId[]> {
     if (pieces.length === 0) return [];
     return isWhole(await this.kept(nameOfObject({ chunks: pieces }))) ? [] : pieces;
   }
 
   /**
-   * How many pieces of it are here, from the first one on. Each is looked for: later ones may be another file's.
-   * @param known so many were found before.
+   * Counts the file's leading chunks that are stored. Each is checked, because a later one may be
+   * here only as part of another file.
+   * @param known the count from an earlier call.
    */
   async heldPieces({ chunks }: Pick<ObjectRef, "chunks">, known: number): Promise<number> {
     let held = known;
@@ -104,7 +108,10 @@ export class FileShelf {
     return held;
   }
 
-  /** A piece is missing, or is not what it was: from there on it is to come again. The others may be another file's. */
+  /**
+   * Deletes a missing or corrupted chunk and marks the file for download. Its other chunks are
+   * kept, because other files may share them.
+   */
   async spoilt(object: ObjectRef, piece: BlobId, atMs: number): Promise<void> {
     const name = [this.#space, nameOfObject(object)];
     const scope = [stores.keptFiles, stores.outgoing, stores.pieces];
@@ -116,7 +123,7 @@ export class FileShelf {
     });
   }
 
-  /** Strict, and with it all pieces that were put before. */
+  /** Stores the file's row with strict durability, which also flushes the chunks stored before. */
   async keep(file: KeptFile): Promise<void> {
     await this.#kv.write([stores.keptFiles], "strict", async (tx) => {
       tx.put(stores.keptFiles, [this.#space, nameOfObject(file.object)], file);
@@ -138,8 +145,8 @@ export class FileShelf {
   }
 
   /**
-   * Files that were chosen are in a message now, or about to be: they go out. Strict. Without effect if some
-   * are not here any more: returns those.
+   * Queues attached files for upload as their message is sent, with strict durability. If some are
+   * no longer stored, it changes nothing and returns those.
    */
   async say(objects: readonly ObjectRef[], atMs: number): Promise<readonly ObjectRef[]> {
     return this.#kv.write([stores.keptFiles, stores.outgoing], "strict", async (tx) => {
@@ -157,7 +164,7 @@ export class FileShelf {
     });
   }
 
-  /** Their message was taken back, and may be said again: they are as they were before it, and go nowhere. Strict. */
+  /** Reverses `say` for a cancelled message, with strict durability. The files stay attached. */
   async unsay(objects: readonly ObjectRef[], atMs: number): Promise<void> {
     await this.#kv.write([stores.keptFiles, stores.outgoing], "strict", async (tx) => {
       for (const object of objects) {
@@ -170,7 +177,7 @@ export class FileShelf {
     });
   }
 
-  /** What no relay has all of. */
+  /** The files that no relay has completely. */
   async outgoing(): Promise<readonly ObjectRef[]> {
     return this.#kv.read([stores.outgoing], async (tx) => {
       const rows = await tx.range(stores.outgoing, beginningWith(this.#space));
@@ -178,7 +185,7 @@ export class FileShelf {
     });
   }
 
-  /** A relay has all of it. Strict: what was told so stays so. */
+  /** Records that a relay has the whole file. Durability is strict, so "sent" never reverts. */
   async sent(object: ObjectRef): Promise<void> {
     await this.#kv.write([stores.outgoing], "strict", async (tx) => {
       tx.delete(stores.outgoing, [this.#space, nameOfObject(object)]);
@@ -186,9 +193,9 @@ export class FileShelf {
   }
 
   /**
-   * Nothing of it is here any more.
-   * @param only where it is kept as that.
-   * @param others pieces that stay, since other files have them too.
+   * Deletes a file and its chunks.
+   * @param only deletes it only if it is in this state.
+   * @param others chunks to keep, because other files share them.
    */
   async drop(
     { chunks }: Pick<ObjectRef, "chunks">,
@@ -217,7 +224,7 @@ function* partsOf({ chunks }: Pick<ObjectRef, "chunks">): Generator<Pick<ObjectR
   }
 }
 
-/** What other devices are given: pieces of files beside those of snapshots. */
+/** The blob store that serves other devices: snapshot chunks and file chunks. */
 export const lendingFiles = (
   snapshots: BlobShelf,
   files: FileShelf,

@@ -1,11 +1,11 @@
 /**
- * Files on their way in the leading tab: own ones to a relay, others' from a relay or a device that has them.
- * Each goes piece by piece, a few at a time. Whatever ends it (a relay, a tab, the network), the same is done
- * again: a relay is asked which pieces it lacks, and of what comes in those that are here count.
+ * Runs file transfers in the leader tab: uploads to a relay, and downloads from a relay or another
+ * device. Files move a few chunks ("pieces") at a time. Any interrupted transfer resumes: an upload
+ * asks the relay which chunks it lacks, and a download skips the stored ones.
  *
- *   waiting ──due──▶ moving ──all there──▶ gone from here
- *      ▲               │
- *      └───failed──────┘   until somebody connects or asks for it, or after a while
+ *     waiting ──due──▶ running ──complete──▶ removed
+ *        ▲               │
+ *        └───failed──────┘   retried on a new connection, on request, or after a backoff
  */
 import { nameOfObject } from "../chat/file.ts";
 import type { ObjectRef } from "../crypto/sealed-object.ts";
@@ -18,31 +18,31 @@ import type { Session } from "../sync/session.ts";
 import type { FileShelf } from "./file-shelf.ts";
 import { KvFailure } from "./kv.ts";
 
-/** Why a file does not move. */
+/** Why a transfer is stalled. */
 export type Standstill =
-  /** Nobody is connected who would take it, or could have it. */
+  /** No suitable peer is connected. */
   | "offline"
-  /** Nobody who is connected has all of it. */
+  /** No connected peer has the whole file. */
   | "nowhere"
-  /** The relay has no room left for files of this space. */
+  /** The space's file quota at the relay is full. */
   | "no room there"
-  /** An owner has had it deleted from the relay for good. */
+  /** An owner has permanently deleted the file from the relay. */
   | "refused"
-  /** This person was made a reader since. */
+  /** This member has since become read-only. */
   | "read only"
-  /** This device's disk does not answer. */
+  /** This device's storage is failing. */
   | "disk fails"
   /** This device's disk is full. */
   | "no room here"
-  /** This device has lost a piece of its own file, and nobody has it. */
+  /** A chunk of this device's own file is lost or corrupted, and no peer has it. */
   | "damaged";
 
 export interface Transfer {
   readonly way: "out" | "in";
-  /** Bytes that are there, of `size`; for people to look at. */
+  /** Approximate bytes transferred out of `size`, for display. */
   readonly bytes: number;
   readonly size: number;
-  /** Undefined while it moves, or waits for its turn. */
+  /** Why the transfer is stalled. Undefined while it is running or queued. */
   readonly stands: Standstill | undefined;
 }
 
@@ -53,9 +53,9 @@ export interface FileTransfersOptions {
   readonly suite: Pick<Suite, "hash" | "hashLong">;
   readonly shelf: FileShelf;
   readonly sessions: () => Iterable<Party>;
-  /** All of it is at a relay, or on this device. @param source of its last piece. */
+  /** Called when a transfer completes. @param source the peer that supplied the last chunk. */
   readonly onDone: (object: ObjectRef, way: Transfer["way"], source: Party | undefined) => void;
-  /** Another device has all of what no relay has yet: it is safe to lose this one. */
+  /** Called when another device has a complete copy of a file that no relay has yet. */
   readonly onShared: (object: ObjectRef) => void;
   readonly onChanged: () => void;
   readonly onBug: (error: unknown) => void;
@@ -65,39 +65,39 @@ interface Job {
   readonly object: ObjectRef;
   readonly way: Transfer["way"];
   pieces: number;
-  /** In a row, while nobody new has come. */
+  /** Consecutive failures since a peer last connected. */
   failures: number;
   stands: Standstill | undefined;
   isMoving: boolean;
   againAtMs: number;
   isLeft: boolean;
   isShared: boolean;
-  /** Who had the last piece has the next one. */
+  /** The peer that supplied the last chunk, which is asked first for the next. */
   source: Party | undefined;
 }
 
-/** Files each way, so that a photo does not wait behind a film. */
+/** Concurrent transfers per direction, so that a photo does not wait behind a video. */
 const jobsAtOnce = 3;
-/** More than anybody sees at once; a device that fetches everything has thousands. */
+/** The most transfers reported to the UI. A device that downloads everything has thousands. */
 const factsMax = 500;
-/** Pieces of a file: in a frame as in a request they have 192 KiB. */
+/** Concurrent chunks per file. A chunk is 192 KiB, over the socket or HTTP. */
 const piecesAtOnce = 4;
-/** Others may have it meanwhile, or have made room; each time it takes twice as long to find out. */
+/** The first retry delay for uploads. It doubles with each failure. */
 const againAfterMs = 15_000;
-/** A message is there before its files, and whoever looks at them then waits for seconds, or for hours. */
+/** The first retry delay for downloads. It is short because files follow their message. */
 const lookAgainAfterMs = 1_000;
 const pauseMsMax = 10 * 60_000;
-/** What another device was given is on its disk by then. */
+/** The time allowed for another device to store a chunk that it was sent. */
 const keptAfterMs = 1_000;
 
 const keyOf = (object: ObjectRef, way: Transfer["way"]): string => `${way} ${nameOfObject(object)}`;
 
 export class FileTransfers {
   readonly #options: FileTransfersOptions;
-  /** By way and file: one that is fetched may have to go out as well. */
+  /** Keyed by direction and file, because a file may be downloaded and uploaded at once. */
   readonly #jobs = new Map<string, Job>();
   readonly #moving = { out: 0, in: 0 };
-  /** Counts who came: what failed by then is tried with them at once. */
+  /** Counts new connections. A job that fails after one was made is retried immediately. */
   #comings = 0;
   #closed = false;
 
@@ -105,7 +105,7 @@ export class FileTransfers {
     this.#options = options;
   }
 
-  /** Of the newest: all tabs are told with every change. */
+  /** The status of the newest transfers. It is limited because every change is sent to all tabs. */
   get facts(): ReadonlyMap<BlobId, Transfer> {
     const facts = new Map<BlobId, Transfer>();
     for (const { object, way, pieces, stands } of [...this.#jobs.values()].slice(-factsMax)) {
@@ -120,28 +120,28 @@ export class FileTransfers {
     return facts;
   }
 
-  /** Takes on what is to go out and is not on its way yet. */
+  /** Starts all queued uploads. */
   async send(): Promise<void> {
     for (const object of await this.#options.shelf.outgoing()) this.#begin(object, "out");
   }
 
-  /** A relay has lost some of it. */
+  /** Uploads a file again after a relay has lost some of its chunks. */
   bringAgain(object: ObjectRef): void {
     this.#begin(object, "out");
   }
 
-  /** Somebody looks at it. */
+  /** Starts a download, or retries it now. */
   fetch(object: ObjectRef): void {
     this.#begin(object, "in");
   }
 
-  /** What came stays, and counts when it is fetched again. */
+  /** Cancels a file's transfers. Downloaded chunks are kept, so a later download resumes. */
   leave(object: ObjectRef): void {
     for (const way of ["out", "in"] as const) {
       const job = this.#jobs.get(keyOf(object, way));
       if (job === undefined) continue;
       job.isLeft = true;
-      // What it still waits for keeps nobody from their turn.
+      // Free the slot now, although the job's requests may still be pending.
       if (job.isMoving) this.#moving[way]--;
       this.#jobs.delete(keyOf(object, way));
     }
@@ -149,7 +149,7 @@ export class FileTransfers {
     this.tick();
   }
 
-  /** Somebody has come who may take what waits, or have it; or a person thinks so. */
+  /** Retries all stalled transfers. Called when a peer connects or the user asks for a retry. */
   connected(): void {
     this.#comings++;
     for (const job of this.#jobs.values()) {
@@ -159,7 +159,10 @@ export class FileTransfers {
     this.#tryAnew();
   }
 
-  /** Another device was given a piece: with the last of a file it may have all of it in a moment. */
+  /**
+   * Called when a chunk was served to another device. After a file's last chunk, it soon checks
+   * whether that device has a full copy.
+   */
   lent(piece: BlobId): void {
     const { clock, onChanged } = this.#options;
     for (const job of this.#jobs.values()) {
@@ -172,7 +175,7 @@ export class FileTransfers {
   wakeAtMs(): number {
     let wake = Number.POSITIVE_INFINITY;
     for (const job of this.#jobs.values()) {
-      // Who waits for a turn is called by whoever ends theirs.
+      // A job that waits for a slot starts when another job ends, so it needs no timer.
       if (job.isMoving || this.#moving[job.way] === jobsAtOnce) continue;
       if (job.stands !== undefined) wake = Math.min(wake, job.againAtMs);
     }
@@ -204,7 +207,7 @@ export class FileTransfers {
     if (this.#closed) return;
     const known = this.#jobs.get(key);
     if (known !== undefined) {
-      // Asked for again: somebody wants to know now.
+      // A repeated request resets the backoff.
       known.failures = 0;
       if (!known.isMoving) known.againAtMs = Number.NEGATIVE_INFINITY;
     } else {
@@ -248,7 +251,7 @@ export class FileTransfers {
     else this.tick();
   }
 
-  /** Somebody has come, so why they stood may be over: those that are due move, or wait for their turn. */
+  /** After a new connection, starts due jobs and clears the stall reason of queued ones. */
   #tryAnew(): void {
     this.tick();
     const waiting = [...this.#jobs.values()].filter(
@@ -264,7 +267,7 @@ export class FileTransfers {
     return parties.sort((a, b) => Number(b.withRelay) - Number(a.withRelay));
   }
 
-  // Out
+  // Upload
 
   async #bring(job: Job): Promise<Standstill | undefined> {
     const relays = this.#parties().filter(({ withRelay }) => withRelay);
@@ -314,7 +317,8 @@ export class FileTransfers {
     try {
       return (await Promise.all(bringing)).find((end) => end !== undefined);
     } finally {
-      // Where one has thrown the others end first: their progress would hide that it stands.
+      // If one worker throws, wait for the others. Their progress would otherwise clear the stall
+      // reason.
       lacking.length = 0;
       await Promise.allSettled(bringing);
     }
@@ -330,7 +334,7 @@ export class FileTransfers {
     return answer.code === 0 ? undefined : "refused";
   }
 
-  // In
+  // Download
 
   async #take(job: Job): Promise<Standstill | undefined> {
     const { shelf, clock } = this.#options;
@@ -348,7 +352,7 @@ export class FileTransfers {
         if (bytes === undefined) break;
         here.push({ id, bytes });
       }
-      // Its message may have been deleted meanwhile, and with it all that was here.
+      // The message may have been deleted meanwhile, along with the stored chunks.
       if (job.isLeft) return "offline";
       if (here.length > 0) await shelf.put(here);
       this.#has(job, job.pieces + here.length);
@@ -359,7 +363,7 @@ export class FileTransfers {
     return undefined;
   }
 
-  /** From whoever has it; believed by its hash. */
+  /** Fetches a chunk from any peer that has it, and verifies its hash. */
   async #piece(job: Job, id: BlobId): Promise<Uint8Array<ArrayBuffer> | undefined> {
     const others = this.#parties().filter((party) => party !== job.source);
     const last = job.source?.isClosed === false ? [job.source] : [];
@@ -375,7 +379,8 @@ export class FileTransfers {
   }
 
   #has(job: Job, pieces: number): void {
-    // A try that nobody asked for is news once it gets somewhere: else the reason would flicker.
+    // An automatic retry clears the stall reason only once it makes progress, so the UI does not
+    // flicker.
     if (pieces > job.pieces || job.failures === 0) job.stands = undefined;
     job.pieces = pieces;
     if (!job.isLeft) this.#options.onChanged();

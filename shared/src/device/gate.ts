@@ -1,38 +1,44 @@
 /**
- * What is let through to causal delivery: entries of the space's members, as the membership record says. The
- * replica asks, `space/membership.ts` knows.
+ * The membership check in front of causal delivery: only entries of the space's members are
+ * delivered. The replica calls this interface, and `space/membership.ts` implements it.
  */
 import type { ReplicaId } from "../id/id.ts";
 import type { OpenedEntry } from "./delivery.ts";
 import type { KeptOperation } from "./operation-rows.ts";
 
 /**
- * Whether an entry comes out once its past has. `built on`: only if one that is let through builds on it, so
- * that nobody waits for ever for what its author had. `alone`: it does, and has no such effect on others, unless
- * it is built on itself: who may not write would bring out all that they have written by one new log.
+ * Whether an entry may be delivered once its dependencies are.
+ * - `through`: yes, and it releases the entries that it depends on.
+ * - `built on`: only if an admitted entry depends on it, so that entry does not wait forever.
+ * - `alone`: yes, but it releases nothing unless an admitted entry depends on it. Otherwise a
+ *   member without write access could release all their entries with one new log.
+ * - `held back`: no.
  */
 export type Passage = "through" | "alone" | "built on" | "held back";
 
 export interface Gate {
-  /** That log is a branch of the signer's: its entries are the same device's. */
+  /** Registers a branch of the signer's log. Its entries belong to the same device. */
   know(branch: ReplicaId, signer: ReplicaId): void;
-  /** Whether anything in its log counts. */
+  /** Whether any entry of the replica's log is accepted. */
   admitted(replica: ReplicaId): boolean;
-  /** So many entries have come out: what is said of members at times beyond that is not heard yet. */
+  /**
+   * Reports how many entries were delivered. Membership operations with a Lamport time too high for
+   * that count are ignored for now.
+   */
   cameOut(
     entries: number,
     /** All entries on the device, applied or not. */
     stored?: number,
   ): void;
-  /** Another answer may come for what was held back, never for what came out. */
+  /** The result may change for an entry that was held back, but never for a delivered one. */
   passes(
     entry: Pick<OpenedEntry, "replica" | "seq"> & Partial<Pick<OpenedEntry, "plain">>,
   ): Passage;
   /**
-   * Checks what opened entries say about members and devices, and takes in what holds. Facts count
-   * from here on, before their entries are applied: the record is a set, order does not matter.
+   * Verifies and records the membership operations in decrypted entries. They take effect now,
+   * before the entries are applied. The membership record is a set, so order does not matter.
    */
   examine(entries: readonly OpenedEntry[]): Promise<void>;
-  /** The same for operations of the members' record as a snapshot has them, which may yet be refused. */
+  /** Like `examine`, for the membership operations of a snapshot that may still be rejected. */
   restore(operations: readonly Omit<KeptOperation, "appliedAtMs">[]): Promise<void>;
 }

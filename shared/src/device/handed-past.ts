@@ -1,7 +1,8 @@
 /**
- * What notes said earlier, as one device hands it on to those that come later (docs/protocol.md section 12.9): who
- * begins with a snapshot has no way to know it. Several notes go together, so that a space of thousands is not
- * thousands of objects. A block that many versions have stands there once.
+ * Encodes the version history of notes, which a device shares with devices that join later
+ * (docs/protocol.md section 12.9). A snapshot contains no history. Several notes share one object,
+ * so thousands of notes do not need thousands of objects. A block that occurs in many versions is
+ * stored once.
  */
 import { equalBytes } from "../bytes/bytes.ts";
 import { isMalformed, Malformed } from "../bytes/malformed.ts";
@@ -27,18 +28,20 @@ export interface HandedPast {
 }
 
 export interface HandedVersion {
-  /** Whose updates made it out of the version before. */
+  /** The replicas whose updates produced this version from the previous one. */
   readonly by: readonly ReplicaId[];
-  /** 0 for what the note said when that device began to know it. */
+  /** 0 for the first version that the sharing device knew. */
   readonly fromMs: number;
   readonly toMs: number;
-  /** Of each replica the last entry whose update is in it. */
+  /** For each replica, the last entry that this version includes. */
   readonly vector: VersionVector;
-  /** Whose word it is, where that device was handed it as well; undefined: its own. */
+  /**
+   * The device that originally shared this version. Undefined if the sharing device recorded it.
+   */
   readonly from: ReplicaId | undefined;
-  /** What it said: each a ProseMirror node as JSON. */
+  /** The content: top-level ProseMirror nodes as JSON. */
   readonly blocks: readonly string[];
-  /** Who wrote its letters, in the order of reading; undefined where nobody knows. */
+  /** Authorship, as runs of characters in document order. The author is undefined if unknown. */
   readonly letters: readonly (readonly [count: number, author: ReplicaId | undefined])[];
 }
 
@@ -46,15 +49,15 @@ const format = 1;
 const notesMax = 65_536;
 const replicasMax = 3_000;
 const versionsMax = 4_096;
-/** Of one object; whoever reads it holds it whole. */
+/** The size limit of one object, which a reader holds in memory whole. */
 export const pastBytesMax = 33_554_432;
 /**
- * What the versions in one object have together: letters, each block counted as often as it stands there, and one for
- * each block, entry of a vector and stretch of letters.
+ * Limits the expanded size of one object: the characters of every occurrence of a block, plus one
+ * for each block, vector row and authorship run.
  */
 export const pastLettersMax = 16_777_216;
 
-/** What of `pastLettersMax` it takes. */
+/** How much of `pastLettersMax` a note's history uses. */
 export const lettersOf = ({ versions, moved }: HandedPast): number =>
   versions.reduce(
     (sum, { blocks, vector, letters }) =>
@@ -62,12 +65,12 @@ export const lettersOf = ({ versions, moved }: HandedPast): number =>
     moved.length,
   );
 
-/** @param pasts ascending by note. */
+/** @param pasts sorted by note id. */
 export function encodePasts(pasts: readonly HandedPast[]): Uint8Array<ArrayBuffer> {
   return new Writer().u8(format).list(pasts, writePast).finish();
 }
 
-/** Strings are its own. */
+/** The returned strings do not refer to `bytes`. */
 export function decodePasts(bytes: Uint8Array): readonly HandedPast[] | Malformed {
   const pasts = decode(bytes, (reader) => {
     readFormat(reader);
@@ -95,7 +98,7 @@ function writePast(writer: Writer, { note, versions, moved }: HandedPast): void 
   ].toSorted();
   const placeOf = new Map(replicas.map((replica, at) => [replica, at] as const));
   const place = (replica: ReplicaId): number => placeOf.get(replica) ?? 0;
-  /** 0 for nobody. */
+  /** The index plus one, or 0 for no replica. */
   const behind = (replica: ReplicaId | undefined): number =>
     replica === undefined ? 0 : 1 + place(replica);
   const blocks = [...new Set(versions.flatMap((version) => version.blocks))];
@@ -164,7 +167,7 @@ function itemAt<Item>(items: readonly Item[], at: number): Item {
   return item;
 }
 
-/** Notes whose pasts are in one object. */
+/** One object, and the notes whose history it contains. */
 export interface PastPack {
   readonly object: ObjectRef;
   readonly notes: readonly PackedNote[];
@@ -172,7 +175,7 @@ export interface PastPack {
 
 export interface PackedNote {
   readonly note: DocumentId;
-  /** Grows when the note changes; its author alone knows how. */
+  /** A revision that grows when the note changes. Only the sharing device can interpret it. */
   readonly mark: number;
 }
 

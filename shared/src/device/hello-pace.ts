@@ -1,6 +1,7 @@
 /**
- * Paces the hellos of one connection. A relay charges for refused hellos too, so retrying them together would
- * keep the connection over its limit forever. After a refusal they wait, and then go one at a time.
+ * Paces the `hello` frames (requests to open a space) of one connection. A relay's rate limit
+ * counts refused hellos too, so retrying them together would exceed the limit forever. After a
+ * refusal they wait, and then go one at a time.
  */
 import type { Clock } from "../env.ts";
 import { helloLimitDetail, codes } from "../protocol/codes.ts";
@@ -8,7 +9,7 @@ import type { Leave } from "../sync/connection.ts";
 
 /** Bounds the debt that builds up before the first refusal arrives. */
 const unansweredMax = 32;
-/** The relay's wait only repays the debt. This earns the next hello, and doubles until one is accepted. */
+/** Added to the relay's retry delay, which only repays the debt. Doubles until a hello passes. */
 const marginMs = { first: 1_000, max: 30_000 };
 
 /** Other limits share the code, but concern only one space. */

@@ -1,17 +1,17 @@
 /**
- * Takes back what was written and has never left this device: the entry stays in its place in the chain,
- * hollow, and what it did to messages is undone. Only messages and what became of them: documents of an
- * engine build on every one of their changes.
+ * Cancels messages that have never left this device. The entry keeps its place in the hash chain,
+ * but its body is erased ("hollow") and its effects are undone. Only messages and amendments can be
+ * cancelled, because CRDT documents depend on all their changes.
  *
- * A row for each space says from where on own entries were never read for anybody else. It is there only
- * while nobody can have been given more: it goes before the first own entry is read to be sent, strictly,
- * and comes back when no connection is left. So whatever ends in between, no row says too much.
+ * One row per space marks the first own entry that was never sent. It is deleted, with strict
+ * durability, before any own entry is read for sending, and written again when no connection is
+ * left. After a crash it therefore never marks a sent entry as unsent.
  *
- * A profile that is put back from a copy can say too much all the same. Whoever then has entries that should
- * never have left shows it: another row says which, until what was taken back of them is whole again
- * (log-repair.ts).
+ * A browser profile restored from a copy can still have a wrong marker. That shows when a peer
+ * already has supposedly unsent entries. A second row then records their range until the erased
+ * bodies are restored (log-repair.ts).
  *
- * Invariant: an entry becomes hollow in the same transaction that finds the row in place and below it.
+ * Invariant: an entry is erased in the same transaction that checks that the marker covers it.
  */
 import { equalBytes } from "../bytes/bytes.ts";
 import { amendmentOf, isAmendment, understandAmendment } from "../chat/amendment.ts";
@@ -39,7 +39,7 @@ import type { AppliedState } from "./store.ts";
 import { stores } from "./stores.ts";
 import { forgetWords } from "./word-rows.ts";
 
-/** A row of `leadership`: own entries from that one on have never left. */
+/** A row of `leadership`: own entries starting at `from` have never left this device. */
 export interface Unhanded {
   readonly log: ReplicaId;
   readonly from: number;
@@ -63,7 +63,7 @@ const unhandedIn = async (tx: Reading, space: SpaceTag): Promise<Unhanded | unde
 export const readUnhanded = (kv: Kv, space: SpaceTag): Promise<Unhanded | undefined> =>
   kv.read([stores.leadership], (tx) => unhandedIn(tx, space));
 
-/** Own entries that others had before this device gave them to anybody. */
+/** A range of own entries that were marked as unsent, although a peer already had them. */
 export interface Doubt extends Unhanded {
   readonly to: number;
 }
@@ -74,13 +74,13 @@ export const readDoubt = (kv: Kv, space: SpaceTag): Promise<Doubt | undefined> =
     async (tx) => (await tx.get(stores.leadership, doubtKeyOf(space))) as Doubt | undefined,
   );
 
-/** In a transaction over `leadership`. */
+/** The transaction must include `leadership`. */
 export const settleDoubt = (tx: Writing, space: SpaceTag): void =>
   tx.delete(stores.leadership, doubtKeyOf(space));
 
 /**
- * Before an own entry is read for somebody else: from now on any of them may have left.
- * @param heldTo how far others have the log already.
+ * Deletes the unsent marker. Call it before reading an own entry for a peer.
+ * @param heldTo the last sequence number of the log that peers already have.
  */
 export const beginHanding = (kv: Kv, space: SpaceTag, heldTo: number): Promise<void> =>
   kv.write([stores.leadership, stores.heads], "strict", async (tx) => {
@@ -92,13 +92,15 @@ export const beginHanding = (kv: Kv, space: SpaceTag, heldTo: number): Promise<v
     if (to >= unhanded.from) tx.put(stores.leadership, doubtKeyOf(space), doubt);
   });
 
-/** Nobody can be given anything: what is written from now on stays here until `beginHanding`. */
+/** Called when no connection is left. New entries count as unsent until `beginHanding`. */
 export const endHanding = (kv: Kv, space: SpaceTag, log: ReplicaId): Promise<void> =>
   kv.write([stores.leadership, stores.heads], "strict", async (tx) => {
     if ((await unhandedIn(tx, space))?.log !== log) await beginUnhanded(tx, space, log);
   });
 
-/** A copy was made of all that is written: nothing of it can be taken back any more. */
+/**
+ * Marks all existing entries as sent because a copy was made, so they can no longer be cancelled.
+ */
 export const countAsHanded = (kv: Kv, space: SpaceTag): Promise<void> =>
   kv.write([stores.leadership, stores.heads], "strict", async (tx) => {
     const { log } = (await unhandedIn(tx, space)) ?? {};
@@ -110,7 +112,9 @@ async function beginUnhanded(tx: Writing, space: SpaceTag, log: ReplicaId): Prom
   tx.put(stores.leadership, keyOf(space), row);
 }
 
-/** Whether an entry does nothing that others could miss, as far as its content goes. */
+/**
+ * Whether an entry has no dependencies and only message content, so that erasing it breaks nothing.
+ */
 export function canBeHollow({ plain }: Pick<OpenedEntry, "plain">): boolean {
   if (plain === undefined || plain.deps.length > 0) return false;
   const says = plain.operations.filter(({ kind }) => kind !== clockKind);
@@ -121,9 +125,9 @@ const isOfMessages = (kind: number): boolean =>
   kind === postKind || kind === fileKind || isAmendment(kind);
 
 /**
- * Whether its author may take an entry back by itself, as far as its content goes. Not a deletion: the message
- * would come back without its files. Nor a file without a message: it stands in a note, whose text would name it
- * all the same.
+ * Whether an entry's content allows cancelling it on its own. A deletion does not, because the
+ * message would return without its files. Nor does a file without a message, because a note's text
+ * still refers to it.
  */
 export function canBeTakenBack(entry: Pick<OpenedEntry, "plain">): boolean {
   const operations = entry.plain?.operations ?? [];
@@ -135,8 +139,9 @@ export function canBeTakenBack(entry: Pick<OpenedEntry, "plain">): boolean {
 }
 
 /**
- * Makes entries of one log hollow, the first of them and what became of it since. Answers with those that are;
- * none, without effect, if the first may have left, cannot be taken back, or is not applied or not readable here.
+ * Erases entries of one log: a message, followed by its amendments. Returns the erased entries. It
+ * changes nothing if the first may have been sent, cannot be cancelled, is not applied or is
+ * unreadable.
  */
 export async function makeHollow(
   kv: Kv,
@@ -152,9 +157,9 @@ export async function makeHollow(
     for (const entry of entries) {
       const { replica, seq, hash, plain } = entry;
       const isHere = unhanded?.log === replica && seq >= unhanded.from;
-      // Who applies it later would not know that it is hollow.
+      // An unapplied entry may already be decrypted in memory, and would be applied with its body.
       const isApplied = (applied?.vector.get(replica) ?? 0) >= seq;
-      // A deletion goes with its message: nothing comes back then.
+      // A deletion may be erased along with its message, since nothing reappears then.
       const isFit = hollow.length === 0 ? canBeTakenBack(entry) : canBeHollow(entry);
       const canBe = plain !== undefined && isFit && isHere && isApplied;
       if (canBe && (await hollowIn(tx, suite, space, replica, seq, hash))) {
@@ -166,7 +171,7 @@ export async function makeHollow(
   });
 }
 
-/** What views and the index let go of: in a transaction over `undoneStores`. */
+/** Removes an entry's effects from read models and search, in a transaction on `undoneStores`. */
 export async function undo(
   tx: Writing,
   space: SpaceTag,
@@ -189,7 +194,7 @@ export async function undo(
   await forgetWords(tx, space, document, times);
 }
 
-/** False if that entry is not held, or not to be read. In a transaction over `hollowedStores`. */
+/** Erases a body, in a transaction on `hollowedStores`. False if it is missing or unreadable. */
 export async function hollowIn(
   tx: Writing,
   suite: VerifyingSuite,
@@ -201,7 +206,7 @@ export async function hollowIn(
   return (await hollowSegment(tx, suite, space, replica, seq, new Map([[seq, hash]]))).length > 0;
 }
 
-/** The same for all of `hashes` that share a segment with entry `seq`. Returns their seqs. */
+/** Erases all entries in `hashes` that share a segment with entry `seq`. Returns their seqs. */
 export async function hollowSegment(
   tx: Writing,
   suite: VerifyingSuite,
@@ -233,7 +238,7 @@ export async function hollowSegment(
     );
     const hollow = { ...run, entries };
     emptied.push(hollow);
-    // Its second copy, if there is one, says the same, so that nothing brings the words back.
+    // Erase the spare copy too, or a repair could restore the text.
     const spare = await tx.get(stores.spares, [space, signer, run.first]);
     if (spare !== undefined) putSpare(tx, suite, space, signer, hollow);
   }
@@ -284,7 +289,7 @@ async function discount(
     reverse: true,
     limit: 1,
   });
-  // Others are counted already, and on their way with a snapshot.
+  // The count includes messages in snapshot parts that have not arrived yet.
   if (count === 1) return tx.delete(stores.channels, [space, channel]);
   const author = authors.get(id.replica);
   const left = new Map(authors);

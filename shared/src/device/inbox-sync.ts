@@ -1,4 +1,7 @@
-/** Syncs a device's addressed registers with relays: it lists what it holds, and both send the rest. */
+/**
+ * Syncs a device's addressed registers (per-recipient receipts) with relays. The device lists the
+ * hashes of those that it has, and each side sends what the other lacks.
+ */
 import { fromHex, toHex } from "../bytes/bytes.ts";
 import type { Clock } from "../env.ts";
 import type { ReplicaId } from "../id/id.ts";
@@ -11,7 +14,7 @@ import type { InboxEnd, InboxFrame } from "../sync/inbox-end.ts";
 import type { Session } from "../sync/session.ts";
 
 const listEveryMs = 1_000;
-/** Per answer, to stay within a relay's rate limit. */
+/** The most registers resent per reply, to stay within a relay's rate limit. */
 const resentMax = 128;
 
 interface InboxSyncOptions {
@@ -36,7 +39,7 @@ export class InboxSync implements InboxEnd {
     this.#options = options;
   }
 
-  /** Undefined unless a connected relay is asked for it. */
+  /** Undefined unless a connected relay supports inboxes. */
   get filter(): InboxFilter | undefined {
     return this.#sessions().length > 0 ? this.#filter : undefined;
   }

@@ -1,6 +1,6 @@
 /**
- * The order of keys and the ranges under a prefix, as IndexedDB has them (Indexed Database API 3.0,
- * section 2.4), so that every `Kv` walks its rows alike.
+ * Key ordering and prefix ranges as IndexedDB defines them (Indexed Database API 3.0, section 2.4),
+ * so every `Kv` iterates in the same order.
  */
 import type { Key } from "./kv.ts";
 
@@ -33,8 +33,8 @@ export function assertKey(key: Key): void {
 }
 
 /**
- * All array keys that begin with `prefix`. No string stands between `last` and `last` ‖ U+0000, so
- * the bound is exact.
+ * The range of all array keys that start with `prefix`. The bound is exact, because no string sorts
+ * between `last` and `last` followed by U+0000.
  */
 export function beginningWith(...prefix: [...(number | string)[], string]): {
   readonly from: Key;
@@ -44,6 +44,6 @@ export function beginningWith(...prefix: [...(number | string)[], string]): {
   return { from: prefix, before: [...prefix.slice(0, -1), `${last}\0`] };
 }
 
-/** Part of an array key that was put under this kind of id or number. */
+/** Returns one element of an array key, cast without a check to the type it was stored with. */
 export const partOf = <Part extends number | string>(key: Key, index: number): Part =>
   (typeof key === "object" ? key[index] : key) as Part;

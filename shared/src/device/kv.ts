@@ -1,8 +1,7 @@
 /**
- * The database under a device: ordered key-value stores with transactions. IndexedDB implements it
- * in the browser (client/src/storage), memory in tests, and a model that can lose an unsynced
- * suffix in the simulator, so that all storage logic above it is one and the same code.
- * Cut after Replicache's `kv/store.ts`.
+ * A device's database interface: ordered key-value stores with transactions. IndexedDB implements
+ * it in the browser (client/src/storage). Tests and the simulator use an in-memory version that can
+ * lose unsynced writes. Modelled on Replicache's `kv/store.ts`.
  */
 
 /** Keys order as in IndexedDB: numbers before strings before arrays; arrays element by element. */
@@ -11,7 +10,7 @@ export type Key = number | string | readonly (number | string)[];
 export type Durability =
   /** Survives a power cut once the transaction resolved (IndexedDB `durability: "strict"`). */
   | "strict"
-  /** May be lost with the power, never torn: for what can be derived again. */
+  /** Atomic, but may be lost in a power failure. For data that can be rebuilt. */
   | "relaxed";
 
 export interface Range {
@@ -24,7 +23,7 @@ export interface Range {
   readonly reverse?: boolean;
 }
 
-/** What was read is the caller's to read and to put again, not to change. */
+/** Callers may store the values that they read again, but must not mutate them. */
 export interface Reading {
   get(store: string, key: Key): Promise<unknown>;
   /** Rows in key order (or reversed), at most `limit`. */
@@ -35,7 +34,7 @@ export interface Reading {
 }
 
 export interface Writing extends Reading {
-  /** The value is kept as it is now; of views of larger buffers only their own bytes. */
+  /** Stores a copy of the value. A typed-array view is stored without the rest of its buffer. */
   put(store: string, key: Key, value: unknown): void;
   delete(store: string, key: Key): void;
   /** Deletes every key of the range. */
@@ -44,12 +43,13 @@ export interface Writing extends Reading {
 
 export interface Kv {
   /**
-   * Runs `body` in one transaction over `stores`. The body awaits nothing but the transaction's
-   * own reads (an IndexedDB transaction commits itself otherwise). Write transactions over a
-   * common store run one after the other, across all tabs. Resolves with the body's value once
-   * committed (`strict`: on disk); rejects with `KvFailure` and without effect otherwise. A body
-   * may be run again, so it changes nothing outside itself. After a lost connection that includes
-   * one that writes, whose first run may even have been committed.
+   * Runs `body` in one transaction over `stores`. The body may await only the transaction's own
+   * reads, or IndexedDB commits early. Write transactions that share a store are serialised across
+   * all tabs.
+   *
+   * Resolves with the body's value after the commit (`strict`: on disk). Otherwise it rejects with
+   * `KvFailure` and has no effect. The body may be retried, so it must have no outside effects.
+   * After a lost connection, a write may be retried even though its first attempt committed.
    */
   read<T>(stores: readonly string[], body: (tx: Reading) => Promise<T>): Promise<T>;
   write<T>(

@@ -1,13 +1,13 @@
 /**
- * A device's end of a connection to a relay: greets, proves access for each of its spaces, opens
- * their sessions, and asks again for spaces that the relay could not serve. One socket carries all
- * spaces of the device.
+ * A device's end of a relay connection. It proves access to each space with a `hello` frame, opens
+ * the sync sessions, and retries spaces that the relay could not serve. One socket carries all
+ * spaces.
  *
- * Before one proof has held, a relay hears no more than a few hellos: until then they go one by one, and
- * spaces whose keys came unasked wait.
+ * A relay accepts only a few hellos before one proof succeeds. Until then they are sent one at a
+ * time, and spaces with unsolicited keys wait.
  *
- *   per space:  asking ──welcome──▶ open ──leave──▶ waiting ──due──▶ asking
- *                 └──leave for good──▶ refused
+ *     per space:  asking ──welcome──▶ open ──leave──▶ waiting ──due──▶ asking
+ *                   └──permanent leave──▶ refused
  */
 import type { SigningKey, Suite } from "../crypto/suite.ts";
 import type { Env } from "../env.ts";
@@ -40,7 +40,7 @@ import { Session } from "../sync/session.ts";
 import { HelloPace } from "./hello-pace.ts";
 import { SpaceWatches } from "./space-watches.ts";
 
-/** What opens a space at a relay. */
+/** The credentials that open a space at a relay. */
 export interface SpaceAccess {
   readonly tag: SpaceTag;
   readonly mode: Mode;
@@ -51,20 +51,20 @@ export interface SpaceAccess {
   readonly replicaPublicKey: Uint8Array;
   readonly replicaKey: SigningKey;
   readonly exchange: Exchange;
-  /** Where those keys open the space no more: said to whoever is there and can give others. */
+  /** A key request, sent to connected members if these keys no longer open the space. */
   readonly plea?: Uint8Array;
-  /** Its keys came unasked. They may be wrong, and a relay hangs up on who shows it too many of those first. */
+  /** The keys were unsolicited and may be wrong. Too many failed first proofs end a connection. */
   readonly isUnasked?: boolean;
 }
 
 export interface LinkHost {
   onGreeted(link: RelayLink): void;
   onEnded(link: RelayLink, end: Ending): void;
-  /** A space was let in, refused or put off. */
+  /** Called when a space is opened, refused or postponed. */
   onSpaceState(tag: SpaceTag): void;
-  /** Replicas that were at the relay when we came. */
+  /** Reports the replicas that were connected to the relay when the session opened. */
   onPresent(session: Session, present: readonly ReplicaId[]): void;
-  /** The space's keys are others now, and this is what was left for members (protocol/rotation.ts). */
+  /** Called after a key change, with the message left for members (protocol/rotation.ts). */
   onRotation?(tag: SpaceTag, rotation: Uint8Array): void;
 }
 
@@ -72,11 +72,11 @@ export interface LinkOptions {
   readonly env: Env;
   readonly suite: Suite;
   readonly wire: Wire;
-  /** The relay's origin as it was connected to, with the scheme http or https. */
+  /** The origin that was used to connect to the relay, with the scheme http or https. */
   readonly origin: string;
   readonly durable: boolean;
   readonly effects: Effects;
-  /** How to ask the relay for blobs of a space beside the connection, if there is a way. */
+  /** Optional access to a space's blobs outside this connection, over HTTP. */
   readonly blobsAside?: (access: SpaceAccess) => BlobsAside;
   readonly host: LinkHost;
 }
@@ -87,24 +87,28 @@ export type Answer =
 
 type RequestFrame = Extract<Frame, { type: "invite" | "uninvite" | "truncate" }>;
 type WithoutNumbers<F> = F extends RequestFrame ? Omit<F, "space" | "request"> : never;
-/** What a relay answers by `done`, without the numbers that the link gives it. */
+/**
+ * A request that the relay acknowledges with `done`. The link adds the space and request numbers.
+ */
 export type RelayRequest = WithoutNumbers<RequestFrame>;
 
 interface LinkedSpace {
   access: SpaceAccess;
-  /** Which of them the last hello has shown. */
+  /** The credentials that the last hello used. */
   shown: SpaceAccess | undefined;
   readonly number: number;
   readonly numbers: LogNumbers;
   readonly blobsAside: BlobsAside | undefined;
   retry: Retry;
-  /** Since when a hello is on its way or unanswered. */
+  /** When the unanswered hello was started, if there is one. */
   askedAtMs: number | undefined;
   session: Session | undefined;
 }
 
 const answerWithinMs = 10_000;
-/** A relay that cannot say yes or no to a hello serves none of the spaces. */
+/**
+ * If a hello gets no reply in this time, the relay is considered broken and the connection ends.
+ */
 const welcomeWithinMs = 30_000;
 
 interface Request {
@@ -124,7 +128,7 @@ export class RelayLink implements ConnectionHost {
   readonly #nextLog = newCounter();
   readonly #requests = new Map<number, Request>();
   #nextRequest = 0;
-  /** The relay has let us into a space. */
+  /** Whether the relay has accepted a proof on this connection. */
   #proven = false;
 
   constructor(options: LinkOptions) {
@@ -177,18 +181,18 @@ export class RelayLink implements ConnectionHost {
     const space = this.#spaces.get(tag);
     if (space === undefined) return;
     this.#spaces.delete(tag);
-    // What was asked is answered first: then the number is free.
+    // With a hello pending, the number stays reserved until the reply arrives.
     if (space.askedAtMs === undefined) this.#byNumber.delete(space.number);
     space.session?.leave(codes.closed, 0, "");
   }
 
-  /** Other keys open the space. They are shown when the relay asks for them, or at once if it waits for some. */
+  /** Replaces a space's credentials. If no session is open, they are tried immediately. */
   renew(access: SpaceAccess): void {
     const space = this.#spaces.get(access.tag);
     if (space === undefined) return;
     const { mode } = space.access;
     space.access = access;
-    // What one may do there belongs to the session.
+    // A session's mode is fixed, so a new mode needs a new session.
     if (space.session !== undefined && mode !== access.mode) {
       space.session.leave(codes.closed, 0, "");
       space.session = undefined;
@@ -197,7 +201,7 @@ export class RelayLink implements ConnectionHost {
     this.#askDue();
   }
 
-  /** Puts an invite at the relay or takes it away, or orders it to let go of entries. */
+  /** Asks the relay to store or delete an invite, or to prune entries. */
   request(tag: SpaceTag, request: RelayRequest): Promise<Answer> {
     const session = this.#spaces.get(tag)?.session;
     if (session === undefined || session.isClosed) {
@@ -305,9 +309,9 @@ export class RelayLink implements ConnectionHost {
     const { access, shown } = space;
     if (isCurrent) {
       const keysChanged = leave.code === codes.unproven;
-      // The new ones have come sooner than the relay's word that the old ones are over.
+      // New keys arrived before the relay rejected the old ones, so retry immediately.
       if (keysChanged && shown !== access) space.retry = new Retry(this.#options.env);
-      // Whoever asks once more is given what there is of them.
+      // Retry with the old keys. The relay replies with the rotation message, if it has one.
       else if (keysChanged && wasIn) space.retry.ended({ ...leave, code: codes.goingAway });
       else {
         space.retry.ended(leave);
@@ -320,7 +324,7 @@ export class RelayLink implements ConnectionHost {
 
   onRotation(_connection: Connection, mySpace: number, rotation: Uint8Array): void {
     const space = this.#byNumber.get(mySpace);
-    // The frame's buffer is the transport's.
+    // Copy it, because the transport reuses the frame's buffer.
     if (space !== undefined) this.#options.host.onRotation?.(space.access.tag, rotation.slice());
   }
 
@@ -339,7 +343,7 @@ export class RelayLink implements ConnectionHost {
     this.#options.host.onEnded(this, end);
   }
 
-  /** Spaces that we left ourselves, since the relay sent what goes beyond a limit: asked again later. */
+  /** Schedules a retry for sessions that this device closed because the relay exceeded a limit. */
   #noticeLeft(): void {
     for (const space of this.#spaces.values()) {
       const left = space.session?.left;
@@ -362,7 +366,7 @@ export class RelayLink implements ConnectionHost {
       if (onlyFirst && !goesFirst(space)) continue;
       const [anyAsked, sameAsked] = this.#unanswered(space.access.tag);
       if (anyAsked && !this.#proven) return;
-      // The answer to an earlier hello for the space would be taken for the answer to this one.
+      // The reply to an earlier hello for the space would be mistaken for the reply to this one.
       if (!sameAsked && !this.watches.isAsking(space.access.tag)) this.#ask(space);
     }
     this.watches.askDue();
@@ -375,7 +379,7 @@ export class RelayLink implements ConnectionHost {
     this.#options.effects.start(this.#signHello(space), (hello) => this.connection.hello(hello));
   }
 
-  /** What was asked in a session that has ended is heard by nobody. */
+  /** Fails the pending requests of a session that has ended. */
   #giveUpOn(tag: SpaceTag): void {
     for (const [number, request] of this.#requests) {
       if (request.tag !== tag) continue;
@@ -425,7 +429,7 @@ export class RelayLink implements ConnectionHost {
       space: space.number,
       tag: access.tag,
       mode: access.mode,
-      // A relay that knows the space knows one of these.
+      // A relay that knows the space knows at least one of these certificates.
       certificates: shownCertificates(access.certificates),
       proof,
       replicas: [{ publicKey: access.replicaPublicKey, proof: replicaProof }],

@@ -1,7 +1,7 @@
 /**
- * Lets a log begin after a base: what a snapshot covers is not kept as entries. Whole segments below
- * go as they are. The one that the base lies in is written anew with what stands above: its first
- * run loses its beginning and keeps its signature, which is over its end.
+ * Prunes a log up to a base, because a snapshot covers those entries. Segments below the base are
+ * deleted. The segment that contains it is rewritten with the later entries. Its first run loses
+ * its start but keeps its signature, which signs the run's last entry.
  */
 import { equalBytes } from "../bytes/bytes.ts";
 import type { SpaceTag } from "../id/id.ts";
@@ -25,8 +25,8 @@ import {
 import { stores } from "./stores.ts";
 
 /**
- * In a transaction over `heads` and `segments`; by the rules of `LogStore.begin`. Throws
- * `DamagedEntries` where the base lies among what cannot be read, so that nothing above is lost.
+ * Implements `LogStore.begin` in a transaction over `heads` and `segments`. Throws `DamagedEntries`
+ * if the base is in a corrupted range, so that no later entry is lost.
  */
 export async function beginLog(
   tx: Writing,
@@ -60,7 +60,7 @@ function beginAtFirst({ replica, publicKey, hash }: LogBase, held: HeadRow | und
   return isBeginning ? { kind: "begun", head, news: false } : { kind: "fork", head };
 }
 
-/** Where the segment behind begins right after `seq`, it repeats its hash. */
+/** If entry `seq` is corrupted, a segment that starts right after it has a copy of its hash. */
 async function hashAtBase(log: LogRows, seq: number): Promise<Uint8Array> {
   try {
     return await hashAt(log, seq);
@@ -71,11 +71,11 @@ async function hashAtBase(log: LogRows, seq: number): Promise<Uint8Array> {
   }
 }
 
-/** Puts what the segment with the base holds above it into a segment of its own. */
+/** Moves the entries after the base from the segment that contains it into a new segment. */
 async function cutAfter(log: LogRows, tx: Writing, { seq, hash }: LogBase): Promise<void> {
   const { suite, space, replica } = log;
   const read = await readSegmentWith(log, seq + 1);
-  // A segment begins there, or nothing can be read there and somebody will repair it.
+  // A segment already starts there, or the segment is corrupted and is left to repair.
   if ("detail" in read || read.begin > seq) return;
   const above = read.runs.flatMap((run) => {
     const entries = run.entries.slice(Math.max(0, seq + 1 - run.first));
@@ -85,7 +85,7 @@ async function cutAfter(log: LogRows, tx: Writing, { seq, hash }: LogBase): Prom
   tx.put(stores.segments, [space, replica, seq + 1], segment);
 }
 
-/** @param held what the log held from `seq` on at least; undefined if nothing of it stays. */
+/** @param held the existing head if the log reaches `seq`, or undefined to replace the log. */
 function putHead(
   tx: Writing,
   space: SpaceTag,

@@ -1,13 +1,15 @@
 /**
- * The way of entries from a device's logs into delivery: they are read, or taken from what has just come, opened, and
- * shown to the gate. One serves from one state of the read models on; where a snapshot takes that one's place
- * (replica.ts) it is closed, and nothing comes of what it had begun.
+ * Feeds entries from a device's logs into causal delivery. It reads them (or takes recently
+ * received runs from memory), decrypts ("opens") them and shows them to the membership gate. When a
+ * snapshot replaces the read models, replica.ts closes this instance, which discards its pending
+ * work.
  *
  * Invariants:
- *  1. What is opened ahead of delivery is at most `aheadMax` entries and `aheadBytesMax` of each log,
- *     `waitingBytesMax` of all, and of each log the run that goes beyond; what waits in memory to be opened is at
- *     most `unopenedBytesMax`.
- *  2. At rest the gate has examined every log as far as there are keys for it, whatever may wait in memory.
+ * 1. Entries decrypted ahead of delivery are limited to `aheadMax` and `aheadBytesMax` per log, and
+ *    `waitingBytesMax` in total. Each log may exceed that by one run. Runs that wait in memory for
+ *    decryption are limited to `unopenedBytesMax`.
+ * 2. When idle, the gate has examined every log as far as keys are available, regardless of those
+ *    limits.
  */
 import type { Keyring } from "../crypto/keyring.ts";
 import type { EpochId, ReplicaId, SpaceTag } from "../id/id.ts";
@@ -27,14 +29,14 @@ import type { DeviceStore } from "./store.ts";
 import { Unopened } from "./unopened.ts";
 
 /**
- * Entries of one log that may wait for their past in memory: a full run, so that the next one is opened
- * while it is applied.
+ * Entries per log that may wait in memory for dependencies. It is a full run, so the next run is
+ * decrypted while one is applied.
  */
 const aheadMax = runEntriesMax;
-/** The same in bytes, of one log and of all, before the run that goes beyond. */
+/** The same limit in bytes, per log and in total. One more run may exceed it. */
 const aheadBytesMax = 2 * 1024 * 1024;
 const waitingBytesMax = 32 * 1024 * 1024;
-/** What came and waits in memory to be opened: some seconds of a fast line. */
+/** Received runs that wait in memory for decryption: a few seconds of a fast connection. */
 const unopenedBytesMax = 32 * 1024 * 1024;
 
 export interface LogOpenerOptions {
@@ -44,13 +46,13 @@ export interface LogOpenerOptions {
   readonly store: Pick<DeviceStore, "sessionNonce">;
   readonly keyring: Keyring;
   readonly gate: Gate;
-  /** Whether nothing is being read, opened or applied. */
+  /** Whether nothing is being read, decrypted or applied. */
   readonly isAtRest: () => boolean;
-  /** More may come out of delivery now. */
+  /** Called when more entries may be ready for delivery. */
   readonly onOpened: () => void;
-  /** What is told of a log may be otherwise, though nothing of it comes out. */
+  /** Called when a log's status may have changed without any delivery. */
   readonly onChanged: () => void;
-  /** The disk refused: `loadAll` tries again. */
+  /** Called on a storage error. `loadAll` retries. */
   readonly onFailed: (error: unknown) => void;
   readonly onBug: (error: unknown) => void;
 }
@@ -61,23 +63,23 @@ export class LogOpener {
   readonly #exchange: LogOpenerOptions["exchange"];
   readonly #effects: Effects;
   readonly #nonces = new Map<ReplicaId, Map<number, Uint8Array>>();
-  /** Of each signer. */
+  /** The branches of each signer. */
   readonly #branches: Map<ReplicaId, Set<ReplicaId>>;
-  /** Of each branch the log that it left. */
+  /** For each branch, the log that it forked from. */
   readonly #parents = new Map<ReplicaId, ReplicaId>();
-  /** Branches of which no parent is held, and none is needed. */
+  /** Branches that need no parent, because a snapshot covered their start. */
   readonly #rooted = new Set<ReplicaId>();
   readonly #unopened = new Unopened(unopenedBytesMax);
-  /** Logs whose next entries are being read and opened. */
+  /** Logs whose next entries are being read and decrypted. */
   readonly #loading = new Set<ReplicaId>();
-  /** Up to where logs that are held back, or stand still, were read for what they say of members. */
+  /** How far each blocked log was scanned for membership operations. */
   readonly #scouted = new Map<ReplicaId, number>();
-  /** Logs of which more is held than may wait in memory: mostly their past comes in a moment. */
+  /** Logs that have reached the memory limit. Their dependencies usually arrive soon. */
   readonly #full = new Set<ReplicaId>();
-  /** Logs that go on, after all that was read of them, under a key we were not given yet. */
+  /** Logs whose next unread entry needs a key that this device does not have yet. */
   readonly #unknownEpochs = new Map<ReplicaId, EpochId>();
 
-  /** @param before whose place it takes: which logs have forked stays known. */
+  /** @param before the instance that this one replaces. Its known branches are kept. */
   constructor(options: LogOpenerOptions, before: LogOpener | undefined) {
     this.#options = options;
     this.delivery = options.delivery;
@@ -86,7 +88,7 @@ export class LogOpener {
     this.#branches = new Map(before === undefined ? [] : before.#branches);
   }
 
-  /** Whether nothing is being read or opened. */
+  /** Whether nothing is being read or decrypted. */
   get isIdle(): boolean {
     return this.#loading.size === 0;
   }
@@ -99,7 +101,7 @@ export class LogOpener {
     return this.#branches.has(signer);
   }
 
-  /** Whether that log waits for something that it builds on, and not for being read. */
+  /** Whether the log is blocked on a dependency, as opposed to being read. */
   standsStill(replica: ReplicaId): boolean {
     if (this.#loading.has(replica)) return false;
     if (this.delivery.waiting(replica) > 0) return true;
@@ -114,14 +116,17 @@ export class LogOpener {
     this.#effects.close();
   }
 
-  /** It is in the log now, and need not be read from there. */
+  /** Caches a run that was just stored, to avoid reading it back. */
   keep(run: VerifiedRun): void {
     if (run.first >= this.delivery.nextSeq(run.replica)) this.#unopened.add(run);
   }
 
-  /** Opens a run that is not in the log yet. Nothing follows from it, also where that fails: it comes the longer way. */
+  /**
+   * Decrypts a run that is not stored yet, without side effects. Errors are ignored, because the
+   * run is processed normally later.
+   */
   peek(run: VerifiedRun, done: (opened: readonly OpenedEntry[]) => void): void {
-    // What it says of writer sessions does not count before it is in the log.
+    // Use a copy, because the run's writer sessions do not count until it is stored.
     const nonces = new Map(this.#nonces.get(run.replica));
     this.#effects.start(
       openEntries(this.#opening, run, nonces),
@@ -130,7 +135,7 @@ export class LogOpener {
     );
   }
 
-  /** Keys are known now that were not. */
+  /** Retries all logs after new keys have arrived. */
   reconsider(): void {
     this.#unknownEpochs.clear();
     this.loadAll();
@@ -140,7 +145,7 @@ export class LogOpener {
     for (const replica of [...this.#exchange.holdings.logs.keys()]) this.load(replica);
   }
 
-  /** The log exists: dependencies may name it, and its author is the signer. */
+  /** Registers a log with delivery, and a branch also with the gate. */
   know({ replica, branch }: Pick<LogHead | VerifiedRun, "replica" | "branch">): void {
     this.delivery.know(replica, branch);
     if (branch === undefined) return;
@@ -149,7 +154,7 @@ export class LogOpener {
     this.#options.gate.know(replica, branch.signer);
   }
 
-  /** Goes on with that log, as far as it is held and may wait in memory. */
+  /** Loads the log's next stored entries, within the memory limits. */
   load(replica: ReplicaId): void {
     if (this.#effects.closed || this.#loading.has(replica)) return;
     const first = this.delivery.nextSeq(replica);
@@ -171,23 +176,25 @@ export class LogOpener {
       (run) => {
         this.#loading.delete(replica);
         if (run !== undefined && run.first === this.delivery.nextSeq(replica)) this.#open(run);
-        // It was taken apart while it was read, and has come again. If not, another tab's append was not
-        // told yet.
+        // The log was split during the read and has been received again. If the head is unchanged,
+        // another tab's append has not been announced yet.
         else if (run === undefined && this.#exchange.holdings.head(replica) !== head) {
           this.load(replica);
         }
       },
       (error) => {
         this.#loading.delete(replica);
-        // The exchange has heard of it, asks others, and tells when it is mended.
+        // The exchange already knows of the corruption, requests a repair from peers and reports
+        // the result.
         if (!(error instanceof DamagedEntries)) this.#options.onFailed(error);
       },
     );
   }
 
   /**
-   * Somebody who was removed may have removed others at the same time, long after what waits here of their log.
-   * Who stays is judged by all that is said, so the rest is read for that, and opened again if it ever counts.
+   * Scans the rest of a blocked log for membership operations. A removed member may have
+   * concurrently removed others, far beyond the queued entries, and membership depends on all
+   * removals. The entries are decrypted again if they are ever delivered.
    */
   #scout(replica: ReplicaId): void {
     const to = this.#exchange.holdings.to(replica);
@@ -210,8 +217,8 @@ export class LogOpener {
   }
 
   /**
-   * The same of logs that wait for a past which is not coming (invariant 2). While one that is may be on its way,
-   * whoever catches up would open all twice.
+   * Scans logs whose dependencies are not coming (invariant 2). It waits until the device is idle
+   * and in sync, or catching up would decrypt everything twice.
    */
   scoutAtRest(): void {
     if (this.#full.size === 0 || this.#effects.closed || !this.#options.isAtRest()) return;
@@ -222,13 +229,13 @@ export class LogOpener {
     for (const replica of logs) this.#scout(replica);
   }
 
-  /** Unless the key has come while the run was examined: nobody would say so again. */
+  /** Records a missing key, unless it has just arrived: nothing would clear the record then. */
   #lacks(replica: ReplicaId, epoch: EpochId | undefined): void {
     if (epoch === undefined || this.#options.keyring.has(epoch)) return;
     this.#unknownEpochs.set(replica, epoch);
   }
 
-  /** What waits for its past may wait for ever, and there may be many logs of it (invariant 1). */
+  /** Checks the limits of invariant 1. Entries may wait forever, and in many logs. */
   #isFullOf(replica: ReplicaId): boolean {
     const count = this.delivery.waiting(replica);
     if (count === 0) return false;
@@ -251,7 +258,7 @@ export class LogOpener {
     return { replica, first, entries, previous, hashes: own, ...ifBranch(branch) };
   }
 
-  /** A branch comes out after what it has in common with the log that it left. */
+  /** Whether a branch's shared history has been delivered. Looks up its parent log if needed. */
   #isRooted(head: LogHead, { seq }: Branch): boolean {
     const { replica } = head;
     if (seq === 1 || this.#rooted.has(replica)) return true;
@@ -266,9 +273,11 @@ export class LogOpener {
     const over = (found: ReplicaId | undefined): void => {
       this.#loading.delete(replica);
       if (found !== undefined) this.#parents.set(replica, found);
-      // What a snapshot had of it came out with the snapshot, which says what it goes on with.
+      // A snapshot delivered the start of the branch, and includes the writer sessions that it
+      // continues.
       else if (this.delivery.appliedTo(replica) >= seq) this.#rooted.add(replica);
-      // Where it is not held yet, what comes of that log looks again; or has come meanwhile.
+      // The parent is not stored yet, and its arrival triggers a retry. Retry now only if the logs
+      // changed meanwhile.
       else if (held() === before) return;
       this.load(replica);
     };
@@ -287,7 +296,7 @@ export class LogOpener {
     return logs.flatMap((each) => this.#exchange.holdings.head(each) ?? []);
   }
 
-  /** Branches of the same key may have waited for this log. */
+  /** Loads the other logs of the same signer, which may have waited for this one. */
   loadKin(replica: ReplicaId): void {
     const head = this.#exchange.holdings.head(replica);
     for (const kin of head === undefined ? [] : this.#kinOf(head)) this.load(kin.replica);
@@ -298,7 +307,7 @@ export class LogOpener {
     return { keyring, sessionNonce: (of, seq) => this.#sessionNonce(of, seq) };
   }
 
-  /** A branch may go on with writer sessions that were opened before it. */
+  /** A branch may continue writer sessions that began in its parent. */
   async #sessionNonce(replica: ReplicaId, seq: number): Promise<Uint8Array | undefined> {
     const { store, tag } = this.#options;
     const nonce = await store.sessionNonce(tag, replica, seq);
@@ -309,7 +318,7 @@ export class LogOpener {
     return this.#sessionNonce(parent, seq);
   }
 
-  /** Opens it, and takes in what it says of members. */
+  /** Decrypts a run, and passes its membership operations to the gate. */
   async #examine(run: HashedRun): Promise<OpenedRun> {
     const nonces = this.#nonces.get(run.replica) ?? new Map<number, Uint8Array>();
     this.#nonces.set(run.replica, nonces);
@@ -341,7 +350,7 @@ export class LogOpener {
     if (unknownEpoch !== undefined) this.#scouted.delete(replica);
     this.#lacks(replica, unknownEpoch);
     this.#options.onOpened();
-    // It was on its way until now, and is not any more.
+    // The log's status changes from loading to held back.
     if (this.delivery.isHeldBack(replica)) this.#options.onChanged();
     this.load(replica);
     this.scoutAtRest();

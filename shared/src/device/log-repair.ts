@@ -1,12 +1,13 @@
 /**
- * Puts right what a disk has spoilt in a log: segments whose bytes are not those that were written,
- * or that are gone. The chain says which entries belong there, so they are taken from whoever
- * brings them, and nothing behind them is given up: own entries that nobody else has stay.
+ * Repairs a log's corrupted or missing segments from a run that a peer supplies. The hash chain
+ * verifies the replacement. Later entries are never discarded, because this device may have the
+ * only copy.
  *
- * A run seldom ends where the damaged segment did, and it can be cut only at its signature. It is
- * kept as it came, reaching into the whole segment behind (segment-rows.ts reads that).
+ * A run can be cut only at its signature, and rarely ends where the damaged segment did. It is
+ * stored as received, overlapping the next segment (segment-rows.ts handles that).
  *
- * What is hollow here and whole there gets its bodies again: its author took it back too late (hollowing.ts).
+ * An entry that is erased here but intact in the run gets its body back, because its author
+ * cancelled it too late (hollowing.ts).
  */
 import { equalBytes } from "../bytes/bytes.ts";
 import type { SpaceTag } from "../id/id.ts";
@@ -28,7 +29,7 @@ import {
 } from "./segment-rows.ts";
 import { stores } from "./stores.ts";
 
-/** In a transaction over `heads` and `segments`; by the rules of `RepairableStore.repair`. */
+/** Implements `RepairableStore.repair` in a transaction over `heads` and `segments`. */
 export async function repairLog(
   tx: Writing,
   suite: VerifyingSuite,
@@ -68,7 +69,7 @@ export async function repairLog(
   return holes.length > 0 || isFilled ? "repaired" : "whole";
 }
 
-/** `held` itself if there is nothing to fill. */
+/** Restores the erased bodies in `held` from `run`. Returns `held` itself if there are none. */
 function filledFrom(suite: VerifyingSuite, run: VerifiedRun, held: StoredRun): StoredRun {
   const entries = held.entries.map((entry, at) => {
     const body = run.entries[held.first + at - run.first]?.body;
@@ -79,7 +80,7 @@ function filledFrom(suite: VerifyingSuite, run: VerifiedRun, held: StoredRun): S
   return entries.some((entry, at) => entry !== held.entries[at]) ? { ...held, entries } : held;
 }
 
-/** Whether `run` joins what is whole around the hole in which its entries `from`..`to` lie. */
+/** Whether entries `from`..`to` of `run` match the hashes of the intact entries around the hole. */
 async function fits(log: LogRows, run: VerifiedRun, from: number, to: number): Promise<boolean> {
   const [before, behind] = [await hashKnownBefore(log, from), await hashRepeated(log, to)];
   return (
@@ -88,14 +89,14 @@ async function fits(log: LogRows, run: VerifiedRun, from: number, to: number): P
   );
 }
 
-/** Undefined where the entry before cannot be read either: its repair will look at this one. */
+/** Undefined if the previous entry is corrupted too. Its own repair then checks this link. */
 async function hashKnownBefore(log: LogRows, seq: number): Promise<Uint8Array | undefined> {
   if (seq === log.head.from) return baseOf(log.head);
   const before = await readSegmentWith(log, seq - 1);
   return "detail" in before ? undefined : hashAt(log, seq - 1);
 }
 
-/** Hash of the entry before `seq`, by the run alone. */
+/** The hash of the entry before `seq`, according to the run. */
 function hashBefore(run: VerifiedRun, seq: number): Uint8Array {
   const hash = seq === run.first ? run.previous : run.hashes[seq - run.first - 1];
   if (hash === undefined) throw new Error(`a run without the hash before seq ${seq}`);

@@ -1,12 +1,12 @@
 /**
- * How a log lies in the database: not entry by entry but in segments of about a hundred, since
- * IndexedDB takes ten thousand rows a second and ten times as many entries when they share one. The
- * newest segment of a log, its tail, is written anew for each run that joins it until it is full.
+ * The storage format of a log. Entries are grouped in segments of about a hundred, because
+ * IndexedDB writes only ten thousand rows a second, and grouping is ten times faster. The newest
+ * segment (the tail) is rewritten on each append until it is full.
  *
- * A segment is (list(item) ‖ signature 64)*, one group for each run as it was appended, each first
- * item with its epoch: a run joins by being put behind the others, and what is read again ends at
- * a signed head. A check value chained over the groups shows any damaged byte whenever a segment is
- * read, also before a run joins it; the chain of entries would miss the signatures.
+ * A segment is (list(item) ‖ signature 64)*, with one group per appended run. Each group's first
+ * item includes its epoch. Appending is thus concatenation, and every read ends at a signed head. A
+ * checksum chained over the groups detects corruption on every read and before each append. The
+ * entries' hash chain would not cover the signatures.
  */
 import { concatBytes, equalBytes } from "../bytes/bytes.ts";
 import { isMalformed, Malformed } from "../bytes/malformed.ts";
@@ -34,31 +34,31 @@ export interface Segment {
 const checkLabel = "skein/segment/1";
 
 export const segmentLimits = {
-  /** Rewriting the tail is the price of each entry that joins it. */
+  /** Every append rewrites the tail, so this bounds its cost. */
   entriesMax: 100,
-  /** A run alone may be larger. From 64 KiB on Chromium moves a value to a file of its own. */
+  /** A single run may be larger. Chromium moves values of 64 KiB or more to a separate file. */
   bytesMax: 60 * 1024,
 } as const;
 
-/** A run as it was appended, read again. */
+/** A run as it was appended, decoded from a segment. */
 export interface StoredRun {
   readonly first: number;
   readonly entries: readonly Entry[];
   readonly signature: Uint8Array;
 }
 
-/** One group of a segment. */
+/** Encodes a run as one group of a segment. */
 export function packRun({ first, entries, signature }: Omit<Run, "replica">): Uint8Array {
   const writer = new Writer(entriesLength(entries, undefined) + signatureBytes);
   writeEntries(writer, first, entries, undefined);
   return writer.fixed(signature, signatureBytes).finish();
 }
 
-/** Whether a tail of those entries takes no other, however small. */
+/** Whether a tail with entries `first`..`last` has reached the entry limit. */
 export const isFull = (first: number, last: number): boolean =>
   last - first + 1 >= segmentLimits.entriesMax;
 
-/** Whether the tail that begins at `first` takes another group of so many bytes. */
+/** Whether the tail that starts at `first` has room for a group of this size. */
 export const hasRoom = (first: number, tail: Segment, bytes: number): boolean =>
   !isFull(first, tail.last) && tail.bytes.length + bytes <= segmentLimits.bytesMax;
 
@@ -107,7 +107,7 @@ export function segmentAfter(
   return segment;
 }
 
-/** Whether the bytes are those that were written. 4 µs a kilobyte. */
+/** Verifies the checksum. It takes 4 µs per kilobyte. */
 export function isWhole(suite: Hashing, segment: Segment): boolean {
   let check = segment.previous;
   let begin = 0;
@@ -118,7 +118,7 @@ export function isWhole(suite: Hashing, segment: Segment): boolean {
   return begin === segment.bytes.length && equalBytes(check, segment.check);
 }
 
-/** The runs of a segment, in order; bodies are views of its bytes. Or what shows it damaged. */
+/** Decodes a segment's runs, with views of its bytes. Returns `Malformed` if it is corrupted. */
 export function unpackSegment(
   suite: Hashing,
   first: number,
@@ -148,7 +148,7 @@ function readRun(reader: Reader, first: number): StoredRun {
   return { first, entries, signature: reader.raw(signatureBytes) };
 }
 
-/** The hash of every entry of a segment whose runs those are. @param replica whose key signs the log. */
+/** Computes the hash of every entry in a segment. @param replica the log's signer. */
 export function segmentHashes(
   suite: VerifyingSuite,
   space: SpaceTag,
@@ -162,5 +162,5 @@ export function segmentHashes(
 
 type Hashing = Pick<VerifyingSuite, "hash">;
 
-/** The chain does not cover it. */
+/** A placeholder, since the hash chain does not cover signatures. */
 const noSignature = new Uint8Array(0);

@@ -1,7 +1,7 @@
 /**
- * Takes a log apart where it has forked (log/branch.ts): what it holds of the branch becomes a log of
- * its own. Segments behind the cut go over as they are. The one with the cut in it is written anew in
- * two parts, between two of its runs, since a run can be cut only at its signature.
+ * Splits a forked log (log/branch.ts): the entries of the branch move to a log of their own.
+ * Segments after the split point move unchanged. The segment that contains it is rewritten in two
+ * parts, between two runs, because a run can be cut only at its signature.
  */
 import { equalBytes } from "../bytes/bytes.ts";
 import type { ReplicaId, SpaceTag } from "../id/id.ts";
@@ -23,8 +23,8 @@ import {
 import { stores } from "./stores.ts";
 
 /**
- * In a transaction over `heads`, `segments` and `sessions`; by the rules of `LogStore.split`. Throws
- * `DamagedEntries` where what decides cannot be read.
+ * Implements `LogStore.split` in a transaction over `heads`, `segments` and `sessions`. Throws
+ * `DamagedEntries` if an entry that it needs is corrupted.
  */
 export async function splitLog(
   tx: Writing,
@@ -46,7 +46,7 @@ export async function splitLog(
   const end = await lastHeadBefore(log, branch.seq);
   const hash = await hashAt(log, end);
   const cut = end < head.from ? undefined : await cutAt(log, end);
-  // Where a segment begins right behind, that holds what this one reaches into.
+  // If a segment starts right after the cut, it already has the entries that this one overlaps.
   const isOwn = (await readRuns(log, end + 1)).begin === end + 1;
   const moving = await tx.range(stores.segments, {
     from: [space, replica, end + 1],
@@ -99,8 +99,8 @@ export async function splitLog(
 }
 
 /**
- * Each hash covers the one before it, so comparing the last one in common compares all. Where the log ends
- * below the base that the branch begins after there is none.
+ * Each hash covers the previous one, so comparing the last common entry compares all. If the log
+ * ends below the branch's base, there is nothing to compare.
  */
 async function isSameWhereBoth(log: LogRows, branch: LogRows): Promise<boolean> {
   const common = Math.min(log.head.to, branch.head.to);
@@ -109,13 +109,13 @@ async function isSameWhereBoth(log: LogRows, branch: LogRows): Promise<boolean> 
   return equalBytes(await hashAt(log, common), await hashAt(branch, common));
 }
 
-/** The greatest seq before `seq` that a kept signature is over; the base's if there is none. */
+/** The highest sequence number before `seq` with a stored signature, or else the base. */
 async function lastHeadBefore(log: LogRows, seq: number): Promise<number> {
   let end = (await runWith(log, seq)).first - 1;
   while (end >= log.head.from) {
     const run = await runWith(log, end);
     if (run.first + run.entries.length - 1 === end) return end;
-    // A run that was put in the place of a damaged one reaches beyond.
+    // A run that replaced a corrupted one extends past `end`.
     end = run.first - 1;
   }
   return log.head.from - 1;
@@ -128,7 +128,7 @@ async function runWith(log: LogRows, seq: number): Promise<StoredRun> {
   return run;
 }
 
-/** The segment that holds `end`: what of it stays, and its runs behind. */
+/** Splits the segment that contains `end` into the part that stays and the runs after it. */
 async function cutAt(
   log: LogRows,
   end: number,
@@ -145,7 +145,7 @@ async function readRuns(log: LogRows, seq: number) {
   return read;
 }
 
-/** A branch goes on with writer sessions that were opened before it; the log has lost those behind. */
+/** Copies the writer sessions to the branch, and deletes those after `end` from the log. */
 async function moveSessions(
   tx: Writing,
   space: SpaceTag,

@@ -1,8 +1,8 @@
 /**
- * A device's database in memory, with the manners of IndexedDB: the same order of keys, transactions
- * that wait for one another where their stores overlap, all or nothing, and values that are not the
- * caller's. Several connections to one `MemoryDisk` are the tabs of one device. It can lose its power:
- * then relaxed transactions since the last strict one may be gone, newest first, never in part.
+ * An in-memory `Kv` that behaves like IndexedDB: the same key order, atomic transactions that are
+ * serialised where their stores overlap, and copied values. Several connections to one `MemoryDisk`
+ * model the tabs of one device. It can simulate a power failure, which may roll back whole relaxed
+ * transactions since the last strict one, newest first.
  */
 import { ownCopy } from "./copy.ts";
 import { assertKey, compareKeys } from "./key.ts";
@@ -13,22 +13,22 @@ interface Row {
   value: unknown;
 }
 
-/** What a committed or running transaction changed, to take it back: oldest first. */
+/** The steps that roll back a transaction's changes, oldest first. */
 type Undo = (() => void)[];
 
 type Mode = "read" | "write";
 
 export class MemoryDisk {
   readonly #rowsByStore: ReadonlyMap<string, SortedRows>;
-  /** Running and waiting transactions, in the order they were asked for. */
+  /** Running and waiting transactions, in request order. */
   readonly #live: Transaction[] = [];
-  /** Every part of every stored value: put back, it need not be copied again. */
+  /** All objects within stored values. They need no copy when they are stored again. */
   readonly #owned = new WeakSet<object>();
-  /** Relaxed commits that no strict one has followed, oldest first. Kept only if power may go. */
+  /** Relaxed commits since the last strict one, oldest first. Recorded only with `losesPower`. */
   readonly #unsynced: Undo[] = [];
   readonly #losesPower: boolean;
 
-  /** `stores` exist from the start, as after an upgrade; a transaction over another is a bug. */
+  /** Creates all `stores` up front. A transaction over any other store throws. */
   constructor(stores: readonly string[], options: { readonly losesPower?: boolean } = {}) {
     this.#rowsByStore = new Map(stores.map((store) => [store, new SortedRows()]));
     this.#losesPower = options.losesPower ?? false;
@@ -38,14 +38,14 @@ export class MemoryDisk {
     return new Connection(this);
   }
 
-  /** Relaxed transactions that a power cut could still take. */
+  /** The number of relaxed transactions that a power failure could still roll back. */
   get unsynced(): number {
     return this.#unsynced.length;
   }
 
   /**
-   * Ends all transactions without effect, running or waiting, and takes back the unsynced ones
-   * except the first `kept`. Connections stay usable: whoever dies with the power closes theirs.
+   * Aborts all running and waiting transactions, and rolls back the unsynced ones except the first
+   * `kept`. Connections stay open, so a simulated crash must close its own.
    */
   cutPower(kept: number): void {
     if (!this.#losesPower)
@@ -89,7 +89,7 @@ export class MemoryDisk {
     return scope;
   }
 
-  /** A transaction runs once nobody before it, running or waiting, stands in its way. */
+  /** Starts each transaction that conflicts with no earlier one, running or waiting. */
   #startWhoCan(): void {
     for (const transaction of this.#live) {
       if (transaction.waits && !this.#isBlocked(transaction)) transaction.start();
@@ -133,7 +133,7 @@ class Connection implements Kv {
     return this.#disk.transact("write", stores, durability, body);
   }
 
-  /** What runs or waits is still done, as in IndexedDB. */
+  /** Running and waiting transactions still complete, as in IndexedDB. */
   close(): void {
     this.#closed = true;
   }
@@ -183,7 +183,7 @@ class Transaction implements Writing {
     this.#phase = "over";
   }
 
-  /** Takes back what it did, if it is not over; whatever it does from now on fails. */
+  /** Rolls back an unfinished transaction. Its later operations fail. */
   kill(): void {
     if (this.#phase === "over" || this.#phase === "killed") return;
     if (this.#phase === "waiting") this.#start.reject(cut());
@@ -248,7 +248,7 @@ class SortedRows {
     return row !== undefined && compareKeys(row.key, key) === 0 ? row.value : undefined;
   }
 
-  /** The row as it was before. */
+  /** Returns the previous value, if any. */
   put(key: Key, value: unknown): { readonly value: unknown } | undefined {
     const index = this.#firstFrom(key);
     const row = this.#rows[index];

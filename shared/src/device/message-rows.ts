@@ -1,7 +1,7 @@
 /**
- * A channel's messages in the database: segments (chat/segment.ts) of about a hundred under the
- * order key they begin with, and one row that counts, since `count()` over a long channel takes
- * seconds. Reading touches the segments it shows and no others, however long the channel is.
+ * Stores a channel's messages in segments (chat/segment.ts) of about a hundred, keyed by their
+ * first order key. A separate row holds the counts, because `count()` takes seconds on a long
+ * channel. A read touches only the segments that it returns.
  */
 import { firstKey, type OrderKey, orderKey } from "../chat/order-key.ts";
 import { countBelow, emptySegment, insertIntoSegment, sortBatch } from "../chat/segment.ts";
@@ -23,18 +23,18 @@ export interface KeptMessage extends Message {
 /** A row of `channels`. */
 export interface ChannelCounts {
   readonly count: number;
-  /** The newest message in the order of the channel. */
+  /** The order key of the newest message. */
   readonly newest: OrderKey;
   readonly authors: ReadonlyMap<ReplicaId, AuthorCounts>;
 }
 
 export interface AuthorCounts {
   readonly count: number;
-  /** Of the author's newest messages here, ascending, at most `newestSeqsMax`. */
+  /** The sequence numbers of the author's newest messages, ascending, at most `newestSeqsMax`. */
   readonly seqs: readonly number[];
 }
 
-/** Who has written less than so much since it was read is counted without being looked for. */
+/** An author with fewer unread messages than this is counted without a scan. */
 export const newestSeqsMax = 8;
 
 export interface MessagePage {
@@ -43,39 +43,41 @@ export interface MessagePage {
   /** Whether there are more in the direction of reading. */
   readonly hasMore: boolean;
   /**
-   * Where those that come next are on their way (`hasMore` is true): the first key of their segment of
-   * the snapshot. Read again once it was filled.
+   * Set if the next messages are in a snapshot segment that has not arrived (`hasMore` is then
+   * true). It is that segment's first key. Read again after the segment is filled.
    */
   readonly pending: OrderKey | undefined;
 }
 
 export interface Unread {
-  /** Oldest first; at most the maximum that was asked for, and then there may be more. */
+  /** Oldest first. If the requested maximum is reached, there may be more. */
   readonly messages: readonly KeptMessage[];
-  /** How many more are known to be on their way, with the part of a snapshot that they are in. */
+  /** The number of further unread messages in snapshot parts that have not arrived. */
   readonly coming: number;
-  /** Entries of which it is known that they hold more, further back than anybody looks through. */
+  /** Entries known to hold unread messages beyond the scan limit. */
   readonly far: readonly Pick<OpId, "replica" | "seq">[];
   /**
-   * Of authors whose older messages do not count, or are too many to tell, the last of these. Who adds them
-   * to the mark need not have them looked for again.
+   * For authors whose older messages are out of bounds or cannot be counted, the last such message.
+   * Merge this into the read mark to avoid scanning for them again.
    */
   readonly before: VersionVector;
 }
 
 export interface UnreadBounds {
-  /** What was said before this is nobody's business here: the person came later. */
+  /** Messages before this key are ignored, because the member joined later. */
   readonly since?: OrderKey | undefined;
-  /** From this message on all count, whatever the mark and `since` say: somebody wants them to. */
+  /** The user marked messages from this key on as unread. It overrides the mark and `since`. */
   readonly from?: OrderKey | undefined;
 }
 
-/** Segments that are looked through for unread messages: some 8,000 messages, a tenth of a second. */
+/** The most segments scanned for unread messages: about 8,000 messages, or 100 ms. */
 const lookedThroughMax = 64;
 
 type MessageSegment = readonly KeptMessage[];
 
-/** Puts messages in their places. `batch` in any order; what is held already counts once. */
+/**
+ * Inserts messages and updates the counts. `batch` may be in any order, and duplicates are ignored.
+ */
 export async function insertMessages(
   tx: Writing,
   space: SpaceTag,
@@ -88,8 +90,8 @@ export async function insertMessages(
 }
 
 /**
- * The same without counting: those that were not held, in order.
- * @param newest key of the channel's newest message; undefined if it has none.
+ * Inserts messages without updating the counts. Returns the new ones, in order.
+ * @param newest the key of the channel's newest message, or undefined if it has none.
  */
 export async function placeMessages(
   tx: Writing,
@@ -106,7 +108,7 @@ export async function placeMessages(
     if (first === undefined) break;
     const key = orderKey(first);
     const segment = (await segmentWith(tx, space, channel, key)) ?? emptySegment;
-    // Mostly the newest arrive, which the last segment takes: then nothing lies behind.
+    // New messages usually go in the last segment, so no lookup of the next one is needed.
     const isLast = newest === undefined || newest < key;
     const next = isLast ? undefined : await keyAfter(tx, space, channel, segment.key);
     const end = countBelow(sorted, at, next);
@@ -121,7 +123,7 @@ export async function placeMessages(
   return added;
 }
 
-/** `added` is in the order of the channel, and not counted yet. */
+/** Adds new messages to the counts. `added` must be in channel order. */
 export function counted(
   before: ChannelCounts | undefined,
   added: readonly Message[],
@@ -187,7 +189,7 @@ export async function messagesBefore(
     for (const message of segment.toReversed()) {
       const key = orderKey(message);
       if (before !== undefined && key >= before) continue;
-      // Late ones may stand there already; they are shown with those around them.
+      // Late messages may already be stored inside the gap. They are shown once it is filled.
       if (hole?.before !== undefined && key < hole.before) return page(true, hole.first);
       if (newestFirst.length === limit) return page(true);
       newestFirst.push(message);
@@ -196,11 +198,11 @@ export async function messagesBefore(
   return page(hole !== undefined, hole?.first);
 }
 
-/** Whether what is read back from `before` (undefined: from the newest) begins in the hole. */
+/** Whether reading backwards from `before` (undefined: from the newest) starts inside the gap. */
 const isBelow = (hole: PendingSegment, before: OrderKey | undefined): boolean =>
   hole.before === undefined || (before !== undefined && before <= hole.before);
 
-/** The `limit` messages from `from` on, with the one that bears this key. */
+/** Up to `limit` messages starting at `from`, inclusive. */
 export async function messagesFrom(
   tx: Reading,
   space: SpaceTag,
@@ -216,7 +218,7 @@ export async function messagesFrom(
     pending,
   });
   if (hole !== undefined && hole.first <= from) return page(true, hole.first);
-  // Where all messages of the oldest segment have disappeared, it has too.
+  // The oldest segment is deleted if all its messages have expired.
   let segment =
     (await segmentWith(tx, space, channel, from)) ?? (await segmentAfter(tx, space, channel, from));
   while (segment !== undefined) {
@@ -232,7 +234,7 @@ export async function messagesFrom(
   return page(hole !== undefined, hole?.first);
 }
 
-/** Those that are here, in the order of `keys`. Neighbours among them share the reading of their segment. */
+/** The stored messages among `keys`, in that order. Adjacent keys share one segment read. */
 export async function messagesAt(
   tx: Reading,
   space: SpaceTag,
@@ -253,8 +255,8 @@ export async function messagesAt(
 }
 
 /**
- * The messages that `mark` does not cover and that are not by `own`, at most `countMax`. Costs one
- * row when all is read; otherwise it goes back from the newest as far as unread ones can be.
+ * Up to `countMax` messages that `mark` does not cover and that `own` did not write. It reads one
+ * row if nothing is unread. Otherwise it scans back from the newest message.
  */
 export async function unreadMessages(
   tx: Reading,
@@ -293,11 +295,11 @@ export async function unreadMessages(
   for await (const segment of newest) {
     for (const message of segment.toReversed()) {
       const key = orderKey(message);
-      // Further back nobody can look before it has come.
+      // Older messages are in a snapshot part that has not arrived.
       if (floor === undefined || key < floor) return coming();
       if (key < begin) return found({ before: lastBefore(counts, left.keys(), newestFirst) });
       const { replica, seq } = message.id;
-      // An author's messages stand in the order of their seqs: below a read one all are read.
+      // An author's messages are in sequence order, so all before a read one are read.
       const isRead = seq <= seqOf(mark, replica);
       const rest = left.get(replica);
       if (rest !== undefined) {
@@ -324,11 +326,11 @@ export async function unreadMessages(
   return found({ far, before });
 }
 
-/** Of those that can be told. */
+/** Sums the counts that are known. */
 const sumOf = (rests: Iterable<number>): number =>
   [...rests].filter(Number.isFinite).reduce((sum, rest) => sum + rest, 0);
 
-/** Of each of these authors the last message before those that were found. */
+/** For each author, the sequence number just before the oldest message found. */
 function lastBefore(
   counts: ChannelCounts | undefined,
   authors: Iterable<ReplicaId>,
@@ -343,7 +345,7 @@ function lastBefore(
   return last;
 }
 
-/** How many messages of an author are newer than `seq`; infinite where only looking can tell. */
+/** How many of an author's messages are newer than `seq`, or infinity if only a scan can tell. */
 function unreadOf({ count, seqs }: AuthorCounts, seq: number): number {
   const newer = seqs.filter((each) => each > seq).length;
   return newer < seqs.length || newer === count ? newer : Number.POSITIVE_INFINITY;
@@ -399,12 +401,12 @@ const keyAfter = async (
   key: OrderKey,
 ): Promise<OrderKey | undefined> => (await segmentAfter(tx, space, channel, key))?.key;
 
-/** A page mostly lies in two, and each answer of the database waits for whatever the page is drawing. */
+/** A page usually spans two segments, and each database round trip waits for rendering. */
 const segmentsAtOnce = 2;
 
 /**
- * From the one that holds what comes before `before` (or from the newest) back to the oldest. The first of them
- * are asked for at once, beside whatever else the caller asks.
+ * Iterates segments backwards, starting before `before` or at the newest. The first read starts
+ * immediately, so it runs in parallel with the caller's other reads.
  */
 async function segmentsBefore(
   tx: Reading,

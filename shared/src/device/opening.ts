@@ -1,6 +1,6 @@
 /**
- * From a log's sealed entries to what they say: finds the nonce of each entry's writer session,
- * opens all bodies at once, and keeps the nonces that peer references in them will ask for.
+ * Decrypts ("opens") runs of log entries. It finds the nonce of each entry's writer session,
+ * decrypts all bodies together, and attaches the nonces that CRDT peer references in them need.
  */
 import { isMalformed } from "../bytes/malformed.ts";
 import { decode } from "../bytes/reader.ts";
@@ -26,7 +26,7 @@ export interface HashedRun extends Pick<Run, "replica" | "branch" | "first"> {
 
 export interface Opening {
   readonly keyring: Keyring;
-  /** The nonce of a writer session of long ago, from the store. */
+  /** Reads the nonce of an earlier writer session from the store. */
   readonly sessionNonce: (replica: ReplicaId, seq: number) => Promise<Uint8Array | undefined>;
 }
 
@@ -36,9 +36,7 @@ export interface OpenedRun {
   readonly unknownEpoch: EpochId | undefined;
 }
 
-/**
- * @param nonces the log's session nonces by the seq that opened them, as far as known; added to.
- */
+/** @param nonces a mutable cache of the log's session nonces, by each session's first seq. */
 export async function openEntries(
   opening: Opening,
   run: HashedRun,
@@ -55,7 +53,7 @@ export async function openEntries(
 
   const results = await openRun(opening.keyring, run, (seq) => nonces.get(seq));
   const opened: OpenedEntry[] = [];
-  /** Neighbours mostly refer to their own session alone, and share what they are told of it. */
+  /** Most entries refer only to their own session, so they share one nonce map per session. */
   const alone = new Map<number, WriterNonces>();
   for (const [index, result] of results.entries()) {
     const seq = first + index;
@@ -86,7 +84,7 @@ export async function openEntries(
   return { opened, unknownEpoch: undefined };
 }
 
-/** Of a log as it stands on the disk: from `seq` on, as many as `bytesMax` allow; none if they are not there. */
+/** Reads and decrypts up to `bytesMax` of entries from `seq`. Empty if they are not stored. */
 export async function openHeld(
   { keyring, store }: { readonly keyring: Keyring; readonly store: DeviceStore },
   replica: ReplicaId,

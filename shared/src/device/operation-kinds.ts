@@ -26,10 +26,10 @@ export const changeKind = 0x20;
 export const updateKind = 0x40;
 
 type Model = keyof typeof codecs | "clock";
-/** Where operations of each kind go: what a version of the app knows. */
+/** Maps an operation kind to its read model. The mapping depends on the app version. */
 export type ModelOf = (kind: number) => Model;
 
-/** An operation with all that its entry says of it. */
+/** An operation with the metadata of its entry. */
 export interface PlacedOperation extends KeptOperation {
   readonly document: DocumentId;
   /** The nonce of the session that the log's entry `seq` opens. */

@@ -1,7 +1,7 @@
 /**
- * Operations kept whole, under their place in the total order: those of small documents that are
- * evaluated from all their operations (membership, settings), and those of kinds that this version
- * does not know, which wait here for one that does.
+ * Stores raw operations, keyed by their position in the total order. They belong to small documents
+ * that are evaluated from all their operations (membership, settings), or are of unknown kinds and
+ * parked until a newer version can apply them.
  */
 import { type OrderKey, orderKey } from "../chat/order-key.ts";
 import type { Stamp } from "../crdt/crdt.ts";
@@ -14,9 +14,9 @@ import { stores } from "./stores.ts";
 export interface KeptOperation extends Stamp {
   readonly kind: number;
   readonly payload: Uint8Array;
-  /** Of its entry. */
+  /** The hash of its entry. */
   readonly hash: Uint8Array;
-  /** What its entry names; the log's previous entry is implied. */
+  /** The dependencies of its entry. The log's previous entry is implied. */
   readonly deps: readonly Dependency[];
   /** The author's last known wall clock, for display. */
   readonly timeMs: number | undefined;
@@ -38,7 +38,7 @@ export function keepOperation(
   tx.put(store, [space, document, orderKey(operation)], operation);
 }
 
-/** In the total order. */
+/** A document's operations, in the total order. */
 export async function operationsOf(
   tx: Reading,
   space: SpaceTag,
@@ -48,7 +48,7 @@ export async function operationsOf(
   return rows.map(({ value }) => value as KeptOperation);
 }
 
-/** Document by document, each in the total order. */
+/** The parked operations, sorted by document and then by the total order. */
 export async function parkedOperations(tx: Reading, space: SpaceTag): Promise<ParkedOperation[]> {
   const rows = await tx.range(stores.parked, beginningWith(space));
   return rows.map(({ key, value }) => ({

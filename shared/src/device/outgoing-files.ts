@@ -1,11 +1,11 @@
-/** Separate from file-shelf.ts, which the first load does not need. */
+/** Lists pending uploads. It is separate from file-shelf.ts to keep the initial bundle small. */
 import type { BlobId, SpaceTag } from "../id/id.ts";
 import { beginningWith, partOf } from "./key.ts";
 import type { Kv } from "./kv.ts";
 import { stores } from "./stores.ts";
 import type { KeptFile } from "./file-shelf.ts";
 
-/** The names of what only this device has in whole, read with little else before the first paint. */
+/** The ids of files that only this device has completely. It is read before the first paint. */
 export async function outgoingFiles(kv: Kv, space: SpaceTag): Promise<readonly BlobId[]> {
   return kv.read([stores.outgoing, stores.keptFiles], async (tx) => {
     const rows = await tx.range(stores.outgoing, beginningWith(space));

@@ -1,17 +1,18 @@
 /**
- * The connection between two devices about one space (docs/protocol.md section 8.5). Neither is a relay that
- * was dialled, so each proves to the other what a device proves to a relay: a key of the newest access
- * certificate, and the very replica key that was expected. Then an ordinary session runs.
+ * A direct connection between two devices for one space (docs/protocol.md section 8.5). Each proves
+ * to the other what it would prove to a relay: that it has a key of the newest access certificate,
+ * and the expected replica key. Then an ordinary sync session runs.
  *
- *   who offered:   greeted ──hello──▶ asked ──their hello holds, welcome──▶ open
- *   who answered:  greeted ──their hello holds, hello──▶ proving ──welcome──▶ open
+ *     offerer:   greeted ──hello──▶ asked ──their hello is valid, welcome──▶ open
+ *     answerer:  greeted ──their hello is valid, hello──▶ proving ──welcome──▶ open
  *
  * Invariants:
- *  1. Nothing of the space is said before the other side has proven itself, but for its tag and certificates,
- *     which a relay knows as well: by signals only members have come so far.
- *  2. Whatever goes wrong ends this connection with a code, and touches nothing else.
- *  3. Entries are taken only from whom a relay would take them, or from who is known to be allowed to write: keys of
- *     before open a connection, and whoever was lowered or removed still has those.
+ * 1. Before the peer is authenticated, only the space's tag and certificates are sent. A relay
+ *    knows those too, and only members get through signalling.
+ * 2. Any failure ends this connection with a code, and affects nothing else.
+ * 3. Entries are accepted only from a peer that a relay would accept them from, or that is known to
+ *    have write access. Old keys can open a connection, and demoted or removed members still have
+ *    them.
  */
 import { equalBytes } from "../bytes/bytes.ts";
 import { isMalformed } from "../bytes/malformed.ts";
@@ -50,23 +51,23 @@ import { Session } from "../sync/session.ts";
 import type { SpaceAccess } from "./link.ts";
 
 export interface PeerLinkHost {
-  /** Both have proven themselves, and the session runs. */
+  /** Called when both sides are authenticated and the session is running. */
   onOpen(link: PeerLink, session: Session): void;
-  /** Final. */
+  /** The last callback for this link. */
   onEnded(link: PeerLink, end: Ending): void;
 }
 
-/** What this device knows now, which may be more than when the connection began. */
+/** This device's current view of permissions, which may change during the connection. */
 export interface Standing {
-  /** Undefined where its keys have to tell. */
+  /** Undefined if unknown. The peer's keys then decide. */
   mayWrite(replica: ReplicaId): boolean | undefined;
   newestCertificate(): Uint8Array | undefined;
 }
 
-/** What the other side has shown. */
+/** The result of verifying the peer's hello. */
 interface Proven {
   readonly mode: Mode;
-  /** The newest of ours that theirs lead on from, and the one whose key they have. */
+  /** Our newest certificate that the peer's chain continues, and the one whose key the peer has. */
   readonly certificates: readonly Uint8Array[];
 }
 
@@ -75,16 +76,18 @@ export interface PeerLinkOptions {
   readonly suite: Suite;
   readonly wire: Wire;
   readonly access: SpaceAccess;
-  /** Without it whoever proves a key to write with is heeded. */
+  /** If absent, any peer that proves a write key may send entries. */
   readonly standing?: Standing | undefined;
-  /** Who the other side has to be. */
+  /** The replica that the peer must authenticate as. */
   readonly peer: ReplicaId;
-  /** One of the two says hello first: who made the offer. */
+  /** Whether this side made the WebRTC offer. That side sends the first hello. */
   readonly hasOffered: boolean;
-  /** Names this very channel, the same on both sides: no proof is worth anything in another one. */
+  /** Identifies this data channel on both sides, so a proof cannot be replayed on another. */
   readonly channel: string;
   readonly durable: boolean;
-  /** Of all connections with that device together, one after the other (`newFrameAllowance`). */
+  /**
+   * The frame rate limit, shared by successive connections to that device (`newFrameAllowance`).
+   */
   readonly frames: Allowance;
   readonly effects: Effects;
   readonly host: PeerLinkHost;
@@ -92,7 +95,7 @@ export interface PeerLinkOptions {
 
 /** A connection carries one space. */
 const spaceNumber = 0;
-/** Frames that one device may send: far above what a session needs, catching up included. */
+/** The frame rate limit per device. It is far above what a session needs, even to catch up. */
 export const newFrameAllowance = (env: Env): Allowance =>
   new Allowance(env, { atOnce: 20_000, perSecond: 1_000 });
 
@@ -102,7 +105,7 @@ export class PeerLink implements ConnectionHost {
   readonly #options: PeerLinkOptions;
   readonly #openedAtMs: number;
   #hasHello = false;
-  /** What the other side has proven, once this side has answered that with its own proof. */
+  /** The peer's verified proof, set once this side has replied with its own. */
   #awaitsWelcomeOf: Proven | undefined;
   #session: Session | undefined;
 
@@ -121,7 +124,7 @@ export class PeerLink implements ConnectionHost {
     });
   }
 
-  /** Undefined until both have proven themselves, and after the end. */
+  /** Undefined until both sides are authenticated, and after the session closes. */
   get session(): Session | undefined {
     return this.#session?.isClosed === false ? this.#session : undefined;
   }
@@ -146,7 +149,7 @@ export class PeerLink implements ConnectionHost {
     if (left !== undefined) this.connection.end(left.code, left.detail, left.retryAfterMs);
   }
 
-  /** What is signed is worked out in between, on a device that may be busy. */
+  /** Twice the usual deadline, because both devices compute signatures and may be busy. */
   get #deadlineMs(): number {
     return this.#openedAtMs + 2 * limits.proofDeadlineMs;
   }
@@ -167,7 +170,7 @@ export class PeerLink implements ConnectionHost {
     if (this.#hasHello || hello.tag !== access.tag) {
       return connection.end(codes.outOfTurn, "one space, and one hello");
     }
-    // The frame's buffer is the transport's.
+    // Copy it, because the transport reuses the frame's buffer.
     const kept = copyOf(hello);
     this.#hasHello = true;
     const known = meetingOf(suite, access.certificates, kept.certificates);
@@ -176,7 +179,7 @@ export class PeerLink implements ConnectionHost {
   }
 
   onWelcome(connection: Connection, _mySpace: number, welcome: Welcome): void {
-    // Also one that comes right behind a hello, while the proof in that is still being checked.
+    // This also rejects a welcome that arrives while the peer's hello is still being verified.
     const proven = this.#awaitsWelcomeOf;
     if (proven === undefined || this.#session !== undefined) {
       return connection.end(codes.outOfTurn, "a welcome that nobody asked for");
@@ -190,7 +193,7 @@ export class PeerLink implements ConnectionHost {
     connection.end(code, detail, retryAfterMs);
   }
 
-  /** Only a relay is asked for what `done` answers. */
+  /** `done` replies to requests that only relays receive, so it is a protocol error here. */
   onDone(connection: Connection): void {
     connection.end(codes.outOfTurn, "an answer to no question");
   }
@@ -246,7 +249,7 @@ export class PeerLink implements ConnectionHost {
     return session;
   }
 
-  /** Each signs over the other's nonce first, so that neither can send the other's proof back. */
+  /** Each side signs the other's nonce first, so a proof cannot be reflected back. */
   #transcript(prover: "ours" | "theirs"): Transcript {
     const { access, channel } = this.#options;
     const theirs = this.connection.theirs?.nonce;
@@ -275,8 +278,8 @@ export class PeerLink implements ConnectionHost {
 }
 
 /**
- * The newest certificate of ours from which theirs lead on, or our newest. Keys may have changed at a relay that
- * only one of the two has reached; whoever is no member any more is kept away by who they are.
+ * Our newest certificate that the peer's chain continues, or else our newest. Keys may have rotated
+ * at a relay that only one side has reached. Former members are excluded by identity instead.
  */
 function meetingOf(
   suite: Suite,

@@ -1,8 +1,8 @@
 /**
- * Brings what entries do (entry-effects.ts) into what views read: channels (message-rows.ts,
- * amendment-rows.ts), the tails
- * of notes and the catalog (tail-rows.ts), operations kept whole and parked (operation-rows.ts), wall
- * clocks. All of it happens in the caller's transaction.
+ * Projects the effects of entries (entry-effects.ts) into the read models: channels
+ * (message-rows.ts, amendment-rows.ts), the updates of notes and the catalog (tail-rows.ts), raw
+ * and parked operations (operation-rows.ts), and wall clocks. Everything runs in the caller's
+ * transaction.
  */
 import { expiryOf } from "../chat/amendment.ts";
 import { rewordedAt } from "../crdt/op/amendment.ts";
@@ -44,10 +44,10 @@ export const projectedStores = [
   stores.parked,
 ] as const;
 
-/** Entries applied in one transaction at most: views hear of progress, other tabs get a turn. */
+/** The most entries applied per transaction, so that views update and other tabs can write. */
 export const applyMax = 2_048;
 
-/** Brings the effects of `entries`, which are in causal order, into the read models. */
+/** Applies `entries`, which must be in causal order, to the read models. */
 export async function project(
   tx: Writing,
   space: SpaceTag,
@@ -62,8 +62,8 @@ export async function project(
 }
 
 /**
- * Brings in what was parked and is of a kind this version knows. In a transaction over
- * `projectedStores` and `sessions`. Returns how many there were.
+ * Applies the parked operations whose kind this version knows, and returns their number. The
+ * transaction must include `projectedStores` and `sessions`.
  */
 export async function replayParked(
   tx: Writing,
@@ -135,7 +135,7 @@ const timeless: ReadonlySet<ReturnType<ModelOf>> = new Set([
   "clock",
 ]);
 
-/** Whose clock is asked for: of operations that bring no time of their own. */
+/** The replicas whose wall clock is needed, for operations without their own timestamp. */
 function timedBy(entries: readonly ReadyEntry[], known: ModelOf): ReadonlySet<ReplicaId> {
   const timed = new Set<ReplicaId>();
   for (const { replica, operations } of entries) {
@@ -161,7 +161,7 @@ async function clocksOf(
   return clocks;
 }
 
-/** From here on one request for all is cheaper than one for each. */
+/** Above this many replicas, one range read is cheaper than separate lookups. */
 const fewClocks = 4;
 
 export async function allClocks(tx: Reading, space: SpaceTag): Promise<Map<ReplicaId, number>> {

@@ -1,6 +1,7 @@
 /**
- * What views read, as any tab may at any time: each call is one read transaction, a consistent moment.
- * Only drafts are written here; all else changes by the leader's applications (device-store.ts).
+ * The queries that views use. Any tab may call them at any time, and each is one consistent read
+ * transaction. Only drafts are written here. Everything else changes when the leader tab applies
+ * entries (device-store.ts).
  */
 import type { PlacedFile } from "../chat/file.ts";
 import type { OrderKey } from "../chat/order-key.ts";
@@ -43,18 +44,20 @@ import {
   updatesAfter,
 } from "./tail-rows.ts";
 
-/** A row of `catalogs`: what the list of notes and channels paints from before the engine is there. */
+/**
+ * A row of `catalogs`: the cached list of notes and channels, shown before Automerge has loaded.
+ */
 export interface CatalogModel {
-  /** Number of the last update of the catalog's tail that is in it. */
+  /** The number of the last catalog update that it includes. */
   readonly upTo: number;
-  /** Its form is the writer's own. */
+  /** Opaque here. The code that writes it defines the format. */
   readonly model: unknown;
 }
 
-/** All that belongs to some messages and is not in their segments, pins aside. */
+/** Data about a range of messages that is stored outside their segments, except pins. */
 export interface BesideMessages {
   readonly amendments: readonly Delivered<Amendment>[];
-  /** To them, from anywhere later in the channel. */
+  /** Replies to these messages, from anywhere later in the channel. */
   readonly answers: readonly AnswerRow[];
   readonly files: readonly PlacedFile[];
 }
@@ -73,7 +76,7 @@ export class ReadModels {
     return this.#read([stores.channels], (tx) => channelCounts(tx, space, channel));
   }
 
-  /** Of every channel that has messages. */
+  /** The counts of every channel that has messages. */
   async channels(space: SpaceTag): Promise<ReadonlyMap<DocumentId, ChannelCounts>> {
     return this.#read([stores.channels], (tx) => allChannelCounts(tx, space));
   }
@@ -88,7 +91,7 @@ export class ReadModels {
     return this.#read(channelStores, (tx) => messagesBefore(tx, space, channel, before, limit));
   }
 
-  /** The `limit` messages from `from` on, with the one that bears this key. */
+  /** Up to `limit` messages starting at `from`, inclusive. */
   async messagesFrom(
     space: SpaceTag,
     channel: DocumentId,
@@ -99,8 +102,8 @@ export class ReadModels {
   }
 
   /**
-   * What became of the messages with Lamport times from `first` to `last`. Of those, others may have the
-   * same: `AmendedMessage` takes its own.
+   * The amendments to messages with Lamport times from `first` to `last`. Messages can share a
+   * time, so `AmendedMessage` picks out its own.
    */
   async amendments(
     space: SpaceTag,
@@ -111,7 +114,7 @@ export class ReadModels {
     return this.#read([stores.amendments], (tx) => amendmentsOf(tx, space, channel, first, last));
   }
 
-  /** The next `limit`, for whoever goes through a channel. */
+  /** The next `limit` amendments, for iterating over a channel. */
   async amendmentsAfter(
     space: SpaceTag,
     channel: DocumentId,
@@ -123,7 +126,7 @@ export class ReadModels {
     );
   }
 
-  /** Of the messages with Lamport times from `first` to `last`, for whoever shows them. */
+  /** The amendments, replies and files of messages with Lamport times from `first` to `last`. */
   async besideMessages(
     space: SpaceTag,
     channel: DocumentId,
@@ -140,7 +143,7 @@ export class ReadModels {
     });
   }
 
-  /** The next `limit` by the time of what they answer, for whoever follows a thread. */
+  /** The next `limit` replies, ordered by their parent's time, for following a thread. */
   async answersAfter(
     space: SpaceTag,
     channel: DocumentId,
@@ -150,12 +153,12 @@ export class ReadModels {
     return this.#read([stores.answers], (tx) => answersAfter(tx, space, channel, after, limit));
   }
 
-  /** All that was ever pinned and unpinned in a channel, for `pinnedIn`. */
+  /** All pin and unpin operations of a channel, for `pinnedIn`. */
   async pins(space: SpaceTag, channel: DocumentId): Promise<readonly Delivered<Amendment>[]> {
     return this.#read([stores.pins], (tx) => pinsOf(tx, space, channel));
   }
 
-  /** Of messages with Lamport times from `first` to `last`. */
+  /** The files of messages with Lamport times from `first` to `last`. */
   async files(
     space: SpaceTag,
     channel: DocumentId,
@@ -183,7 +186,7 @@ export class ReadModels {
     return (await this.messagesAt(space, channel, [key]))[0];
   }
 
-  /** Those of them that are here, in the order of `keys`; ascending keys are the fastest. */
+  /** The stored messages among `keys`, in that order. Ascending keys are fastest. */
   async messagesAt(
     space: SpaceTag,
     channel: DocumentId,
@@ -206,15 +209,15 @@ export class ReadModels {
     );
   }
 
-  /** A note or the catalog, to be loaded into its engine unless it is `pending`. */
+  /** The stored state of a note or the catalog. It cannot be loaded while it is `pending`. */
   async document(space: SpaceTag, document: DocumentId): Promise<DocumentState> {
     const scope = [stores.documents, stores.tails, stores.snapshots, stores.pending];
     return this.#read(scope, (tx) => documentState(tx, space, document));
   }
 
   /**
-   * What was applied to a document after its update number `after`. Undefined when a snapshot has
-   * swallowed some of that: read the document anew.
+   * A document's updates after update number `after`. Undefined if some were compacted into a
+   * snapshot; read the whole document again then.
    */
   async updatesAfter(
     space: SpaceTag,
@@ -226,17 +229,17 @@ export class ReadModels {
     );
   }
 
-  /** Of every document of an engine: whose tail wants a snapshot. */
+  /** The uncompacted updates of every CRDT document, measured to decide which to compact. */
   async tails(space: SpaceTag): Promise<readonly TailLength[]> {
     return this.#read([stores.documents, stores.pending], (tx) => tailLengths(tx, space));
   }
 
-  /** What of an installed snapshot is still to come. */
+  /** The parts of an installed snapshot that have not arrived yet. */
   async pending(space: SpaceTag): Promise<readonly PendingPart[]> {
     return this.#read([stores.pending], (tx) => allPending(tx, space));
   }
 
-  /** Where the segment ends that is still to come, and begins at `first` (`MessagePage.pending`). */
+  /** The end of the pending segment that starts at `first` (`MessagePage.pending`). */
   async pendingTo(
     space: SpaceTag,
     channel: DocumentId,
@@ -246,17 +249,17 @@ export class ReadModels {
       ?.before;
   }
 
-  /** Of a document that is evaluated whole (membership, settings), in the total order. */
+  /** All operations of a document such as membership or settings, in the total order. */
   async operations(space: SpaceTag, document: DocumentId): Promise<readonly KeptOperation[]> {
     return this.#read([stores.operations], (tx) => operationsOf(tx, space, document));
   }
 
-  /** Of kinds this version does not know. */
+  /** The operations of kinds that this version does not know. */
   async parked(space: SpaceTag): Promise<readonly ParkedOperation[]> {
     return this.#read([stores.parked], (tx) => parkedOperations(tx, space));
   }
 
-  /** The log's last known wall clock in ms, of each replica that told one. */
+  /** The last wall-clock time, in ms, that each replica reported. */
   async clocks(space: SpaceTag): Promise<ReadonlyMap<ReplicaId, number>> {
     return this.#read([stores.clocks], (tx) => allClocks(tx, space));
   }
@@ -267,19 +270,21 @@ export class ReadModels {
     });
   }
 
-  /** What stands in the composer; empty if nothing does. */
+  /** The composer's draft text, or an empty string. */
   async draft(space: SpaceTag, channel: DocumentId): Promise<string> {
     return this.#read([stores.drafts], (tx) => draftIn(tx, space, channel));
   }
 
-  /** Relaxed: it is written while somebody types, and survives all but a power cut. */
+  /**
+   * Durability is relaxed, because it is written during typing. Only a power failure can lose it.
+   */
   async putDraft(space: SpaceTag, channel: DocumentId, text: string): Promise<void> {
     return this.#kv.write([stores.drafts], "relaxed", async (tx) => {
       keepDraft(tx, space, channel, text);
     });
   }
 
-  /** The same for who does not type there: nothing that another tab writes meanwhile is lost. */
+  /** Updates a draft atomically, so that a concurrent change from another tab is not lost. */
   async changeDraft(
     space: SpaceTag,
     channel: DocumentId,

@@ -1,14 +1,11 @@
 /**
- * Who is told what of this device's delivery clock and read marks, in a space that is too large for
- * everybody to hear all of them at once (register-pace.ts): the devices that are here of the member who
- * wrote what was delivered or read hear of that member's logs, and this person's other devices of all
- * that was read, so that unread counts follow. Everything due to a device goes in one whisper, and no
- * device gets more than one a second.
+ * Sends delivery and read receipts as ephemeral messages, in spaces too large to broadcast every
+ * change (register-pace.ts). A member's online devices get the receipts for that member's logs.
+ * This user's other devices get all read marks, to keep unread counts in sync. Each device gets at
+ * most one message a second.
  *
- *   told: what everybody can read in registers, and what a device was told since it came. All else is
- *   owed to it, once it is here.
- *
- * So nothing is queued, and whoever comes back hears at once what happened meanwhile.
+ * Nothing is queued. A device is sent whatever is neither in the broadcast registers nor already
+ * sent since it connected, so a returning device catches up immediately.
  */
 import { mergeVectors, seqOf, type VersionVector } from "../clock/version-vector.ts";
 import type { Env } from "../env.ts";
@@ -17,24 +14,21 @@ import type { DocumentId, MemberId, ReplicaId } from "../id/id.ts";
 import type { OwnVector, RegisterDesk } from "./register-desk.ts";
 import { getOrInsert } from "../bytes/maps.ts";
 
-/** Between two whispers to one device. */
+/** The minimum interval between two messages to one device. */
 const everyMs = 1_000;
-/**
- * All who are here have a message at the same moment, and its author hears of it from each: at most
- * from so many in a second.
- */
+/** All online devices confirm a message together. Jitter limits its author to this rate. */
 const tellersPerSecond = 500;
 
-/** A device that is here. */
+/** An online device. */
 export interface Addressee {
   readonly replica: ReplicaId;
-  /** Another one than before: it has begun anew, and may have forgotten what it was told. */
+  /** Changes when the device restarts, and may have forgotten earlier receipts. */
   readonly incarnation: number;
 }
 
 export interface People {
   readonly here: readonly Addressee[];
-  /** Whose log, or device, that is; undefined for this device's own, of which others need no word. */
+  /** The member who owns a log or device. Undefined for the own log, which needs no receipt. */
   readonly memberOf: (log: ReplicaId) => MemberId | undefined;
   readonly me: MemberId;
 }
@@ -53,12 +47,12 @@ export class ReceiptPost {
   readonly #env: Env;
   readonly #desk: RegisterDesk;
   readonly #told = new Map<ReplicaId, Told>();
-  /** The desk's, when it was last looked through. */
+  /** The revision of the own registers at the last check. */
   #revision = 0;
   #isAsked = true;
   #hereCount = 0;
   #toldAtMs = Number.NEGATIVE_INFINITY;
-  /** When to look through it; undefined: nothing has changed. */
+  /** When to check for receipts to send. Undefined if nothing has changed. */
   #dueAtMs: number | undefined;
 
   constructor(env: Env, desk: RegisterDesk) {
@@ -66,24 +60,24 @@ export class ReceiptPost {
     this.#desk = desk;
   }
 
-  /** Others may be here than before. */
+  /** Call when the set of online devices may have changed. */
   look(): void {
     this.#isAsked = true;
   }
 
-  /** What these were told may not have reached them. */
+  /** Resends receipts to these devices, which may have missed them. */
   tellAgain(replicas: readonly ReplicaId[]): void {
     for (const replica of replicas) this.#told.delete(replica);
     this.#isAsked = true;
   }
 
-  /** May be past: then `take` says when. */
+  /** The time may be in the past. `take` then schedules the next check. */
   wakeAtMs(): number {
     if (!this.#desk.isInLargeSpace) return Number.POSITIVE_INFINITY;
     return this.#dueAtMs ?? (this.#hasChanged ? this.#env.clock.now() : Number.POSITIVE_INFINITY);
   }
 
-  /** What to whisper now, counted as told. */
+  /** Returns the messages to send now, and records them as sent. */
   take(people: () => People): readonly Letter[] {
     if (!this.#desk.isInLargeSpace) return [];
     const now = this.#env.clock.now();
@@ -122,7 +116,7 @@ export class ReceiptPost {
     });
   }
 
-  /** What of the news concerns a device and it was not told, counted as told. */
+  /** Returns the rows that concern a device and were not sent to it, and records them as sent. */
   #partsFor(
     { replica, incarnation }: Addressee,
     news: readonly News[],
@@ -139,7 +133,7 @@ export class ReceiptPost {
       const { document } = each;
       const known = told.vectors.get(document) ?? none;
       const rows = concerns(each).filter(([log, seq]) => seq > seqOf(known, log));
-      // The rest goes a second later.
+      // The remaining rows are sent a second later.
       if (rows.length > room) this.#isAsked = true;
       const vector = new Map(rows.slice(0, room));
       if (vector.size === 0) continue;
@@ -155,7 +149,7 @@ type Row = readonly [log: ReplicaId, seq: number];
 
 interface News {
   readonly document: DocumentId | undefined;
-  /** What not everybody can read yet. */
+  /** The rows that were not broadcast yet. */
   readonly all: readonly Row[];
   readonly byMember: ReadonlyMap<MemberId, readonly Row[]>;
 }

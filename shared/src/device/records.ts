@@ -1,15 +1,14 @@
 /**
- * Records that nothing else can tell again: who this device is, which keys it holds, what its person
- * has set. They are written strictly, and each says in which form it is, so that a later version of
- * the app can read what an earlier one wrote. Keys may be handles (`CryptoKey`): values are kept by
- * structured clone.
+ * Stores records that cannot be rebuilt: the device's identity, its keys and the user's settings.
+ * Writes use strict durability. Each record has a format version (`form`), so later app versions
+ * can upgrade it. Values are structured clones, so they may contain a `CryptoKey`.
  */
 import type { Key, Kv, Reading, Writing } from "./kv.ts";
 
 export interface RecordForm<Value> {
-  /** Counts up with every change of `Value`. */
+  /** The format version. Increment it with every change to `Value`. */
   readonly form: number;
-  /** A value of an earlier form as one of this. */
+  /** Converts a value from an earlier format version. */
   readonly upgrade: (value: unknown, form: number) => Value;
 }
 
@@ -20,7 +19,7 @@ const firstForm: RecordForm<never> = {
   },
 };
 
-/** A newer version of the app has written it: this one must be reloaded. */
+/** Thrown for a record that a newer app version wrote. This tab must be reloaded. */
 export class NewerRecord extends Error {
   override readonly name = "NewerRecord";
 }
@@ -46,7 +45,7 @@ export class Records<RecordKey extends Key, Value> {
     return this.#kv.read([this.#store], (tx) => this.read(tx, key));
   }
 
-  /** In a transaction over more than these records. */
+  /** Like `get`, within the caller's transaction. */
   async read(tx: Reading, key: RecordKey): Promise<Value | undefined> {
     return this.#valueOf(await tx.get(this.#store, key));
   }
@@ -55,7 +54,7 @@ export class Records<RecordKey extends Key, Value> {
     tx.put(this.#store, key, { form: this.#form.form, value } satisfies Row);
   }
 
-  /** All of them, by ascending key. Only for a store that holds no other kind. */
+  /** All records, by ascending key. Use it only on a store that holds no other kind of record. */
   async all(): Promise<readonly { readonly key: RecordKey; readonly value: Value }[]> {
     return this.#kv.read([this.#store], async (tx) => {
       const rows = await tx.range(this.#store, { from: "", before: [] });
@@ -66,7 +65,9 @@ export class Records<RecordKey extends Key, Value> {
     });
   }
 
-  /** What `change` makes of the record as it is then; undefined deletes it. Tabs take turns. */
+  /**
+   * Replaces the record with the result of `change`, atomically across tabs. Undefined deletes it.
+   */
   async update(
     key: RecordKey,
     change: (value: Value | undefined) => Value | undefined,

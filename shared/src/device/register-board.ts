@@ -1,7 +1,8 @@
 /**
- * What everybody's registers say: delivery clocks, read marks, profiles, whether read marks are told and
- * notices of snapshots by replica, opened once as they come in, and parts of them that came ahead as whispers. Values only grow (vectors merge, newer profiles replace), so what receipts read
- * here never goes back, whatever a restored device or relay publishes.
+ * The decrypted values of all devices' registers, by replica: delivery clocks, read marks,
+ * profiles, receipt settings, snapshot notices and more. It also merges receipts that arrive
+ * earlier as ephemeral messages. Values only move forward (vectors merge, higher versions replace),
+ * so a restored device or relay cannot make a receipt regress.
  */
 import { toHex } from "../bytes/bytes.ts";
 import type { Memo } from "../bytes/memo.ts";
@@ -31,14 +32,14 @@ import {
 import { decodeNotice, noNotice, type SnapshotNotice } from "./snapshot/notice.ts";
 import { isAddressed } from "../log/addressed.ts";
 
-/** What a register is about; its name on the wire tells only those who hold the space's keys. */
+/** The subject of a register. Its name on the wire is opaque without the space's keys. */
 export type RegisterTopic =
   | { readonly kind: "clock" }
   | { readonly kind: "read"; readonly document: DocumentId }
   | { readonly kind: "profile" }
   | { readonly kind: "receipts" }
   | { readonly kind: "snapshot" }
-  /** What notes said earlier, for devices that come later. */
+  /** Note history, shared for devices that join later. */
   | { readonly kind: "past" }
   /** Keys of conversations, for other members' devices. */
   | { readonly kind: "handovers" }
@@ -46,13 +47,13 @@ export type RegisterTopic =
   | { readonly kind: "keys"; readonly page: number }
   /** Web Push preferences. */
   | { readonly kind: "push" }
-  /** Who somebody is who may only read. */
+  /** The identity of a read-only member. */
   | { readonly kind: "introduction" }
   /** Names of the protocol extensions that a device supports. */
   | { readonly kind: "features" };
 
 interface HeldItems {
-  /** The register's. */
+  /** The register's version number. */
   readonly number: number;
   readonly items: readonly Uint8Array[];
 }
@@ -65,28 +66,28 @@ export const topicName = (topic: RegisterTopic): string => {
 export const topicOfPart = ({ document }: ReceiptPart): RegisterTopic =>
   document === undefined ? { kind: "clock" } : { kind: "read", document };
 
-/** Each of them with its name on the wire. */
+/** Pairs each topic with its name on the wire. */
 export const namesOf = (keyring: Keyring, topics: readonly RegisterTopic[]) =>
   Promise.all(
     topics.map(async (topic) => [await keyring.registerName(topicName(topic)), topic] as const),
   );
 
 export interface HeldHandovers {
-  /** The register's. */
+  /** The register's version number. */
   readonly number: number;
   readonly handovers: readonly Handover[];
 }
 
 export interface HeldPast extends HandedOn {
-  /** The register's. */
+  /** The register's version number. */
   readonly number: number;
 }
 
-/** What somebody who may only read says of themselves. */
+/** A read-only member's self-introduction. */
 export interface HeldIntroduction {
-  /** The register's. */
+  /** The register's version number. */
   readonly number: number;
-  /** Of the replica: there is no log that would show it. */
+  /** The replica's public key. A read-only member has no log that would carry it. */
   readonly publicKey: Uint8Array;
   readonly plain: Plain;
 }
@@ -94,7 +95,7 @@ export interface HeldIntroduction {
 const none: VersionVector = new Map();
 
 export class RegisterBoard {
-  /** Whether what a replica finds of others' snapshots counts: not of who may only read. */
+  /** Whether a replica's verdicts on snapshots count. Those of read-only members do not. */
   hasVoice: (replica: ReplicaId) => boolean = () => true;
   /** Web Push preferences, still encoded and padded. */
   readonly pushes = new Map<ReplicaId, { readonly number: number; readonly plain: Uint8Array }>();
@@ -103,7 +104,7 @@ export class RegisterBoard {
   readonly #keyring: Keyring;
   readonly #topics = new Map<RegisterName, RegisterTopic>();
   readonly #clocks = new Map<ReplicaId, VersionVector>();
-  /** Of every document that we have heard of. */
+  /** The read marks of every known document. */
   readonly #marks = new Map<DocumentId, Map<ReplicaId, VersionVector>>();
   readonly #profiles = new Map<ReplicaId, Profile>();
   readonly #sharing = new Map<ReplicaId, Sharing & { readonly number: number }>();
@@ -111,14 +112,17 @@ export class RegisterBoard {
   readonly #introductions = new Map<ReplicaId, HeldIntroduction>();
   readonly #notices = new Map<ReplicaId, { number: number; notice: SnapshotNotice }>();
   readonly #pasts = new Map<ReplicaId, HeldPast>();
-  /** Read marks of documents we have not heard of yet, by their opaque name. */
+  /** Registers of topics that are not known yet, by their opaque name. */
   readonly #unnamed = new Map<RegisterName, Map<ReplicaId, StoredRegister>>();
 
   constructor(keyring: Keyring) {
     this.#keyring = keyring;
   }
 
-  /** Names are opaque: a document's marks can be read once the document is known. */
+  /**
+   * Registers topics, and decrypts the registers that waited for them. Names are opaque, so a
+   * document's marks are unreadable until then.
+   */
   async know(topics: readonly RegisterTopic[]): Promise<void> {
     const opening = [];
     for (const [name, topic] of await namesOf(this.#keyring, topics)) {
@@ -131,13 +135,13 @@ export class RegisterBoard {
       }
       this.#unnamed.delete(name);
     }
-    // All at once: a page that opens waits for those of every member.
+    // Decrypt in parallel, because page load waits for every member's registers.
     for (const { register, topic, plain } of await Promise.all(opening)) {
       if (plain instanceof Uint8Array) this.#read(register, topic, plain);
     }
   }
 
-  /** Takes in a verified register. False if it says nothing new, or nothing we can read (yet). */
+  /** Adds a verified register. False if it has nothing new, or cannot be read yet. */
   async take(register: StoredRegister, memo?: Memo): Promise<boolean> {
     if (isAddressed(register)) return (await this.takeAddressed(register)).length > 0;
     const topic = this.#topics.get(register.name);
@@ -153,7 +157,7 @@ export class RegisterBoard {
       const opened = await openRegister(this.#keyring, bytes);
       return opened instanceof Uint8Array ? opened : undefined;
     };
-    // Keys must not outlast their register.
+    // Do not cache handed-over keys, which must not outlast their register.
     const cache = topic.kind === "handovers" ? undefined : memo;
     const plain = await (cache?.get([replica, name, number, toHex(bodyHash)].join(), open) ??
       open());
@@ -174,8 +178,8 @@ export class RegisterBoard {
   }
 
   /**
-   * Takes in what a replica whispered of its clock, or of its mark for a document. False if that says
-   * nothing new, or nobody here has heard of the document: the register tells it again.
+   * Merges part of a replica's clock or read mark. False if it has nothing new or the document is
+   * unknown; the full register repeats it later.
    */
   takePart(replica: ReplicaId, { document, vector }: ReceiptPart): boolean {
     const vectors = document === undefined ? this.#clocks : this.#marks.get(document);
@@ -199,24 +203,24 @@ export class RegisterBoard {
     return this.#profiles.get(replica);
   }
 
-  /** Whether the person whose devices these are tells what they have read. */
+  /** Whether the member who owns these devices shares read receipts. */
   sharesReads(replicas: readonly ReplicaId[]): boolean {
     return replicas
       .map((replica): Sharing => this.#sharing.get(replica) ?? alwaysShared)
       .reduce(laterSharing, alwaysShared).shares;
   }
 
-  /** What each replica hands over. */
+  /** The conversation keys that each replica hands over to other devices. */
   get handovers(): ReadonlyMap<ReplicaId, HeldHandovers> {
     return this.#handovers;
   }
 
-  /** Of those who may only read. */
+  /** The introductions of read-only members. */
   get introductions(): ReadonlyMap<ReplicaId, HeldIntroduction> {
     return this.#introductions;
   }
 
-  /** What each replica says of snapshots: of who has no voice, whether they lack something. */
+  /** Each replica's snapshot notice. For a replica without `hasVoice`, only `wants` is kept. */
   get notices(): ReadonlyMap<ReplicaId, SnapshotNotice> {
     return new Map(
       [...this.#notices].map(([replica, { notice }]) => [
@@ -226,12 +230,12 @@ export class RegisterBoard {
     );
   }
 
-  /** What each replica hands on of the past of notes. */
+  /** The note history that each replica shares. */
   get pasts(): ReadonlyMap<ReplicaId, HeldPast> {
     return this.#pasts;
   }
 
-  /** Whether this, or something newer, of what that replica says of snapshots has come. */
+  /** Whether the replica's snapshot notice has arrived in version `number` or later. */
   hasNotice(replica: ReplicaId, number: number): boolean {
     return (this.#notices.get(replica)?.number ?? Number.NEGATIVE_INFINITY) >= number;
   }

@@ -1,18 +1,20 @@
 /**
- * This device's own registers on their way out: the delivery clock, a read mark per document, the
- * profile, whether read marks are told, what it says of snapshots, what it hands on of the past of
- * notes. Values are merged until they are due, so that a burst of messages costs one register; numbers
- * go on above whatever anybody holds of ours, so that a restored device is heard again. What is on the
- * disk goes out at once, or in large spaces later, as register-pace.ts says. With routes, clocks and
- * marks go to their authors instead (addressed-receipts.ts).
+ * Publishes this device's own registers: the delivery clock, a read mark per document, the profile,
+ * the receipt setting, the snapshot notice, shared note history and more. Changes are batched, so a
+ * burst of messages costs one write. Version numbers continue above any that a peer holds, so a
+ * restored device's updates win again.
+ *
+ * A stored register is sent immediately, or later in large spaces (register-pace.ts). With routes,
+ * clocks and marks go to each author instead (addressed-receipts.ts).
  *
  * Invariants:
- *  1. A number is used once per register.
- *  2. A published vector contains every vector published before it, ours read back included. Of a person
- *     who does not tell what they have read, read marks are empty.
- *  3. What goes above a notice of ours that was read back offers its snapshot, unless that was withdrawn here or
- *     there is a newer one. One that has lost to what was sealed here before it came is never read back; a
- *     newer one that offers nothing counts as a withdrawal. What was withdrawn is known as long as the desk lives.
+ * 1. A version number is used once per register.
+ * 2. A published vector contains every earlier one, including those read back. If the user does not
+ *    share read receipts, read marks are empty.
+ * 3. A notice that supersedes one that was read back keeps offering its snapshot, unless this
+ *    device withdrew it or has a newer one. A notice that has already lost to a local version is
+ *    never read back. A newer notice without an offer counts as a withdrawal. Withdrawals are
+ *    remembered for the lifetime of this object.
  */
 import { isMalformed } from "../bytes/malformed.ts";
 import { dominates, mergeVectors, type VersionVector } from "../clock/version-vector.ts";
@@ -51,20 +53,20 @@ import {
   type Value,
 } from "./topic-values.ts";
 
-/** Of each register at most one version in so many ms. */
+/** The minimum interval between two versions of a register. */
 const everyMs = 1_000;
 
 interface Desk {
   readonly topic: RegisterTopic;
   value: Value;
-  /** What was sealed or read back under `number`. */
+  /** The value that was written or read back as version `number`. */
   numbered: Value;
   number: number;
   dirty: boolean;
   sealedAtMs: number;
-  /** On the disk, and still to be given to others. */
+  /** A version that is stored but not yet sent. */
   heldBack: StoredRegister | undefined;
-  /** What others were given last, and when. */
+  /** The vector that was last broadcast, and when. */
   given: VersionVector;
   givenAtMs: number;
   /** The next version is broadcast at once, whatever the routes and the pace. */
@@ -73,10 +75,10 @@ interface Desk {
 
 /** A delivery clock or read mark, as it is now. */
 export interface OwnVector {
-  /** Whose read mark; undefined: the delivery clock. */
+  /** The document of a read mark, or undefined for the delivery clock. */
   readonly document: DocumentId | undefined;
   readonly vector: VersionVector;
-  /** As everybody can read it. */
+  /** The vector as last broadcast. */
   readonly given: VersionVector;
 }
 
@@ -85,7 +87,7 @@ export class RegisterDesk {
   readonly #sealer: EntrySealer;
   readonly #pace: RegisterPace;
   readonly #desks = new Map<string, Desk>();
-  /** What stands in registers that were sealed here. */
+  /** The plaintext values of the registers that this instance encrypted. */
   readonly #sealed = new WeakMap<StoredRegister, { readonly desk: Desk; readonly value: Value }>();
   readonly #beganAtMs: number;
   readonly #addressed: AddressedReceipts;
@@ -95,7 +97,7 @@ export class RegisterDesk {
   #tellsReads = true;
   #holdsReads = false;
   #revision = 0;
-  /** Entries of the newest snapshot that is known to have been on offer from here. */
+  /** The entry count of the newest snapshot that this device is known to have offered. */
   #offeredMost = 0;
 
   constructor(env: Env, sealer: EntrySealer, pace = registerPace) {
@@ -106,7 +108,7 @@ export class RegisterDesk {
     this.#beganAtMs = env.clock.now();
   }
 
-  /** A register of ours, as the store or another party holds it: merged and numbered above. */
+  /** Merges an own register from the store or a peer. Later versions are numbered above it. */
   async readBack(topic: RegisterTopic, register: StoredRegister): Promise<void> {
     const plain = await openRegister(this.#sealer.keyring, register.bytes);
     const desk = this.#desk(topic);
@@ -120,26 +122,27 @@ export class RegisterDesk {
       return;
     }
     const vector = value;
-    // Others have it, or get it when they compare; not so one that comes back from our own disk.
+    // Peers have it or get it on the next sync. That is not true of a version that this instance
+    // just stored.
     if (!this.#sealed.has(register)) {
       // A copy of this device has replaced rows that addressed registers no longer repeat.
       if (this.#routes !== undefined && !dominates(vector, desk.given)) desk.isUrgent = true;
       desk.given = mergeVectors(desk.given, vector);
     }
-    // What was read back says more or less than ours; the union is due if it is more than that.
+    // Publish the union if it exceeds the version that was read back.
     const merged = mergeVectors(desk.value, vector);
     desk.dirty ||= this.#isKept(topic) ? vector.size > 0 : !dominates(vector, merged);
     desk.value = merged;
   }
 
-  /** @param value read back under the desk's number, which has gone up for it if it `isNewer`. */
+  /** @param value was read back with the current version number, which it raised if `isNewer`. */
   #replace(desk: Desk, value: Value, isNewer: boolean): void {
     const offered = offeredIn(value);
     const isOlderOffer =
       offered > 0 && offered <= this.#offeredMost && offered !== offeredIn(desk.value);
     if (isNewer && !desk.dirty && !isOlderOffer) desk.value = value;
     else if (!isSame(value, desk.numbered)) {
-      // Of a time that this device forgot: ours goes above it.
+      // This device wrote it before being restored, so publish a version above it.
       if (isNotice(desk.value) && isNotice(value)) {
         desk.value = withForgotten(desk.value, this.#offeredMost, value);
       }
@@ -149,7 +152,7 @@ export class RegisterDesk {
     this.#offeredMost = Math.max(this.#offeredMost, offeredIn(value));
   }
 
-  /** As `readBack`, for one that is known by its opaque name. */
+  /** Like `readBack`, but finds the topic from the register's opaque name. */
   async takeBack(register: StoredRegister): Promise<void> {
     if (isAddressed(register)) return this.readBackAddressed(register);
     for (const { topic } of [...this.#desks.values()]) {
@@ -169,7 +172,7 @@ export class RegisterDesk {
       await prepare?.(topicOfPart(part));
       this.#merge(topicOfPart(part), part.vector);
     }
-    // It may have replaced a version that said more.
+    // It may have replaced a version with more rows.
     this.#desk({ kind: "clock" }).dirty = true;
   }
 
@@ -177,7 +180,9 @@ export class RegisterDesk {
     return this.#routes;
   }
 
-  /** While `isExpected`, the first clock waits for routes, since without them it goes to everybody. */
+  /**
+   * While `isExpected`, the first clock waits for routes, because it would otherwise be broadcast.
+   */
   awaitRoutes(isExpected: () => boolean): void {
     this.#expectsRoutes = isExpected;
   }
@@ -203,7 +208,7 @@ export class RegisterDesk {
     this.#merge(topic, vector);
   }
 
-  /** How far that was read here, whether others are told or not; after `readBack`. */
+  /** The local read mark, whether or not it is shared. Call `readBack` first. */
   readMark(topic: Extract<RegisterTopic, { kind: "read" }>): VersionVector {
     const { value } = this.#desk(topic);
     return isVector(value) ? value : nothingRead;
@@ -216,7 +221,7 @@ export class RegisterDesk {
     desk.dirty = true;
   }
 
-  /** No read mark leaves until `setSharing`, and none is taken back yet. */
+  /** Stops sending read marks until `setSharing`, without withdrawing published ones. */
   holdReads(): void {
     this.#holdsReads = true;
     for (const desk of this.#desks.values()) {
@@ -226,7 +231,7 @@ export class RegisterDesk {
     }
   }
 
-  /** Others are told what was read, or no longer: what stands in the space of it is taken back then. */
+  /** Turns read receipts on or off. Turning them off withdraws the published read marks. */
   setSharing(sharing: Sharing): void {
     this.#holdsReads = false;
     const own = this.#desk({ kind: "receipts" });
@@ -261,7 +266,7 @@ export class RegisterDesk {
     desk.dirty = true;
   }
 
-  /** False if nothing changes. @param preferences text without zero bytes, which are taken for padding. */
+  /** False if nothing changes. @param preferences text without zero bytes, which mean padding. */
   setPush(preferences: Uint8Array): boolean {
     const desk = this.#desk({ kind: "push" });
     if (isSame(desk.value, preferences)) return false;
@@ -292,7 +297,9 @@ export class RegisterDesk {
     desk.dirty = true;
   }
 
-  /** Of who may only read. Undefined: nobody has heard of them yet, after `readBack`. */
+  /**
+   * A read-only member's introduction. After `readBack`, undefined means that none was published.
+   */
   get introduction(): Plain | undefined {
     const { value } = this.#desk({ kind: "introduction" });
     const plain = isIntroduction(value) ? decodeIntroduction(value) : undefined;
@@ -305,13 +312,13 @@ export class RegisterDesk {
     desk.dirty = true;
   }
 
-  /** What this device says of snapshots; as it was read back, if nothing newer is said. */
+  /** This device's snapshot notice, as last set or read back. */
   get notice(): SnapshotNotice {
     const { value } = this.#desk({ kind: "snapshot" });
     return isNotice(value) ? value : noNotice;
   }
 
-  /** What of the past of notes is handed on from here. */
+  /** The note history that this device shares. */
   get handedOn(): HandedOn {
     const { value } = this.#desk({ kind: "past" });
     return isHandedOn(value) ? value : nothingHandedOn;
@@ -324,12 +331,12 @@ export class RegisterDesk {
     desk.dirty = true;
   }
 
-  /** Goes up when a clock or mark moves. */
+  /** Increases when a clock or read mark changes. */
   get revision(): number {
     return this.#revision;
   }
 
-  /** Whether vectors are held back, and others are to be told their part of them. */
+  /** Whether broadcasts are throttled, so that receipts must be sent to each author. */
   get isInLargeSpace(): boolean {
     return renewEveryMs(this.#pace, this.#logCount, false) > 0;
   }
@@ -359,7 +366,7 @@ export class RegisterDesk {
     return wake;
   }
 
-  /** Seals what is due. One call at a time does something; the others get nothing. */
+  /** Encrypts the registers that are due. A call that overlaps another returns nothing. */
   async takeDue(): Promise<readonly StoredRegister[]> {
     const now = this.#env.clock.now();
     if (this.#sealing) return [];
@@ -402,16 +409,16 @@ export class RegisterDesk {
     }
     const { sealing, isComplete } = this.#addressed.write(plan?.inboxes, this.#tellsReads);
     const all = [...[...broadcast].map((desk) => this.#seal(desk, now)), ...sealing];
-    // Any round writes all that is left.
+    // Schedule another round, which writes whatever remains.
     if (!isComplete || (plan?.oversized.size ?? 0) > 0) this.#desk({ kind: "clock" }).dirty = true;
     return Promise.all(all);
   }
 
-  /** A register that `takeDue` gave is on the disk. Whether others get it later: `takeHeldBack`. */
+  /** Call after storing a register from `takeDue`. True defers sending until `takeHeldBack`. */
   holdBack(register: StoredRegister): boolean {
     const desk = this.#sealed.get(register)?.desk;
     if (desk === undefined) return false;
-    // It was on its way to the disk by then; another one is sealed afterwards.
+    // The hold began while it was being stored. A new version is written afterwards.
     if (this.#isHeld(desk.topic)) {
       desk.dirty = true;
       return true;
@@ -424,7 +431,7 @@ export class RegisterDesk {
     return false;
   }
 
-  /** What others are to get now. @param isLeaving this device may be gone in a moment. */
+  /** Returns the deferred registers to send now. @param isLeaving the device may be closing. */
   takeHeldBack(isLeaving: boolean): readonly StoredRegister[] {
     const now = this.#env.clock.now();
     return [...this.#desks.values()].flatMap((desk) => {
@@ -443,7 +450,10 @@ export class RegisterDesk {
     desk.heldBack = undefined;
   }
 
-  /** Whoever has just begun is still catching up: their first clock would be old at once. */
+  /**
+   * When a register may be broadcast. The interval also runs from startup, because a clock is soon
+   * outdated while catching up.
+   */
   #giveAtMs({ value, givenAtMs, isUrgent }: Desk, isLeaving: boolean): number {
     if (!isVector(value) || isUrgent === true) return Number.NEGATIVE_INFINITY;
     const since = isLeaving ? givenAtMs : Math.max(givenAtMs, this.#beganAtMs);
@@ -475,13 +485,13 @@ export class RegisterDesk {
     const merged = mergeVectors(desk.value, vector);
     if (merged === desk.value) return;
     desk.value = merged;
-    // When somebody reads is nobody's business either.
+    // Write nothing, because even the timing would reveal when the user reads.
     if (this.#isKept(topic)) return;
     desk.dirty = true;
     this.#revision++;
   }
 
-  /** It is a read mark, and others are not to know it. */
+  /** Whether this is a read mark that must stay private. */
   #isKept({ kind }: RegisterTopic): boolean {
     return kind === "read" && !this.#tellsReads;
   }

@@ -1,4 +1,4 @@
-/** What stands inside a register (docs/protocol.md section 5), before sealing. */
+/** Encodes and decodes the plaintext values of registers (docs/protocol.md section 5). */
 import { isMalformed, Malformed } from "../bytes/malformed.ts";
 import { decode, type Reader } from "../bytes/reader.ts";
 import { Writer } from "../bytes/writer.ts";
@@ -14,7 +14,7 @@ import {
 } from "../gossip/receipt-part.ts";
 
 const format = 1;
-/** A register's body holds a clock over so many replicas. */
+/** The most replicas in a vector that fits in a register. */
 const replicasMax = 3_000;
 
 export function encodeVectorRegister(vector: VersionVector): Uint8Array<ArrayBuffer> {
@@ -23,7 +23,7 @@ export function encodeVectorRegister(vector: VersionVector): Uint8Array<ArrayBuf
   return writer.finish();
 }
 
-/** Padding may follow: the vector says its own length. */
+/** Padding may follow the vector, which encodes its own length. */
 export const decodeVectorRegister = (bytes: Uint8Array): VersionVector | Malformed =>
   decode(bytes, (reader) => {
     readFormat(reader);
@@ -55,10 +55,10 @@ export const decodeProfile = (bytes: Uint8Array): string | Malformed =>
     return name;
   });
 
-/** Whether a person tells others what they have read. Of what their devices say the latest counts. */
+/** Whether a member shares read receipts. The latest setting among their devices applies. */
 export interface Sharing {
   readonly shares: boolean;
-  /** Lamport time, in the personal space, of when they said so; 0 if they never did. */
+  /** The Lamport time of the setting in the member's personal space, or 0 if it was never set. */
   readonly since: number;
 }
 
@@ -81,17 +81,17 @@ export const decodeSharing = (bytes: Uint8Array): Sharing | Malformed =>
     return { shares: shares === 1, since };
   });
 
-/** Of two devices of one person; where both say it at the same time, who keeps it to themselves. */
+/** Picks the later of two devices' settings. On a tie, not sharing wins. */
 export const laterSharing = (a: Sharing, b: Sharing): Sharing => {
   if (a.since !== b.since) return a.since > b.since ? a : b;
   return a.shares ? b : a;
 };
 
-/** What notes said earlier, as a device hands it on (handed-past.ts). */
+/** A pointer to the note history that a device shares (handed-past.ts). */
 export interface HandedOn {
-  /** Where that is told; undefined: nowhere. */
+  /** The index object, or undefined if nothing is shared. */
   readonly index: ObjectRef | undefined;
-  /** When it was handed on, by that device's clock; undefined in the first format. */
+  /** When it was shared, by that device's clock. Undefined in format 1. */
   readonly atMs?: number;
 }
 
@@ -114,8 +114,8 @@ export const decodeHandedOn = (bytes: Uint8Array): HandedOn | Malformed =>
   });
 
 /**
- * How somebody who may only read introduces themselves: what their log's first entry would say. Its
- * Lamport time is written as for an entry 0.
+ * Encodes a read-only member's introduction: the plaintext that would be their log's first entry.
+ * Its Lamport time is encoded as for entry 0.
  */
 export const encodeIntroduction = (plain: Plain): Uint8Array<ArrayBuffer> =>
   new Writer().u8(format).raw(encodePlain(plain, 0)).finish();

@@ -1,8 +1,9 @@
 /**
- * A database whose rows nobody can read without their key: what stands under which key of which store is sealed,
- * and bound to that place. Keys of rows, and how many there are and how large, stay in clear, so that everything
- * above goes on as it is. Sealing must not wait, or an IndexedDB transaction would be over meanwhile: hence a
- * cipher in JavaScript, and one whose nonces may be drawn for ever (XChaCha20-Poly1305,
+ * Encrypts a `Kv` at rest. Each value is encrypted and bound to its store and key. Row keys, counts
+ * and sizes stay visible, so callers work unchanged.
+ *
+ * Encryption must be synchronous, or an IndexedDB transaction would commit early. It therefore uses
+ * a JavaScript cipher, and one that allows unlimited random nonces (XChaCha20-Poly1305,
  * draft-irtf-cfrg-xchacha-03).
  */
 import { xchacha20poly1305 } from "@noble/ciphers/chacha.js";
@@ -21,14 +22,16 @@ const nonceBytes = 24;
 const nestingMax = 32;
 
 export interface SealedRow {
-  /** Which of the keys, from 1 on. */
+  /** The number of the encryption key, starting at 1. */
   readonly sealed: number;
   readonly bytes: Uint8Array;
-  /** Keys that the browser hands out to nobody. */
+  /**
+   * Non-extractable `CryptoKey`s, which cannot be serialised and are stored next to the ciphertext.
+   */
   readonly handles?: readonly unknown[];
 }
 
-/** The disk has spoilt it, or somebody has changed or moved it. */
+/** A row failed authentication: it is corrupted, or was modified or moved. */
 class SpoiltRow extends Error {
   override readonly name = "SpoiltRow";
 }
@@ -37,20 +40,20 @@ const none = new Uint8Array(0);
 const wrongCheck = Uint8Array.of(0);
 
 /**
- * What a spoilt row of a log is read as: one that fails its own check, and so is mended as it would be without a
- * seal (log-repair.ts). To throw would keep everybody from adding to that log, for good.
+ * Stand-ins for corrupted log rows. They fail their checksum, so the usual repair applies
+ * (log-repair.ts). Throwing would permanently block appends to that log.
  */
 const spoiltRows: ReadonlyMap<string, Segment | SpareRow> = new Map([
   [storeNames.segments, { last: 0, previous: none, bytes: none, ends: [], check: wrongCheck }],
   [storeNames.spares, { bytes: none, check: wrongCheck }],
 ]);
 
-/** Seals and opens single rows, by the newest of several keys. */
+/** Encrypts and decrypts single rows. */
 export class RowSeal {
   readonly #keys: readonly Uint8Array[];
   readonly #random: Random;
 
-  /** @param keys oldest first: rows may be sealed under any of them, and are under the last from now on. */
+  /** @param keys oldest first. Any of them can decrypt, and the last one encrypts. */
   constructor(keys: readonly Uint8Array[], random: Random) {
     this.#keys = keys;
     this.#random = random;
@@ -67,7 +70,7 @@ export class RowSeal {
     return handles.length === 0 ? row : { ...row, handles };
   }
 
-  /** Rows from before anything was sealed are as they were. Throws for what has changed since. */
+  /** Returns unencrypted rows unchanged. Throws if an encrypted row fails authentication. */
   open(store: string, key: Key, value: unknown): unknown {
     if (!isSealed(value)) return value;
     const { sealed, bytes, handles } = value;
@@ -82,7 +85,7 @@ export class RowSeal {
     return readValue(new Reader(plain), nestingMax, handles);
   }
 
-  /** Sealed under the newest key. */
+  /** Whether the row is encrypted with the newest key. */
   isNewest(value: unknown): boolean {
     return isSealed(value) && value.sealed === this.#keys.length;
   }
@@ -100,7 +103,7 @@ const isSealed = (value: unknown): value is SealedRow =>
 const placeOf = (store: string, key: Key): Uint8Array =>
   new TextEncoder().encode(JSON.stringify([store, key]));
 
-/** @param clear rows that stay readable: what says how the others are opened. */
+/** @param clear selects the rows that stay unencrypted, because they unlock the others. */
 export const sealedKv = (
   inner: Kv,
   seal: RowSeal,
@@ -144,7 +147,7 @@ const openingTx = (tx: Reading, seal: RowSeal): Reading => ({
 
 const rowsAtOnce = 32;
 
-/** Goes over all rows of a store, and seals those that are not sealed under the newest key yet. */
+/** Encrypts all rows of a store that are not yet encrypted with the newest key. */
 export async function sealAll(
   inner: Kv,
   store: string,
@@ -161,7 +164,8 @@ export async function sealAll(
         try {
           tx.put(store, key, seal.seal(store, key, seal.open(store, key, value)));
         } catch (error) {
-          // Or all behind it would stay under a key that has lain beside them.
+          // Skip a corrupted row. Otherwise all later rows would stay under an old key that was
+          // stored next to them.
           if (!(error instanceof SpoiltRow)) throw error;
         }
       }

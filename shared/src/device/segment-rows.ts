@@ -1,7 +1,7 @@
 /**
- * The rows of logs in the database: heads and segments, found by seq and read whole. A segment may
- * reach into the next one where it was put in the place of a damaged one (log-repair.ts): of two
- * that hold a seq the later counts, and who walks a log takes from each what comes next.
+ * Reads the head and segment rows of logs by sequence number. A segment that replaced a corrupted
+ * one may overlap the next (log-repair.ts). A lookup then uses the later segment, and iteration
+ * skips entries that it has already seen.
  */
 import type { ReplicaId, SpaceTag } from "../id/id.ts";
 import { type Branch, ifHeldBranch } from "../log/branch.ts";
@@ -21,7 +21,7 @@ export interface HeadRow {
   readonly from: number;
   readonly to: number;
   readonly hash: Uint8Array;
-  /** First seq of the newest segment; `to` + 1 while there is none. */
+  /** The first seq of the newest segment, or `to` + 1 if there is none. */
   readonly tail: number;
   /** Hash of the entry before `from`. Absent while `from` is 1. */
   readonly base?: Uint8Array;
@@ -47,7 +47,7 @@ export const headOf = (
 /** Hash of the entry before `from`; zeros before seq 1. */
 export const baseOf = ({ base }: HeadRow): Uint8Array => base ?? zeroHash;
 
-/** Where a log's segments are read: a transaction over `segments`, and its head. */
+/** The context for reading a log: a transaction over `segments`, and the log's head. */
 export interface LogRows {
   readonly tx: Reading;
   readonly suite: VerifyingSuite;
@@ -56,7 +56,7 @@ export interface LogRows {
   readonly head: HeadRow;
 }
 
-/** Whom the headers of its entries name. */
+/** The replica named in the log's entry headers. For a branch, that is its signer. */
 export const signerOfRow = ({ replica, head }: Pick<LogRows, "replica" | "head">): ReplicaId =>
   head.branch?.signer ?? replica;
 
@@ -66,23 +66,20 @@ export interface PlacedSegment {
   readonly segment: Segment;
 }
 
-/** A segment that was read whole; what its runs hold below `seq` came before. */
+/** A decoded segment. Its runs may include entries before `seq`. */
 export interface ReadSegment extends PlacedSegment {
   readonly runs: readonly StoredRun[];
-  /** The first entry that is meant. */
+  /** The first requested entry. */
   readonly seq: number;
 }
 
-/** From `first` on nothing can be read, up to `holeEnd`. */
+/** A missing or corrupted range, from `first` to `holeEnd`. */
 export interface Hole {
   readonly first: number;
   readonly detail: string;
 }
 
-/**
- * The segments that hold the seqs `first`..`last`, one at a time, so that who has enough reads no
- * further. Throws `DamagedEntries` when it comes to what cannot be read.
- */
+/** Lazily yields the segments with entries `first`..`last`. Throws `DamagedEntries` at a hole. */
 export async function* segmentsFrom(
   log: LogRows,
   first: number,
@@ -116,9 +113,7 @@ export async function readSegmentWith(
   return { begin, segment, runs, seq };
 }
 
-/**
- * The hash of entry `seq`, which is held or the base. Throws `DamagedEntries` if it cannot be read.
- */
+/** The hash of a stored entry or the base. Throws `DamagedEntries` if it is corrupted. */
 export async function hashAt(log: LogRows, seq: number): Promise<Uint8Array> {
   if (seq === log.head.to) return log.head.hash;
   if (seq === log.head.from - 1) return baseOf(log.head);
@@ -129,7 +124,7 @@ export async function hashAt(log: LogRows, seq: number): Promise<Uint8Array> {
   return hash;
 }
 
-/** The hash of `seq`, if something that is whole repeats it: the segment behind, or the head. */
+/** The hash of entry `seq`, if the head or an intact next segment has a copy of it. */
 export async function hashRepeated(log: LogRows, seq: number): Promise<Uint8Array | undefined> {
   if (seq === log.head.to) return log.head.hash;
   const behind = await readSegmentWith(log, seq + 1);
@@ -137,7 +132,7 @@ export async function hashRepeated(log: LogRows, seq: number): Promise<Uint8Arra
   return behind.segment.previous;
 }
 
-/** Seq before the next segment that begins behind `seq`; the head's if there is none. */
+/** The seq before the first segment that starts after `seq`, or the head's if there is none. */
 export async function holeEnd({ tx, space, replica, head }: LogRows, seq: number): Promise<number> {
   const [row] = await tx.range(stores.segments, {
     from: [space, replica, seq + 1],

@@ -21,10 +21,10 @@ export interface SpaceWatch {
   readonly tag: SpaceTag;
   readonly replica: ReplicaId;
   readonly certificates: readonly Uint8Array[];
-  /** Of what the device holds. */
+  /** The digests of the logs and registers that the device stores. */
   readonly digests: { readonly logs: Uint8Array; readonly registers: Uint8Array };
   writeKey(): Promise<SigningKey>;
-  /** The relay holds something else, another device is present, or access was refused. May be called repeatedly. */
+  /** Called, maybe repeatedly, if digests differ, another device is present or access fails. */
   onActivity(): void;
 }
 

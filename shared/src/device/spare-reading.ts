@@ -14,8 +14,8 @@ import { spareLabel, type SpareRow } from "./spares.ts";
 import { stores } from "./stores.ts";
 
 /**
- * As much of entries `first`..`last` as there are whole spares from `first` on and one run may hold;
- * undefined if the first is not among them. In a transaction over `heads` and `spares`.
+ * Reads consecutive intact spare copies of entries `first`..`last`, as many as fit in one run.
+ * Undefined if there is none for `first`. The transaction must include `heads` and `spares`.
  */
 export async function readSpares(
   tx: Reading,

@@ -1,7 +1,7 @@
 /**
- * A second copy of own entries, each in a row of its own beside the segment it lies in, until somebody
- * else has them: what the disk spoils of a log others bring again, but these nobody could.
- * spare-reading.ts reads them: few devices ever do.
+ * Stores a spare copy of each own entry, in a separate row, until a peer has the entry. Peers can
+ * repair other corrupted entries, but not these. The rarely needed reading code is in
+ * spare-reading.ts.
  */
 import type { ReplicaId, SpaceTag } from "../id/id.ts";
 import type { VerifyingSuite } from "../log/suite.ts";
@@ -11,7 +11,7 @@ import { stores } from "./stores.ts";
 
 /** A row of `spares`. Its key holds the seq of the first entry. */
 export interface SpareRow {
-  /** A group as segments have them. */
+  /** The run, encoded as a group of a segment. */
   readonly bytes: Uint8Array;
   /** H(label, bytes). */
   readonly check: Uint8Array;
@@ -19,7 +19,7 @@ export interface SpareRow {
 
 export const spareLabel = "skein/spare/1";
 
-/** @param signer whose key signs the log: a fork changes its id, and not where its spares lie. */
+/** @param signer the log's signer. Spares are keyed by it, because a fork changes the log's id. */
 export function putSpare(
   tx: Writing,
   suite: VerifyingSuite,
@@ -32,7 +32,7 @@ export function putSpare(
   tx.put(stores.spares, [space, signer, run.first], row);
 }
 
-/** Somebody else has the entries up to `seq`. */
+/** Deletes the spares up to `seq`, once a peer has those entries. */
 export function dropSpares(tx: Writing, space: SpaceTag, signer: ReplicaId, seq: number): void {
   tx.deleteRange(stores.spares, [space, signer], [space, signer, seq + 1]);
 }

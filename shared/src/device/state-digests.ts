@@ -1,9 +1,9 @@
 /**
- * What a device shows of a space, as a digest for each document: equal on any two devices that have applied
- * the same entries. It is made from the read models, which people see, and not from the logs: so it tells
- * where one of them has gone wrong, whatever the reason.
+ * Computes a digest of each document as a device displays it. Two devices that have applied the
+ * same entries must get equal digests. They are computed from the read models and not the logs, so
+ * they detect any divergence that users would see.
  *
- * Messages that disappear are left out: each device lets go of them by its own clock.
+ * Disappearing messages are left out, because each device erases them by its own clock.
  */
 import { Writer } from "../bytes/writer.ts";
 import { encodeAmendment } from "../chat/amendment.ts";
@@ -21,7 +21,7 @@ import type { SnapshotEngines } from "./snapshot/checkpoint.ts";
 import { stores } from "./stores.ts";
 
 export interface SpaceDigests {
-  /** Of what was applied: digests are comparable where this is equal. */
+  /** A digest of the applied vector. Document digests are comparable only if this is equal. */
   readonly vector: Uint8Array;
   readonly documents: ReadonlyMap<DocumentId, Uint8Array>;
 }
@@ -32,18 +32,18 @@ export interface DigestOptions {
   readonly suite: VerifyingSuite;
   readonly space: SpaceTag;
   readonly engines: SnapshotEngines;
-  /** Documents that are evaluated whole: the membership record. */
+  /** Documents that are stored as raw operations, such as the membership record. */
   readonly records: readonly DocumentId[];
 }
 
 const label = "skein/shown-state/1";
-/** Messages read in one go, so that others get their turn at the database. */
+/** Messages read per transaction, so that other work is not blocked. */
 const pageMessages = 500;
 const hashedBytes = 65_536;
-/** IndexedDB takes no greater number. */
+/** The largest query limit that IndexedDB accepts. */
 const goingMax = 0xffff_ffff;
 
-/** Undefined while parts of the space are still to come, and if something was applied meanwhile. */
+/** Undefined while snapshot parts are pending, or if entries were applied meanwhile. */
 export async function digestSpace(options: DigestOptions): Promise<SpaceDigests | undefined> {
   const { kv, store, suite, space, engines, records } = options;
   const before = await store.applied(space);
@@ -64,7 +64,7 @@ export async function digestSpace(options: DigestOptions): Promise<SpaceDigests 
   for (const { document } of await models.tails(space)) {
     const { snapshot, updates } = await models.document(space, document);
     const state = await engines.advance(document, snapshot?.bytes, updates);
-    // One that cannot be read is like no other.
+    // A corrupted document gets a digest that no readable one has.
     const shown = state?.digest ?? new Uint8Array();
     documents.set(document, suite.hash(label, shown).slice(0, shownDigestBytes));
   }
@@ -122,7 +122,7 @@ function addAmendment(
   digest.add(amendment, (to) => to.varint(kind).bytes(payload));
 }
 
-/** Of however much, in pieces that depend on nothing but what is added. */
+/** A streaming hash. Its chunk boundaries depend only on the input. */
 class Digest {
   readonly #suite: VerifyingSuite;
   #hash: Uint8Array = new Uint8Array();

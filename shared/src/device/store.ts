@@ -1,18 +1,18 @@
 /**
- * What one device keeps of its spaces, shared by all its tabs: every log and register it holds
- * (the `LogStore` port), the state of causal delivery, and the read models that views paint from.
- * The log is the truth; everything else in here can be derived from it again.
+ * The interface to a device's storage, shared by all its tabs: logs and registers (`LogStore`), the
+ * state of causal delivery, and the read models that views render. The logs are the source of
+ * truth, and the delivery state and read models can be rebuilt from them.
  *
  * Invariants (tests cite the numbers):
- *  1. An own entry is in the log, strictly committed, before anything of it leaves the device.
- *  2. Read models contain the effects of exactly the entries under `applied.vector`: both change in
- *     one transaction that checks the leader's epoch and the state's version.
- *  3. A leader whose epoch is not the newest changes nothing.
- *  4. Entries are applied in causal order; `applied.vector` never goes back, except to a snapshot's
- *     (`install`), or to the beginning where a log is taken apart (`takeApart`): what the logs hold
- *     beyond that is applied again.
- *  5. What of a snapshot has not come is missing from the read models, is told to be, and is put in its
- *     place by `fill` as if it had been there from the start.
+ * 1. An own entry is committed with strict durability before any of it leaves the device.
+ * 2. The read models contain the effects of exactly the entries under `applied.vector`. Both change
+ *    in one transaction that checks the leader's epoch and the state's version.
+ * 3. A leader whose epoch is not the newest changes nothing.
+ * 4. Entries are applied in causal order. `applied.vector` never goes back, except to a snapshot's
+ *    (`install`), or to the start when a log is split (`takeApart`). Later entries are then applied
+ *    again.
+ * 5. Snapshot parts that have not arrived are reported as pending. `fill` stores them with the same
+ *    result as if they had been there from the start.
  */
 import type { DocumentId, ReplicaId, SpaceTag } from "../id/id.ts";
 import type { RepairableStore } from "../log/damage.ts";
@@ -34,14 +34,14 @@ export interface Dependency {
   readonly seq: number;
 }
 
-/** How far causal delivery has come in a space. */
+/** The progress of causal delivery in a space. */
 export interface AppliedState {
-  /** Counts applications; a transaction that expects another number has no effect. */
+  /** Incremented on every change. A transaction that expects another version has no effect. */
   readonly version: number;
   readonly vector: ReadonlyMap<ReplicaId, number>;
   /**
-   * The applied entries that no other applied entry implies: what a new own entry depends on. While all
-   * is applied anew, those from before, too.
+   * The applied entries that no other applied entry depends on. A new own entry depends on them.
+   * While entries are reapplied, it also includes the earlier frontier.
    */
   readonly frontier: readonly Dependency[];
   /** Greatest Lamport time applied. */
@@ -53,74 +53,79 @@ export interface Operation {
   readonly payload: Uint8Array;
 }
 
-/** An opened entry whose causal past is applied. Void and hollow entries have no operations. */
+/** A decrypted entry whose dependencies are applied. Void and erased entries have no operations. */
 export interface ReadyEntry {
   readonly replica: ReplicaId;
   readonly seq: number;
   readonly hash: Uint8Array;
   readonly lamport: number;
   readonly deps: readonly Dependency[];
-  /** What it names, where that is another branch of the log than what it came after. */
+  /** The dependencies as the entry states them, if another branch of a forked log satisfied one. */
   readonly named?: readonly Dependency[];
   readonly document: DocumentId | undefined;
   readonly operations: readonly Operation[];
-  /** The writer session it belongs to, for peer ids. */
+  /** The nonces of the writer sessions that it refers to, for deriving CRDT peer ids. */
   readonly nonces: WriterNonces;
   /** Seq of the entry that opened its writer session. */
   readonly openedAt: number;
   /** When this device applied it: for display. */
   readonly appliedAtMs: number;
-  /** Of the log, if it is one. */
+  /** Set if the entry's log is a branch. */
   readonly branch?: Branch;
 }
 
 /** Session nonces of one log by the seq of the entry that opened the session. */
 export type WriterNonces = ReadonlyMap<number, Uint8Array>;
 
-/** What an own entry must be built on. Read in one transaction, under the log's lock. */
+/** The state that the next own entry builds on, read in one transaction. */
 export interface WriterBase {
   /** Undefined before the first own entry. */
   readonly head: LogHead | undefined;
   /** Lamport time of the newest own entry. */
   readonly lamport: number;
-  /** The log has forked: own entries go on there, and this base is nobody's. */
+  /**
+   * Set if the log has forked. Own entries continue in that log, and this base must not be used.
+   */
   readonly next?: ReplicaId;
-  /** The frontier that own entries have named already, by replica; of this one, itself the newest. */
+  /** The dependencies that own entries have stated so far, and the newest own entry itself. */
   readonly named: ReadonlyMap<ReplicaId, number>;
   readonly applied: AppliedState;
 }
 
 export type OwnAppend =
   | { readonly kind: "appended"; readonly head: LogHead }
-  /** Another tab was first: read the base again and seal anew. */
+  /** Another tab appended first. Read the base again and encrypt again. */
   | { readonly kind: "moved" }
-  /** It has forked, and what this device wrote is that branch of it now: go on there. */
+  /** The log has forked, and this device's entries are now that branch. Continue there. */
   | { readonly kind: "branched"; readonly into: ReplicaId };
 
-/** `moved`: somebody was there before; read again. `fenced`: another tab leads. No effect, both. */
+/** `moved`: the state changed, so read it again. `fenced`: another tab leads. Neither writes. */
 export type Application = "applied" | "fenced" | "moved";
 
-/** Beside an application's outcomes: what was given is not what the manifest says. No effect. */
+/** `refused`: the data does not match the manifest. It has no effect. */
 export type Filling = Application | "refused";
-/** Beside those: the device holds another entry where the manifest's logs end. No effect. */
+/** `forked`: one of the manifest's heads differs from the stored entry. It has no effect. */
 export type Installing = Filling | "forked";
 
-/** Beside an application's outcomes. `stuck`: not everything is held that would have to be applied anew. */
+/** `stuck`: entries that would have to be reapplied are no longer stored. */
 export type TakenApart = SplitOff | { readonly kind: "fenced" | "stuck" };
 
 export interface DeviceStore extends LogStore, RepairableStore {
-  /** Makes the caller the leader: the epoch that all its transactions must carry. Strict. */
+  /** Makes the caller the leader, durably. Returns the epoch that its transactions must pass. */
   takeLeadership(): Promise<number>;
 
-  /** Nonce of the writer session which that entry opens; undefined if it is not held or opens none. */
+  /** The nonce of the writer session that this entry starts, if it is stored and starts one. */
   sessionNonce(space: SpaceTag, replica: ReplicaId, seq: number): Promise<Uint8Array | undefined>;
   /** All sessions of a log, oldest first. Without it, unsent entries are never rebased. */
   sessionNonces?(space: SpaceTag, replica: ReplicaId): Promise<WriterNonces>;
 
-  /** Where this device's own entries go on: its replica's log, or the branch of it that it wrote. */
+  /** The log that this device writes to: its replica's log, or its branch after a fork. */
   ownLog(space: SpaceTag, replica: ReplicaId): Promise<ReplicaId>;
   writerBase(space: SpaceTag, replica: ReplicaId): Promise<WriterBase>;
-  /** Own entries in one commit, twice, strict, with the Lamport time and frontier after the last one. */
+  /**
+   * Appends own entries and their spare copies in one strict commit. `lamport` and `named` are the
+   * writer's state after the last entry.
+   */
   appendOwn(
     space: SpaceTag,
     base: WriterBase,
@@ -130,8 +135,8 @@ export interface DeviceStore extends LogStore, RepairableStore {
   ): Promise<OwnAppend>;
 
   /**
-   * Of entries `first`..`last` of a log that the disk has spoilt, those from `first` on of which there is
-   * a second copy (own ones, until `dropSpares`), as one run; undefined if the first is not among them.
+   * Reads the spare copies of corrupted entries `first`..`last` as one run. Only own entries have
+   * spares, until `dropSpares`. Undefined if there is none for `first`.
    */
   readSpares(
     space: SpaceTag,
@@ -139,12 +144,13 @@ export interface DeviceStore extends LogStore, RepairableStore {
     first: number,
     last: number,
   ): Promise<Run | undefined>;
-  /** Others have what that key signed up to `seq`: no second copy of it is needed here. Relaxed. */
+  /** Deletes the signer's spares up to `seq` once a peer has them, with relaxed durability. */
   dropSpares(space: SpaceTag, signer: ReplicaId, seq: number): Promise<void>;
 
   /**
-   * Keeps an own register. Strict. `moved` when the held one is as new: then its number was used.
-   * Others' registers come in by `putRegisters`, whoever leads: their authors have numbered them.
+   * Stores an own register with strict durability. Returns `moved` if the stored one is at least as
+   * new, so the version number is taken. Other devices' registers use `putRegisters`, which needs
+   * no leader.
    */
   publish(space: SpaceTag, leaderEpoch: number, register: StoredRegister): Promise<Application>;
 
@@ -161,8 +167,8 @@ export interface DeviceStore extends LogStore, RepairableStore {
   ): Promise<Application>;
 
   /**
-   * Puts the snapshot of a note or the catalog, in its engine's form, in the place of the updates
-   * numbered up to `upTo`. `moved` when one that covers as much is there.
+   * Replaces a CRDT document's updates up to number `upTo` with a snapshot. Returns `moved` if the
+   * stored snapshot covers at least as much.
    */
   replaceTail(
     space: SpaceTag,
@@ -172,7 +178,7 @@ export interface DeviceStore extends LogStore, RepairableStore {
     upTo: number,
   ): Promise<Application>;
 
-  /** The catalog as views paint it (structured clone), with its update number `upTo` in it. */
+  /** Caches the catalog for views, as a structured clone that includes the updates up to `upTo`. */
   putCatalog(
     space: SpaceTag,
     leaderEpoch: number,
@@ -181,10 +187,10 @@ export interface DeviceStore extends LogStore, RepairableStore {
   ): Promise<Application>;
 
   /**
-   * Begins with a snapshot: replaces what is derived from entries by what its manifest says, moves
-   * `before` to its vector, and lets its logs begin there; what they hold beyond stays, to be applied
-   * on top. Objects that were not given are pending (`ReadModels.pending`, `fill`). Strict. Rejects
-   * with `DamagedEntries` where a log cannot be read at its new base.
+   * Installs a snapshot with strict durability. It replaces the derived data with the manifest's,
+   * and moves the applied state and the logs' bases to its vector. Later entries are kept, to be
+   * applied on top. Objects that were not given become pending (`ReadModels.pending`, `fill`).
+   * Rejects with `DamagedEntries` if a log is corrupted at its new base.
    */
   install(
     space: SpaceTag,
@@ -194,11 +200,11 @@ export interface DeviceStore extends LogStore, RepairableStore {
   ): Promise<Installing>;
 
   /**
-   * Takes a log apart (`LogStore.split`). Where something of the branch was applied under the log's id,
-   * all read models begin anew, empty, in the same transaction: what the logs hold is applied again.
-   * Where they do not hold all of it they begin with `foundation`, a snapshot from before the branch, or
-   * one that names it; `stuck`, without effect, where there is none that fits. Strict.
-   * @param isOwn who appends to it here goes on with the branch (`ownLog`).
+   * Splits a forked log (`LogStore.split`) with strict durability. If entries of the branch were
+   * applied under the log's id, the same transaction clears all read models, so that the logs are
+   * applied again. If logs are pruned, it starts from `foundation`: a snapshot that predates or
+   * includes the branch. Without a suitable one it returns `stuck` and changes nothing.
+   * @param isOwn whether this device writes to the log, and so continues in the branch (`ownLog`).
    */
   takeApart(
     space: SpaceTag,
@@ -209,10 +215,7 @@ export interface DeviceStore extends LogStore, RepairableStore {
     foundation?: Installation,
   ): Promise<TakenApart>;
 
-  /**
-   * Puts a pending part in its place. `moved` when it is not pending (any more): nothing is left to
-   * do. An engine's snapshot is taken as it is.
-   */
+  /** Stores a snapshot part, or returns `moved` if it is not pending. CRDT states are trusted. */
   fill(
     space: SpaceTag,
     leaderEpoch: number,
@@ -221,6 +224,6 @@ export interface DeviceStore extends LogStore, RepairableStore {
     appliedAtMs: number,
   ): Promise<Filling>;
 
-  /** Brings in parked operations of kinds this version knows: once, when a tab begins to lead. */
+  /** Applies the parked operations that this version knows. Call it when a tab becomes leader. */
   replayParked(space: SpaceTag, leaderEpoch: number): Promise<Application>;
 }

@@ -1,23 +1,25 @@
 /**
- * The stores of a device's database, with their keys. The log is the truth; what is marked "derived"
- * can be had from it again and changes in relaxed transactions.
+ * The object stores of a device's database, documented as key → value. Stores marked "Derived" can
+ * be rebuilt from the logs, and are written with relaxed durability.
  *
- * A prefix [space, …] keeps what belongs together side by side; ids are text, seqs and counters
- * numbers. A change of any row's form needs a new version of the schema (client/src/storage/schema.ts),
- * where a fixture pins the forms of each version.
+ * Keys start with the space, so related rows are adjacent. Ids are strings; seqs and counters are
+ * numbers. Changing any row's format needs a new schema version (client/src/storage/schema.ts), and
+ * a fixture pins each version's formats.
  */
 export const stores = {
-  /** name → record of the device: identity, settings (records.ts), what it has told its person of. */
+  /**
+   * name → a device record: identity, settings (records.ts), and notices already shown to the user.
+   */
   meta: "meta",
   /** space → record: name, keys, relays (records.ts). */
   spaces: "spaces",
 
   /**
-   * "epoch" → number of the newest leader. "unhanded/" ‖ space → from where on own entries have never left
-   * (hollowing.ts).
+   * "epoch" → the current leader's epoch. "unhanded/" ‖ space → the first own entry that was never
+   * sent (hollowing.ts).
    */
   leadership: "leadership",
-  /** [space, replica] → what is held of a log (device-log.ts). */
+  /** [space, replica] → a log's head and stored range (device-log.ts). */
   heads: "heads",
   /** [space, replica, first seq] → entries in bulk (log-segments.ts). */
   segments: "segments",
@@ -32,13 +34,13 @@ export const stores = {
    * (idle-rows.ts), derived and optional.
    */
   registers: "registers",
-  /** [space, blob id] → a sealed piece of a manifest's object. */
+  /** [space, blob id] → an encrypted chunk of a snapshot object. */
   blobs: "blobs",
-  /** [space, name] → a file of which this device has something (file-shelf.ts). */
+  /** [space, name] → the state of a fully or partly stored file (file-shelf.ts). */
   keptFiles: "keptFiles",
-  /** [space, name] → a file of which nobody else has all (file-shelf.ts). */
+  /** [space, name] → a file that is waiting for upload (file-shelf.ts). */
   outgoing: "outgoing",
-  /** [space, blob id] → a sealed piece of a file (file-shelf.ts). */
+  /** [space, blob id] → an encrypted chunk of a file (file-shelf.ts). */
   pieces: "pieces",
   /** space → the newest checkpoint (device/snapshot). */
   checkpoints: "checkpoints",
@@ -51,53 +53,57 @@ export const stores = {
   channels: "channels",
   /** [space, channel, order key] → messages in bulk (message-rows.ts). Derived. */
   messages: "messages",
-  /** [space, channel, Lamport time of a message, order key] → what became of it (amendment-rows.ts). Derived. */
+  /**
+   * [space, channel, Lamport time of a message, order key] → an amendment to it
+   * (amendment-rows.ts). Derived.
+   */
   amendments: "amendments",
   /**
-   * [space, channel, Lamport time of a message, order key] → an answer to it; space → how far earlier answers have their rows
-   * (answer-rows.ts). Derived.
+   * [space, channel, Lamport time of a message, order key] → a reply to it. space → the progress of
+   * indexing older replies (answer-rows.ts). Derived.
    */
   answers: "answers",
-  /** [space, channel, order key] → a pin, or its end (amendment-rows.ts). Derived. */
+  /** [space, channel, order key] → a pin or unpin (amendment-rows.ts). Derived. */
   pins: "pins",
   /** [space, channel, order key] → a file of a message (file-rows.ts). Derived. */
   files: "files",
   /**
-   * [space, time, replica, seq] → document of an entry that is gone from then on. [space, "left", time, replica, seq] →
-   * hash of one that is gone, and that a relay may have still (expiry-rows.ts). [space, "erase", channel, order key] →
-   * Lamport time of a message to erase (erasure-queue.ts). [space, "erased", order key] → its id, once done.
-   * [space, "erased notes"] and [space, "emptied rooms"] → the progress of deleting notes. Derived.
+   * [space, time, replica, seq] → the document of an entry that expires then. [space, "left", time,
+   * replica, seq] → the hash of an erased entry that a relay may still have (expiry-rows.ts).
+   * [space, "erase", channel, order key] → the Lamport time of a message to erase
+   * (erasure-queue.ts). [space, "erased", order key] → its id, once done. [space, "erased notes"]
+   * and [space, "emptied rooms"] → the progress of deleting notes. Derived.
    */
   expiries: "expiries",
   /** [space, document] → where a document's tail begins and ends (tail-rows.ts). Derived. */
   documents: "documents",
   /** [space, document, number] → updates in bulk, in the order applied (tail-rows.ts). Derived. */
   tails: "tails",
-  /** [space, document] → what the updates before the tail add up to (tail-rows.ts). Derived. */
+  /** [space, document] → the document's compacted state before its tail (tail-rows.ts). Derived. */
   snapshots: "snapshots",
   /**
-   * [space, note, number] → what a version of a note says of itself; [space, note, "text", number] → its text;
-   * [space, note, "moved"] → whose letters others have moved (version-rows.ts).
+   * [space, note, number] → a note version's metadata. [space, note, "text", number] → its text.
+   * [space, note, "moved"] → the original authors of moved text (version-rows.ts).
    */
   versions: "versions",
-  /** [space, document, order key] → an operation kept whole (operation-rows.ts). Derived. */
+  /** [space, document, order key] → a raw operation (operation-rows.ts). Derived. */
   operations: "operations",
   /** [space, document, order key] → an operation of unknown kind (operation-rows.ts). Derived. */
   parked: "parked",
-  /** [space, document, key] → what of a snapshot is still to come. Derived. */
+  /** [space, document, key] → a snapshot part that has not arrived. Derived. */
   pending: "pending",
-  /** [space, kind of row, document, …] → what search has made of messages and notes (word-rows.ts). Derived. */
+  /** [space, kind of row, document, …] → the search index (word-rows.ts). Derived. */
   words: "words",
-  /** space → the catalog as views paint it. Derived. */
+  /** space → the cached catalog for views. Derived. */
   catalogs: "catalogs",
   /**
-   * space → how far own entries were known to have come elsewhere. [space, "opened 1"] → results of verification
-   * (opening-cache.ts). Derived.
+   * space → how far peers are known to have received own entries. [space, "opened 1"] → results of
+   * verification (opening-cache.ts). Derived.
    */
   receipts: "receipts",
   /** [space, channel] → text of the composer. */
   drafts: "drafts",
-  /** [space, channel, name] → a file that is to go with it (draft-files.ts). */
+  /** [space, channel, name] → a file attached to the draft (draft-files.ts). */
   draftFiles: "draftFiles",
 } as const;
 

@@ -1,7 +1,7 @@
 /**
- * A document of an engine (a Yjs note, the Automerge catalog) in the database: a snapshot, and the
- * updates applied since, numbered from 1 in the order they were applied, several to a row. Who has
- * the engine makes the snapshots; a tail should not grow beyond `tailUpdatesMax`.
+ * Stores a CRDT document (a Yjs note or the Automerge catalog) as a snapshot plus a "tail" of later
+ * updates. Updates are numbered from 1 in the order applied, and stored several to a row. Code that
+ * has the CRDT engine loaded should compact the tail once it reaches `tailUpdatesMax`.
  */
 import type { VersionVector } from "../clock/version-vector.ts";
 import type { Stamp } from "../crdt/crdt.ts";
@@ -12,15 +12,17 @@ import type { Reading, Writing } from "./kv.ts";
 import { isEnginePending } from "./snapshot/pending-rows.ts";
 import { stores } from "./stores.ts";
 
-/** From here on a snapshot is due: what the engines merge in one go before it is felt. */
+/** The tail length at which compaction is due. Loading more updates causes a noticeable delay. */
 const tailUpdatesMax = 500;
 
-/** An operation `0x20` or `0x40`, with what its peer id derives from. */
+/**
+ * A catalog change (`0x20`) or note update (`0x40`), with the inputs for deriving its CRDT peer id.
+ */
 export interface TailUpdate extends Stamp {
   readonly kind: number;
   /** The whole payload: peer ‖ change or update. */
   readonly payload: Uint8Array;
-  /** Nonce of the writer session that its peer's distance leads to. */
+  /** The nonce of the writer session that the payload's peer reference points to. */
   readonly nonce: Uint8Array;
   /** The author's last known wall clock, for display. */
   readonly timeMs: number | undefined;
@@ -33,41 +35,40 @@ export interface DocumentState {
   readonly updates: readonly TailUpdate[];
   /** Number of the last update; 0 if there is none. */
   readonly upTo: number;
-  /**
-   * The snapshot is on its way: what is here are updates after it, and no document can be made of them
-   * before it has come. Until then `snapshot` is undefined.
-   */
+  /** The snapshot has not arrived, so `snapshot` is undefined and the document cannot load yet. */
   readonly pending: boolean;
 }
 
 /** A row of `snapshots`. */
 export interface Snapshot {
-  /** In the engine's own form. */
+  /** In the CRDT engine's own format. */
   readonly bytes: Uint8Array;
   /** Number of the last update in it. */
   readonly upTo: number;
-  /** Of each replica the last entry whose update is in it. */
+  /** For each replica, the last entry whose update is included. */
   readonly vector: VersionVector;
 }
 
-/** How long a document's tail is: whether a snapshot is due. */
+/** The size of a document's tail, for deciding when to compact it. */
 export interface TailLength {
   readonly document: DocumentId;
   readonly updates: number;
   readonly bytes: number;
   readonly upTo: number;
-  /** When somebody wrote in it last, by their clock; undefined if that was before this was kept. */
+  /**
+   * The time of the last edit, by its author's clock. Undefined in rows that predate this field.
+   */
   readonly changedMs: number | undefined;
-  /** It is longer than it should be. */
+  /** Whether the tail should be compacted. */
   readonly wantsSnapshot: boolean;
 }
 
 /** A row of `documents`. */
 export interface DocumentRow {
-  /** Number of the last update; of the last one in the snapshot. */
+  /** The numbers of the last update overall, and of the last update in the snapshot. */
   readonly last: number;
   readonly snapshot: number;
-  /** Of all payloads in the tail. */
+  /** The total size of the tail's payloads. */
   readonly bytes: number;
   /** Key number of the newest row of the tail; 0 if there is none. */
   readonly newest: number;
@@ -78,7 +79,7 @@ export interface DocumentRow {
 /** What a row of `tails` holds. Its key has the number of the first update. */
 type TailRow = readonly TailUpdate[];
 
-/** The newest row is written anew for each update that joins it. */
+/** Rows are small, because each append rewrites the newest one. */
 const rowLimits = { updatesMax: 64, bytesMax: 16_384 } as const;
 
 export async function appendUpdates(
@@ -116,8 +117,8 @@ export async function appendUpdates(
 }
 
 /**
- * Puts a snapshot in the place of the updates up to `upTo`. False when a snapshot that covers at
- * least as much is there already, or is on its way: then nobody can know what they add up to.
+ * Replaces the updates up to `upTo` with a snapshot. Returns false if the stored snapshot covers at
+ * least as much, or if one is pending and the full state is therefore unknown.
  */
 export async function replaceTail(
   tx: Writing,
@@ -136,7 +137,7 @@ export async function replaceTail(
   for (const { first, updates } of await tailFrom(tx, space, document, row.snapshot + 1)) {
     if (first > upTo) break;
     const covered = updates.slice(0, upTo - first + 1);
-    // A log is applied in its order: the last one is the newest.
+    // A log is applied in order, so the last assignment is the highest.
     for (const { id } of covered) vector.set(id.replica, id.seq);
     left -= payloadBytes(covered);
     tx.delete(stores.tails, [space, document, first]);
@@ -167,8 +168,8 @@ export async function documentState(
 }
 
 /**
- * The updates numbered after `after`, for who has the document up to there. Undefined when a snapshot
- * has swallowed some of them: then the document is to be read anew, or all of it is known anyway.
+ * The updates numbered above `after`. Undefined if some were compacted into a snapshot; the caller
+ * must then reload the document, unless it already has them all.
  */
 export async function updatesAfter(
   tx: Reading,
@@ -199,7 +200,7 @@ export async function tailLengths(tx: Reading, space: SpaceTag): Promise<TailLen
   );
 }
 
-/** The rows from the one that holds the update `from` on, in order. */
+/** The rows in order, starting with the one that contains update `from`. */
 async function tailFrom(
   tx: Reading,
   space: SpaceTag,

@@ -1,11 +1,12 @@
 /**
  * Lets running copies of one device take turns at writing, so that their log does not fork. They
- * whisper their state to each other through the relay, which keeps the order of frames.
+ * exchange their state as ephemeral messages ("whispers") through the relay, which preserves frame
+ * order.
  *
- *   idle ──▶ waiting ──first in line──▶ claiming ──a round trip without a rival claim──▶ writing ──▶ idle
+ *     idle ──▶ waiting ──first in line──▶ claiming ──a round trip without a rival claim──▶ writing ──▶ idle
  *
- * Of two copies that claim at once, the later one hears the other before its round trip ends. The
- * queue is advisory: a lost whisper costs a delay or a fork, never an entry.
+ * If two copies claim at once, the later one receives the other's claim before its round trip ends.
+ * The queue is advisory: a lost message causes a delay or a fork, but never loses an entry.
  */
 import { Malformed } from "../bytes/malformed.ts";
 import { decode } from "../bytes/reader.ts";
@@ -46,7 +47,7 @@ export class TurnQueue {
     this.#id = id;
   }
 
-  /** A new object after every change, which the other copies must hear. */
+  /** A new object after every change. Send it to the other copies. */
   get state(): TurnState {
     return this.#state;
   }
@@ -56,14 +57,17 @@ export class TurnQueue {
     return this.#others.size > 0;
   }
 
-  /** Waiting copies are silent while the queue moves, because every copy verifies every whisper. */
+  /**
+   * When to repeat the state. Waiting copies stay silent while the queue moves, because every copy
+   * must verify every message.
+   */
   repeatAtMs(toldAtMs: number): number {
     return this.#state.phase === "waiting"
       ? Math.max(toldAtMs, this.#activeAtMs) + repeatMs.waiting
       : toldAtMs + repeatMs.active;
   }
 
-  /** Returns whether that copy has just joined the queue. */
+  /** Records another copy's state. Returns whether that copy has just joined the queue. */
   hear(id: string, state: TurnState, nowMs: number): boolean {
     const wasKnown = this.#others.delete(id);
     if (state.phase !== "waiting") this.#activeAtMs = nowMs;

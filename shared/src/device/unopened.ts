@@ -1,14 +1,14 @@
 /**
- * Runs that are in the log and wait to be opened, while they are still at hand: entries come faster
- * than they are applied, and reading them from the disk again costs more than the disk did. What
- * finds no room is read from the store when its turn comes.
+ * Caches stored runs until they are decrypted. Entries arrive faster than they are applied, and
+ * reading them back costs more than writing them did. Runs that do not fit are read from the store
+ * later.
  */
 import type { ReplicaId } from "../id/id.ts";
 import { bodyBytes, type Entry } from "../log/entry.ts";
 import type { HashedRun } from "./opening.ts";
 import { getOrInsert } from "../bytes/maps.ts";
 
-/** What an entry without its body takes, roughly: objects and a hash. */
+/** The approximate memory of an entry without its body: objects and a hash. */
 const entryBytes = 256;
 
 export class Unopened {
@@ -20,12 +20,12 @@ export class Unopened {
     this.#bytesMax = bytesMax;
   }
 
-  /** Of bodies and what belongs to them. */
+  /** The estimated memory in use. */
   get bytes(): number {
     return this.#bytes;
   }
 
-  /** Runs of a log come in its order; there may be gaps between them. */
+  /** A log's runs must be added in order. Gaps between them are allowed. */
   add(run: HashedRun): void {
     const bytes = bytesOf(run.entries);
     if (this.#bytes + bytes > this.#bytesMax) return;
@@ -33,7 +33,9 @@ export class Unopened {
     getOrInsert(this.#runs, run.replica, () => []).push(run);
   }
 
-  /** The run that begins at `seq`, if it is at hand. What lies before is forgotten. */
+  /**
+   * Removes and returns the run that starts at `seq`, if it is cached. Earlier runs are discarded.
+   */
   take(replica: ReplicaId, seq: number): HashedRun | undefined {
     const queue = this.#runs.get(replica);
     for (let run = queue?.[0]; queue !== undefined && run !== undefined; run = queue[0]) {

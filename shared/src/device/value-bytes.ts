@@ -1,7 +1,7 @@
 /**
- * Rows of a device's database as bytes (docs/protocol.md section 14): whatever a structured clone of plain data
- * has in it, and nothing else. Keys of the browser's keeping never leave it: where a row stays on its device they
- * stand beside the bytes.
+ * Serialises database rows for backups and encryption at rest (docs/protocol.md section 14). It
+ * supports plain structured-clone data only. Non-extractable keys (`CryptoKey`) cannot be
+ * serialised, so a row that stays on its device stores them next to the bytes.
  */
 import { Malformed } from "../bytes/malformed.ts";
 import type { Reader } from "../bytes/reader.ts";
@@ -21,16 +21,16 @@ const tags = {
   object: 9,
   map: 10,
   set: 11,
-  /** One of the handles beside. */
+  /** An index into the list of handles. */
   handle: 12,
-  /** Text that is cut within a sign, as UTF-16. */
+  /** A string with a lone surrogate, as UTF-16. */
   halves: 13,
 } as const;
 
 const nestingMax = 32;
 const bytesMax = 0x7fff_ffff;
 
-/** @param handles takes what cannot be read; without it there must be none. */
+/** @param handles collects opaque objects such as keys. Without it, such an object throws. */
 export function writeValue(to: Writer, value: unknown, handles?: unknown[]): void {
   switch (typeof value) {
     case "undefined":
@@ -79,7 +79,7 @@ function writeAll(to: Writer, items: readonly unknown[], handles: unknown[] | un
   for (const item of items) writeValue(to, item, handles);
 }
 
-/** Bytes in it are copies. Throws `Malformed`. */
+/** Byte arrays in the result are copies. Throws `Malformed`. */
 export function readValue(
   from: Reader,
   nesting = nestingMax,

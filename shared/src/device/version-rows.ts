@@ -1,7 +1,7 @@
 /**
- * What a note said earlier, in the database: of each version a row that tells of it, and one with its text,
- * which is read when somebody looks. Nothing else holds this: entries may be gone, and documents forget what
- * was deleted. Who fills these rows has the engine (client/src/history).
+ * Stores the version history of notes. Each version has a metadata row, and a text row that is read
+ * on demand. History cannot be rebuilt, because entries may be pruned and documents discard deleted
+ * text. The code in client/src/history writes these rows.
  */
 import type { VersionVector } from "../clock/version-vector.ts";
 import type { DocumentId, ReplicaId, SpaceTag } from "../id/id.ts";
@@ -9,37 +9,37 @@ import { beginningWith, partOf } from "./key.ts";
 import type { Kv, Reading, Writing } from "./kv.ts";
 import { stores } from "./stores.ts";
 
-/** What a version says of itself. Its number grows from one to the next. */
+/** A version's metadata. Versions are stored under increasing numbers. */
 export interface KeptVersion {
-  /** Stays the same however the version is kept: the first update that made it. */
+  /** A stable id that survives renumbering: the version's first update. */
   readonly key: string;
-  /** Whose updates made it out of the version before. */
+  /** The replicas whose updates produced this version from the previous one. */
   readonly by: readonly ReplicaId[];
   readonly fromMs: number;
   readonly toMs: number;
   readonly bytes: number;
-  /** Of each replica the last entry whose update is in it. */
+  /** For each replica, the last entry that this version includes. */
   readonly vector: VersionVector;
-  /** Another device has kept it, and handed it on: what it tells is that one's word. */
+  /** Set if another device recorded and shared this version. Its content is taken on trust. */
   readonly from?: ReplicaId;
-  /** Of one that the device was given: which letters there were by then, as a state vector of Yjs. */
+  /** For a version received from another device: the Yjs state vector at that version. */
   readonly clocks?: Uint8Array;
 }
 
 export interface VersionText {
   /** A JSON list of ProseMirror nodes. */
   readonly content: string;
-  /** Who wrote its letters, in the order of reading: how many, and the place of their author in `authors`. */
+  /** `letters` is the authorship in document order: runs of [characters, index in `authors`]. */
   readonly authors: readonly ReplicaId[];
   readonly letters: readonly (readonly [count: number, author: number])[];
 }
 
-/** Letters that somebody moved, and who had written them: under whose and which ids they stand now. */
+/** A range of text that was moved. `client`, `clock` and `length` are its new Yjs ids. */
 export interface MovedLetters {
   readonly client: number;
   readonly clock: number;
   readonly length: number;
-  /** The client id under which they were written first. */
+  /** The Yjs client id that originally wrote it. */
   readonly from: number;
 }
 
@@ -50,10 +50,10 @@ export interface KeptVersions {
 }
 
 export interface VersionChange {
-  /** The number of the newest version that this is built on; 0 for none. */
+  /** The number of the newest version that the change is based on, or 0 for none. */
   readonly after: number;
   readonly gone: readonly number[];
-  /** Of versions whose text stays. */
+  /** Updated metadata for versions whose text is unchanged. */
   readonly told: ReadonlyMap<number, KeptVersion>;
   readonly added: readonly (KeptVersion & { readonly text: VersionText })[];
   readonly moved: readonly MovedLetters[];
@@ -81,7 +81,7 @@ export const versionText = (
       | undefined;
   });
 
-/** False if another tab has kept versions meanwhile: then nothing has happened. */
+/** Returns false, and changes nothing, if another tab has added versions meanwhile. */
 export const changeVersions = (
   kv: Kv,
   space: SpaceTag,
@@ -106,12 +106,13 @@ export const changeVersions = (
     return true;
   });
 
-/** A version with its text, or the number under which that is here. */
+/** A version with its text, or the number under which that text is already stored. */
 export type PlacedVersion = KeptVersion & { readonly text: VersionText | number };
 
 /**
- * All versions of a note anew, oldest first: where some come in between, those behind them get other numbers.
- * @param after as in `VersionChange`; false as with `changeVersions`.
+ * Replaces and renumbers all versions of a note, oldest first, so that versions can be inserted in
+ * between.
+ * @param after as in `VersionChange`. A mismatch returns false, as in `changeVersions`.
  */
 export const placeVersions = (
   kv: Kv,
@@ -142,7 +143,7 @@ export const placeVersions = (
     return true;
   });
 
-/** Numbers sort before text. */
+/** Reads only the metadata rows, whose numeric keys sort before strings. */
 async function versionsOf(
   tx: Reading,
   space: SpaceTag,

@@ -1,12 +1,14 @@
 /**
- * What search has made of messages and notes, in the database, so that it need not go through them again
- * (docs/design/search.md). Any row may be missing; none that is stale is handed out.
+ * Caches the search index of messages and notes in the database (docs/design/search.md). Any row
+ * may be missing, but a stale row is never returned.
  *
- * A channel's words lie in stretches of Lamport time. Invariants (tests cite the numbers):
- *  1. Stretches of a channel do not overlap.
- *  2. The transaction that changes which messages a time has, or what they say, deletes the stretch of that time.
- *  3. A stretch is kept only if its channel has not changed since before it was read. Who is about to read takes a
- *     lease, and every change ends it (Nishtala et al., "Scaling Memcache at Facebook", NSDI 2013, section 3.2.1).
+ * A channel's index is split into ranges of Lamport time ("stretches"). Invariants (tests cite the
+ * numbers):
+ * 1. A channel's ranges do not overlap.
+ * 2. A transaction that adds, removes or edits a message deletes the range that contains its time.
+ * 3. A range is stored only if its channel has not changed since the messages were read. The
+ *    indexer takes a lease first, and every change revokes it (Nishtala et al., "Scaling Memcache
+ *    at Facebook", NSDI 2013, section 3.2.1).
  */
 import type { DocumentId, SpaceTag } from "../id/id.ts";
 import { beginningWith, partOf } from "./key.ts";
@@ -14,26 +16,26 @@ import { type Key, type Kv, KvFailure, type Writing } from "./kv.ts";
 import { stores } from "./stores.ts";
 import { documentRow } from "./tail-rows.ts";
 
-/** Lamport times from one to the other, with both. */
+/** An inclusive range of Lamport times. */
 export interface Span {
   readonly from: number;
   readonly to: number;
 }
 
 export interface KeptStretch extends Span {
-  /** Of all messages of those times. Its form is the writer's own. */
+  /** The index of all messages in the range, in the search code's own format. */
   readonly words: unknown;
 }
 
 export interface KeptNoteWords {
-  /** Number of the last update of the note's tail that is in them. */
+  /** The number of the note's last update that is indexed. */
   readonly upTo: number;
-  /** Its form is the writer's own. */
+  /** The index, in the search code's own format. */
   readonly words: unknown;
 }
 
 const leaseKey = (space: SpaceTag, channel: DocumentId): Key => [space, "lease", channel];
-/** → `from`. Beside the words, so that a change need not read those. */
+/** The row's value is `from`. It is separate so that invalidation need not read the index. */
 const spanKey = (space: SpaceTag, channel: DocumentId, to: number): Key => {
   return [space, "span", channel, to];
 };
@@ -41,7 +43,9 @@ const stretchKey = (space: SpaceTag, channel: DocumentId, to: number): Key => {
   return [space, "stretch", channel, to];
 };
 
-/** Invariant 2, in a transaction over `words`. */
+/**
+ * Invalidates the ranges that contain `times` (invariant 2). The transaction must include `words`.
+ */
 export async function forgetWords(
   tx: Writing,
   space: SpaceTag,
@@ -76,7 +80,7 @@ async function deleteStretches(
   }
 }
 
-/** What the disk refuses is not kept, and no failure: one that is full, or only read, is searched all the same. */
+/** Write failures are ignored, so search still works on a full or read-only disk. */
 export class KeptWords {
   readonly #kv: Kv;
   readonly #space: SpaceTag;
@@ -86,7 +90,7 @@ export class KeptWords {
     this.#space = space;
   }
 
-  /** The `limit` newest stretches that end at `to` or before it, the newest first. */
+  /** The `limit` newest ranges that end at or before `to`, newest first. */
   async stretches(channel: DocumentId, to: number, limit: number): Promise<readonly KeptStretch[]> {
     const { from } = beginningWith(this.#space, "stretch", channel);
     const before = stretchKey(this.#space, channel, to + 1);
@@ -95,21 +99,21 @@ export class KeptWords {
     return rows.map(({ value }) => value as KeptStretch);
   }
 
-  /** The times of all stretches, the newest first, without reading their words. */
+  /** The bounds of all ranges, newest first, without reading their index data. */
   async spans(channel: DocumentId): Promise<readonly Span[]> {
     const range = { ...beginningWith(this.#space, "span", channel), reverse: true };
     const rows = await this.#kv.read([stores.words], (tx) => tx.range(stores.words, range));
     return rows.map(({ key, value }) => ({ from: value as number, to: partOf<number>(key, 3) }));
   }
 
-  /** Before messages are read for `keep`. It ends any other. @param lease what nobody has used before. */
+  /** Call before reading messages for `keep`. Revokes other leases. @param lease a unique token. */
   async lease(channel: DocumentId, lease: string): Promise<void> {
     await this.#write([stores.words], async (tx) => {
       tx.put(stores.words, leaseKey(this.#space, channel), lease);
     });
   }
 
-  /** In the place of all that it overlaps. False, without effect, if the lease has ended. */
+  /** Stores a range in place of all that it overlaps. False, with no change, if the lease ended. */
   async keep(channel: DocumentId, lease: string, stretch: KeptStretch): Promise<boolean> {
     const space = this.#space;
     const { from, to } = stretch;
@@ -126,7 +130,7 @@ export class KeptWords {
     return isKept === true;
   }
 
-  /** Of those of these notes in which nothing was written since. */
+  /** The indexes of those notes that have not changed since they were indexed. */
   notes(notes: readonly DocumentId[]): Promise<ReadonlyMap<DocumentId, unknown>> {
     const space = this.#space;
     return this.#kv.read([stores.words, stores.documents], async (tx) => {
@@ -143,7 +147,7 @@ export class KeptWords {
     });
   }
 
-  /** Likewise: the others may be of a space that this device has parted with meanwhile. */
+  /** Stores only indexes that are still current. Others may belong to a space removed meanwhile. */
   async keepNotes(rowsByNote: ReadonlyMap<DocumentId, KeptNoteWords>): Promise<void> {
     const space = this.#space;
     await this.#write([stores.words, stores.documents], async (tx) => {

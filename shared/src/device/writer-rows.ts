@@ -1,4 +1,4 @@
-/** What the next own entry of a log must be built on, beside its head. */
+/** Stores the state that a log's next own entry builds on, apart from the log's head. */
 import type { ReplicaId, SpaceTag } from "../id/id.ts";
 import type { LogHead } from "../log/store.ts";
 import { beginningWith } from "./key.ts";
@@ -9,7 +9,7 @@ import { stores } from "./stores.ts";
 export interface WriterRow {
   readonly lamport: number;
   readonly named: ReadonlyMap<ReplicaId, number>;
-  /** The log has forked: own entries go on in that branch. */
+  /** Set if the log has forked. Own entries continue in that branch. */
   readonly next?: ReplicaId;
 }
 
@@ -20,7 +20,7 @@ export const writerRow = async (
 ): Promise<WriterRow | undefined> =>
   (await tx.get(stores.writers, [space, replica])) as WriterRow | undefined;
 
-/** What own entries named of the log was its branch: of what stands there now they have named nothing. */
+/** Forgets the dependencies stated on a split log, whose entries are now in its branch. */
 export async function forgetNamed(tx: Writing, space: SpaceTag, replica: ReplicaId): Promise<void> {
   for (const { key, value } of await tx.range(stores.writers, beginningWith(space))) {
     const row = value as WriterRow;
@@ -29,7 +29,7 @@ export async function forgetNamed(tx: Writing, space: SpaceTag, replica: Replica
   }
 }
 
-/** What this device appended to the log is the branch now, and so is what it appends next. */
+/** Redirects this device's future appends to the branch that now holds its entries. */
 export async function goOnIn(
   tx: Writing,
   space: SpaceTag,

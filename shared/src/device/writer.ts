@@ -1,21 +1,20 @@
 /**
- * How one tab appends to its device's log. Operations are queued in the order they were made and
- * become entries one by one: read what to build on, seal, commit strictly; under the log's lock where another tab
- * was first.
- * What was not committed stays queued, so nothing overtakes it. Entries that come in great numbers may
- * share a commit (`Appending.shares`).
+ * Appends one tab's operations to its device's log. They are queued, and become entries in order:
+ * read the base, encrypt ("seal"), and commit with strict durability. If another tab appended
+ * first, the retry takes the log's lock. Uncommitted operations stay queued, so nothing overtakes
+ * them. Bulk entries may share a commit (`Appending.shares`).
  *
- * Unlike the rest of the core this is written with `await`: the commit checks what it was built on, so that a
- * missing or stolen lock costs a second try and nothing else.
+ * Unlike the rest of the core, this uses `await`. The commit checks the base, so a missing or
+ * stolen lock only costs a retry.
  *
  * Invariants:
- *  1. An entry leaves `append` only after its strict commit.
- *  2. Operations are committed in the order of `append`, each exactly once.
- *  3. A key and nonce never meet two plains: what was sealed for a seq is committed as it is, or
- *     never, unless the log has moved on and the seq with it.
- *  4. Dependencies name what this device had applied and its log does not imply yet.
- *  5. Lamport time grows along the log, also where its newest entries came back from others, if they
- *     can be read.
+ * 1. `append` resolves only after the entry's strict commit.
+ * 2. Operations are committed in the order of `append`, each exactly once.
+ * 3. A key and nonce never encrypt two plaintexts. The ciphertext for a seq is committed unchanged
+ *    or never, unless the log has advanced and the seq with it.
+ * 4. An entry's dependencies are the applied entries that its log does not already imply.
+ * 5. Lamport time grows along the log, even if its newest entries were recovered from peers,
+ *    provided they are readable.
  */
 import { equalBytes } from "../bytes/bytes.ts";
 import { Writer as ByteWriter } from "../bytes/writer.ts";
@@ -32,14 +31,14 @@ import { isSameHead, type LogHead, type VerifiedRun } from "../log/store.ts";
 import { type Opening, openEntries } from "./opening.ts";
 import type { Dependency, DeviceStore, WriterBase } from "./store.ts";
 
-/** More in one commit make it no cheaper, and keep other tabs waiting. */
+/** Larger commits are no cheaper per entry, and keep other tabs waiting. */
 const batchEntriesMax = 64;
 const batchBytesMax = 1_048_576;
 
-/** Operation `clock` (docs/protocol.md section 4.2). */
+/** How often an entry includes a `clock` operation (docs/protocol.md section 4.2). */
 const clockEveryMs = 30_000;
 
-/** Where an operation will stand: what peer references count from. */
+/** The position of the entry being built. CRDT peer references are relative to it. */
 export interface WriterPosition {
   readonly seq: number;
   /** Seq of the entry that opened this tab's writer session; equal to `seq` if this one does. */
@@ -51,7 +50,7 @@ export interface WrittenEntry {
   readonly lamport: number;
   /** Index of the first of the caller's operations within the entry. */
   readonly index: number;
-  /** The entry as it is in the log: it goes out without being read from there. */
+  /** The stored entry, so that it can be sent without reading it back. */
   readonly run: VerifiedRun;
 }
 
@@ -63,31 +62,38 @@ export interface WriterOptions {
   readonly sealer: EntrySealer;
   readonly store: DeviceStore;
   readonly lock: Lock;
-  /** An entry of ours is committed: the leader may send it. */
+  /** Called when an entry is committed, and the leader may send it. */
   readonly onAppended: (written: WrittenEntry) => void;
   /**
-   * Whether an entry may be taken back before it leaves (hollowing.ts). What it depends on is then said by
-   * one before it, for what comes after it relies on that, too.
+   * Whether an entry may be cancelled before it is sent (hollowing.ts). Its dependencies then go in
+   * a separate, earlier entry, because later entries rely on them.
    */
   readonly mayBeTakenBack?: () => boolean;
-  /** What people see here that is not applied yet: what they say now comes after it. Undefined is now. */
+  /**
+   * Resolves when everything on screen is applied, so that a new entry depends on it. Undefined if
+   * there is nothing to wait for.
+   */
   readonly untilSeen?: () => Promise<void> | undefined;
-  /** The latest Lamport time among that: where it takes too long what is said now stands behind it all the same. */
+  /**
+   * The highest Lamport time on screen. A new entry sorts after it even if `untilSeen` timed out.
+   */
   readonly lamportSeen?: () => number;
-  /** A commit failed; the queue waits for `retry`. Undefined when the next one succeeded. */
+  /** Called when a commit fails and waits for `retry`, then with undefined once it succeeds. */
   readonly onTrouble: (error: unknown) => void;
 }
 
 export interface Appending {
-  /** The entry is to be gone some day, and takes nothing along that others need. */
+  /** The entry will expire, so it must carry nothing that other entries need. */
   readonly disappears?: boolean;
   /** Options that are not known yet. The entry waits for them in the queue. Must not reject, or go with `shares`. */
   readonly deferred?: Promise<Pick<Appending, "disappears">>;
-  /** A Lamport time of something that it speaks of, though this device has not applied that yet. */
+  /** The Lamport time of something that the entry refers to, which may not be applied here yet. */
   readonly after?: number;
-  /** It may be committed in one with others that wait and may, too: all of them or none. */
+  /** Allows one atomic commit together with adjacent queued entries that also set this. */
   readonly shares?: boolean;
-  /** The entry names exactly these dependencies, on behalf of an entry that is about to be erased. */
+  /**
+   * The entry states exactly these dependencies, on behalf of an entry that is about to be erased.
+   */
   readonly restates?: readonly PlainDependency[];
 }
 
@@ -98,19 +104,19 @@ interface Queued extends Appending {
   readonly failed: (error: unknown) => void;
 }
 
-/** Operations could not be made: their caller's mistake, in nobody else's way. */
+/** The caller's operations could not be built. Only that append fails. */
 class NotBuilt extends Error {
   override readonly name = "NotBuilt";
 }
 
-/** Entries are sealed under its nonce, each seq once. */
+/** A writer session. Each seq is encrypted at most once under its nonce. */
 interface SealingSession {
   readonly nonce: Uint8Array<ArrayBuffer>;
-  /** Seq of the entry that opens it. */
+  /** The seq of the session's first entry. */
   readonly openedAt: number;
 }
 
-/** What one commit holds: what waits first, in that order. */
+/** The entries of one commit, taken from the front of the queue. */
 interface Batch {
   readonly base: LogHead | undefined;
   readonly session: SealingSession;
@@ -121,7 +127,7 @@ interface Sealed {
   readonly run: Omit<VerifiedRun, "replica" | "branch">;
   readonly lamport: number;
   readonly deps: readonly Dependency[];
-  /** The time that it says, if it says one. */
+  /** The time in its `clock` operation, if it has one. */
   readonly clockAtMs: number | undefined;
   readonly index: number;
   /** False for an entry that only merges dependencies. */
@@ -129,23 +135,23 @@ interface Sealed {
 }
 
 export class Writer {
-  /** This tab's session nonce: what its peer ids derive from. */
+  /** This tab's session nonce, from which its CRDT peer ids are derived. */
   readonly nonce: Uint8Array<ArrayBuffer>;
   readonly #options: WriterOptions;
   readonly #queue: Queued[] = [];
   #openedAt: number | undefined;
-  /** Under which entries are sealed: that of `nonce`, or a later one. Undefined like `#openedAt`. */
+  /** The encryption session: that of `nonce`, or a later one. Undefined until the first commit. */
   #session: SealingSession | undefined;
-  /** Up to which seq something was sealed under it, committed or not. */
+  /** The highest seq encrypted under that session, committed or not. */
   #sealedTo = 0;
   #clockAtMs = Number.NEGATIVE_INFINITY;
-  /** Sealed for the next seqs, and not known to be committed (invariant 3). */
+  /** An encrypted batch that is not known to be committed (invariant 3). */
   #sealed: Batch | undefined;
-  /** Where the log began at the last write. */
+  /** The log's first stored seq at the last write. */
   #from = 1;
   #running = false;
   #troubled = false;
-  /** Where own entries go: the replica's log, or a branch of it that this device wrote. */
+  /** The log that this writer appends to: the replica's log, or its branch after a fork. */
   #log: ReplicaId;
 
   constructor(options: WriterOptions) {
@@ -154,7 +160,7 @@ export class Writer {
     this.#log = options.sealer.replica;
   }
 
-  /** Operations that are not committed yet. */
+  /** The number of appends that are not committed yet. */
   get pending(): number {
     return this.#queue.length;
   }
@@ -165,9 +171,9 @@ export class Writer {
   }
 
   /**
-   * Resolves once the operations are committed, however long that takes. Rejects only with what
-   * `build` threw, or with a `RangeError` if its operations fit no entry: none, too many, too large.
-   * Then nothing of it is in the log, and what was appended later goes on.
+   * Resolves once the operations are committed, however long that takes. Rejects only with the
+   * error that `build` threw, or with a `RangeError` if there are no operations, too many, or too
+   * large ones. Nothing is written then, and later appends continue.
    */
   append(
     document: DocumentId,
@@ -180,7 +186,7 @@ export class Writer {
     });
   }
 
-  /** Something may have changed since the last failure: try again. */
+  /** Resumes the queue after a failed commit. */
   retry(): void {
     this.#run();
   }
@@ -204,7 +210,7 @@ export class Writer {
   }
 
   async #drain(): Promise<void> {
-    // Mostly no other tab writes just now, and where one does the commit finds out.
+    // Try without the lock first. Contention is rare, and the commit detects it.
     let isFirstTry = true;
     while (this.#queue.length > 0) {
       let written: readonly WrittenEntry[];
@@ -228,9 +234,7 @@ export class Writer {
     }
   }
 
-  /**
-   * One commit of what waits first. Nothing where it only merged dependencies, or another tab was first.
-   */
+  /** Commits the front of the queue. Empty if it only merged dependencies or another tab won. */
   async #write(): Promise<readonly WrittenEntry[]> {
     const { store, sealer } = this.#options;
     const base = await store.writerBase(sealer.space, this.#log);
@@ -252,7 +256,8 @@ export class Writer {
     const named = entries.reduce((before, each) => this.#namedAfter(before, each), base.named);
     const outcome = await store.appendOwn(sealer.space, base, runs, last.lamport, named);
     if (outcome.kind === "branched") {
-      // Taken apart since the base was read. What was sealed stands: headers name the signer of both.
+      // The log was split since the base was read. The ciphertext stays valid, because both logs'
+      // headers name the same signer.
       this.#log = outcome.into;
       return [];
     }
@@ -280,7 +285,7 @@ export class Writer {
     this.#sealedTo = Number.POSITIVE_INFINITY;
   }
 
-  /** As many as may stand in one commit. */
+  /** Encrypts as many queued entries as fit in one commit. */
   async #sealWaiting(base: WriterBase): Promise<Batch> {
     const entries: Sealed[] = [];
     const session = this.#sessionAt((base.head?.to ?? 0) + 1);
@@ -294,7 +299,7 @@ export class Writer {
       try {
         sealed = await this.#seal(before, queued, session, clockAtMs);
       } catch (error) {
-        // Those before it are as good as ever, and its turn comes.
+        // Commit the earlier entries. This one fails when it reaches the front.
         if (entries.length > 0 && error instanceof NotBuilt) break;
         throw error;
       }
@@ -319,7 +324,7 @@ export class Writer {
     return named.set(this.#log, run.first);
   }
 
-  /** @param toldAtMs when the time was last said. */
+  /** @param toldAtMs the time of the last `clock` operation. */
   async #seal(
     base: WriterBase,
     queued: Queued,
@@ -340,8 +345,9 @@ export class Writer {
     const deps = news.slice(0, dependenciesMax);
     const mayGo = queued.disappears === true || this.#options.mayBeTakenBack?.() === true;
     const isApart = deps.length > 0 && mayGo;
-    // More heads than one entry may name are merged by entries that do nothing else. But a log's first entry
-    // says who writes it, and nothing may stand before that: what it does not name, the next one does.
+    // If there are too many dependencies for one entry, extra entries merge them first. But a log's
+    // first entry must introduce its writer, so it leaves the remaining dependencies to the next
+    // one.
     const isFirst = base.head === undefined && queued.disappears !== true;
     const carries = isFirst || (deps.length === news.length && !isApart);
 
@@ -398,9 +404,9 @@ export class Writer {
   }
 
   /**
-   * Under which entries from `seq` on are sealed. Where another tab had its turn before several were committed,
-   * some seqs come a second time: then it is a session of their own (invariant 3). Peers go on deriving from the
-   * first one.
+   * The session for encrypting entries from `seq` on. If another tab appended before a batch was
+   * committed, some seqs are reused, which needs a new session (invariant 3). CRDT peer ids still
+   * derive from the first session.
    */
   #sessionAt(seq: number): SealingSession {
     if (this.#session === undefined) return { nonce: this.nonce, openedAt: seq };
@@ -409,8 +415,8 @@ export class Writer {
   }
 
   /**
-   * At least the Lamport time of the log's newest entry. A device whose profile was put back takes its
-   * newest entries from others: until they are applied, only they themselves say theirs.
+   * At least the Lamport time of the log's newest entry. A device restored from a copy recovers its
+   * newest entries from peers, and must decrypt the last one if it is not applied yet.
    */
   async #lamportBefore({ head, lamport, named, applied }: WriterBase): Promise<number> {
     const replica = this.#log;
@@ -420,13 +426,13 @@ export class Writer {
     try {
       return Math.max(lamport, await this.#lamportOf(head));
     } catch (error) {
-      // Nobody can say until it is mended, for which a relay is needed; people write all the same.
+      // The repair needs a relay, and the user must be able to write until then.
       if (error instanceof DamagedEntries) return lamport;
       throw error;
     }
   }
 
-  /** 0 where the newest entry cannot be opened. */
+  /** 0 if the newest entry cannot be decrypted. */
   async #lamportOf({ to: first, hash, branch }: LogHead): Promise<number> {
     const { store, sealer } = this.#options;
     const { space, keyring } = sealer;
@@ -448,7 +454,7 @@ export class Writer {
   }
 }
 
-/** Of the same log, with an entry more. */
+/** The log's head after appending one entry. */
 const headAfter = (head: LogHead, { first, hashes }: Pick<VerifiedRun, "first" | "hashes">) => ({
   ...head,
   to: first,

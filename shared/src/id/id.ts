@@ -1,6 +1,7 @@
 /**
- * The ids of docs/protocol.md section 2, as branded lower-case hexadecimal text: they serve as map
- * keys everywhere and become bytes only in codecs. Parse them at the border, trust them inside.
+ * The ids of docs/protocol.md section 2, as branded lowercase hexadecimal strings. They serve as
+ * map keys, and become bytes only in codecs. They are validated when parsed, and trusted
+ * afterwards.
  */
 import { equalBytes, fromHex, toHex } from "../bytes/bytes.ts";
 import { Malformed } from "../bytes/malformed.ts";
@@ -12,19 +13,19 @@ type Id<Name extends string> = string & { readonly [brand]: Name };
 export type SpaceTag = Id<"SpaceTag">;
 /** 16 bytes: a device as a writer in one space. */
 export type ReplicaId = Id<"ReplicaId">;
-/** 8 bytes: the beginning of a replica id, by which an entry names what it depends on. */
+/** 8 bytes: the start of a replica id, which entries use to refer to their dependencies. */
 export type ReplicaPrefix = Id<"ReplicaPrefix">;
 /** 16 bytes: a person in a space. */
 export type MemberId = Id<"MemberId">;
 /** 16 bytes: an installation of the app. */
 export type DeviceId = Id<"DeviceId">;
-/** 8 bytes: the content key in force. */
+/** 8 bytes: a generation of the content key. */
 export type EpochId = Id<"EpochId">;
 /** 8 bytes: a CRDT object in a space. */
 export type DocumentId = Id<"DocumentId">;
 /** 16 bytes: the opaque name of a register. */
 export type RegisterName = Id<"RegisterName">;
-/** 32 bytes: a sealed piece, by the hash of its bytes. */
+/** 32 bytes: the hash of an encrypted chunk. */
 export type BlobId = Id<"BlobId">;
 
 export const idBytes = {
@@ -49,7 +50,7 @@ const parse = (bytes: Uint8Array, length: number): string => {
   return text;
 };
 
-/** Entry after entry names the same few ids: they share one text each, found sooner than it is made. */
+/** Entries repeat the same few ids. Sharing one string is faster than converting each again. */
 const seenBySlot: { readonly bytes: Uint8Array; readonly text: string }[] = [];
 const seenMax = 1_024;
 
@@ -63,7 +64,7 @@ export const documentId = (bytes: Uint8Array) => parse(bytes, idBytes.document) 
 export const registerName = (bytes: Uint8Array) => parse(bytes, idBytes.register) as RegisterName;
 export const blobId = (bytes: Uint8Array) => parse(bytes, idBytes.blob) as BlobId;
 
-/** The name by which dependencies know `replica`. */
+/** The prefix by which dependencies refer to `replica`. */
 export const prefixOf = (replica: ReplicaId) =>
   replica.slice(0, 2 * idBytes.prefix) as ReplicaPrefix;
 
@@ -78,5 +79,5 @@ export type AnyId =
   | RegisterName
   | BlobId;
 
-/** The bytes of an id, as they stand in frames and hashes. */
+/** The bytes of an id, as used in frames and hashes. */
 export const bytesOfId = (id: AnyId): Uint8Array<ArrayBuffer> => fromHex(id);

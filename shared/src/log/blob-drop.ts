@@ -1,10 +1,10 @@
 /**
- * An owner's order to let go of blobs for good (docs/protocol.md section 8.4): files of messages that
- * were deleted, say, which others still hold and would bring back. Whoever has the order may show it to
- * a relay; done twice it does no more than once.
+ * An owner's signed order to a relay to delete blobs permanently (docs/protocol.md section 8.4). It
+ * is used for files of deleted messages, which other devices would otherwise upload again. Anyone
+ * may present the order, and it is idempotent.
  *
- *   version ‖ suite ‖ space 16 ‖ list(blob id 32), ascending ‖ signature 64 by the admin key of the
- *   newest access certificate
+ *     version ‖ suite ‖ space 16 ‖ list(blob id 32), ascending ‖ signature 64 by the admin key of the
+ *     newest access certificate
  */
 import { isMalformed, Malformed } from "../bytes/malformed.ts";
 import { decode } from "../bytes/reader.ts";
@@ -22,7 +22,7 @@ export const blobDropBytesMax = 2 + idBytes.space + blobListBytesMax + signature
 export interface BlobDropStatement {
   readonly suite: SuiteId;
   readonly space: SpaceTag;
-  /** Ascending, none twice. */
+  /** Ascending, without duplicates. */
   readonly blobs: readonly BlobId[];
 }
 
@@ -30,14 +30,14 @@ export interface BlobDrop extends BlobDropStatement {
   readonly signature: Uint8Array;
 }
 
-/** What the signature signs. */
+/** The bytes that are signed. */
 export const blobDropStatement = (statement: BlobDropStatement): Uint8Array<ArrayBuffer> =>
   writeStatement(new Writer(), statement).finish();
 
 export const encodeBlobDrop = (drop: BlobDrop): Uint8Array<ArrayBuffer> =>
   writeStatement(new Writer(), drop).fixed(drop.signature, signatureBytes).finish();
 
-/** Its signature is a view of `bytes`. Nothing but the form is checked. */
+/** Checks only the format. The signature is a view of `bytes`. */
 export const parseBlobDrop = (bytes: Uint8Array): BlobDrop | Malformed =>
   decode(bytes, (reader) => {
     const found = reader.u8();
@@ -50,7 +50,7 @@ export const parseBlobDrop = (bytes: Uint8Array): BlobDrop | Malformed =>
     return { suite, space, blobs, signature: reader.raw(signatureBytes) };
   });
 
-/** The blobs of an order that the holder of `adminKey` signed for `space`. */
+/** Verifies that `adminKey` signed the order for `space`, and returns its blobs. */
 export async function verifyBlobDrop(
   suite: VerifyingSuite,
   space: SpaceTag,

@@ -1,19 +1,19 @@
 /**
- * A blob: a sealed piece of something larger, kept under the hash of its bytes. Whoever has the hash
- * can check what a stranger hands over; nobody but those who have the key can tell what it is.
+ * A blob is an encrypted chunk of a larger object, identified by the hash of its bytes. Anyone with
+ * the id can verify a blob from an untrusted source, but only key holders can read it.
  */
 import type { Reader } from "../bytes/reader.ts";
 import type { Writer } from "../bytes/writer.ts";
 import { blobId, type BlobId, bytesOfId, idBytes } from "../id/id.ts";
 import type { VerifyingSuite } from "./suite.ts";
 
-/** 256 KiB of a file, and their tag. */
+/** 256 KiB of a file, plus the authentication tag. */
 export const blobBytesMax = 262_144 + 16;
-/** What fits a frame: a piece of an object, 192 KiB, and its tag. */
+/** The largest blob that fits in a frame: 192 KiB plus the tag. */
 export const framedBlobBytesMax = 196_608 + 16;
-/** In one question, and in one order. */
+/** The most blob ids in one request or order. */
 export const blobListMax = 4_096;
-/** 131 KB: the count takes two of them. */
+/** 131 KB, including two bytes for the count. */
 export const blobListBytesMax = 2 + blobListMax * idBytes.blob;
 
 const label = "skein/blob/1";
@@ -21,7 +21,7 @@ const label = "skein/blob/1";
 export const blobIdOf = (suite: Pick<VerifyingSuite, "hash">, bytes: Uint8Array): BlobId =>
   blobId(suite.hash(label, bytes));
 
-/** The same for pieces of files, of which there may be thousands. */
+/** Like `blobIdOf`, but does not block the thread, since a file may have thousands of chunks. */
 export const pieceIdOf = async (
   suite: Pick<VerifyingSuite, "hash" | "hashLong">,
   bytes: Uint8Array,

@@ -1,10 +1,10 @@
 /**
- * An order to a relay to let go of what entries say (docs/protocol.md section 12.8): they become hollow there,
- * as they have on devices. Whoever has written a log signs such orders for it, and owners for all. An order
- * names entries by their hashes, so it means the same for ever, also where the log has forked since.
+ * A signed order to a relay to erase the bodies of entries that devices have erased
+ * (docs/protocol.md section 12.8). An author may sign it for their own log, and an owner for any
+ * log. It identifies entries by hash, so its meaning does not change if the log forks.
  *
- *   version 3 ‖ suite ‖ space 16 ‖ log 16 ‖ by u8 ‖ due u64 ‖ list(seq since the one before ‖ hash 32) ‖ signature 64 by
- *   the log's key (by 0), or by the admin key of the newest access certificate (by 1)
+ *     version 3 ‖ suite ‖ space 16 ‖ log 16 ‖ by u8 ‖ due u64 ‖ list(seq delta ‖ hash 32) ‖ signature 64 by
+ *     the log's key (by 0), or by the admin key of the newest access certificate (by 1)
  */
 import { isMalformed, Malformed } from "../bytes/malformed.ts";
 import { decode } from "../bytes/reader.ts";
@@ -21,13 +21,13 @@ import { hashBytes, signatureBytes } from "./entry.ts";
 import { type Refusal, refused } from "./refusal.ts";
 import { readSuiteId, type SuiteId, type VerifyingSuite } from "./suite.ts";
 
-/** After those of orders to truncate, which go the same way. */
+/** Versions 1 and 2 are truncation orders, which use the same frame. */
 export const bodyDropVersion = 3;
 export const bodyDropLabel = "skein/body-drop/1";
-/** What a relay does in one go. */
+/** The most entries that a relay erases in one step. */
 export const bodyDropEntriesMax = 2_048;
 
-/** By who has written the log, or by an owner of the space. */
+/** Who signed the order: the log's author or an owner of the space. */
 export type DropsBy = "author" | "owner";
 
 export interface NamedEntry {
@@ -40,7 +40,9 @@ export interface BodyDropStatement {
   readonly space: SpaceTag;
   readonly log: ReplicaId;
   readonly by: DropsBy;
-  /** When the last of them was to go, ms since 1970: a relay goes by its own clock. */
+  /**
+   * When the last of the entries is due, in ms since 1970. A relay compares it with its own clock.
+   */
   readonly dueMs: number;
   /** By ascending seq, at least one. */
   readonly entries: readonly NamedEntry[];
@@ -50,7 +52,7 @@ export interface BodyDrop extends BodyDropStatement {
   readonly signature: Uint8Array;
 }
 
-/** What the signature signs. */
+/** The bytes that are signed. */
 export function bodyDropStatement(statement: BodyDropStatement): Uint8Array<ArrayBuffer> {
   const { suite, space, log, by, dueMs, entries } = statement;
   const writer = new Writer(64 + entries.length * (hashBytes + 4));
@@ -69,7 +71,7 @@ export function bodyDropStatement(statement: BodyDropStatement): Uint8Array<Arra
 export const encodeBodyDrop = (drop: BodyDrop): Uint8Array<ArrayBuffer> =>
   new Writer().raw(bodyDropStatement(drop)).fixed(drop.signature, signatureBytes).finish();
 
-/** Its arrays are views of `bytes`. Nothing but the form is checked. */
+/** Checks only the format. The result's arrays are views of `bytes`. */
 export const parseBodyDrop = (bytes: Uint8Array): BodyDrop | Malformed =>
   decode(bytes, (reader) => {
     const version = reader.u8();
@@ -90,11 +92,11 @@ export const parseBodyDrop = (bytes: Uint8Array): BodyDrop | Malformed =>
     return { suite, space, log, by: by === 0 ? "author" : "owner", dueMs, entries, signature };
   });
 
-/** Undefined if the order stands. */
+/** Verifies an order. Returns undefined if it is valid. */
 export async function refusalOfBodyDrop(
   suite: VerifyingSuite,
   space: SpaceTag,
-  /** Of who may give it. */
+  /** The public key that is authorised to sign it. */
   key: Uint8Array,
   bytes: Uint8Array,
 ): Promise<Refusal | undefined> {

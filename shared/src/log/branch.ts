@@ -1,47 +1,47 @@
 /**
- * Where a log has forked: two entries stand at one seq, both signed by the replica's key, because a
- * copy of a device went on writing or an old backup of it did. Both branches are kept. The one whose
- * first entry has the smaller hash stays the log of the replica; the other goes on as a log under an
- * id of its own, which follows from that entry, so that everybody comes to the same id alone.
+ * Branches of forked logs. A log forks when a copy or restored backup of a device signs a different
+ * entry at the same seq. Both branches are kept. The one whose first entry has the smaller hash
+ * remains the replica's log. The other becomes a log whose id is derived from that entry, so all
+ * devices compute the same id independently.
  *
- * A branch may begin with entries that both have in common: a run can be cut only at its signature.
- * They do nothing there.
+ * A branch may start with entries that both logs share, because a run can be cut only at its
+ * signature. Those entries have no effect in the branch.
  */
 import { bytesOfId, idBytes, replicaId, type ReplicaId } from "../id/id.ts";
 import { publicKeyBytes, replicaIdOf } from "./replica-key.ts";
 import { compareBytes, equalBytes } from "../bytes/bytes.ts";
 import type { VerifyingSuite } from "./suite.ts";
 
-/** How a log that is a branch is told from the one that it left. */
+/** Identifies a branch of a forked log. */
 export interface Branch {
-  /** Whose key signs it; its headers name this id, and not the branch's. */
+  /** The replica whose key signs the branch. Entry headers contain this id, not the branch's. */
   readonly signer: ReplicaId;
-  /** Where the two differ first, at least 1. */
+  /** The first seq at which the two logs differ, at least 1. */
   readonly seq: number;
-  /** The branch's own entry there. */
+  /** The hash of the branch's entry at `seq`. */
   readonly hash: Uint8Array;
 }
 
-/** A branch as it is held. */
+/** A branch as it is stored. */
 export interface HeldBranch extends Branch {
-  /** Hash of the entry before the first that is held; zeros before seq 1. */
+  /** The hash of the entry before the first stored one, or zeros before seq 1. */
   readonly base: Uint8Array;
 }
 
 const branchLabel = "skein/fork";
 
-/** Under which id a branch goes on: `H("skein/fork", signer ‖ hash)[:16]`. */
+/** The log id of a branch: `H("skein/fork", signer ‖ hash)[:16]`. */
 export const branchIdOf = (
   suite: VerifyingSuite,
   { signer, hash }: Pick<Branch, "signer" | "hash">,
 ): ReplicaId =>
   replicaId(suite.hash(branchLabel, bytesOfId(signer), hash).subarray(0, idBytes.replica));
 
-/** Of two entries at one seq, whether this one stays in the log of its replica. */
+/** Whether the entry with `hash` stays in the replica's log when `other` has the same seq. */
 export const staysInLog = (hash: Uint8Array, other: Uint8Array): boolean =>
   compareBytes(hash, other) < 0;
 
-/** Whose key signs a log, and whom its headers name. */
+/** The replica whose key signs a log, and whose id is in its entry headers. */
 export const signerOf = ({
   replica,
   branch,
@@ -50,7 +50,7 @@ export const signerOf = ({
   readonly branch?: Branch;
 }): ReplicaId => branch?.signer ?? replica;
 
-/** Whether a log of that id is signed by that key. */
+/** Whether `publicKey` is the signing key of this log or branch. */
 export function isKeyOf(
   suite: VerifyingSuite,
   replica: ReplicaId,
@@ -64,8 +64,8 @@ export function isKeyOf(
 }
 
 /**
- * Branches that may have left `log` at or before `seq` since somebody said what stands there: who did not
- * know of the fork yet may have meant an entry of theirs.
+ * The branches that may have forked from `log` at or before its `seq`. A device that did not know
+ * of the fork may have meant one of their entries.
  */
 export const leftSince = <Held extends { readonly branch?: Branch }>(
   heads: readonly Held[],
@@ -78,7 +78,7 @@ export const leftSince = <Held extends { readonly branch?: Branch }>(
       branch.seq > (log.branch?.seq ?? 0),
   );
 
-/** Whether the entry that names the branch is among those of the run, at its seq. */
+/** Whether the run contains the entry that identifies the branch. */
 export function holdsItsFirst(
   branch: Branch,
   first: number,
@@ -88,17 +88,17 @@ export function holdsItsFirst(
   return hash !== undefined && equalBytes(hash, branch.hash);
 }
 
-/** For rows and runs: the branch, if it is one. */
+/** For spreading into rows and runs: `{ branch }`, or an empty object. */
 export const ifBranch = (branch: Branch | undefined): { readonly branch?: Branch } => {
   if (branch === undefined) return {};
   const { signer, seq, hash } = branch;
   return { branch: { signer, seq, hash } };
 };
 
-/** The first entry that is a log's own: without it a branch says nothing of itself. */
+/** The seq of a log's first own entry: the fork point of a branch, otherwise 1. */
 export const ownFirst = (branch: { readonly seq: number } | undefined): number => branch?.seq ?? 1;
 
-/** For heads. */
+/** Like `ifBranch`, for heads, which also include the base. */
 export const ifHeldBranch = (
   branch: Branch | undefined,
   base: Uint8Array,
@@ -109,7 +109,7 @@ export const ifHeldBranch = (
 };
 
 /**
- * The seq after which a log of which nothing is held begins with that run: 0, but a branch may begin
+ * The base of a log whose first stored run is this one. It is 0, except that a branch may start
  * anywhere up to its own first entry.
  */
 export const beginsAfter = ({

@@ -45,7 +45,7 @@ function headerFields(
   };
 }
 
-/** Of the header that is being hashed: most runs have one entry. */
+/** One header buffer for all runs, since most runs have only one entry. */
 const scratch = new Uint8Array(headerAadBytes);
 
 function entryHash(
@@ -78,7 +78,7 @@ export function chainHashes(
   return hashes;
 }
 
-/** Whether the run's signature is its replica's over the last of `hashes`. */
+/** Verifies the run's signature over the last of `hashes`. */
 export function verifyHead(
   suite: VerifyingSuite,
   space: SpaceTag,
@@ -91,10 +91,10 @@ export function verifyHead(
   return suite.verify(publicKey, labels.head, message, run.signature);
 }
 
-/** Shorter runs are done sooner than another thread answers. */
+/** Shorter runs are checked faster here than by a round trip to a worker. */
 export const bulkEntriesMin = 32;
 
-/** The run's chain and signature at once; a long run beside this thread where the suite can. */
+/** Hashes a run and verifies its signature. A long run goes to a worker if the suite has one. */
 export async function checkRun(
   suite: VerifyingSuite,
   placed: PlacedRun,

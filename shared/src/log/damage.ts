@@ -1,12 +1,12 @@
 /**
- * What a store says when bytes it keeps are not those it was given: a disk's, a file system's or a
- * browser's fault, found by hashes whenever something is read. The entries are known by their
- * chain, so they can be taken again from anybody: no trust is needed, only the same bytes.
+ * Reporting and repair of corrupted log entries. A store checks hashes on every read, to detect
+ * faults of the disk, file system or browser. The hash chain identifies the entries, so
+ * replacements can come from any peer, trusted or not.
  */
 import type { ReplicaId, SpaceTag } from "../id/id.ts";
 import type { VerifiedRun } from "./store.ts";
 
-/** Entries `first` to `last` of a log are held by its head, and cannot be read. */
+/** Entries `first` to `last` should be stored according to the log's head, but cannot be read. */
 export class DamagedEntries extends Error {
   override readonly name = "DamagedEntries";
   readonly space: SpaceTag;
@@ -24,15 +24,17 @@ export class DamagedEntries extends Error {
 }
 
 export type Repaired =
-  /** What was damaged among the run's entries can be read again. Durable. */
+  /** The corrupted entries within the run are readable again. The change is durable. */
   | "repaired"
-  /** Nothing was damaged among them. */
+  /** None of the run's entries was corrupted. */
   | "whole"
-  /** Does not join what is whole before or behind it: of another branch, or too long. No effect. */
+  /** The run is from another branch than the intact entries, or too long. Nothing changed. */
   | "unfit";
 
-/** A store in which single records can be damaged, and put right from what others hold. */
+/** A store whose corrupted records can be repaired from peers' copies. */
 export interface RepairableStore {
-  /** Puts entries of `run`, whose chain and signature were checked, where damaged ones stand. */
+  /**
+   * Replaces corrupted entries with those of `run`, whose chain and signature are already verified.
+   */
   repair(space: SpaceTag, run: VerifiedRun): Promise<Repaired>;
 }

@@ -1,9 +1,11 @@
 /**
- * The digests of docs/protocol.md section 8.1: XOR over the first 16 bytes of the hashes of
- * everything held, so that two parties see in one small frame whether they hold the same, and a
- * new head costs O(1) (an incremental set hash; Bellare and Micciancio, "A new paradigm for
- * collision-free hashing", 1997). XOR finds honest differences. A member who crafts the heads of
- * more than a hundred logs can make one cancel out; what is pushed as it comes does not ask it.
+ * The digests of docs/protocol.md section 8.1: the XOR of the first 16 bytes of all stored heads'
+ * or registers' hashes. One small frame shows whether two peers are in sync, and an update costs
+ * O(1) (an incremental set hash; Bellare and Micciancio, "A new paradigm for collision-free
+ * hashing", 1997).
+ *
+ * XOR detects only accidental differences. A member who crafts the heads of more than a hundred
+ * logs can cancel one out. Pushing new entries does not depend on the digest.
  */
 import { bytesOfId } from "../id/id.ts";
 import type { LogHead } from "./store.ts";
@@ -17,18 +19,18 @@ class XorDigest {
     this.#flip(hash);
   }
 
-  /** `hash` must have been added: XOR cannot know. */
+  /** `hash` must have been added before. XOR cannot check that. */
   remove(hash: Uint8Array): void {
     this.#flip(hash);
   }
 
-  /** `after` takes the place of `before`, or is new if that is undefined. */
+  /** Replaces `before` with `after`, or adds `after` if `before` is undefined. */
   replace(before: Uint8Array | undefined, after: Uint8Array): void {
     if (before !== undefined) this.#flip(before);
     this.#flip(after);
   }
 
-  /** 16 bytes, zeros for nothing held; a copy. */
+  /** A copy of the 16 bytes. They are zeros for an empty set. */
   value(): Uint8Array<ArrayBuffer> {
     return this.#sum.slice();
   }
@@ -46,8 +48,8 @@ class XorDigest {
 export class LogDigest extends XorDigest {}
 
 /**
- * What a log adds to the digest. A branch (log/branch.ts) has the same head as the log that it left in
- * the hands of whoever has not taken that apart yet: its id makes the difference.
+ * A log's contribution to the digest. A branch (log/branch.ts) mixes in its id, because a peer that
+ * has not split the log yet has the same head under the original id.
  */
 export function digestedHead({ replica, hash, branch }: LogHead): Uint8Array {
   if (branch === undefined) return hash;

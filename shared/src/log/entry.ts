@@ -1,7 +1,7 @@
 /**
- * An entry and a run of entries (docs/protocol.md section 4). The header is never sent: receiver
- * and sender compute it alike from the run and the hash before it, so a wrong byte anywhere
- * breaks the one signature at the run's end.
+ * Log entries and runs of entries (docs/protocol.md section 4). The header is never sent. Both
+ * sides compute it from the run and the previous hash, so any wrong byte invalidates the signature
+ * at the run's end.
  */
 import { Writer } from "../bytes/writer.ts";
 import { bytesOfId, type EpochId, type ReplicaId, type SpaceTag } from "../id/id.ts";
@@ -12,20 +12,20 @@ const entryVersion = 1;
 export const hashBytes = 32;
 export const signatureBytes = 64;
 export const sessionNonceBytes = 16;
-/** Entries in one run: one signature check, one frame, one row of a store. */
+/** The most entries in a run, which takes one signature check, one frame and one row of a store. */
 export const runEntriesMax = 1_024;
 export const headerBytes = 138;
-/** The header without bodyHash: what the body is sealed under. */
+/** The header without bodyHash, used as the body's additional authenticated data. */
 export const headerAadBytes = 106;
 
-/** What opens a writer session: its nonce; what continues one: the distance to that entry. */
+/** An entry starts a writer session with a nonce, or gives the distance back to its start. */
 export type WriterSession =
   | { readonly kind: "opens"; readonly nonce: Uint8Array }
   | { readonly kind: "continues"; readonly distance: number };
 
 export type EntryBody =
   | { readonly kind: "sealed"; readonly sealed: Uint8Array }
-  /** Hollow: the body was dropped; its hash and length keep the chain. */
+  /** The body was erased. Its hash and length keep the chain verifiable. */
   | { readonly kind: "hollow"; readonly hash: Uint8Array; readonly length: number };
 
 export interface Entry {
@@ -42,13 +42,13 @@ export interface Run {
   readonly entries: readonly Entry[];
   /** The head signature of the last entry, 64 bytes. */
   readonly signature: Uint8Array;
-  /** Where the log is a branch of another (branch.ts); then headers name its signer. */
+  /** Set if the log is a branch (branch.ts). Headers then contain its signer's id. */
   readonly branch?: Branch;
 }
 
 export const lastSeq = (run: Run): number => run.first + run.entries.length - 1;
 
-/** Bytes of all bodies of a run: what flow control and quotas count. */
+/** The total size of a run's bodies, which flow control and quotas count. */
 export function bodyBytes(run: Pick<Run, "entries">): number {
   let bytes = 0;
   for (const entry of run.entries)
@@ -59,7 +59,7 @@ export function bodyBytes(run: Pick<Run, "entries">): number {
 export interface HeaderFields {
   readonly suite: SuiteId;
   readonly space: SpaceTag;
-  /** Whose key signs the log. */
+  /** The log's signer. */
   readonly replica: ReplicaId;
   readonly seq: number;
   readonly previous: Uint8Array;
@@ -69,8 +69,8 @@ export interface HeaderFields {
 }
 
 /**
- * The 106 bytes before bodyHash: additional data of the seal.
- * @param into where they are written, for who makes one header after the other.
+ * The 106 header bytes before bodyHash: the additional authenticated data for encryption.
+ * @param into a buffer to reuse, for callers that build many headers.
  */
 export function headerAad(
   fields: HeaderFields,
@@ -89,7 +89,7 @@ export function headerAad(
   return writer.u32(fields.bodyLength).finish();
 }
 
-/** Header after header names the same space, replica and epoch. */
+/** Caches the bytes of ids, because consecutive headers have the same space, replica and epoch. */
 function rememberedBytes(id: SpaceTag | ReplicaId | EpochId): Uint8Array {
   const known = bytesById.get(id);
   if (known !== undefined) return known;
@@ -101,7 +101,7 @@ function rememberedBytes(id: SpaceTag | ReplicaId | EpochId): Uint8Array {
 const bytesById = new Map<string, Uint8Array>();
 const rememberedMax = 4_096;
 
-/** What a head signature signs. */
+/** The bytes that a head signature signs. */
 export const headMessage = (
   space: SpaceTag,
   replica: ReplicaId,

@@ -1,8 +1,8 @@
-/** Documents that every space has from the start, under ids that nobody needs to be told. */
+/** The documents that every space has. Their ids are derived from the space's tag. */
 import { bytesOfId, documentId, type DocumentId, idBytes, type SpaceTag } from "../id/id.ts";
 import type { VerifyingSuite } from "./suite.ts";
 
-/** `general` is the first channel; `settings` mostly has something in personal spaces. */
+/** `general` is the first channel. `settings` is used mainly in personal spaces. */
 export type KnownDocument = "membership" | "catalog" | "general" | "settings";
 
 const documentLabel = "skein/document";

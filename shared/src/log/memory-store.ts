@@ -1,7 +1,7 @@
 /**
- * Logs and registers in memory, by the rules of `store.ts`. A device in a private window may run on
- * it, tests and the simulator do, and it is the plainest statement of what a store must answer.
- * Nothing here outlives the process, so whoever uses it says in `greet` that it is not durable.
+ * The in-memory reference implementation of `LogStore` (store.ts). Tests and the simulator use it,
+ * and a device in a private window may. Nothing outlives the process, so its user must declare in
+ * `greet` that it is not durable.
  */
 import { beginsAfter, type Branch, ifBranch, ifHeldBranch, ownFirst } from "./branch.ts";
 import { compareBytes, equalBytes } from "../bytes/bytes.ts";
@@ -28,7 +28,7 @@ interface Log {
   readonly base: Uint8Array;
   readonly entries: Entry[];
   readonly hashes: Uint8Array[];
-  /** Where a run may end: ascending seqs with the head signature of each. */
+  /** The positions at which a run may end, ascending, each with its signature. */
   readonly heads: { readonly seq: number; readonly signature: Uint8Array }[];
   readonly branch: Branch | undefined;
 }
@@ -89,7 +89,7 @@ export class MemoryLogStore implements LogStore {
     return first < log.from ? [log.base, ...held] : held;
   }
 
-  /** Makes an entry hollow if it is the one that is held there; how many bytes its body had. */
+  /** Erases an entry's body if its hash matches. Returns the number of bytes erased. */
   dropBody(
     space: SpaceTag,
     replica: ReplicaId,
@@ -178,8 +178,8 @@ function append(logs: Map<ReplicaId, Log>, run: VerifiedRun): Appended {
 }
 
 /**
- * Whether the run agrees with what is held. Each hash covers the one before it, so comparing the
- * last one in common compares all.
+ * Whether the run agrees with the stored log. Each hash covers the previous one, so comparing the
+ * last common entry compares all.
  */
 function continues(log: Log, run: VerifiedRun): boolean {
   const to = toOf(log);
@@ -248,8 +248,8 @@ function takeApart(logs: Map<ReplicaId, Log>, { replica, branch, into }: Split):
 }
 
 /**
- * Each hash covers the one before it, so comparing the last one in common compares all. Where the log ends
- * below the base that the branch begins after there is none.
+ * Each hash covers the previous one, so comparing the last common entry compares all. If the log
+ * ends below the branch's base, there is nothing to compare.
  */
 function isSameWhereBoth(log: Log, branch: Log): boolean {
   const common = Math.min(toOf(log), toOf(branch));
@@ -307,7 +307,7 @@ const headOf = (replica: ReplicaId, log: Log): LogHead => ({
 
 const toOf = (log: Log): number => log.from - 1 + log.entries.length;
 
-/** Of a seq from `from` − 1 to `to`. */
+/** `seq` must be between `from` − 1 and `to`. */
 const hashAt = (log: Log, seq: number): Uint8Array => log.hashes[seq - log.from] ?? log.base;
 
 const emptyLog = (
@@ -334,7 +334,7 @@ function isNewer(register: StoredRegister, than: StoredRegister | undefined): bo
   return compareBytes(register.bodyHash, than.bodyHash) > 0;
 }
 
-// What is kept are copies: what is given are often views of a socket's far larger buffer.
+// Store copies, because the inputs are often views of a much larger socket buffer.
 
 const ownEntry = ({ epoch, writer, body }: Entry): Entry => ({
   epoch,

@@ -1,7 +1,7 @@
 /**
- * What an entry says once it is open (docs/protocol.md section 4.1): what it depends on, its Lamport
- * time, and operations on one document. Encoding pads; decoding takes what any other writer of the
- * format may have padded, and answers a `Malformed` for what every device must call void.
+ * The plaintext of an entry (docs/protocol.md section 4.1): its dependencies, its Lamport time, and
+ * operations on one document. Encoding adds padding, and decoding accepts any amount of it.
+ * Decoding returns `Malformed` for an entry that every device must treat as void.
  */
 import { Malformed } from "../bytes/malformed.ts";
 import { decode, type Reader } from "../bytes/reader.ts";
@@ -17,61 +17,61 @@ import {
 } from "../id/id.ts";
 import { paddedLength } from "./padding.ts";
 
-/** Of the operation that tells the wall clock of those behind it, and does nothing else. */
+/** The kind of operation that only sets the wall-clock time of the operations after it. */
 export const clockKind = 0x02;
 
-/** A sealed body of 65,536 bytes less its tag. Larger content travels as a blob. */
+/** A 65,536-byte encrypted body minus its tag. Larger content is sent as a blob. */
 export const plainBytesMax = 65_520;
-/** More writers at the frontier than that are implied by one another. */
+/** A larger frontier is merged through additional entries. */
 export const dependenciesMax = 64;
-/** In one entry, so that no single entry stalls a frame. */
+/** Per entry, so that applying one entry cannot stall rendering. */
 export const operationsMax = 256;
 
-/** The greatest Lamport time an entry may carry: far above what counting reaches, far below where numbers end. */
+/** The highest Lamport time allowed: far above honest values, and far below 2^53. */
 export const lamportMax = 2 ** 48;
 
-/** Whoever counts as they should goes on by one an entry. */
+/** The allowed growth per entry. An honest writer adds one. */
 const lamportPerEntryMax = 2 ** 16;
 
 /**
- * The latest time that an entry may bear which comes after so many others. It waits until there are as many as its
- * time takes (device/delivery.ts): so nobody brings a space to the end of time, where nothing comes later any more, but
- * by four billion entries. How many have come out is the same for everybody in the end, whatever came first, and who
- * has applied what an entry's author had, has as many as they.
+ * The highest Lamport time allowed after this many delivered entries. An entry with a higher time
+ * waits (device/delivery.ts), so exhausting the clock would take four billion entries. All devices
+ * eventually reach the same count, and one that has applied what the author had applied has at
+ * least the author's count.
  */
 export const lamportAfter = (entries: number): number =>
   Math.min(lamportMax, lamportPerEntryMax * (entries + 1));
 
 /**
- * The same for what is read ahead of its turn, of members. Who answers that writes a later time, and is to be heard
- * themselves.
+ * A slightly lower limit for membership operations that are read ahead of delivery. It leaves room
+ * for the later time of an entry that responds to one.
  */
 export const lamportHeardAfter = (entries: number): number =>
   lamportAfter(entries) - lamportPerEntryMax / 2;
 
-/** Everything before the operations takes at most so much. */
+/** The maximum size of the fields before the operations. */
 export const plainHeadBytesMax = 1 + dependenciesMax * (idBytes.prefix + 8) + 7 + idBytes.document;
-/** What an operation takes besides its payload: two varints, of kind and of length. */
+/** The maximum overhead of an operation: two varints, for kind and length. */
 export const operationHeadBytesMax = 8 + 3;
 
-/** An entry whose effects its author had seen, and whose past with it. */
+/** An entry that the author had applied, along with its causal past. */
 export interface PlainDependency {
   readonly replica: ReplicaPrefix;
-  /** From 1. */
+  /** At least 1. */
   readonly seq: number;
 }
 
 export interface Plain {
-  /** Frontier heads, none implied by another; empty means "my previous entry", always implied. */
+  /** Frontier heads, none implied by another. The log's previous entry is always implied. */
   readonly deps: readonly PlainDependency[];
   /** At least the entry's seq. */
   readonly lamport: number;
   readonly document: DocumentId;
-  /** 1 to `operationsMax`; kinds from 1. Payloads of a decoded plain are views of its bytes. */
+  /** 1 to `operationsMax`, with kinds from 1. Decoded payloads are views of the plaintext. */
   readonly operations: readonly RawOperation[];
 }
 
-/** @param seq of the entry that will carry it: Lamport time is written as the difference. */
+/** @param seq the entry's sequence number. The Lamport time is encoded relative to it. */
 export function encodePlain(plain: Plain, seq: number): Uint8Array<ArrayBuffer> {
   const { deps, lamport, document, operations } = plain;
   assertCount("dependencies", deps.length, 0, dependenciesMax);
@@ -89,7 +89,7 @@ export function encodePlain(plain: Plain, seq: number): Uint8Array<ArrayBuffer> 
   return writer.zeros(paddedLength(length, plainBytesMax) - length).finish();
 }
 
-/** @param seq of the entry in which the bytes were found. */
+/** @param seq the entry's sequence number. */
 export const decodePlain = (bytes: Uint8Array, seq: number): Plain | Malformed =>
   decode(bytes, (reader) => {
     const deps = reader.list(dependenciesMax, readDependency);

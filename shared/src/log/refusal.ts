@@ -1,15 +1,13 @@
-/** Why something signed was not taken, as a value: the facts a session needs to answer. */
+/** The result of rejecting signed data, with the details that a session needs for its reply. */
 import type { Fault } from "../bytes/malformed.ts";
 
-/**
- * `foreign`: of another space or replica than it was shown for. `forged`: hash or signature wrong.
- */
+/** `foreign`: it belongs to another space or replica. `forged`: a hash or signature is wrong. */
 export type RefusalFault = Fault | "foreign" | "forged";
 
 export interface Refusal {
   readonly kind: "refused";
   readonly fault: RefusalFault;
-  /** For people and logs; never part of what was sealed. */
+  /** A human-readable message. It never contains decrypted content. */
   readonly words: string;
 }
 
@@ -19,6 +17,6 @@ export const refused = (fault: RefusalFault, words: string): Refusal => ({
   words,
 });
 
-/** Tells a refusal from what would have been taken. */
+/** Distinguishes a refusal from a successful result. */
 export const isRefusal = <T extends object>(value: T | Refusal): value is Refusal =>
   "kind" in value && value.kind === "refused";

@@ -1,9 +1,9 @@
 /**
- * A register: a value a replica publishes in a newer and newer version, of which only the newest
- * counts (docs/protocol.md section 5). A relay checks whose it is and which is newer; the value
- * itself is sealed.
+ * A register is a versioned value that a replica publishes, of which only the newest version counts
+ * (docs/protocol.md section 5). A relay checks its author and version. The value itself is
+ * encrypted.
  *
- *   head 114 (signed) ‖ signature 64 ‖ body
+ *     head 114 (signed) ‖ signature 64 ‖ body
  */
 import { compareBytes, equalBytes } from "../bytes/bytes.ts";
 import { isMalformed, Malformed } from "../bytes/malformed.ts";
@@ -29,9 +29,9 @@ import { readSuiteId, type SuiteId, type VerifyingSuite } from "./suite.ts";
 
 const registerVersion = 1;
 const registerNonceBytes = 12;
-/** What the body is sealed under: the header without bodyHash. */
+/** The body's additional authenticated data: the header without bodyHash. */
 const registerAadBytes = 82;
-/** What the signature signs. */
+/** The size of the signed header. */
 const registerHeaderBytes = registerAadBytes + hashBytes;
 /** Everything before the body. */
 export const registerHeadBytes = registerHeaderBytes + signatureBytes;
@@ -46,7 +46,7 @@ export interface RegisterFields {
   readonly space: SpaceTag;
   readonly replica: ReplicaId;
   readonly name: RegisterName;
-  /** Of two versions the greater is newer. */
+  /** The version number. The higher one is newer. */
   readonly number: number;
   readonly epoch: EpochId;
   /** 12 random bytes. */
@@ -60,7 +60,7 @@ export interface RegisterParts extends RegisterFields {
   readonly body: Uint8Array;
 }
 
-/** The 82 bytes that a body of `bodyLength` bytes (tag included) is sealed under. */
+/** The 82 bytes of additional authenticated data. `bodyLength` includes the tag. */
 export const registerAad = (fields: RegisterFields, bodyLength: number): Uint8Array<ArrayBuffer> =>
   writeAad(new Writer(registerAadBytes), fields, bodyLength).finish();
 
@@ -84,7 +84,7 @@ export const encodeRegister = (parts: RegisterParts): Uint8Array<ArrayBuffer> =>
     .raw(parts.body)
     .finish();
 
-/** Parts are views of `bytes`. Nothing but the form is checked. */
+/** Checks only the format. The parts are views of `bytes`. */
 export function parseRegister(bytes: Uint8Array): RegisterParts | Malformed {
   return decode(bytes, (reader) => {
     const version = reader.u8();
@@ -107,8 +107,8 @@ export function parseRegister(bytes: Uint8Array): RegisterParts | Malformed {
 }
 
 /**
- * A register as a store keeps it, once it is certain that the holder of `publicKey` published it
- * in `space`. Its arrays are views of the arguments.
+ * Verifies that the holder of `publicKey` published the register in `space`, and returns its stored
+ * form. Its arrays are views of the arguments.
  */
 export async function verifyRegister(
   suite: VerifyingSuite,
@@ -134,7 +134,7 @@ export async function verifyRegister(
   return { replica, publicKey, name, number, bodyHash, bytes };
 }
 
-/** Whether `a` replaces `b`, or is the first: greater number, of equal ones the greater bodyHash. */
+/** Whether `a` replaces `b`: by higher number, then higher bodyHash. True if there is no `b`. */
 export function newerRegister(
   a: Pick<StoredRegister, "number" | "bodyHash">,
   b: Pick<StoredRegister, "number" | "bodyHash"> | undefined,

@@ -1,7 +1,7 @@
 /**
- * Where logs and registers are kept. Four real implementations: memory (here), IndexedDB (client),
- * SQLite and PostgreSQL (server). `store.contract.ts` beside this file holds every implementation to
- * the same rules.
+ * The storage interface for logs and registers. It is implemented in memory (this folder), on
+ * IndexedDB (client), and on SQLite and PostgreSQL (server). `store.contract.ts` tests them all
+ * against the same rules.
  */
 import { equalBytes } from "../bytes/bytes.ts";
 import type { RegisterName, ReplicaId, SpaceTag } from "../id/id.ts";
@@ -9,8 +9,9 @@ import type { Branch, HeldBranch } from "./branch.ts";
 import type { Run } from "./entry.ts";
 
 /**
- * Entries `from`..`to` are held; `hash` is that of `to`. `from` is 1 until the log begins after a
- * base (`begin`). It may then hold nothing: `to` is `from` − 1, and `hash` the base's.
+ * Entries `from`..`to` are stored, and `hash` is the hash of entry `to`. `from` is 1 until the log
+ * is pruned to a base (`begin`). A pruned log may be empty: `to` is then `from` − 1, and `hash` is
+ * the base's.
  */
 export interface LogHead {
   readonly replica: ReplicaId;
@@ -19,7 +20,7 @@ export interface LogHead {
   readonly from: number;
   readonly to: number;
   readonly hash: Uint8Array;
-  /** Where the log is a branch of another. */
+  /** Set if the log is a branch. */
   readonly branch?: HeldBranch;
 }
 
@@ -33,14 +34,14 @@ export interface VerifiedRun extends Run {
 }
 
 export type Appended =
-  /** Durable now, or it was already (`news` false). Entries that were held are not written again. */
+  /** The run is stored durably. If `news` is false it already was, and nothing was rewritten. */
   | { readonly kind: "held"; readonly head: LogHead; readonly news: boolean }
   /** The run begins after `to` + 1: nothing was written. */
   | { readonly kind: "gap"; readonly to: number }
-  /** Another entry stands at the same seq, or `previous` is not its hash: nothing was written. */
+  /** A different entry has the same seq, or `previous` does not match. Nothing was written. */
   | { readonly kind: "fork"; readonly head: LogHead };
 
-/** The log begins after entry `seq`, whose hash is `hash`. Nothing below is held or wanted. */
+/** A pruning point: the log starts after entry `seq`, whose hash is `hash`. */
 export interface LogBase {
   readonly replica: ReplicaId;
   /** 32 bytes; hashes to `replica`, or to the signer of the branch. */
@@ -51,33 +52,34 @@ export interface LogBase {
 }
 
 export type Begun =
-  /** The log begins after the base now, or began there or above already (`news` false). */
+  /** The log now starts after the base. `news` is false if it already started there or later. */
   | { readonly kind: "begun"; readonly head: LogHead; readonly news: boolean }
-  /** Another entry is held at `seq`: nothing was changed. */
+  /** The stored entry at `seq` has a different hash. Nothing was changed. */
   | { readonly kind: "fork"; readonly head: LogHead };
 
-/** Each hash covers the one before it: then all up to there is the same. */
+/** Equal heads imply equal logs, because each hash covers the previous one. */
 export const isSameHead = (one: LogHead | undefined, other: LogHead | undefined): boolean =>
   one === undefined || other === undefined
     ? one === other
     : one.to === other.to && equalBytes(one.hash, other.hash);
 
-/** A log is taken apart where it has forked: what it holds of a branch becomes the log of that id. */
+/** A request to split a forked log: its entries of `branch` move to the log `into`. */
 export interface Split {
   readonly replica: ReplicaId;
   readonly branch: Branch;
   readonly into: ReplicaId;
   /**
-   * A run of the other branch, which shows this one to be one: kept with what stays, which it continues,
-   * or begins before the end of.
+   * A run of the competing branch, which proves the fork. It is appended to the rest of the log,
+   * which it must continue or overlap.
    */
   readonly proof?: VerifiedRun;
 }
 
 export type SplitOff =
   /**
-   * Durable now. `rest`: what stays of the log, up to the last signed head before the branch; `proven`:
-   * the log with the proof, unless that does not continue it, or there is no room for it.
+   * The split is durable. `rest` is the remaining log, up to the last signed head before the
+   * branch. `proven` is that log with the proof appended, unless the proof does not continue it or
+   * there is no room.
    */
   | {
       readonly kind: "split";
@@ -85,10 +87,10 @@ export type SplitOff =
       readonly branch: LogHead;
       readonly proven?: LogHead;
     }
-  /** It does not hold that entry (any more), or holds it and another branch from there on: no change. */
+  /** The log no longer has that entry, or conflicts with the stored branch. Nothing was changed. */
   | { readonly kind: "moved" };
 
-/** A register as kept: newest of (replica, name) by (number, bodyHash). */
+/** A stored register: the newest for its (replica, name), ordered by (number, bodyHash). */
 export interface StoredRegister {
   readonly replica: ReplicaId;
   readonly publicKey: Uint8Array;
@@ -100,42 +102,44 @@ export interface StoredRegister {
 }
 
 /**
- * Writes take effect in the order they are made, awaited or not; a read sees every write that was
- * answered before the read was made. What is given is copied before the promise resolves; what is
- * returned is the caller's to read, not to change. After `close` every call but `close` rejects,
- * with the word "closed" in its message.
+ * Writes take effect in call order, whether or not they are awaited. A read sees every write that
+ * resolved before the read was called. Arguments are copied before the promise resolves, and
+ * results must not be mutated. After `close`, every other method rejects with a message that
+ * contains "closed".
  */
 export interface LogStore {
   heads(space: SpaceTag): Promise<readonly LogHead[]>;
 
   /**
-   * Appends runs, each atomically, idempotent. Resolves when all that is `held` would survive a
-   * power cut. Rejects only when the store itself failed; then nothing is promised about any run.
-   * Of a run that begins below `from`, what lies there is neither compared nor written. A branch of
-   * which nothing is held begins with the run, if that begins at `branch.seq` or before.
+   * Appends runs, each atomically and idempotently. Resolves when every `held` run is durable.
+   * Rejects only if the store failed; the state of the runs is then unknown. Entries below `from`
+   * are neither compared nor written. A branch that is not stored yet starts with the run, if the
+   * run starts at or before `branch.seq`.
    */
   append(space: SpaceTag, runs: readonly VerifiedRun[]): Promise<readonly Appended[]>;
 
   /**
-   * Lets logs begin after their bases, each atomically, idempotent, durable on return. Entries up to
-   * a base are dropped; of a log that ends below it everything is, whatever it held. Where an entry
-   * stands at the base's seq, its hash decides. A base at seq 0 changes nothing.
+   * Prunes logs to their bases, each atomically, idempotently and durably. Entries up to a base are
+   * deleted, and a log that ends below its base is emptied without comparison. A stored entry at
+   * the base's seq must match its hash. A base at seq 0 changes nothing.
    */
   begin(space: SpaceTag, bases: readonly LogBase[]): Promise<readonly Begun[]>;
 
   /**
-   * Takes a log apart, atomically, durable on return. What stays ends at a signed head, so the branch
-   * may begin with entries that are not its own. Nothing stays of a log that began at 1, or of a branch,
-   * that has no head of its own before. What is held of the branch already is kept if it reaches further, and else
-   * gives way; where the two differ nothing happens. Where the branch has begun after a base that the log
-   * does not reach, what the log holds of it is dropped, as by `begin`: whatever it is, it lies below.
+   * Splits a forked log, atomically and durably. The rest of the log ends at a signed head, so the
+   * branch may start with shared entries. An unpruned log, or a branch, with no signed head of its
+   * own before the fork is deleted.
+   *
+   * If the branch is already stored, the longer copy is kept, and nothing happens if the two
+   * differ. If the branch's base is beyond the end of the log, the log's entries of it are dropped,
+   * as by `begin`.
    */
   split(space: SpaceTag, split: Split): Promise<SplitOff>;
 
   /**
-   * The run that begins at `first`, ends at a signed head and holds at most `bytesMax` of bodies and
-   * `runEntriesMax` entries (but at least one stored run's rest, however large). Undefined if
-   * `first` is not held.
+   * Reads a run from `first` to a signed head, with at most `bytesMax` of bodies and
+   * `runEntriesMax` entries. It always includes the rest of one stored run, however large.
+   * Undefined if `first` is not stored.
    */
   read(
     space: SpaceTag,
@@ -145,8 +149,8 @@ export interface LogStore {
   ): Promise<Run | undefined>;
 
   /**
-   * Hashes of the held entries among `first`..`last`, contiguous from `first`; for fork search. That
-   * of a base counts as held: a log that begins above 1 answers from `from` − 1 on.
+   * The hashes of the stored entries in `first`..`last`, contiguous from `first`, for finding
+   * forks. The base's hash counts as stored, so a pruned log has them from `from` − 1.
    */
   hashes(
     space: SpaceTag,
@@ -157,7 +161,7 @@ export interface LogStore {
 
   registers(space: SpaceTag): Promise<readonly StoredRegister[]>;
 
-  /** Keeps those that are newer than what is held; true for each that was kept. Durable on return. */
+  /** Durably stores the registers that are newer. Returns true for each that was stored. */
   putRegisters(space: SpaceTag, registers: readonly StoredRegister[]): Promise<readonly boolean[]>;
 
   close(): Promise<void>;

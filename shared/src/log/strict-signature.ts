@@ -1,14 +1,16 @@
 /**
- * The part of Ed25519's strict rules that is arithmetic on bytes. Libraries differ in what they
- * accept beyond honest signatures (Chalkias, Garillot, Nikolaenko, "Taming the many EdDSAs", 2020);
- * a signature that one device takes and another refuses would split a space. Every suite 1 asks this
- * first; what passes is left to the equation [S]B = R + [k]A without cofactor, on which OpenSSL,
- * BoringSSL, NSS and corecrypto agree. The rules are those of "Secure Curves in the Web Cryptography
- * API": canonical A, R and S, and neither A nor R of small order.
+ * Strict checks of Ed25519 keys and signatures that need only byte comparisons. Libraries accept
+ * different edge cases (Chalkias, Garillot, Nikolaenko, "Taming the many EdDSAs", 2020), and a
+ * signature that only some devices accept would split a space.
+ *
+ * Every implementation of suite 1 runs these checks first. It then checks the cofactorless equation
+ * [S]B = R + [k]A, on which OpenSSL, BoringSSL, NSS and corecrypto agree. The rules are those of
+ * "Secure Curves in the Web Cryptography API": A, R and S are canonical, and neither A nor R has
+ * small order.
  */
 import { fromHex } from "../bytes/bytes.ts";
 
-/** y of the eight points whose order divides 8; each stands for both signs of x. */
+/** The y coordinates of the eight points whose order divides 8. Each covers both signs of x. */
 const smallOrderY = [
   "0000000000000000000000000000000000000000000000000000000000000000",
   "0100000000000000000000000000000000000000000000000000000000000000",
@@ -24,7 +26,7 @@ const groupOrder = fromHex("edd3f55c1a631258d69cf7a2def9de1400000000000000000000
 const publicKeyBytes = 32;
 const signatureBytes = 64;
 
-/** False where no suite may accept, whatever its library says. */
+/** If this is false, the signature must be rejected, whatever the crypto library returns. */
 export function passesStrictRules(publicKey: Uint8Array, signature: Uint8Array): boolean {
   return (
     publicKey.length === publicKeyBytes &&

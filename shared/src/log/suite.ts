@@ -1,6 +1,6 @@
 /**
- * The part of a cipher suite that needs no secret: what a relay, and every verifier, must compute.
- * Sealing and signing stand above it in `crypto/`, which a relay never imports.
+ * The part of a cipher suite that needs no secrets: hashing and signature verification. Encryption
+ * and signing are in `crypto/`, which a relay never imports.
  */
 import { Malformed } from "../bytes/malformed.ts";
 import type { Reader } from "../bytes/reader.ts";
@@ -10,7 +10,9 @@ import type { Run } from "./entry.ts";
 
 export type SuiteId = 0 | 1;
 
-/** Throws `Malformed` for a suite nobody knows. Whether it is the one in use is asked by verifiers. */
+/**
+ * Throws `Malformed` for an unknown suite. Verifiers check separately that it is the suite in use.
+ */
 export function readSuiteId(reader: Reader): SuiteId {
   const id = reader.u8();
   if (id !== 0 && id !== 1) throw new Malformed(`suite ${id}`, "version");
@@ -19,9 +21,9 @@ export function readSuiteId(reader: Reader): SuiteId {
 
 export interface VerifyingSuite {
   readonly id: SuiteId;
-  /** `H(label, x)` of docs/protocol.md: 32 bytes. Synchronous: a chain is hashed in one go. */
+  /** `H(label, x)` of docs/protocol.md: 32 bytes. Synchronous, so a chain needs no awaits. */
   hash(label: string, ...parts: readonly Uint8Array[]): Uint8Array<ArrayBuffer>;
-  /** The same of something long, without holding up the thread that asks; absent where a suite cannot. */
+  /** Like `hash`, for long inputs, without blocking the calling thread. */
   readonly hashLong?: (label: string, bytes: Uint8Array) => Promise<Uint8Array<ArrayBuffer>>;
   /** Checks `S(key, label, x)` by the strict rules. False for any malformed key or signature. */
   verify(
@@ -30,15 +32,15 @@ export interface VerifyingSuite {
     message: Uint8Array,
     signature: Uint8Array,
   ): Promise<boolean>;
-  /** Long runs on another thread; absent where a suite has none. */
+  /** Checks long runs on another thread, if the suite supports that. */
   readonly bulk?: BulkChecking;
 }
 
-/** What the chain of a run and its head signature come to. */
+/** The result of hashing a run and verifying its signature. */
 export interface CheckedRun {
-  /** Of each entry, in order. */
+  /** The hash of each entry, in order. */
   readonly hashes: readonly Uint8Array[];
-  /** Whether the signature is the replica's over the last of them. */
+  /** Whether the replica's signature over the last hash is valid. */
   readonly isSigned: boolean;
 }
 
@@ -49,9 +51,9 @@ export interface PlacedRun {
   readonly previous: Uint8Array;
 }
 
-/** The same results as from the suite itself, without holding up the thread that asks. */
+/** Gives the same results as the suite, without blocking the calling thread. */
 export interface BulkChecking {
-  /** Undefined where the asker must do it: there is no such thread (yet, or any more). */
+  /** Undefined if no worker is available. The caller must then check the run itself. */
   check(placed: PlacedRun, publicKey: Uint8Array): Promise<CheckedRun> | undefined;
 }
 

@@ -1,13 +1,13 @@
 /**
- * An owner's order to a relay (docs/protocol.md section 12.6): these logs begin after these entries,
- * because a snapshot that others have witnessed covers what lies below. The relay carries it out
- * when its retention is over; it checks who signed and knows nothing of the snapshot.
+ * An owner's signed order to a relay to prune logs up to given entries, because a confirmed
+ * snapshot covers them (docs/protocol.md section 12.6). The relay carries it out after its
+ * retention period. It checks the signature, and knows nothing about the snapshot.
  *
- *   version ‖ suite ‖ space 16 ‖ number u64 ‖ snapshot digest 32 ‖ list(public key 32 ‖ seq ‖ hash 32)
- *   ‖ signature 64 by the admin key of the newest access certificate
+ *     version ‖ suite ‖ space 16 ‖ number u64 ‖ snapshot digest 32 ‖ list(public key 32 ‖ seq ‖ hash 32)
+ *     ‖ signature 64 by the admin key of the newest access certificate
  *
- * Where logs have forked the version is 2, and each row goes on with u8 0, or u8 1 ‖ seq ‖ hash 32 of the
- * branch's own first entry.
+ * If any log is a branch, the version is 2, and each row continues with u8 0, or with u8 1 ‖ seq ‖
+ * hash 32 of the branch's own first entry.
  */
 import { isMalformed, Malformed } from "../bytes/malformed.ts";
 import { decode } from "../bytes/reader.ts";
@@ -20,15 +20,15 @@ import { publicKeyBytes, replicaIdOf } from "./replica-key.ts";
 import type { LogBase } from "./store.ts";
 import { readSuiteId, type SuiteId, type VerifyingSuite } from "./suite.ts";
 
-/** There is one form for each: without a branch the first. */
+/** An order without branches must use version 1, so the encoding is unique. */
 const versions = { plain: 1, branched: 2 } as const;
-/** Logs of a space: as many as a space may have. */
+/** The maximum number of logs in a space. */
 const rowsMax = 3_000;
 export const truncationBytesMax = 245_760;
 
 export const truncationLabel = "skein/truncation/1";
 
-/** A log's base without its replica's id, which its key tells, and the branch. */
+/** A log's base without the replica and signer ids, which are derived from the key. */
 export interface TruncationRow extends Omit<LogBase, "replica" | "branch"> {
   readonly branch?: Omit<Branch, "signer">;
 }
@@ -36,9 +36,9 @@ export interface TruncationRow extends Omit<LogBase, "replica" | "branch"> {
 export interface TruncationStatement {
   readonly suite: SuiteId;
   readonly space: SpaceTag;
-  /** Of two orders the one with the greater number counts. */
+  /** An order with a higher number supersedes one with a lower. */
   readonly number: number;
-  /** The canonical digest of the snapshot that covers what is to go. */
+  /** The canonical digest of the snapshot that covers the pruned entries. */
   readonly snapshot: Uint8Array;
   readonly rows: readonly TruncationRow[];
 }
@@ -47,7 +47,7 @@ export interface Truncation extends TruncationStatement {
   readonly signature: Uint8Array;
 }
 
-/** What the signature signs. */
+/** The bytes that are signed. */
 export function truncationStatement(statement: TruncationStatement): Uint8Array<ArrayBuffer> {
   const { suite, space, number, snapshot, rows } = statement;
   if (rows.length > rowsMax) throw new RangeError(`an order about ${rows.length} logs`);
@@ -74,7 +74,7 @@ export function encodeTruncation(truncation: Truncation): Uint8Array<ArrayBuffer
     .finish();
 }
 
-/** Its arrays are views of `bytes`. Nothing but the form is checked. */
+/** Checks only the format. The result's arrays are views of `bytes`. */
 export const parseTruncation = (bytes: Uint8Array): Truncation | Malformed =>
   decode(bytes, (reader) => {
     const version = reader.u8();
@@ -90,7 +90,7 @@ export const parseTruncation = (bytes: Uint8Array): Truncation | Malformed =>
         const publicKey = row.raw(publicKeyBytes);
         const seq = row.varint();
         if (seq === 0) throw new Malformed("seq 0");
-        // A log begins after it, at a seq that must still be a number: no store could read it back.
+        // The log starts at seq + 1, which must be a safe integer or no store could read it back.
         if (seq === Number.MAX_SAFE_INTEGER) throw new Malformed("no seq after the last");
         const base = { publicKey, seq, hash: row.raw(hashBytes) };
         const kind = version === versions.plain ? 0 : row.u8();
@@ -107,7 +107,9 @@ export const parseTruncation = (bytes: Uint8Array): Truncation | Malformed =>
     return order;
   });
 
-/** The bases of an order that the holder of `adminKey` signed for `space`. Views of `bytes`. */
+/**
+ * Verifies that `adminKey` signed the order for `space`, and returns its bases as views of `bytes`.
+ */
 export async function verifyTruncation(
   suite: VerifyingSuite,
   space: SpaceTag,
@@ -125,7 +127,7 @@ export async function verifyTruncation(
   return { number: order.number, bases: order.rows.map((row) => baseOfRow(suite, row)) };
 }
 
-/** Where the log of a row begins. */
+/** Converts a row to a log base by deriving its ids. */
 export function baseOfRow(
   suite: VerifyingSuite,
   { publicKey, seq, hash, branch }: TruncationRow,

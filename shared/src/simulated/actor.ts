@@ -1,4 +1,7 @@
-/** Anything whose events stop when it dies and wait while it is frozen: a tab, a relay's process. */
+/**
+ * A simulated process, such as a tab or a relay. Its events are dropped once it is dead, and
+ * deferred while it is frozen.
+ */
 import type { Schedule } from "./schedule.ts";
 
 export class Actor {
@@ -19,7 +22,7 @@ export class Actor {
     this.#schedule.after(delayMs, () => this.now(run));
   }
 
-  /** Never settles once the actor is dead: nobody is there to notice. */
+  /** Never settles if the actor dies. */
   delay(delayMs: number): Promise<void> {
     return new Promise((resolve) => this.after(delayMs, resolve));
   }
@@ -28,13 +31,13 @@ export class Actor {
     this.#frozen = true;
   }
 
-  /** What has waited runs first, in its order, each as an event of its own. */
+  /** Resumes the actor. Deferred events run first, in order, each as a separate event. */
   thaw(): void {
     this.#frozen = false;
     this.#drain();
   }
 
-  /** In the course of an event: at once, or when it wakes. */
+  /** Runs within the current event, or later if the actor is frozen or has deferred events. */
   now(run: () => void): void {
     if (this.dead) return;
     if (this.#frozen || this.#deferred.length > 0) this.#deferred.push(run);

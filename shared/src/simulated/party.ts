@@ -1,6 +1,7 @@
 /**
- * A device made of the shipped core, without browser or sockets: what conformance tests, the simulator
- * and the lab put together. A device has one disk and any number of tabs; one of them leads.
+ * A simulated device built from the production core, without a browser or sockets. Conformance
+ * tests, the simulator and the lab use it. A device has one disk and any number of tabs, one of
+ * which is the leader.
  */
 import type { VersionVector } from "../clock/version-vector.ts";
 import { Keyring } from "../crypto/keyring.ts";
@@ -36,7 +37,7 @@ import type { Listed } from "../sync/comparison.ts";
 import type { Session } from "../sync/session.ts";
 import { isAddressed } from "../log/addressed.ts";
 
-/** Lets everybody in: for tests that are not about members. */
+/** Admits every device, for tests that are not about membership. */
 const openGate: Gate = {
   know: () => {},
   admitted: () => true,
@@ -54,11 +55,11 @@ export interface TabOptions {
   readonly pair: SigningPair;
   readonly lock: Lock;
   readonly gate?: Gate;
-  /** With them it takes, makes and confirms snapshots while it leads. */
+  /** If set, the tab installs, publishes and confirms snapshots while it is the leader. */
   readonly snapshots?: SnapshotOptions;
-  /** What the app's version in this tab knows; without it, what this one does. */
+  /** The operation kinds that this tab knows, to simulate another app version. */
   readonly known?: ModelOf;
-  /** When its clock and marks go out, if not as usual. */
+  /** Overrides how often its clock and read marks are broadcast. */
   readonly pace?: RegisterPace;
   readonly onBug: (error: unknown) => void;
 }
@@ -67,15 +68,15 @@ export interface SnapshotOptions {
   readonly policy: SnapshotPolicy;
   readonly engines: () => Promise<SnapshotEngines>;
   readonly cutLimits?: CutLimits;
-  /** Whether its person owns the space, and signs orders to truncate. */
+  /** Whether its member owns the space, and signs truncation orders. */
   readonly isOwner?: boolean;
-  /** Whose device each is; without it, every device has a person of its own. */
+  /** Maps devices to members. By default, each device is a separate member. */
   readonly memberOf?: MemberOf;
-  /** Of its own log; without it, all of it. */
+  /** How far peers are known to store the own log. The default is all of it. */
   readonly ownStoredTo?: number;
 }
 
-/** A tab of a device: it may write, and it may lead. */
+/** One tab of a device. It can write, and can become the leader. */
 export class Tab implements ReplicaHost {
   readonly store: KvDeviceStore;
   readonly replicaId: ReplicaId;
@@ -84,43 +85,43 @@ export class Tab implements ReplicaHost {
   readonly board: RegisterBoard;
   readonly sealer: EntrySealer;
   replica: Replica | undefined;
-  /** Own registers on their way out, while it leads. */
+  /** Publishes the own registers while this tab is the leader. */
   desk: RegisterDesk | undefined;
-  /** Own seq that each party has committed, newest word. */
+  /** The last own seq that each peer has reported as stored. */
   readonly storedBy = new Map<Session, number>();
   readonly applied: ReadyEntry[] = [];
   readonly forks: ReplicaId[] = [];
-  /** Logs that were taken apart, with their branches. */
+  /** The logs that were split, each with its branch. */
   readonly splits: [ReplicaId, ReplicaId][] = [];
-  /** Of the snapshots, while it leads with them. */
+  /** Set while this tab is the leader and snapshots are enabled. */
   keeper: SnapshotKeeper | undefined;
   readonly upkeepTroubles: UpkeepTrouble[] = [];
   readonly arrivals: { readonly author: ReplicaId; readonly witnesses: number }[] = [];
   readonly troubles: unknown[] = [];
   deposed = false;
-  /** Of the last time it began to lead. */
+  /** The epoch from when it last became the leader. */
   leaderEpoch = 0;
-  /** An own entry was committed by this tab: the other tabs want to know. */
+  /** Called when this tab has committed an entry, to notify the other tabs. */
   onOwnHead: (head: LogHead) => void = () => {};
   /** Entries were applied on top of `before`. */
   onApply: (entries: readonly ReadyEntry[], before: VersionVector) => void = () => {};
   onStoredBy: (session: Session, seq: number) => void = () => {};
-  /** Something happened after which somebody may want to be called at another time. */
+  /** Called when a wake time may have changed. */
   onChange: () => void = () => {};
-  /** What is shown of that replica's registers may have changed. */
+  /** Called when that replica's register values may have changed. */
   onBoard: (replica: ReplicaId) => void = () => {};
   onWhispered: (publicKey: Uint8Array, whisper: Uint8Array, from: Session) => Promise<void> =
     async () => {};
   /** Signs and sends an order to truncate. */
   onOrder: UpkeepHost["order"] = async () => false;
   onListing: (session: Session, listed: Listed) => void = () => {};
-  /** What it gives to others that ask for blobs. */
+  /** The blob store that serves peers' requests. */
   shelf: BlobShelf = noShelf;
-  /** Another tab leads. */
+  /** Called when another tab has become the leader. */
   onFenced: () => void = () => {};
   #topics = new Map<RegisterName, RegisterTopic>();
   #vector: VersionVector = new Map();
-  /** Counts times of leading, begun and ended. */
+  /** Incremented by `lead` and `close`, to detect a superseded `lead` call. */
   #turn = 0;
   readonly #options: TabOptions;
 
@@ -152,8 +153,8 @@ export class Tab implements ReplicaHost {
   }
 
   /**
-   * Takes the lead: from here on this tab alone applies and speaks to others. The replica is closed
-   * from the start if the tab has let go, or begun anew, in the meantime.
+   * Becomes the leader, the only tab that applies entries and talks to peers. Returns a closed
+   * replica if `close` or `lead` was called meanwhile.
    */
   async lead(others: readonly RegisterTopic[] = [{ kind: "clock" }]): Promise<Replica> {
     const { env, suite, kv, space, gate, snapshots, pace, onBug } = this.#options;
@@ -268,7 +269,7 @@ export class Tab implements ReplicaHost {
     };
   }
 
-  /** The greatest own seq that any other party has committed. */
+  /** The highest own seq that any peer has stored. */
   get sentTo(): number {
     return Math.max(0, ...this.storedBy.values());
   }
@@ -300,7 +301,7 @@ export class Tab implements ReplicaHost {
       .then(async () => {
         this.onBoard(register.replica);
         this.keeper?.onNotice();
-        // Ours, from a time this device forgot: what it says counts, and its number is used.
+        // An own register may predate a restore, so merge its value and version number.
         if (topic !== undefined) await desk?.readBack(topic, register);
         if (register.replica === this.replicaId && isAddressed(register)) {
           await desk?.takeBack(register);
@@ -332,7 +333,7 @@ export class Tab implements ReplicaHost {
     this.onListing(session, listed);
   }
   onStoreTrouble(error: unknown): void {
-    // A disk may refuse; whatever else comes out of it is a bug.
+    // Storage failures are expected. Any other error is a bug.
     if (error instanceof KvFailure) this.troubles.push(error);
     else if (error !== undefined) this.#options.onBug(error);
   }

@@ -1,6 +1,6 @@
 /**
- * Virtual time: a heap of events ordered by (time, sequence). Between two events all promises that
- * can settle do, so code written with promises runs to its next wait and the order is the seed's.
+ * The simulator's virtual time: a heap of events ordered by (time, sequence). All promises that can
+ * settle do so between two events, so async code runs deterministically for a given seed.
  */
 interface Scheduled {
   readonly atMs: number;
@@ -10,7 +10,7 @@ interface Scheduled {
 
 export class Schedule {
   nowMs = 0;
-  /** Events that were run. */
+  /** The number of events that have run. */
   count = 0;
   readonly #heap: Scheduled[] = [];
   readonly #settled: () => Promise<void>;
@@ -18,8 +18,8 @@ export class Schedule {
   #sequence = 0;
 
   /**
-   * @param settled resolves when every promise that can settle has: each platform has its own way.
-   * @param onThrown an event threw: a bug of whoever asked for it.
+   * @param settled resolves once all pending promise callbacks have run. It is platform-specific.
+   * @param onThrown is called when an event throws, which is a bug.
    */
   constructor(settled: () => Promise<void>, onThrown: (error: unknown) => void) {
     this.#settled = settled;
@@ -30,7 +30,7 @@ export class Schedule {
     this.#push({ atMs: this.nowMs + Math.max(0, delayMs), sequence: this.#sequence++, run });
   }
 
-  /** Runs everything up to `untilMs`; less where whoever asks has had enough, which they are asked after each event. */
+  /** Runs all events up to `untilMs`. Stops early if `isEnough` returns true after an event. */
   async runUntil(untilMs: number, isEnough: () => boolean = () => false): Promise<void> {
     await this.#settled();
     for (;;) {

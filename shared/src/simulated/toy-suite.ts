@@ -1,10 +1,10 @@
 /**
- * Suite 0, a toy for simulated worlds: it keeps every rule that honest code relies on (wrong bytes verify
- * and open to nothing, equal input gives equal output) and none that would stop an attacker, at more
- * than a million operations a second. Whoever knows a public key can sign for it.
+ * Suite 0, an insecure cipher suite for simulations that does over a million operations a second.
+ * It is deterministic, and wrong bytes fail to verify or decrypt. It does not stop an attacker:
+ * anyone who knows a public key can sign for it.
  *
- * It also watches what real ciphers cannot: sealing two different things under one key and nonce
- * throws, in whichever simulated device it happens, since real AES-GCM would lose its secrets there.
+ * It also detects nonce reuse across all simulated devices. Encrypting two different plaintexts
+ * with one key and nonce throws, because that would break real AES-GCM.
  */
 import { toHex } from "../bytes/bytes.ts";
 import type { Random } from "../env.ts";
@@ -23,23 +23,23 @@ export class NonceReused extends Error {
   override readonly name = "NonceReused";
 }
 
-/** What was sealed under which key and nonce in one simulated world. Shared by all its suites. */
+/** Records the nonces used with each key. All suites of one simulation share it. */
 export class NonceLedger {
   readonly #nonces = new Map<string, Map<NonceName, number>>();
 
-  /** The record of one key, the same for everybody who derived it. */
+  /** The nonces of one key, shared by all devices that derived it. */
   of(key: Uint8Array): Map<NonceName, number> {
     const name = asText(key);
     return getOrInsert(this.#nonces, name, () => new Map());
   }
 }
 
-/** A nonce as a map key: a number where it counts, as those of entries and whispers do. */
+/** A nonce as a map key. Counter nonces, as in entries and ephemeral messages, become numbers. */
 type NonceName = number | string;
 
 interface ToyKey {
   readonly bytes: Uint8Array;
-  /** Where the keystream starts, before the nonce. */
+  /** The seed of the keystream, before the nonce is mixed in. */
   readonly cover: number;
   readonly nonces: Map<NonceName, number>;
 }
@@ -136,7 +136,7 @@ function absorbSealed(
   absorb(Math.imul(plain.length + 1, prime3), [key, nonce, plain, aad]);
 }
 
-/** The same thing again is a retry; another one is a catastrophe. */
+/** Encrypting the same input again is a harmless retry. A different input throws. */
 function assertFresh(nonces: Map<NonceName, number>, nonce: Uint8Array, sealed: number): void {
   const name = nameOf(nonce);
   const before = nonces.get(name);
@@ -157,8 +157,8 @@ function nameOf(nonce: Uint8Array): NonceName {
 }
 
 /**
- * A sponge of four 32-bit lanes: input is mixed in as by xxHash32, output drawn as by a counter run
- * through MurmurHash3's finaliser. The state is one for the module, since nothing in here waits.
+ * A sponge of four 32-bit lanes. Input is mixed as in xxHash32, and output is a counter passed
+ * through MurmurHash3's finaliser. Module-level state is safe, because all of this is synchronous.
  */
 let lane0 = 0;
 let lane1 = 0;
@@ -215,7 +215,7 @@ function finish(value: number): number {
   return mixed ^ (mixed >>> 16);
 }
 
-/** The word of that number, from what was absorbed last. */
+/** Output word number `index` for the last absorbed input. */
 function drawn(index: number): number {
   const even = (index & 2) === 0 ? lane0 : lane2;
   const odd = (index & 2) === 0 ? lane1 : lane3;
@@ -239,7 +239,7 @@ function squeezeInto(bytes: Uint8Array, from: number): void {
   }
 }
 
-/** Whether `squeezeInto` would write what stands in `bytes` from `from` to the end. */
+/** Whether `bytes` from `from` to the end equals what `squeezeInto` would write. */
 function squeezesTo(bytes: Uint8Array, from: number): boolean {
   for (let at = from; at < bytes.length; at++) {
     const word = drawn((at - from) >> 2);
@@ -248,10 +248,10 @@ function squeezesTo(bytes: Uint8Array, from: number): boolean {
   return true;
 }
 
-/** 53 bits of what was absorbed last. */
+/** A 53-bit hash of the last absorbed input. */
 const fingerprint = (): number => (drawn(8) >>> 0) * 0x20_0000 + (drawn(9) >>> 11);
 
-/** Writes `from`'s first `length` bytes under a keystream into `to`; twice gives the beginning again. */
+/** Encrypts or decrypts: XORs the first `length` bytes of `from` with a keystream into `to`. */
 function cover(
   key: ToyKey,
   nonce: Uint8Array,
@@ -288,5 +288,5 @@ function seedOf(label: string): number {
   return seed;
 }
 
-/** Bytes as a map key: one letter a byte. */
+/** Bytes as a map key, one character per byte. */
 const asText = (bytes: Uint8Array): string => String.fromCharCode(...bytes);

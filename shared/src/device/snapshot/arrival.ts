@@ -1,20 +1,20 @@
 /**
- * How a device comes into a space, or back into it after a long time: it listens what others hold
- * before it says what it holds itself, and takes a snapshot where that saves most of the way.
+ * Decides how a new or long-absent device catches up with a space. It looks at its peers' heads
+ * before announcing its own, and installs a snapshot if that saves most of the download.
  *
- *   deciding ──little to fetch, or nothing better──▶ settled
- *      └──a snapshot is worth it──▶ loading ──installed──▶ filling ──all parts here──▶ settled
- *                                     └──not to be had──▶ deciding
- *   settled, filling ──a relay begins above what we hold──▶ deciding
- *   filling ──a part is nowhere to be had──▶ deciding ──nothing better──▶ filling
+ *     deciding ──little to fetch, or no usable snapshot──▶ settled
+ *        └──a snapshot is worth it──▶ loading ──installed──▶ filling ──all parts stored──▶ settled
+ *                                       └──unavailable──▶ deciding
+ *     settled, filling ──a relay has pruned entries that we lack──▶ deciding
+ *     filling ──a part is unavailable──▶ deciding ──no better snapshot──▶ filling
  *
  * Invariants:
- *  1. A snapshot is taken in only if it is what its author's signed notice says, the author is a member
- *     by the snapshot's own record, members by that record do not deny it, and neither what is applied
- *     here nor an own entry that nobody may have would be lost by it.
- *  2. While a newcomer decides, nobody is told what it holds (`Exchange.holdBack`), for so long that
- *     nobody notices.
- *  3. Parts come in one after the other, those first that somebody waits for.
+ * 1. A snapshot is installed only if it matches its author's signed notice, its own membership
+ *    record includes the author, and those members do not dispute it. It must lose neither applied
+ *    entries nor own entries that may be unsent.
+ * 2. While a new device decides, it does not announce its heads (`Exchange.holdBack`). The delay is
+ *    too short to notice.
+ * 3. Parts are loaded in sequence, starting with those that the user is waiting for.
  */
 import { equalBytes } from "../../bytes/bytes.ts";
 import { dominates, seqOf, type VersionVector } from "../../clock/version-vector.ts";
@@ -40,15 +40,15 @@ export interface ArrivalHost {
   readonly heads: Iterable<LogHead>;
   readonly memberOf: MemberOf;
   /**
-   * How far this device's own log is known to be held by somebody else, as it was before anybody
-   * listed anything: who claims to have more may have another log.
+   * How far a peer was known to store this device's log before any heads were listed. A later,
+   * higher claim may be about a fork.
    */
   readonly ownStoredTo: number;
   /** The log that this device writes to, which is a branch after some forks. */
   readonly ownLog?: ReplicaId;
   /**
-   * Reads of it who is a member, and takes it in if, as these have it, it is the `best` to come in by.
-   * `unusable`: a part of it that is needed at once is nowhere, or is void.
+   * Reads the snapshot's membership record, and installs it if it is still the `best` offer
+   * according to those members. `unusable`: an essential part is unavailable or invalid.
    */
   install(
     offer: Offer,
@@ -66,23 +66,23 @@ export interface ArrivalHost {
     manifest: Manifest,
     best: () => Offer | undefined,
   ): Promise<Application | "unusable" | "unneeded" | "unsafe">;
-  /** A snapshot would take the place of own entries that nobody else may have. */
+  /** Called when a snapshot would replace own entries that may exist nowhere else. */
   onOwnAtStake(): void;
-  /** Brings some more parts in; what happened. */
+  /** Downloads and stores some more parts. */
   fillNext(): Promise<"filled" | "not to be had" | "complete">;
-  /** Whether others should make a snapshot that this device can take in. */
+  /** Sets whether this device asks others to publish a snapshot that it can use. */
   wantSnapshot(wants: boolean): void;
   holdBack(): void;
   tellHeads(): void;
   onChanged(): void;
-  /** The disk refused, or something is wrong with the code; it is tried again. */
+  /** Called on a storage error or a bug. The step is retried. */
   onFailed(error: unknown): void;
 }
 
 export interface ArrivalOptions {
   readonly env: Env;
   readonly self: ReplicaId;
-  /** What a notice is called in this space. */
+  /** The opaque name of the `snapshot` register in this space. */
   readonly noticeName: RegisterName;
   readonly board: RegisterBoard;
   readonly source: SnapshotSource;
@@ -92,16 +92,16 @@ export interface ArrivalOptions {
   readonly isPartial: boolean;
 }
 
-/** Whoever is not new lists its logs at once. */
+/** How long to wait for other devices' heads. A device that is not new lists them immediately. */
 const newcomersWaitMs = 1_000;
 
 type Phase = "deciding" | "loading" | "filling" | "settled";
 
-/** What one party has listed of what it holds. */
+/** The logs and notices that one peer has listed. */
 interface Lists {
   logs: Map<ReplicaId, Pick<LogHead, "from" | "to" | "hash">>;
   logsComplete: boolean;
-  /** Whose notices are there, and their numbers. */
+  /** The version number of each replica's snapshot notice. */
   notices: Map<ReplicaId, number>;
   noticesComplete: boolean;
 }
@@ -109,16 +109,16 @@ interface Lists {
 export class Arrival {
   readonly #options: ArrivalOptions;
   readonly #lists = new Map<Session, Lists>();
-  /** Snapshots that were of no use, by `offerKey`: tried again from then on. */
+  /** When each failed offer may be retried, by `offerKey`. */
   readonly #uselessUntilMs = new Map<string, number>();
-  /** Those that were passed over because somebody lists a branch which they do not name. */
+  /** Offers that were skipped because they omit a known branch. */
   readonly #passedOver = new Set<string>();
-  /** Nothing better is to be had. */
+  /** Whether skipped offers are accepted, because there is nothing better. */
   #takesOutdated = false;
-  /** Those that were tried since something is to be decided: each once, or deciding might never end. */
+  /** Offers tried in this round of deciding. Each is tried once, so the round ends. */
   readonly #tried = new Set<string>();
   #phase: Phase;
-  /** Parts of the snapshot that was taken in are still to come. */
+  /** Parts of the installed snapshot are still missing. */
   #isPartial: boolean;
   #closed = false;
   #filling = false;
@@ -143,7 +143,7 @@ export class Arrival {
     this.#lists.clear();
   }
 
-  /** Whether somebody whose log has left ours has it like that. */
+  /** Whether a peer whose copy of this log has forked from ours lists exactly this head. */
   isOfOther({ replica, seq, hash }: Pick<ManifestLog, "replica" | "seq" | "hash">): boolean {
     for (const [session, { logs }] of this.#lists) {
       const theirs = session.isForked(replica) ? logs.get(replica) : undefined;
@@ -152,27 +152,27 @@ export class Arrival {
     return false;
   }
 
-  /** A snapshot was taken in without having been asked for: its parts are to be brought. */
+  /** Starts loading the parts of a snapshot that was installed from outside this class. */
   refill(): void {
     this.#isPartial = true;
     this.#enter("filling");
     this.#fill();
   }
 
-  /** Somebody waits for a part. */
+  /** Loads pending parts now, because the user is waiting for one. */
   fillNow(): void {
     if (this.#phase !== "filling") return;
     this.#fillAtMs = this.#options.env.clock.now();
     this.#fill();
   }
 
-  /** A relay may have let go of what is missing here, or somebody may have brought it. */
+  /** Checks again whether peers have pruned entries that this device lacks. */
   #lookBelow(): void {
     if (this.#isBelow()) this.#enter("deciding");
     else this.#options.host.wantSnapshot(false);
   }
 
-  /** What is missing could not be had, and nobody is asking for it now. */
+  /** Whether parts were unavailable and the retry has not started yet. */
   #isFillingLater(): boolean {
     return this.#phase === "filling" && !this.#filling;
   }
@@ -190,7 +190,7 @@ export class Arrival {
     } else if (listed.kind === "heads") {
       if (lists.logsComplete) lists.logs = new Map();
       for (const { replica, from, to, hash } of listed.rows) {
-        // Before its own first entry nothing of a branch is missing anywhere.
+        // A branch starts at its fork, so a later `from` does not mean that it was pruned.
         const isBranch = session.startOf(replica) !== undefined;
         lists.logs.set(replica, { from: isBranch ? 1 : from, to, hash: hash.slice() });
       }
@@ -218,7 +218,7 @@ export class Arrival {
     this.#fill();
   }
 
-  /** What somebody says of snapshots has come in. */
+  /** Called when a snapshot notice arrives. */
   onNotice(): void {
     const isAtRest = this.#phase === "settled" || this.#isFillingLater();
     if (isAtRest && this.#isBelow()) this.#enter("deciding");
@@ -232,7 +232,7 @@ export class Arrival {
     if (lists.length === 0 && this.#isAmongDevices()) return this.#waitForNewcomers();
     if (lists.length === 0) {
       this.#deadlineMs = Number.POSITIVE_INFINITY;
-      // Nobody is there to come in by; parts are asked for again when somebody is.
+      // No peer is available. Parts are requested again later.
       if (this.#isPartial) this.#rest();
       return;
     }
@@ -249,18 +249,19 @@ export class Arrival {
       this.#options.host.wantSnapshot(false);
       return this.#rest();
     }
-    // Also our own, from a time that this device has forgotten: to ask for a snapshot first would write over it.
+    // Also wait for our own notice, which may predate a restore. Asking for a snapshot first would
+    // overwrite it.
     const expected = lists.flatMap((each) => [...each.notices]);
     const isHeard =
       lists.every(({ noticesComplete }) => noticesComplete) &&
       expected.every(([replica, number]) => board.hasNotice(replica, number));
     if (!isHeard && now < this.#deadlineMs) return;
-    // Whom this device does not know yet, the snapshot's own record may know.
+    // Treat unknown authors as members for now, since the snapshot's record may include them.
     const offer = this.#best(
       (replica) => host.memberOf(replica) ?? (replica as string as MemberId),
     );
     if (offer !== undefined) return this.#load(offer);
-    // Nobody may ever name that branch: better a log that goes on forked than no way in.
+    // No snapshot may ever include that branch. A forked log is better than being unable to join.
     if (isBelow && this.#passedOver.size > 0 && !this.#takesOutdated) {
       this.#takesOutdated = true;
       for (const key of this.#passedOver) {
@@ -269,25 +270,25 @@ export class Arrival {
       }
       return this.decide();
     }
-    // Nothing better than the entries themselves, as far as anybody has them.
+    // No snapshot is usable, so fetch whatever entries peers still have.
     this.#options.host.wantSnapshot(isBelow || this.#isPartial);
     this.#rest();
   }
 
-  /** Others are there who have not listed their logs, and no relay, which always does. */
+  /** Whether only devices are connected. A relay would always list its logs. */
   #isAmongDevices(): boolean {
     const sessions = [...this.#lists.keys()];
     return !this.#isPartial && sessions.length > 0 && sessions.every(({ withRelay }) => !withRelay);
   }
 
-  /** They may be as new as this device, and wait for it to say first what it holds. */
+  /** The peers may be new too, and waiting for this device to list its logs first. */
   #waitForNewcomers(): void {
     const now = this.#options.env.clock.now();
     if (this.#deadlineMs === Number.POSITIVE_INFINITY) this.#deadlineMs = now + newcomersWaitMs;
     if (now >= this.#deadlineMs) this.#rest();
   }
 
-  /** What to come in by, of what was not tried in vain. */
+  /** The best offer among those that have not failed. */
   #best(memberOf: MemberOf): Offer | undefined {
     const { env, board } = this.#options;
     const now = env.clock.now();
@@ -296,13 +297,13 @@ export class Arrival {
       (each) =>
         !this.#tried.has(offerKey(each)) &&
         now >= (this.#uselessUntilMs.get(offerKey(each)) ?? Number.NEGATIVE_INFINITY) &&
-        // Better the long way than one that others deny. Where there is no other way, the best there is,
-        // but never in the place of entries: a relay can say of all that it has let go of them.
+        // Prefer fetching entries to a disputed snapshot. Accept one only as a last resort and
+        // never in place of stored entries, because a relay can falsely claim to have pruned them.
         (isLost || isBelieved(each)),
     );
   }
 
-  /** Nothing is to be decided: it goes on with what is here. */
+  /** Ends deciding, and continues with the current state. */
   #rest(): void {
     const { env, policy } = this.#options;
     this.#tried.clear();
@@ -362,8 +363,8 @@ export class Arrival {
   }
 
   /**
-   * It takes nothing away that was let go of here, and what comes after it can be had
-   * of somebody: of two snapshots neither need cover the other.
+   * Whether the snapshot covers everything pruned here, and some peer has all entries after it. Of
+   * two snapshots, neither has to cover the other.
    */
   #fits(manifest: Manifest): boolean {
     const { host } = this.#options;
@@ -383,24 +384,24 @@ export class Arrival {
     );
   }
 
-  /** It brings something, and the own log can continue in it. */
+  /** Whether the snapshot adds something, and the own log can continue after it. */
   #isProgress(manifest: Manifest): boolean {
     const { host, self } = this.#options;
     const vector = vectorOf(manifest);
     const heads = [...host.heads];
     const replaced = unplaced(manifest, heads);
     const mine = heads.find(({ replica }) => replica === self && replaced.has(replica));
-    // Own entries that it does not have stay, and the log with them.
+    // Never replace the own log if the snapshot lacks some of its entries.
     if (mine !== undefined && isBranchOf(manifest, mine) === undefined) return false;
     const begins = new Map(heads.map(({ replica, from }) => [replica, from - 1]));
-    // What reaches further than the snapshot of which parts are missing brings those, too.
+    // A snapshot that goes beyond the partial one also replaces its missing parts.
     const isFurther = [...vector].some(([replica, seq]) => seq > (begins.get(replica) ?? 0));
     return this.#isPartial ? isFurther : !dominates(host.applied, vector);
   }
 
   /**
-   * Somebody lists a branch of a log that reaches beyond where that began, or it is held here, and it does
-   * not name it: what it has under the log's id may be the branch.
+   * Whether the manifest omits a known branch but has its signer's log past the fork. Those entries
+   * may really be the branch's.
    */
   #isOutdated(manifest: Manifest): boolean {
     const named = new Set(manifest.logs.map(({ replica }) => replica));
@@ -445,7 +446,7 @@ export class Arrival {
       this.#fillAtMs = env.clock.now() + waitMs;
       host.onChanged();
       if (outcome === "filled") return this.#fill();
-      // Of another one all may be had.
+      // Another snapshot may be fully available.
       this.#enter("deciding");
       this.decide();
     };
@@ -479,8 +480,8 @@ export class Arrival {
   }
 
   /**
-   * Somebody has entries that we lack, and not those before them; or has a branch that nothing here could
-   * show to be one.
+   * Whether a snapshot is required: a peer has pruned entries that this device lacks, or has a
+   * branch whose fork was pruned here.
    */
   #isBelow(): boolean {
     if (this.#options.host.isOwnForkPruned === true) return true;

@@ -1,18 +1,17 @@
 /**
- * Where a channel is cut into the segments of a manifest. The cuts follow from the messages and not from
- * the way they came, so that two devices with the same messages have the same segments; and each is
- * found from what stands near it, so that new messages change the last segments alone and a late one
- * its neighbourhood: content-defined chunking (Muthitacharoen, Chen and Mazières, "A low-bandwidth
- * network file system", SOSP 2001), with messages in the place of bytes.
+ * Splits a channel's messages into snapshot segments by content-defined chunking (Muthitacharoen,
+ * Chen and Mazières, "A low-bandwidth network file system", SOSP 2001). Two devices with the same
+ * messages get the same segments. New messages change only the last segments, and a late message
+ * only those near it.
  *
- * A segment ends before a message that
- *   - finds `messagesMax` messages in it, or `textUnitsMax` of text (UTF-16 units); or
- *   - finds `messagesMin` in it and is a *boundary*: the last nine bits of
+ * A segment ends before a message if
+ *   - it has `messagesMax` messages, or `textUnitsMax` UTF-16 units of text; or
+ *   - it has `messagesMin` messages and the message is a *boundary*: the last nine bits of
  *     `H("skein/cut/1", replica 16 ‖ seq u64 ‖ index u8)[:2]` are zero.
  *
- * So a segment holds some thousand messages. Where a segment begins, what follows no longer depends on
- * what came before it; that is why a change goes no further than to the next cut both have. Nobody
- * chooses a boundary: of what is hashed an author has no choice.
+ * A segment averages about a thousand messages. Cuts after a segment's start do not depend on
+ * earlier messages, so a change stops at the next shared cut. An author cannot choose the hashed
+ * fields, and so cannot choose boundaries.
  */
 import { Writer } from "../../bytes/writer.ts";
 import { type OrderKey, orderKey, stampOfKey } from "../../chat/order-key.ts";
@@ -26,7 +25,7 @@ export const cutLimits = {
   messagesMin: 512,
   messagesMax: 2_048,
   textUnitsMax: 262_144,
-  /** Of two bytes of a hash: those that are zero in a boundary. */
+  /** The bits of the hash's first two bytes that are zero at a boundary. */
   boundaryMask: 0x1ff,
 } as const;
 export type CutLimits = { readonly [Name in keyof typeof cutLimits]: number };
@@ -34,14 +33,14 @@ export type CutLimits = { readonly [Name in keyof typeof cutLimits]: number };
 interface Cutting<Segment> {
   readonly suite: VerifyingSuite;
   readonly open: (segment: Segment) => Promise<readonly Message[]>;
-  /** Of messages in order, never none. */
+  /** Creates a segment from a sorted, non-empty list of messages. */
   readonly make: (messages: readonly Message[]) => Promise<Segment>;
   readonly limits?: CutLimits;
 }
 
 /**
- * The segments of a channel with `batch` (in order; a held message is replaced) in it. Opens and makes those that
- * change, one at a time, and hands over the others as they are.
+ * Merges the sorted `batch` into a channel's segments, replacing messages with the same stamp. Only
+ * changed segments are opened and rebuilt, one at a time.
  */
 export async function cutIn<Segment extends { readonly first: OrderKey }>(
   { suite, open, make, limits = cutLimits }: Cutting<Segment>,
@@ -60,7 +59,7 @@ export async function cutIn<Segment extends { readonly first: OrderKey }>(
       continue;
     }
     const piece = new Piece(suite, limits);
-    // Over one segment after the other, until both ways of cutting meet again.
+    // Rebuild consecutive segments until a new cut coincides with an old one.
     for (;;) {
       const held = segments[at];
       const bound = segments[at + 1]?.first;

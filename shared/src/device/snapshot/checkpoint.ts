@@ -1,16 +1,18 @@
 /**
- * A checkpoint: entries replayed from the logs, from the last manifest on, into the next one. Nothing of
- * it comes from what is in memory or in the read models: a fault there would be signed and handed on
- * for ever. Replaying goes the way of `Replica`, from reading over opening and the gate to causal
- * delivery, and says what entries do by the same table (entry-effects.ts).
+ * Builds a checkpoint: it replays log entries on top of the previous manifest to get the next one.
+ * It never uses in-memory state or read models, because a bug there would be signed and spread
+ * permanently. Replay follows the same steps as `Replica`: read, decrypt, membership gate, causal
+ * delivery and entry-effects.ts.
  *
  * Invariants:
- *  1. The manifest follows from the entries under its vector alone: whatever order delivery took and
- *     in however many steps, its canonical digest is the same. After an erasure, its content is (erased-content.ts).
- *  2. Only what entries touch is opened and sealed anew; all other references are carried over.
- *  3. A step holds at most `entriesMax` delivered entries, a run of each log that waits for another,
- *     and one part at a time.
- *  4. A step that does not end in a manifest has put nothing but blobs nobody names.
+ * 1. The manifest depends only on the entries under its vector. Its canonical digest is the same
+ *    for any delivery order and number of steps. After an erasure, only its content is the same
+ *    (erased-content.ts).
+ * 2. Only parts that the entries touch are decrypted and encrypted again. Other references are
+ *    reused.
+ * 3. A step keeps in memory at most `entriesMax` delivered entries, one run per blocked log, and
+ *    one part.
+ * 4. A step that fails leaves behind only unreferenced blobs.
  */
 import { equalBytes } from "../../bytes/bytes.ts";
 import { isMalformed, type Malformed } from "../../bytes/malformed.ts";
@@ -74,20 +76,20 @@ import {
   type Stored,
 } from "./manifest.ts";
 
-/** A document of an engine, after more updates. */
+/** The state of a CRDT document after applying updates. */
 export interface EngineState {
-  /** In the engine's own form. */
+  /** In the CRDT engine's own format. */
   readonly bytes: Uint8Array;
-  /** 32 bytes: equal for equal documents, however they came to be. */
+  /** 32 bytes, equal for equal documents regardless of the order of updates. */
   readonly digest: Uint8Array;
 }
 
-/** The engines of documents: engines.ts has them, and loads them. */
+/** The CRDT engines (Yjs and Automerge), implemented in engines.ts. */
 export interface SnapshotEngines {
   /**
-   * The document `snapshot` (undefined: a new one) with `updates`, which are in causal order, in it.
-   * What waits for its past or is void stays so as in any other load. Undefined if the document is
-   * damaged: then no state of it can be told.
+   * Applies causally ordered `updates` to `snapshot` (undefined: an empty document). Blocked and
+   * invalid updates are handled as in a normal load. Returns undefined if the document is
+   * corrupted.
    */
   advance(
     document: DocumentId,
@@ -103,7 +105,7 @@ export interface ReplayedLogs {
   hashes(replica: ReplicaId, first: number, last: number): Promise<readonly Uint8Array[]>;
 }
 
-/** Sealed pieces on this device. */
+/** This device's store of encrypted chunks. */
 export interface SnapshotBlobs {
   get(id: BlobId): Promise<Uint8Array | undefined>;
   put(blobs: readonly Blob[]): Promise<void>;
@@ -120,50 +122,51 @@ export interface CheckpointPorts {
   readonly authorOf?: Authors["memberOf"] | undefined;
   readonly isByOwner?: Authors["isByOwner"] | undefined;
   readonly erasedDocuments?: ErasedDocuments | undefined;
-  /** Others only where tests cut small channels. */
+  /** Overridden only by tests with small channels. */
   readonly cutLimits?: CutLimits;
 }
 
 /** Why a log's next entry cannot be replayed. */
 export interface StuckLog {
   readonly replica: ReplicaId;
-  /** Of its next entry. */
+  /** The sequence number of that entry. */
   readonly seq: number;
   readonly because:
-    /** It waits for an entry of a log that is stuck, for an unknown one, or beyond the target. */
+    /** It depends on an entry that is in a stuck log, unknown, or beyond the target. */
     | { readonly kind: "past" }
     | { readonly kind: "not admitted" }
     | { readonly kind: "unknown epoch"; readonly epoch: EpochId }
-    /** The device does not hold it. */
+    /** The entry is not stored on this device. */
     | { readonly kind: "not held" }
     | { readonly kind: "damaged"; readonly last: number }
-    /** What the device holds does not continue the manifest's log. */
+    /** The stored log does not continue the manifest's log. */
     | { readonly kind: "fork" };
 }
 
 export type Advance =
-  /** Further than `base`; call again if that is not the target yet. */
+  /** Progress was made. Call again if the target is not reached. */
   | { readonly kind: "advanced"; readonly manifest: Manifest }
-  /** Not one more entry can be replayed now. */
+  /** No further entry can be replayed now. */
   | { readonly kind: "stuck"; readonly logs: readonly StuckLog[] }
-  /** Blobs of `base` are not here: get them, or begin without a base. */
+  /** Blobs of `base` are missing. Fetch them, or start without a base. */
   | { readonly kind: "lacking"; readonly ids: readonly BlobId[] }
-  /** An object of `base` is not what its manifest says: begin without a base. */
+  /** An object of `base` does not match its manifest. Start without a base. */
   | { readonly kind: "unusable"; readonly reason: string }
   /** The engine cannot load or make this document. */
   | { readonly kind: "damaged"; readonly document: DocumentId }
-  /** What is kept of it no longer fits an object. */
+  /** The document's data exceeds the size limit of an object. */
   | { readonly kind: "too large"; readonly document: DocumentId | undefined };
 
-/** Of one run that is read: what may wait for its past is a run of each log. */
+/** The bytes read at a time. One such run per log may wait in memory. */
 const runBytes = 65_536;
 
 /** For versions that ignore an owner's erasure. It is part of the snapshot's digest. */
 const removedByOwner = "(Removed by an owner)";
 
 /**
- * Replays at most `entriesMax` entries after `base` (undefined: from the first) and up to `target`. Ends
- * at any causally closed cut. With the target reached, or none after it, the manifest is `base`'s equal.
+ * Replays at most `entriesMax` entries after `base` (undefined: from the start), up to `target`. It
+ * may stop at any causally closed point. If `base` already covers the target, the manifest is equal
+ * to it.
  */
 export async function advance(
   ports: CheckpointPorts,
@@ -179,7 +182,7 @@ export async function advance(
   }
 }
 
-/** Ends a step from within; `advance` makes it a value. */
+/** Thrown to end a step early. `advance` returns its outcome. */
 class Halt extends Error {
   readonly outcome: Advance;
 
@@ -193,10 +196,10 @@ class Step {
   readonly #ports: CheckpointPorts;
   readonly #base: Manifest | undefined;
   readonly #delivery: Delivery;
-  /** Session nonces: those under the manifest, and by log also those of what waits or was inherited. */
+  /** `#sessions` has the manifest's nonces. `#nonces` adds those of waiting and parent logs. */
   readonly #sessions = new Map<ReplicaId, Map<number, Uint8Array>>();
   readonly #nonces = new Map<ReplicaId, Map<number, Uint8Array>>();
-  /** Logs that are branches, as far as it is known which log they left. */
+  /** The branches whose parent log is known. */
   readonly #branches = new Map<ReplicaId, ManifestBranch>();
   /** Hash of the newest entry that was read, by log. */
   readonly #hashes = new Map<ReplicaId, Uint8Array>();
@@ -260,7 +263,7 @@ class Step {
     return delivered;
   }
 
-  /** Reads, opens and examines a log's next run; false if there is none. */
+  /** Reads, decrypts and examines a log's next run. False if there is none. */
   async #load(
     replica: ReplicaId,
     heads: ReadonlyMap<ReplicaId, LogHead>,
@@ -282,12 +285,12 @@ class Step {
       return this.#halted(replica, { kind: "fork" });
     }
     const nonces = this.#noncesOf(replica);
-    // What the base does not name as a session is none: the manifest covers all entries before.
+    // The base lists all earlier sessions, so there is nothing to look up.
     const opening = { keyring, sessionNonce: async () => undefined };
     const hashed = { replica, first, entries, previous, hashes, ...ifBranch(run.branch) };
     const { opened, unknownEpoch } = await openEntries(opening, hashed, nonces);
     await gate.examine(opened);
-    // What is gone sooner or later is in no snapshot: whoever replays has or has not got it still.
+    // Snapshots omit disappearing entries, because some devices will have erased them already.
     for (const entry of opened) {
       this.#delivery.add(disappears(entry) ? { ...entry, plain: undefined } : entry);
     }
@@ -300,8 +303,8 @@ class Step {
   }
 
   /**
-   * A branch comes after what it has in common with the log that it left, and after the first entry of
-   * its key's own log, which manifests name it by.
+   * Whether a branch can be replayed. It must follow the history shared with its parent, and the
+   * first entry of its signer's log, which manifests use to identify it.
    */
   async #isRooted(
     head: LogHead,
@@ -335,7 +338,7 @@ class Step {
     }
   }
 
-  /** Of a branch also those which it has of the logs before it. */
+  /** A log's session nonces. A branch inherits those of its ancestors. */
   #noncesOf(replica: ReplicaId): Map<number, Uint8Array> {
     const known = this.#nonces.get(replica);
     if (known !== undefined) return known;
@@ -395,7 +398,7 @@ class Step {
     return logs;
   }
 
-  // Folding
+  // Building the manifest
 
   async #fold(
     delivered: readonly DeliveredEntry[],
@@ -413,7 +416,7 @@ class Step {
     for (const { replica, timeMs } of base?.logs ?? []) {
       if (timeMs !== undefined) clocks.set(replica, timeMs);
     }
-    // Nobody is shown what is replayed: when it was applied does not matter.
+    // The time of application is only for display, so 0 will do.
     const entries = delivered.map((each) => readyOf(each, 0));
     const effects = effectsOf(
       placedIn(entries, clocks, undefined, manifestModelOf).filter(stays),
@@ -560,11 +563,11 @@ class Step {
     const state = await this.#ports.engines.advance(document, snapshot, updates);
     if (state === undefined) throw new Halt({ kind: "damaged", document });
     const vector = new Map(held?.vector);
-    // Of branches of one key, whichever came last: the one that reaches furthest counts.
+    // Branches of one signer arrive in any order, so take the maximum.
     for (const { id } of updates) {
       vector.set(id.replica, Math.max(id.seq, seqOf(vector, id.replica)));
     }
-    // The same document, if nothing of it came through: its object is as good as a new one.
+    // If the updates changed nothing, reuse the existing object.
     const isSame = held !== undefined && equalBytes(held.digest, state.digest);
     const object = isSame ? held.object : await this.#sealObject(document, state.bytes);
     return { kind: "engine", document, vector, digest: state.digest, object };
@@ -610,8 +613,8 @@ class Step {
 }
 
 /**
- * Where a log has forked, which of its branches fulfilled a dependency goes by the order of delivery;
- * that they are all in it depends on nothing but the vector (invariant 1).
+ * After a fork, the branch that satisfies a dependency depends on delivery order. Including all
+ * branches makes the frontier depend only on the vector (invariant 1).
  */
 function frontierOf(
   logs: readonly ManifestLog[],

@@ -1,8 +1,8 @@
 /**
- * What the objects of a manifest hold, as bytes (docs/protocol.md section 12.4): messages, operations kept
- * whole, the nonces of writer sessions. There is one form for each content, so that the hash of the
- * bytes is the hash of the content; engines' snapshots alone have forms of their own. When a device
- * applied something is in none of them.
+ * Encodes the objects that a manifest refers to (docs/protocol.md section 12.4): messages, raw
+ * operations and writer session nonces. The encoding is canonical, so equal content has equal
+ * hashes. CRDT snapshots use their engine's format instead. No object records when a device applied
+ * something.
  */
 import { Malformed } from "../../bytes/malformed.ts";
 import { decode, type Reader } from "../../bytes/reader.ts";
@@ -26,7 +26,7 @@ import type { Dependency } from "../store.ts";
 import { cutLimits } from "./channel-segments.ts";
 import { type ManifestLog, readTime, writeTime } from "./manifest.ts";
 
-/** An operation kept whole, as everybody has it. */
+/** A raw operation without device-local fields. */
 export type SnapshotOperation = Omit<KeptOperation, "appliedAtMs">;
 
 /** Session nonces by log, then by the seq of the entry that opened the session. */
@@ -37,7 +37,7 @@ const sessionsMax = 4_194_304;
 
 // Messages
 
-/** `list(author 16) ‖ list(place of the author, … ‖ wall clock varint ‖ text)`, both ascending. */
+/** `list(author 16) ‖ list(author index, … ‖ wall clock varint ‖ text)`, both ascending. */
 export function encodeMessages(messages: readonly Message[]): Uint8Array<ArrayBuffer> {
   const writer = new Writer(4_096);
   const stamps = new StampWriter(writer, messages);
@@ -84,8 +84,8 @@ interface NamedDependency {
 }
 
 /**
- * Dependencies as entries name them. By which replicas a device knows, a prefix may stand for more
- * than one of them: here it is written once.
+ * Converts dependencies back to the prefixes that entries use. A prefix may resolve to several
+ * replicas on one device, but is written once.
  */
 function namedBy(deps: readonly Dependency[]): NamedDependency[] {
   const named = new Map<string, NamedDependency>();
@@ -96,7 +96,9 @@ function namedBy(deps: readonly Dependency[]): NamedDependency[] {
   return [...named.values()];
 }
 
-/** @param replicas those of the manifest, whose prefixes dependencies name. Keeps views of `bytes`. */
+/**
+ * The result has views of `bytes`. @param replicas the manifest's replicas, for resolving prefixes.
+ */
 export const decodeOperations = (
   bytes: Uint8Array,
   replicas: readonly ReplicaId[],
@@ -139,7 +141,7 @@ function namedIn(
 
 // Sessions
 
-/** `list(replica 16 ‖ list(seq since the one before varint ‖ nonce 16))`, both ascending. */
+/** `list(replica 16 ‖ list(seq delta varint ‖ nonce 16))`, both ascending. */
 export function encodeSessions(sessions: Sessions): Uint8Array<ArrayBuffer> {
   const logs = [...sessions].filter(([, nonces]) => nonces.size > 0);
   return new Writer(4_096)
@@ -182,7 +184,7 @@ export const decodeSessions = (
     return sessions;
   });
 
-/** The nonces of sessions that each branch goes on with, though they were opened before it. */
+/** For each branch, the nonces of sessions that began in its ancestors. */
 export function inherited(
   logs: readonly Pick<ManifestLog, "replica" | "branch">[],
   sessions: Sessions,
@@ -192,7 +194,7 @@ export function inherited(
   for (const { replica, branch } of logs) {
     const nonces = new Map<number, Uint8Array>();
     let below = branch;
-    // A parent has begun before its branch.
+    // This terminates, because a parent starts before its branch.
     for (let seq = branch?.seq ?? 0; below?.parent !== undefined;) {
       for (const [opened, nonce] of sessions.get(below.parent) ?? []) {
         if (opened < seq) nonces.set(opened, nonce);
@@ -210,7 +212,9 @@ const byText = ([a]: readonly [string, unknown], [b]: readonly [string, unknown]
 
 // Stamps
 
-/** Writes the authors ahead, and stamps by their places: `place ‖ seq ‖ index u8 ‖ Lamport time since the one before`. */
+/**
+ * Writes the list of authors, then each stamp as `author index ‖ seq ‖ index u8 ‖ Lamport delta`.
+ */
 class StampWriter {
   readonly #writer: Writer;
   readonly #places: ReadonlyMap<ReplicaId, number>;
@@ -248,7 +252,7 @@ class StampReader {
     });
   }
 
-  /** Throws `Malformed` for what does not come after the one before. */
+  /** Throws `Malformed` unless the stamp sorts after the previous one. */
   read(): Stamp {
     const place = this.#reader.varint();
     const replica = this.#authors[place];

@@ -1,7 +1,7 @@
 /**
- * The engines of a space's documents, for checkpoints: Automerge for the catalog, Yjs for all else. It
- * brings both of them along: import it when a checkpoint is due, never before the first paint. The
- * WebAssembly of Automerge must have been loaded before (automerge-document.ts).
+ * The CRDT engines for checkpoints: Automerge for the catalog and Yjs for notes. This module
+ * bundles both, so import it lazily and never before the first paint. Automerge's WebAssembly must
+ * already be loaded (automerge-document.ts).
  */
 import { AutomergeDocument } from "../../crdt/engine/automerge-document.ts";
 import { canonicalDocument } from "../../crdt/engine/yjs-canonical.ts";
@@ -16,7 +16,7 @@ import type { EngineState, SnapshotEngines } from "./checkpoint.ts";
 
 const label = "skein/engine-state/1";
 
-/** @param catalog the one document of the space that is Automerge's. */
+/** @param catalog the space's only Automerge document. */
 export function snapshotEngines(suite: VerifyingSuite, catalog: DocumentId): SnapshotEngines {
   return {
     advance: async (document, snapshot, updates) =>

@@ -23,9 +23,9 @@ import {
 } from "./manifest.ts";
 
 /**
- * A channel's parked operations without the edits, files and reply references of erased messages, and the erasures
- * that are still to be applied to its messages. An applied erasure is stored without a time, so one in a checkpoint
- * of an earlier version is applied, too.
+ * Filters the edits, files and reply links of erased messages out of a channel's parked operations.
+ * It also returns the erasures that are still to be applied to the messages. An applied erasure is
+ * marked by removing its time, so those in older versions' checkpoints get applied too.
  */
 export function withoutErased(
   authors: Authors,
@@ -84,9 +84,9 @@ export const hasErasedPart = ({ parts }: Manifest, erased: ErasedDocuments): boo
   parts.some(({ document }) => erased.has(document));
 
 /**
- * Whether two snapshots of the same entries have the same content. A hollow entry no longer shows its dependencies
- * or clocks, so the frontier, the latest Lamport time and the wall-clock times of operations are not compared.
- * Undefined if an object cannot be fetched.
+ * Whether two snapshots of the same entries have the same content. An erased entry loses its
+ * dependencies and clocks, so the frontier, the latest Lamport time and wall-clock times are not
+ * compared. Undefined if an object cannot be fetched.
  */
 export async function hasSameContent(
   suite: VerifyingSuite,

@@ -1,8 +1,8 @@
 /**
- * The parts of a snapshot that are still to come, brought in a few at a time: first what somebody waits
- * for, then notes, then messages from the newest back. What cannot be had holds up nothing else, and is
- * asked for again when some time has passed or somebody waits for it. But messages wait for what became of
- * them, which stands among their channel's parked operations: nobody is to see one that was deleted.
+ * Loads the pending parts of an installed snapshot, a few at a time: documents that the user waits
+ * for, then notes, then messages from newest to oldest. An unavailable part blocks nothing else,
+ * and is retried after a delay or on demand. Messages wait for their channel's parked operations,
+ * which include deletions, so that a deleted message is never shown.
  */
 import type { Clock } from "../../env.ts";
 import type { DocumentId } from "../../id/id.ts";
@@ -11,17 +11,17 @@ import type { PendingPart } from "./pending-rows.ts";
 export interface FillingOptions {
   readonly clock: Clock;
   readonly againAfterMs: number;
-  /** As the database has them. */
+  /** Reads the pending parts from the database. */
   readonly read: () => Promise<readonly PendingPart[]>;
-  /** Brings the part in; false if it is not to be had. */
+  /** Downloads and stores a part. False if it is unavailable. */
   readonly bring: (part: PendingPart) => Promise<boolean>;
-  /** So many are still to come. */
+  /** Reports the number of parts still pending. */
   readonly onComing: (count: number) => void;
 }
 
 export class Filling {
   readonly #options: FillingOptions;
-  /** In the order in which they are brought; undefined until they are read. */
+  /** The pending parts in load order. Undefined until they are read. */
   #parts: readonly PendingPart[] | undefined;
   readonly #wanted = new Set<DocumentId>();
   readonly #triedAtMs = new Map<PendingPart, number>();
@@ -30,18 +30,18 @@ export class Filling {
     this.#options = options;
   }
 
-  /** Another snapshot was taken in. */
+  /** Resets the queue after another snapshot was installed. */
   begin(): void {
     this.#parts = undefined;
     this.#triedAtMs.clear();
   }
 
-  /** Somebody waits for this document. */
+  /** Prioritises a document that the user is waiting for. */
   want(document: DocumentId): void {
     this.#wanted.add(document);
   }
 
-  /** Tries part after part, until some have come. */
+  /** Tries batches of parts until one makes progress. */
   async next(): Promise<"filled" | "not to be had" | "complete"> {
     const { read, bring, onComing } = this.#options;
     if (this.#parts === undefined || this.#parts.length === 0) {
@@ -57,7 +57,7 @@ export class Filling {
       const here = new Set(some.filter((_, index) => areHere[index] === true));
       for (const part of some) if (!here.has(part)) this.#missed(part);
       if (here.size === 0) continue;
-      // One that was taken in meanwhile has other parts.
+      // Another snapshot was installed meanwhile, with different parts.
       if (this.#parts !== parts) return "filled";
       this.#parts = parts.filter((part) => !here.has(part));
       onComing(this.#parts.length);
@@ -84,12 +84,12 @@ export class Filling {
 
   #missed(part: PendingPart): void {
     this.#triedAtMs.set(part, this.#options.clock.now());
-    // Who goes on waiting says so again.
+    // A caller that is still waiting calls `want` again.
     this.#wanted.delete(part.document);
   }
 }
 
-/** The line of each session has places for as many. */
+/** Matches the number of concurrent blob requests that a session allows. */
 const broughtAtOnce = 4;
 
 function inOrder(a: PendingPart, b: PendingPart): number {

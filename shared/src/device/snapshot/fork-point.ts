@@ -1,7 +1,7 @@
 /**
- * Finds where a log leaves a snapshot, which has no hashes below its heads. A restored copy opens a
- * writer session with its first entry, and a snapshot lists every session, so the first session that
- * differs marks the fork.
+ * Finds where a log forks from a snapshot, which has no hashes below its heads. A restored copy of
+ * a device starts a new writer session with its first entry, and a snapshot lists every session.
+ * The first session that differs therefore marks the fork.
  */
 import { equalBytes } from "../../bytes/bytes.ts";
 import { ownFirst, signerOf } from "../../log/branch.ts";

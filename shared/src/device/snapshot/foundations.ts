@@ -1,4 +1,4 @@
-/** Finds the snapshot from which a device with pruned logs rebuilds its state after a fork. */
+/** Finds a "foundation": a snapshot from which to rebuild state after a fork in pruned logs. */
 import { equalBytes } from "../../bytes/bytes.ts";
 import { isMalformed } from "../../bytes/malformed.ts";
 import { seqOf } from "../../clock/version-vector.ts";
@@ -22,11 +22,11 @@ export class Foundations {
   readonly #source: SnapshotSource;
   readonly #parts: PartLoader;
   readonly #arrival: Arrival;
-  /** Ready to begin with, by the branch that is to be taken off. */
+  /** Prepared snapshots, keyed by the branch that is to be split off. */
   readonly #foundations = new Map<ReplicaId, Installation>();
   #preparing = false;
   #hasFoundation = false;
-  /** Nobody has one: others are asked to make a snapshot. */
+  /** No suitable snapshot exists, so other devices are asked to publish one. */
   #needsFoundation = false;
 
   constructor(
@@ -56,9 +56,9 @@ export class Foundations {
   }
 
   /**
-   * The starting state for a device that joined from a snapshot and must reapply everything: its own newest
-   * checkpoint, if that is from before the branch, or a snapshot of others that names it. Undefined until
-   * its parts were read; then logs are compared once more.
+   * The starting state for a device that joined from a snapshot and must reapply everything. It is
+   * the device's newest checkpoint if that predates the branch, or another device's snapshot that
+   * includes the branch. Undefined until its parts are loaded; the logs are then compared again.
    */
   foundation(split: Split): Installation | undefined {
     const ready = this.#foundations.get(split.into);
@@ -121,14 +121,14 @@ export class Foundations {
     return given && { manifest, given, appliedAtMs: 0, root, unconfirmed };
   }
 
-  /** Every piece of it is here: nobody else may have what is of an own checkpoint. */
+  /** Whether all its chunks are stored here. No peer may have those of a local checkpoint. */
   async #isAtHand(manifest: Manifest): Promise<boolean> {
     const { shelf } = this.#options;
     for (const id of blobsOf(manifest)) if ((await shelf.get(id)) === undefined) return false;
     return true;
   }
 
-  /** Whether it has nothing of the branch under the id of the log that this is to be taken off. */
+  /** Whether the manifest has none of the branch's entries under the id of the log being split. */
   async #isWithout({ replica, branch, into }: Split, { logs }: Manifest): Promise<boolean> {
     const { store, keyring } = this.#options;
     const log = logs.find((each) => each.replica === replica);
@@ -139,7 +139,7 @@ export class Foundations {
   }
 }
 
-/** Whether nothing is missing between it and what is held of other logs. */
+/** Whether there is no gap between the manifest and the stored logs. */
 function isFoundation(manifest: Manifest, { replica }: Split, heads: readonly LogHead[]): boolean {
   const vector = vectorOf(manifest);
   return heads.every((head) => {

@@ -1,8 +1,8 @@
 /**
- * Fills a device's database from a snapshot instead of from entries: the read models become what the
- * manifest says, at once as far as its objects were given, and part by part as the others come. What
- * is read of a part that is still to come says so (pending-rows.ts); all counters are right from the
- * start. Entries beyond the manifest are applied on top, before or after any part has come.
+ * Installs a snapshot: it replaces a device's read models with the manifest's contents. Objects
+ * that are already downloaded are stored immediately, and the rest as they arrive. Reads of a
+ * missing part report it as pending (pending-rows.ts), but all counts are correct from the start.
+ * Later entries can be applied before or after any part arrives.
  */
 import { equalBytes } from "../../bytes/bytes.ts";
 import { isMalformed, Malformed } from "../../bytes/malformed.ts";
@@ -58,23 +58,23 @@ import { isBranchOf, unplaced } from "./unplaced.ts";
 import { appendRebased, dropReplaced } from "./rebase-rows.ts";
 import { type OwnLogState, type Rebase, replacesUnsent } from "./unsent.ts";
 
-/** Comes with what else few devices ever need. */
+/** Re-exported so that it shares this lazily loaded chunk. */
 export { readSpares } from "../spare-reading.ts";
 
-/** A snapshot as a device begins with it. */
+/** A snapshot that is ready to install. */
 export interface Installation {
   readonly manifest: Manifest;
   /**
-   * What was opened of its objects, by where the manifest names them (the same references):
-   * all `essentialsOf` it, and as much else as is at hand. Engines' snapshots are taken as they are:
-   * the manifest's digests cannot be compared without the engines.
+   * The decrypted objects, keyed by identity of the manifest's references. It must include all
+   * `essentialsOf` the manifest. CRDT snapshots are not verified here, because that needs the
+   * engines.
    */
   readonly given: ReadonlyMap<Stored, Uint8Array>;
-  /** For display: when all this came to be applied here. */
+  /** The installation time, for display. */
   readonly appliedAtMs: number;
-  /** As it was published, for others that ask for it. */
+  /** The chunks of the published manifest, kept to serve other devices. */
   readonly root: readonly BlobId[];
-  /** Nobody but its author stands for it. */
+  /** Set if no other member has confirmed the snapshot. */
   readonly unconfirmed: Taken | undefined;
   /** The installation fails if it would replace unsent entries of this log. */
   readonly own?: OwnLogState;
@@ -83,13 +83,13 @@ export interface Installation {
 }
 
 /**
- * Without these nobody can begin: nothing sealed beyond the manifest could be opened without the
- * sessions, and nobody's entries delivered without the members' record.
+ * The objects required to install. Later entries cannot be decrypted without the session nonces, or
+ * delivered without the membership record.
  */
 export const essentialsOf = ({ sessions, parts }: Manifest): readonly Stored[] => [
   sessions,
   ...parts.flatMap((part) => {
-    // Kinds that came later than the format are parked there, also those of the members' record.
+    // Operation kinds newer than the manifest format are parked, including membership operations.
     const isOfRecord = parts.some(
       ({ kind, document }) => kind === "operations" && document === part.document,
     );
@@ -97,7 +97,7 @@ export const essentialsOf = ({ sessions, parts }: Manifest): readonly Stored[] =
   }),
 ];
 
-/** An installation whose objects were read and hold what the manifest says. */
+/** An installation whose objects are decoded and verified against the manifest. */
 export interface Prepared extends Installation {
   readonly sessions: Sessions;
   readonly contents: ReadonlyMap<Stored, Content>;
@@ -108,7 +108,7 @@ type Content =
   | { readonly kind: "operations"; readonly operations: readonly SnapshotOperation[] }
   | { readonly kind: "engine"; readonly bytes: Uint8Array };
 
-/** Reads what was given, outside of any transaction. `Malformed`: some of it is not the manifest's. */
+/** Decodes the given objects outside a transaction. `Malformed` if one is not the manifest's. */
 export function prepare(suite: VerifyingSuite, installation: Installation): Prepared | Malformed {
   const { manifest, given } = installation;
   for (const stored of essentialsOf(manifest)) {
@@ -145,7 +145,7 @@ function segmentRow({ segments, newest }: ChannelPart, at: number): PendingSegme
   const segment = segments[at];
   if (segment === undefined) throw new Error(`no segment ${at} of ${segments.length}`);
   const { digest, object, first, count } = segment;
-  // What is said after the snapshot does not wait for it.
+  // Bound the last segment, so that newer messages do not wait for it.
   const before = segments[at + 1]?.first ?? (`${newest}\0` as OrderKey);
   return { kind: "segment", digest, object, first, count, before };
 }
@@ -176,7 +176,7 @@ const checked = (
     ? undefined
     : new Malformed("an object of another digest");
 
-/** They must be those of this place, or they would be found in none. */
+/** Checks that the messages fit the segment's key range, or lookups would miss them. */
 function messagesAt(
   { first, count, before }: PendingSegment,
   messages: readonly Message[],
@@ -202,15 +202,13 @@ export const installedStores = [
   stores.checkpoints,
 ] as const;
 
-/**
- * Ends an installation without effect: another entry is held where one of the manifest's logs ends, or
- * that is the entry of a branch here.
- */
+/** Aborts an installation if a manifest's head conflicts with a stored entry or branch. */
 export class Forked extends Error {}
 
 /**
- * Lets logs begin where the manifest says. What is held of one whose branch only the manifest can tell
- * makes way; an own one that is a branch to its last entry goes on as that. Throws `Forked`.
+ * Prunes each log to the manifest's head. A stored log whose branch only the manifest can identify
+ * is deleted. If the own log equals one of the manifest's branches, writing continues there. Throws
+ * `Forked`.
  */
 export async function beginLogs(
   tx: Writing,
@@ -238,7 +236,7 @@ export async function beginLogs(
     await forgetNamed(tx, space, replica);
   }
   const staying = heads.filter(({ replica }) => !moved.has(replica));
-  // Before any of them begins elsewhere, and can no longer be compared.
+  // Compare first, because pruning removes the hashes.
   for (const log of manifest.logs) {
     if (await isOfBranch(tx, suite, space, log, staying)) throw new Forked();
   }
@@ -249,7 +247,7 @@ export async function beginLogs(
   if (rebase !== undefined) await appendRebased(tx, suite, space, rebase);
 }
 
-/** What the manifest has of the log is a branch here, which has left it since. */
+/** Whether the manifest's head of this log is stored here as part of a branch. */
 async function isOfBranch(
   tx: Writing,
   suite: VerifyingSuite,
@@ -267,9 +265,8 @@ async function isOfBranch(
 }
 
 /**
- * Replaces all that is derived from the space's entries by what the manifest says of those under its
- * vector. Drafts, receipts, and the catalog as it was painted last, stay. The state of delivery that
- * this comes to, as its number `version`.
+ * Replaces all derived data of the space with the manifest's contents. Drafts, receipts and the
+ * cached catalog are kept. Returns the new delivery state, numbered `version`.
  */
 export async function install(
   tx: Writing,
@@ -326,7 +323,7 @@ export async function install(
   return appliedStateOf(manifest, version);
 }
 
-/** Empties all that is derived from the space's entries: it is applied anew from the first one on. */
+/** Clears all derived data of the space, so that entries are applied again from the start. */
 export async function begin(tx: Writing, space: SpaceTag): Promise<void> {
   const { from, before } = beginningWith(space);
   for (const store of replacedStores) tx.deleteRange(store, from, before);
@@ -334,7 +331,7 @@ export async function begin(tx: Writing, space: SpaceTag): Promise<void> {
   tx.delete(stores.checkpoints, space);
 }
 
-/** Those of which nothing stays; tails and snapshots have more to them (`restartTails`). */
+/** The stores that are cleared entirely. `restartTails` handles tails and snapshots. */
 const replacedStores = [
   stores.clocks,
   stores.channels,
@@ -349,8 +346,8 @@ const replacedStores = [
 ] as const;
 
 /**
- * Takes a log apart (`DeviceStore.takeApart`), in a transaction over what appends to logs, `writers`,
- * `applied` and `installedStores`. Throws `Forked` where `foundation` does not fit.
+ * Splits a forked log (`DeviceStore.takeApart`). The transaction must include the appending stores,
+ * `writers`, `applied` and `installedStores`. Throws `Forked` if `foundation` does not fit.
  */
 export async function takeApart(
   ...[tx, suite, space, applied, split, ...rest]: Parameters<typeof takeApartAlone>
@@ -374,7 +371,7 @@ async function takeApartAlone(
   if (!isWhole && foundation === undefined) return { kind: "stuck" };
   if (isOwn) {
     const [own, held] = [await readHead(tx, space, replica), await readHead(tx, space, into)];
-    // They would be dropped, and nothing shows that what the branch begins after has them.
+    // The own entries would be dropped, with no proof that the branch's base includes them.
     if (own !== undefined && held !== undefined && own.to < held.from - 1) return { kind: "moved" };
   }
   const off = await splitLog(tx, suite, space, split);
@@ -393,12 +390,12 @@ async function takeApartAlone(
   await beginLogs(tx, suite, space, foundation);
   const installed = await install(tx, space, foundation, version);
   tx.put(stores.applied, space, comingAnew(applied, installed, split));
-  // Its logs may begin elsewhere than where they were taken apart.
+  // The installation may have pruned the logs, so read the heads again.
   const [rest, held] = [await readHead(tx, space, replica), await readHead(tx, space, into)];
   return { kind: "split", rest, branch: held ?? off.branch };
 }
 
-/** Whether all logs are held from their beginning: a branch from its own first entry. */
+/** Whether no log is pruned. A branch starts at its own first entry. */
 async function holdsAll(tx: Writing, space: SpaceTag): Promise<boolean> {
   const rows = await tx.range(stores.heads, beginningWith(space));
   return rows.every(({ value }) => {
@@ -408,8 +405,8 @@ async function holdsAll(tx: Writing, space: SpaceTag): Promise<boolean> {
 }
 
 /**
- * Puts a part that has come in its place, whatever was applied meanwhile. `moved`: it is not awaited,
- * or no longer. `refused`: the bytes are not what the manifest says.
+ * Stores a pending part, regardless of entries applied since. `moved`: the part is not pending.
+ * `refused`: the bytes do not match the manifest.
  */
 export async function fill(
   tx: Writing,

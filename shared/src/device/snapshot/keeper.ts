@@ -1,7 +1,7 @@
 /**
- * The snapshots of one space on one device, as its leading tab keeps them: how it comes in (arrival.ts),
- * what it does when it is idle (upkeep.ts), and between them the database, the network and the members'
- * record. Lives beside a `Replica`, and as long.
+ * Coordinates one space's snapshots in the leader tab. It connects catching up (arrival.ts) and
+ * idle maintenance (upkeep.ts) to the database, the network and the membership record. It has the
+ * same lifetime as its `Replica`.
  */
 import type { VersionVector } from "../../clock/version-vector.ts";
 import type { Keyring } from "../../crypto/keyring.ts";
@@ -41,12 +41,12 @@ import { PartLoader } from "./part-loader.ts";
 import { OfferInstaller } from "./offer-installer.ts";
 import { Foundations } from "./foundations.ts";
 
-/** What the keeper takes of the replica beside it. */
+/** The part of `Replica` that this file needs. */
 export interface KeptReplica {
   readonly exchange: Exchange;
   readonly ownLog?: ReplicaId;
   readonly applied: AppliedState;
-  /** Entries that are held and not applied. */
+  /** The number of entries that are stored but not applied. */
   readonly unapplied: number;
   install(fill: (before: AppliedState) => Promise<Application>): Promise<Application>;
   replaced(logs: ReadonlySet<ReplicaId>): Promise<void>;
@@ -54,11 +54,11 @@ export interface KeptReplica {
 }
 
 export interface KeeperHost {
-  /** Nobody is at work on this device: it has time to spare. */
+  /** Whether the user is inactive, so background work may run. */
   isIdle(): boolean;
   mayWrite(): boolean;
   isOwner(): boolean;
-  /** As the members' record says, which `KeeperOptions.gate` keeps. */
+  /** Looks up a device's member in the record that `KeeperOptions.gate` maintains. */
   readonly memberOf: MemberOf;
   /** Like `memberOf`, but includes removed members. */
   readonly authorOf?: MemberOf;
@@ -66,26 +66,28 @@ export interface KeeperHost {
   /** The messages that this device has erased. */
   erasures?(): Promise<readonly DoneErasure[]>;
   erasedDocuments?(): ErasedDocuments;
-  /** A snapshot would take the place of own entries that nobody else may have: our log has forked. */
+  /** Called when the own log has forked, and a snapshot would replace possibly unsent entries. */
   onOwnAtStake(): void;
   /** Unsent entries were signed again at new positions. Comes before the new state is announced. */
   onRebased?(rebased: Rebased): void;
-  /** What is derived from entries is about to be replaced: the last chance to keep more of it. */
+  /** Called before derived data is replaced. It is the last chance to save any of it. */
   beforeInstalling?(vector: VersionVector): Promise<void>;
-  /** Loads the engines of documents. */
+  /** Loads the CRDT engines. */
   engines(): Promise<SnapshotEngines>;
-  /** Signs the order as an owner and sends it to every relay that is connected. */
+  /** Signs a prune order as an owner, and sends it to every connected relay. */
   order(number: number, snapshot: Uint8Array, rows: readonly TruncationRow[]): Promise<boolean>;
-  /** A snapshot of `author` was taken in, which so many others had replayed to the same. */
+  /**
+   * Called after installing a snapshot by `author` that `witnesses` other members have confirmed.
+   */
   onArrived(author: ReplicaId, witnesses: number): void;
-  /** So many parts of a snapshot are still to come. */
+  /** Reports the number of snapshot parts still pending. */
   onComing(count: number): void;
-  /** Something of a snapshot has come: who shows it may read it again. */
+  /** Called when a part of the document has arrived, so views should read it again. */
   onFilled(document: DocumentId): void;
-  /** A snapshot of ours went out, or its leases were renewed. */
+  /** Called when this device has published a snapshot or renewed its leases. */
   onKept?(job: "published" | "renewed"): void;
   onTrouble(trouble: UpkeepTrouble): void;
-  /** Somebody may want to be called at another time, or has a register to publish. */
+  /** Called when the wake time may have changed, or a register is due. */
   onChanged(): void;
   onBug(error: unknown): void;
 }
@@ -101,17 +103,17 @@ export interface KeeperOptions {
   readonly shelf: SnapshotShelf;
   readonly board: RegisterBoard;
   readonly desk: RegisterDesk;
-  /** What a `snapshot` register is called in this space. */
+  /** The opaque name of the `snapshot` register in this space. */
   readonly noticeName: RegisterName;
   readonly replica: KeptReplica;
   /** Parts of a snapshot are still to come. */
   readonly isPartial: boolean;
-  /** How far the own log was known to be held by somebody else when this began. */
+  /** How far a peer was known to store the own log at startup. */
   readonly ownStoredTo: number;
   /** Without it, unsent entries are never rebased. */
   readonly sealer?: EntrySealer;
   readonly policy?: SnapshotPolicy;
-  /** Others only where small channels are to be cut: all devices must cut alike. */
+  /** For tests with small channels only. All devices must use the same limits. */
   readonly cutLimits?: CutLimits;
   readonly host: KeeperHost;
 }
@@ -126,7 +128,7 @@ export class SnapshotKeeper implements ArrivalHost, UpkeepHost {
   #engines: Promise<SnapshotEngines> | undefined;
   readonly #installer: OfferInstaller;
   readonly #foundations: Foundations;
-  /** What was applied when somebody last asked, and since when it is that. */
+  /** The applied version at the last idle check, and when it was first seen. */
   #seen = { version: -1, sinceMs: Number.NEGATIVE_INFINITY };
 
   constructor(options: KeeperOptions) {
@@ -158,12 +160,12 @@ export class SnapshotKeeper implements ArrivalHost, UpkeepHost {
       this.#installer.isOwnPruned;
   }
 
-  /** How far the device has come in: `settled` when nothing is missing that a snapshot would bring. */
+  /** The catch-up phase. It is `settled` when nothing is missing that a snapshot would provide. */
   get phase(): Arrival["phase"] {
     return this.#arrival.phase;
   }
 
-  /** Somebody has opened a document of which a part is still to come. */
+  /** Prioritises the pending parts of a document that the user has opened. */
   want(document: DocumentId): void {
     this.#filling.want(document);
     this.#arrival.fillNow();
@@ -173,7 +175,7 @@ export class SnapshotKeeper implements ArrivalHost, UpkeepHost {
     this.#arrival.onListed(session, listed);
   }
 
-  /** What somebody says of snapshots is on the board. */
+  /** Called when a snapshot notice has arrived. */
   onNotice(): void {
     this.#arrival.onNotice();
     this.#upkeep.look();
@@ -256,8 +258,8 @@ export class SnapshotKeeper implements ArrivalHost, UpkeepHost {
   }
 
   /**
-   * Nobody is at work, and nothing is coming in. What waits for somebody who was never let in, for a
-   * key or for its past, may wait for ever: that alone keeps nobody from their work.
+   * Whether the user is inactive and no entries are being applied. Entries can wait forever for
+   * admission, a key or a dependency, so stalled entries do not count as activity.
    */
   get isIdle(): boolean {
     const { env, host, replica } = this.#options;
@@ -288,7 +290,7 @@ export class SnapshotKeeper implements ArrivalHost, UpkeepHost {
     this.#options.host.onChanged();
   }
 
-  /** A disk refuses now and then, and damage is mended elsewhere; anything else is a bug. */
+  /** Storage errors are expected, and corruption is repaired elsewhere. Anything else is a bug. */
   onFailed(error: unknown): void {
     const isExpected = error instanceof KvFailure || error instanceof DamagedEntries;
     if (!isExpected) this.#options.host.onBug(error);
@@ -302,7 +304,7 @@ export class SnapshotKeeper implements ArrivalHost, UpkeepHost {
     this.#options.host.onTrouble(trouble);
   }
 
-  /** What an object beside those of snapshots holds. */
+  /** Fetches an object that is not part of a snapshot, without storing its chunks. */
   object(ref: ObjectRef): Promise<Uint8Array | "void" | undefined> {
     return this.#source.object(ref, false);
   }
@@ -314,7 +316,7 @@ export class SnapshotKeeper implements ArrivalHost, UpkeepHost {
   async checkpointPorts(): Promise<CheckpointPorts> {
     const { env, keyring, gate, host, store, shelf, replica: kept, cutLimits } = this.#options;
     const { space } = keyring;
-    // A file of theirs that could not be had is asked for again.
+    // If the engines fail to load, try again next time.
     this.#engines ??= host.engines().catch((error: unknown) => {
       this.#engines = undefined;
       throw error;
@@ -322,7 +324,7 @@ export class SnapshotKeeper implements ArrivalHost, UpkeepHost {
     return {
       log: {
         heads: () => store.heads(space),
-        // What it says goes out in a snapshot.
+        // `lend` marks own entries as sent, because their content leaves the device in a snapshot.
         read: (replica, first, bytesMax) => kept.exchange.lend(replica, first, bytesMax),
         hashes: (replica, first, last) => store.hashes(space, replica, first, last),
       },
@@ -338,7 +340,7 @@ export class SnapshotKeeper implements ArrivalHost, UpkeepHost {
     };
   }
 
-  // Coming in
+  // Installing
 
   install(
     offer: Offer,
@@ -366,11 +368,11 @@ export class SnapshotKeeper implements ArrivalHost, UpkeepHost {
 
   // After a fork
 
-  /** A log was taken apart, perhaps with a snapshot to begin with (`foundation`). */
+  /** Called after a log was split, which may have installed a snapshot (`foundation`). */
   onSplit(): void {
     this.#upkeep.onSplit();
     if (!this.#foundations.onSplit()) return;
-    // What it begins with has taken the place of what was published, on the shelf.
+    // The installed snapshot has replaced the published one in the snapshot store.
     this.#upkeep.withdraw();
     this.#filling.begin();
     this.#arrival.refill();
@@ -388,7 +390,7 @@ export class SnapshotKeeper implements ArrivalHost, UpkeepHost {
   }
 }
 
-/** Blobs of this device, for others: it lends what it holds and keeps nothing for anybody. */
+/** A read-only blob store that serves this device's snapshot chunks to peers. */
 export const lendingShelf = (shelf: SnapshotShelf): BlobShelf => ({
   keep: (blobs) => Promise.resolve(blobs),
   get: (blob) => shelf.get(blob),

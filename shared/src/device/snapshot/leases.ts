@@ -7,7 +7,9 @@ import { blobsOf, decodeManifest, type Manifest } from "./manifest.ts";
 import type { Offer } from "./notice.ts";
 import type { UpkeepOptions } from "./upkeep.ts";
 
-/** The best offer may name pieces that are nowhere: newcomers take the next one then. */
+/**
+ * More than one is renewed, because new devices use the next offer if the best has missing chunks.
+ */
 const renewedOffersMax = 2;
 
 interface LeasesOptions extends UpkeepOptions {
@@ -20,7 +22,7 @@ interface LeasesOptions extends UpkeepOptions {
 export class Leases {
   readonly #options: LeasesOptions;
   #renewedAtMs = Number.NEGATIVE_INFINITY;
-  /** Since then also these have been asked whether they keep everything. */
+  /** The sessions whose relays were included in the last renewal. */
   #renewedWith = new WeakSet<Session>();
 
   constructor(options: LeasesOptions) {
@@ -50,8 +52,9 @@ export class Leases {
   }
 
   /**
-   * Renews the snapshots that a newcomer would use, whoever made them: an author may be away for longer than a lease,
-   * after the relay has pruned the entries. Their pieces need not be on this device. False if the relay did not answer.
+   * Renews the snapshots that a new device would use, whoever made them. Their author may be
+   * offline for longer than a lease, after the relay has pruned the entries. The chunks need not be
+   * on this device. False if the relay did not reply.
    */
   async renewOffered(relay: Session): Promise<boolean> {
     let left = renewedOffersMax;
@@ -68,7 +71,7 @@ export class Leases {
     return !relay.isClosed;
   }
 
-  /** Sees to it that a relay keeps every piece; at least one must. */
+  /** Uploads missing chunks to all relays. True if at least one relay has them all. */
   async bring(manifest: Manifest, root: readonly BlobId[]): Promise<boolean> {
     const ids = [...new Set([...root, ...blobsOf(manifest)])];
     const sessions = this.#options.connected();
@@ -83,7 +86,7 @@ export class Leases {
       const blobs = ids.slice(at, at + limits.blobsMax);
       const answer = await session.askForBlob({ type: "keep", blobs });
       if (answer.type !== "lacking") return false;
-      // Relays take nothing from readers.
+      // Relays accept no uploads from read-only members.
       if (!host.mayWrite) continue;
       for (const id of answer.blobs) {
         const bytes = await shelf.get(id);

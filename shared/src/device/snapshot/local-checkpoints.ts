@@ -20,7 +20,7 @@ export class LocalCheckpoints {
     this.#options = options;
   }
 
-  /** The newest checkpoint here: what the next one goes on from. */
+  /** The newest usable checkpoint, from which the next one continues. */
   async base(): Promise<Manifest | undefined> {
     const { shelf, suite, space } = this.#options;
     const row = await shelf.checkpoint();
@@ -29,7 +29,7 @@ export class LocalCheckpoints {
     return (await this.isOfOurLogs(manifest)) ? manifest : undefined;
   }
 
-  /** What it has of each log is what the log has here, as far as that can be told. */
+  /** Whether the manifest's heads match the stored logs, as far as their hashes are available. */
   async isOfOurLogs({ logs }: Manifest): Promise<boolean> {
     const { log } = await this.#options.host.checkpointPorts();
     const heads = new Map((await log.heads()).map((head) => [head.replica, head]));
@@ -43,7 +43,9 @@ export class LocalCheckpoints {
     return true;
   }
 
-  /** As far as entries can be replayed towards `target`. Undefined if nothing could be told. */
+  /**
+   * Replays entries towards `target` as far as possible. Undefined if no checkpoint could be made.
+   */
   async replay(base: Manifest | undefined, target: VersionVector): Promise<Manifest | undefined> {
     const { host, policy } = this.#options;
     const ports = await host.checkpointPorts();
@@ -61,12 +63,12 @@ export class LocalCheckpoints {
           break;
         }
         case "stuck":
-          // As far as it goes; what is missing comes in its time.
+          // Return the progress so far. The missing entries may arrive later.
           return at;
         case "lacking":
         case "unusable":
           if (began) return this.cannot(step.kind === "lacking" ? "pieces are lost" : step.reason);
-          // From the first entry, if that is still here.
+          // Start again from the first entry, if it is still stored.
           began = true;
           at = undefined;
           break;
@@ -79,8 +81,8 @@ export class LocalCheckpoints {
   }
 
   /**
-   * What replaying comes to at `target`, or on the way there: from our checkpoint, if it lies below, or
-   * from the first entry. Undefined if there is no way.
+   * Replays towards `target`, from the local checkpoint if that is older, or else from the first
+   * entry. The result may fall short of `target`. Undefined if neither is possible.
    */
   async reach(target: VersionVector, isOnFaith: boolean): Promise<Manifest | undefined> {
     const { host, policy } = this.#options;
@@ -89,7 +91,8 @@ export class LocalCheckpoints {
       const from = vectorOf(base);
       const isThere = isSameVector(from, target);
       if (dominates(target, from) && !isThere) return this.replay(base, target);
-      // Whoever has taken a snapshot in cannot confirm that very one; but others may confirm it here.
+      // A device cannot confirm the snapshot that it installed, but it can compare others'
+      // snapshots with it.
       if (isThere && isOnFaith) return base;
     }
     const ports = await host.checkpointPorts();
@@ -100,9 +103,9 @@ export class LocalCheckpoints {
     return this.replay(undefined, target);
   }
 
-  /** As the newest checkpoint, unless one that reaches further is kept. */
+  /** Stores the manifest as the checkpoint, unless the stored one covers more. */
   async #keep(manifest: Manifest): Promise<void> {
-    // Another tab may lead now, and stand on other pieces.
+    // Another tab may be the leader now, and need other chunks.
     if (this.#options.isClosed()) return;
     const newest = await this.base();
     const isNewest =
@@ -119,7 +122,7 @@ export class LocalCheckpoints {
     return undefined;
   }
 
-  /** Drops pieces that nothing stands on: the checkpoint, the held snapshot, what is being made. */
+  /** Deletes the chunks that are not used by the checkpoint, the held snapshot or `making`. */
   async sweep(making?: Manifest): Promise<void> {
     const { shelf, suite, space } = this.#options;
     const needed = new Set<BlobId>(making && blobsOf(making));

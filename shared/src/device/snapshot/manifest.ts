@@ -1,14 +1,14 @@
 /**
- * A manifest: what the entries of a space up to a vector add up to, as references to sealed objects
- * (docs/protocol.md section 12.3). A device that knows its members begins with one instead of with the
- * entries; one that holds the entries makes it again and compares the canonical digest. After the
- * manifests of OCI images and of Perkeep: a small list of names by which the large things are known.
+ * A snapshot's manifest describes a space's state at a version vector, as references to encrypted
+ * objects (docs/protocol.md section 12.3). A new device can start from it instead of replaying
+ * entries. A device that has the entries verifies it by rebuilding it and comparing the canonical
+ * digest. Modelled on the manifests of OCI images and Perkeep.
  *
  * Invariants:
- *  1. Equal entries, equal digest: it covers what documents mean, and neither keys, places and sizes of
- *     objects nor the way in which an engine happens to spell its state.
- *  2. Everything a manifest names by a place lies within its own logs: it is closed under causality as
- *     far as bytes can tell.
+ * 1. Equal entries give an equal digest. It covers the documents' content, but not the keys, ids or
+ *    sizes of objects, or how a CRDT engine serialises its state.
+ * 2. Every entry that a manifest refers to lies within its own logs. It is causally closed, as far
+ *    as a decoder can check.
  */
 import { Malformed } from "../../bytes/malformed.ts";
 import { decode, type Reader } from "../../bytes/reader.ts";
@@ -36,33 +36,33 @@ import { limits } from "../../protocol/limits.ts";
 import { type AuthorCounts, newestSeqsMax } from "../message-rows.ts";
 import type { AppliedState, Dependency } from "../store.ts";
 
-/** What a log comes to at the manifest's vector. */
+/** A log's head at the manifest's vector. */
 export interface ManifestLog {
   readonly replica: ReplicaId;
   readonly publicKey: Uint8Array;
-  /** From 1. */
+  /** At least 1. */
   readonly seq: number;
-  /** Of entry `seq`. */
+  /** The hash of entry `seq`. */
   readonly hash: Uint8Array;
   /** The log's last known wall clock. */
   readonly timeMs: number | undefined;
-  /** Where the log is a branch of another. */
+  /** Set if the log is a branch. */
   readonly branch?: ManifestBranch;
 }
 
 export interface ManifestBranch extends Branch {
-  /** The log of the entry before its first; undefined if that is the very first of all. */
+  /** The log with the entry before the branch's first. Undefined if the branch starts at seq 1. */
   readonly parent: ReplicaId | undefined;
 }
 
-/** Something that stands elsewhere, with the hash of what it means (invariant 1). */
+/** A reference to an object, with the digest of its content (invariant 1). */
 export interface Stored {
   readonly digest: Uint8Array;
   readonly object: ObjectRef;
 }
 
 export interface SegmentPart extends Stored {
-  /** Of its first message. */
+  /** The order key of its first message. */
   readonly first: OrderKey;
   readonly count: number;
 }
@@ -72,19 +72,19 @@ export interface ChannelPart {
   readonly document: DocumentId;
   readonly newest: OrderKey;
   readonly authors: ReadonlyMap<ReplicaId, AuthorCounts>;
-  /** In order, never none; each reaches up to where the next begins. */
+  /** Sorted and non-empty. Each segment extends to the start of the next. */
   readonly segments: readonly SegmentPart[];
 }
 
-/** A note or the catalog. The digest is its canonical state's, as its engine tells. */
+/** A note or the catalog. The digest is of the CRDT's canonical state. */
 export interface EnginePart extends Stored {
   readonly kind: "engine";
   readonly document: DocumentId;
-  /** Of each replica the last entry whose update is in it. */
+  /** For each replica, the last entry whose update is included. */
   readonly vector: VersionVector;
 }
 
-/** Operations kept whole, or those of kinds that nobody knew. */
+/** Raw operations, or parked ones of kinds that the manifest format does not know. */
 export interface OperationsPart extends Stored {
   readonly kind: "operations" | "parked";
   readonly document: DocumentId;
@@ -97,8 +97,8 @@ export interface Manifest {
   /** By ascending replica. */
   readonly logs: readonly ManifestLog[];
   /**
-   * The entries that no other one here implies, by ascending replica; where a log has forked also the
-   * last ones of its branches, for a dependency does not say which of them it means.
+   * The entries that no other entry depends on, by ascending replica. It also has the heads of all
+   * branches of a forked log, because a dependency does not say which it means.
    */
   readonly frontier: readonly Dependency[];
   readonly lamport: number;
@@ -108,19 +108,21 @@ export interface Manifest {
   readonly parts: readonly Part[];
 }
 
-/** The second names branches; without one the first is written, so that there is one form for each. */
+/**
+ * Format 2 adds branches. A manifest without branches must use format 1, so the encoding is unique.
+ */
 const formats = { plain: 1, branched: 2 } as const;
 const kindNumbers = { channel: 1, engine: 2, operations: 3, parked: 4 } as const;
 const labels = { manifest: "skein/manifest/1", part: "skein/manifest-part/1" } as const;
 
-/** Nobody takes more of others; whoever has some of their own has a few beside. */
+/** A device accepts `branchesMax` branches per signer from peers, plus a few of its own. */
 const logsOfKeyMax = 2 * limits.branchesMax;
-/** Documents with something in them, times their kinds of parts. */
+/** Limits the number of non-empty documents times their kinds of parts. */
 const partsMax = 262_144;
-/** A channel of some sixty million messages. */
+/** Enough for a channel of about sixty million messages. */
 const segmentsMax = 65_536;
 
-// What others ask of it
+// Queries
 
 export const vectorOf = ({ logs }: Pick<Manifest, "logs">): VersionVector =>
   new Map(logs.map(({ replica, seq }) => [replica, seq]));
@@ -131,17 +133,17 @@ export const appliedStateOf = (
   version: number,
 ): AppliedState => ({ version, vector: vectorOf({ logs }), frontier, lamport });
 
-/** Encoded: whoever is told of one loads it whole before anything of it can be checked. */
+/** Limits the encoded size, because a manifest is loaded whole before it can be verified. */
 export const manifestBytesMax = 16 * 1024 * 1024;
 
-/** How far its logs come, together. What a branch has in common with others is counted in each. */
+/** The total number of entries covered. Entries that branches share are counted once per branch. */
 export const entriesIn = ({ logs }: Pick<Manifest, "logs">): number =>
   entriesWithin(vectorOf({ logs }));
 
 export const messagesIn = ({ segments }: ChannelPart): number =>
   segments.reduce((sum, { count }) => sum + count, 0);
 
-/** Every blob by which the manifest's objects stand, each as often as it is named. */
+/** Every chunk of the manifest's objects, including duplicates. */
 export function* blobsOf(manifest: Manifest): Generator<BlobId> {
   yield* manifest.sessions.object.chunks;
   for (const part of manifest.parts) {
@@ -150,11 +152,11 @@ export function* blobsOf(manifest: Manifest): Generator<BlobId> {
   }
 }
 
-/** The digest of a part whose object is canonical as it is: all but those of engines. */
+/** The digest of a canonically encoded part, which is every part except CRDT states. */
 export const partDigest = (suite: VerifyingSuite, plain: Uint8Array): Uint8Array<ArrayBuffer> =>
   suite.hash(labels.part, plain);
 
-/** 32 bytes: equal for whoever has replayed the same entries (invariant 1). */
+/** 32 bytes, equal on all devices that replayed the same entries (invariant 1). */
 export const canonicalDigest = (
   suite: VerifyingSuite,
   manifest: Manifest,
@@ -172,7 +174,7 @@ export const compareParts = (a: Part, b: Part): number =>
       ? -1
       : 1;
 
-// Its bytes
+// Encoding
 
 export function encodeManifest(manifest: Manifest): Uint8Array<ArrayBuffer> {
   const writer = new Writer(4_096);
@@ -256,7 +258,7 @@ export function readTime(reader: Reader): number | undefined {
 const byReplica = <Value>(map: ReadonlyMap<ReplicaId, Value>): [ReplicaId, Value][] =>
   [...map].sort(([a], [b]) => (a < b ? -1 : 1));
 
-/** What a stranger handed over; keeps nothing of `bytes`. */
+/** Decodes and validates an untrusted manifest. The result does not refer to `bytes`. */
 export const decodeManifest = (
   suite: VerifyingSuite,
   space: SpaceTag,
@@ -306,7 +308,7 @@ function readLogs(suite: VerifyingSuite, reader: Reader, format: number): Manife
   });
 }
 
-/** Whether that is a log of the same key which has the entry before the branch as its own. */
+/** Whether `parent` has the same signer, and has the entry before the branch as one of its own. */
 const isParent = (parent: ManifestLog, { signer, seq }: Branch): boolean =>
   signerOf(parent) === signer && ownFirst(parent.branch) < seq && parent.seq >= seq - 1;
 
@@ -340,10 +342,10 @@ const readStored = (reader: Reader): Stored => ({
   object: readObjectRef(reader),
 });
 
-/** The logs by their places, and what may be said of them (invariant 2). */
+/** Reads references to logs by index, and checks their bounds (invariant 2). */
 class Places {
   readonly #logs: readonly ManifestLog[];
-  /** How far the logs of each key come. */
+  /** The highest sequence number among each signer's logs. */
   readonly #farthest = new Map<ReplicaId, number>();
 
   constructor(logs: readonly ManifestLog[]) {
@@ -354,7 +356,7 @@ class Places {
     }
   }
 
-  /** An engine knows its peers by the key: an update may be of any branch. */
+  /** CRDT peers are identified by signer, so an update may be from any branch. */
   update(reader: Reader): Dependency {
     const log = this.log(reader);
     return this.#upTo(reader, log.replica, this.#farthest.get(signerOf(log)) ?? 0);
@@ -437,7 +439,7 @@ function readAuthor(reader: Reader, places: Places): readonly [ReplicaId, Author
   const { replica, seq: last } = places.log(reader);
   const count = reader.varint();
   const seqs = reader.list(newestSeqsMax, (from) => from.varint());
-  // Each entry holds a few messages: the same seq may stand here more than once.
+  // An entry can hold several messages, so a seq may repeat.
   const isInOrder = seqs.every((seq, at) => seq > 0 && seq <= last && seq >= (seqs[at - 1] ?? 0));
   const isWhole = seqs.length === Math.min(count, newestSeqsMax);
   if (!isInOrder || !isWhole || count === 0 || count > last * operationsMax) {

@@ -1,8 +1,9 @@
 /**
- * What a device's `snapshot` register says: the snapshot it has published, and what it found when it
- * replayed those of others (docs/protocol.md section 12.2). Newest counts.
+ * A notice is the value of a device's `snapshot` register: the snapshot that it has published, and
+ * its verdicts on other devices' snapshots (docs/protocol.md section 12.2). The newest version
+ * wins.
  *
- *   format ‖ published? u8 [digest 32 ‖ root ref ‖ entries] ‖ list(digest 32 ‖ agrees u8) ‖ wants u8
+ *     format ‖ published? u8 [digest 32 ‖ root ref ‖ entries] ‖ list(digest 32 ‖ agrees u8) ‖ wants u8
  */
 import { equalBytes, toHex } from "../../bytes/bytes.ts";
 import { Malformed } from "../../bytes/malformed.ts";
@@ -13,11 +14,11 @@ import type { MemberId, ReplicaId } from "../../id/id.ts";
 import { hashBytes } from "../../log/entry.ts";
 
 const format = 1;
-/** Verdicts that a notice keeps: of the snapshots that anybody may still load. */
+/** Enough verdicts for the snapshots that a device may still load. */
 const verdictsMax = 16;
 
 export interface Published {
-  /** Canonical (manifest.ts). */
+  /** The canonical digest (manifest.ts). */
   readonly digest: Uint8Array;
   /** The manifest. */
   readonly root: ObjectRef;
@@ -27,7 +28,7 @@ export interface Published {
 
 export interface Verdict {
   readonly digest: Uint8Array;
-  /** Replayed here to the same digest; or to another one, which a snapshot must never be. */
+  /** Whether replaying the entries here gave the same digest. A correct snapshot always does. */
   readonly agrees: boolean;
 }
 
@@ -35,7 +36,7 @@ export interface SnapshotNotice {
   readonly published: Published | undefined;
   /** Newest last. */
   readonly verdicts: readonly Verdict[];
-  /** It lacks entries that relays have let go of, and no snapshot has what it needs: make another. */
+  /** Asks for a new snapshot, because the device lacks pruned entries and no offer suits it. */
   readonly wants: boolean;
 }
 
@@ -59,7 +60,7 @@ export function encodeNotice({
     .finish();
 }
 
-/** Padding may follow: the notice says its own length. Arrays are copies. */
+/** Padding may follow the notice. The returned arrays are copies. */
 export const decodeNotice = (bytes: Uint8Array): SnapshotNotice | Malformed =>
   decode(bytes, (reader) => {
     const read = reader.u8();
@@ -80,16 +81,18 @@ const readPublished = (reader: Reader): Published => ({
   entries: reader.varint(),
 });
 
-/** A notice with one verdict more; the oldest makes way. */
+/** Adds a verdict, and drops the oldest if the list is full. */
 export function withVerdict(notice: SnapshotNotice, verdict: Verdict): SnapshotNotice {
   const others = notice.verdicts.filter(({ digest }) => !equalBytes(digest, verdict.digest));
   return { ...notice, verdicts: [...others, verdict].slice(-verdictsMax) };
 }
 
 /**
- * What a device is to say that hears of a notice of its own from a time that it has forgotten: the newer snapshot
- * stays on offer, since a relay may have let go of the entries for it. One author's only grow.
- * @param offeredMost entries of the newest one that it knows to have offered: if that is not in `now`, it was withdrawn.
+ * Merges an own notice that this device has forgotten, for example after a restore. The newer
+ * snapshot stays on offer, because a relay may have pruned the entries that it covers. One author's
+ * snapshots only grow.
+ * @param offeredMost the entry count of the newest snapshot that it remembers offering. If `now`
+ * lacks that one, it was withdrawn.
  */
 export function withForgotten(
   now: SnapshotNotice,
@@ -101,27 +104,29 @@ export function withForgotten(
   return now.verdicts.reduce((notice, verdict) => withVerdict(notice, verdict), forgotten);
 }
 
-/** A snapshot that somebody has published, and what the other members found: each has one voice. */
+/** A published snapshot with the members' verdicts. Each member has one vote. */
 export interface Offer extends Published {
   readonly author: ReplicaId;
   readonly witnesses: readonly MemberId[];
-  /** Another device of the author's own person came to the same: no bug, but no second person either. */
+  /**
+   * Another device of the author confirmed it. That rules out a bug, but not a dishonest author.
+   */
   readonly isOwnWitness: boolean;
   readonly refusedBy: readonly MemberId[];
 }
 
-/** Another may name the same digest, or the same pieces: what is found is found of this author's. */
+/** Identifies an offer. It includes the author, as others could claim the same digest or chunks. */
 export const offerKey = ({ author, digest, root }: Offer): string =>
   `${author} ${toHex(digest)} ${root.chunks.join()}`;
 
-/** Whose device it is; undefined as long as it is not admitted. */
+/** The member who owns a device. Undefined until the device is admitted. */
 export type MemberOf = (replica: ReplicaId) => MemberId | undefined;
 
 export type Notices = ReadonlyMap<ReplicaId, SnapshotNotice>;
 
 /**
- * The best first: undisputed, with most witnesses, covering most. What devices of nobody say does not
- * count; of one whose devices say both, the refusal does.
+ * All offers, best first: undisputed, then confirmed, then by entries covered. Devices of
+ * non-members are ignored. If a member's devices disagree, the refusal counts.
  */
 export function offersOf(notices: Notices, memberOf: MemberOf): Offer[] {
   const offers: Offer[] = [];
@@ -146,7 +151,7 @@ export function offersOf(notices: Notices, memberOf: MemberOf): Offer[] {
   );
 }
 
-/** What members have found of a snapshot: whether it agrees with what they replayed. */
+/** Each member's verdict on a snapshot: whether it matches their own replay. */
 export function verdictsOn(
   digest: Uint8Array,
   notices: Notices,

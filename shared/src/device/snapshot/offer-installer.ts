@@ -17,7 +17,7 @@ import type { KeeperOptions, SnapshotKeeper } from "./keeper.ts";
 
 type Keeper = Pick<SnapshotKeeper, "heads" | "sessions" | "ownLog" | "ownStoredTo">;
 
-/** A rebase starts over when the user writes meanwhile. After these, the snapshot is tried later. */
+/** A rebase starts over if the user writes meanwhile. After this many tries, it is postponed. */
 const rebaseTriesMax = 5;
 
 export class OfferInstaller {
@@ -88,7 +88,7 @@ export class OfferInstaller {
     );
   }
 
-  /** No connected relay has the own log up to here. */
+  /** All connected relays have pruned the own log up to this sequence number. */
   get #prunedTo(): number {
     const starts = this.#relays.map((relay) => relay.holdsFrom(this.#keeper.ownLog));
     return starts.length === 0 ? 0 : Math.min(...starts) - 1;
@@ -127,7 +127,8 @@ export class OfferInstaller {
       if (isMalformed(operations)) return "unusable";
       await gate.restore(operations);
     }
-    // By its own record: who published it must be one of those it lets in, and only they have a voice.
+    // Check again with the snapshot's own membership record: the author must be a member, and only
+    // members' verdicts count.
     const found = best();
     if (found === undefined || offerKey(found) !== offerKey(offer)) return "unusable";
     const { author, digest, root, witnesses } = found;

@@ -10,7 +10,7 @@ import type { KeeperOptions, SnapshotKeeper } from "./keeper.ts";
 
 type Keeper = Pick<SnapshotKeeper, "checkpointPorts">;
 
-/** Objects that are fetched at a time: the line of each session has places for as many. */
+/** Matches the number of concurrent blob requests that a session allows. */
 const fetchedAtOnce = 4;
 
 export class PartLoader {
@@ -24,7 +24,9 @@ export class PartLoader {
     this.#source = source;
   }
 
-  /** What a device needs of a snapshot to begin with it; undefined if it is not to be had. */
+  /**
+   * Fetches the objects needed to install a snapshot. Undefined if one is unavailable or invalid.
+   */
   async gather(manifest: Manifest): Promise<Map<Stored, Uint8Array> | undefined> {
     const { suite, space } = this.#options.keyring;
     const catalog = catalogIn(manifest, knownDocument(suite, space, "catalog"));
@@ -32,7 +34,7 @@ export class PartLoader {
     const newest = newestIn(manifest);
     const given = await this.fetch([...needed, ...newest.map(([segment]) => segment)]);
     if (given === undefined || !needed.every((stored) => given.has(stored))) return undefined;
-    // Nobody is kept out for want of these.
+    // These are optional, so their absence does not block joining.
     const amendments = (await this.fetch(newest.flatMap(([, ...parked]) => parked))) ?? [];
     for (const [stored, plain] of amendments) given.set(stored, plain);
     for (const [segment, ...parked] of newest) {
@@ -60,8 +62,8 @@ export class PartLoader {
   }
 
   /**
-   * Whether an engine's snapshot is the state whose digest others have confirmed: they have made it
-   * themselves, and never seen these bytes.
+   * Checks a CRDT snapshot against its digest. Witnesses confirmed the digest by their own replay,
+   * and never saw these bytes.
    */
   async #isState(document: DocumentId, plain: Uint8Array, { digest }: Stored): Promise<boolean> {
     const { engines } = await this.#keeper.checkpointPorts();
@@ -69,7 +71,7 @@ export class PartLoader {
     return state !== undefined && equalBytes(state.digest, digest);
   }
 
-  /** What could be had of these; undefined if one of them is void. */
+  /** Fetches the available objects among `all`. Undefined if one is invalid. */
   async fetch(all: readonly Stored[]): Promise<Map<Stored, Uint8Array> | undefined> {
     const given = new Map<Stored, Uint8Array>();
     let isVoid = false;
@@ -87,14 +89,14 @@ export class PartLoader {
   }
 }
 
-/** Channels whose newest messages are there from the first moment; the others follow. */
+/** The number of channels whose newest messages are loaded before installing. The others follow. */
 const channelsAtOnce = 32;
 
-/** The list of notes: whoever painted an empty one would write into it. */
+/** The catalog is required, because a user who saw an empty list of notes would write into it. */
 const catalogIn = ({ parts }: Manifest, catalog: DocumentId): Stored[] =>
   parts.flatMap((part) => (part.kind === "engine" && part.document === catalog ? [part] : []));
 
-/** What a person sees first, beside members, settings and the list of notes: messages, and what became of them. */
+/** The newest segment of each channel, with the parked operations that amend its messages. */
 const newestIn = ({ parts }: Manifest): (readonly [Stored, ...Stored[]])[] =>
   parts
     .flatMap((part) =>

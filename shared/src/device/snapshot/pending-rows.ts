@@ -1,7 +1,7 @@
 /**
- * What of an installed snapshot is still to come: a row for each object, with all that is needed to get
- * it, check it and put it in its place. While a document or a stretch of a channel is here, what is
- * read of it is not whole, and says so.
+ * Tracks the parts of an installed snapshot that have not arrived. Each row has what is needed to
+ * fetch, verify and store one object. While a row exists, reads of that document or channel range
+ * report that they are incomplete.
  */
 import type { OrderKey } from "../../chat/order-key.ts";
 import type { VersionVector } from "../../clock/version-vector.ts";
@@ -17,7 +17,10 @@ export type PendingRow =
       readonly kind: "segment";
       readonly first: OrderKey;
       readonly count: number;
-      /** Where the next segment begins, or right behind the newest; earlier versions have left that open. */
+      /**
+       * The exclusive end: the next segment's start, or just after the newest message. Older
+       * versions left the last one undefined.
+       */
       readonly before: OrderKey | undefined;
     })
   | (Stored & { readonly kind: "engine"; readonly vector: VersionVector })
@@ -26,7 +29,7 @@ export type PendingRow =
 export type PendingSegment = Extract<PendingRow, { kind: "segment" }>;
 
 declare const brand: unique symbol;
-/** Which of a document's objects: what its row is kept under. */
+/** The last element of a row's key, which identifies the object within its document. */
 export type PendingName = string & { readonly [brand]: "PendingName" };
 
 export interface PendingPart {
@@ -35,7 +38,7 @@ export interface PendingPart {
   readonly row: PendingRow;
 }
 
-/** Between "engine" and "parked": the segments of a channel stand side by side. */
+/** Sorts between "engine" and "parked", so a channel's segments are contiguous. */
 const segmentPrefix = "m";
 const behindSegments = "n";
 
@@ -61,7 +64,7 @@ export const pendingRow = async (
 ): Promise<PendingRow | undefined> =>
   (await tx.get(stores.pending, [space, document, name])) as PendingRow | undefined;
 
-/** Whether what the document's snapshot holds has not come yet. */
+/** Whether the document's CRDT snapshot has not arrived yet. */
 export const isEnginePending = async (
   tx: Reading,
   space: SpaceTag,
@@ -69,7 +72,7 @@ export const isEnginePending = async (
 ): Promise<boolean> =>
   (await pendingRow(tx, space, document, nameOfPending({ kind: "engine" }))) !== undefined;
 
-/** Of the whole space, document by document. */
+/** All pending parts of the space, sorted by document. */
 export async function allPending(tx: Reading, space: SpaceTag): Promise<PendingPart[]> {
   const rows = await tx.range(stores.pending, beginningWith(space));
   return rows.map(({ key, value }) => ({

@@ -1,26 +1,26 @@
-/** When a device loads, makes, checks and renews snapshots. Tests and the simulator have smaller numbers. */
+/** When a device loads, publishes, verifies and renews snapshots. Tests use smaller numbers. */
 export interface SnapshotPolicy {
-  /** A newcomer takes so many entries as they are: a snapshot would take as many trips. */
+  /** Below this many entries, fetching them takes no more round trips than a snapshot. */
   readonly worthEntries: number;
-  /** How long a newcomer waits for notices once it knows what there is. */
+  /** How long a new device waits for snapshot notices after it has learned its peers' heads. */
   readonly decideWithinMs: number;
-  /** Nobody wrote on this device for so long: what takes the processor for a second disturbs nobody. */
+  /** How long the device must be idle before CPU-heavy work starts. */
   readonly idleAfterMs: number;
-  /** A new snapshot is due when so many entries are in none. */
+  /** A new snapshot is due when this many entries are in no snapshot. */
   readonly publishEntries: number;
-  /** Whoever finds one due waits up to so long, that one device makes it and not all. */
+  /** The maximum random delay before a due job, so that only one device does it. */
   readonly spreadMs: number;
-  /** Entries that a checkpoint replays in one step: what it holds in memory. */
+  /** The entries that a checkpoint replays per step, which bounds its memory. */
   readonly stepEntries: number;
-  /** Others that should have confirmed a snapshot. */
+  /** How many other members should confirm a snapshot. */
   readonly witnesses: number;
-  /** A snapshot is replayed from the first entry, to confirm it, only up to so many. */
+  /** The most entries that are replayed from the start in order to confirm a snapshot. */
   readonly replayEntriesMax: number;
-  /** How often leases are renewed: relays keep what nobody speaks of for thirty days. */
+  /** How often to renew leases, which expire after 30 days. */
   readonly renewEveryMs: number;
-  /** An owner lets relays go of entries when there are so many of them. */
+  /** An owner orders relays to prune once this many more entries can be pruned. */
   readonly truncateEntries: number;
-  /** After something did not work out. */
+  /** The retry delay after a failure. */
   readonly againAfterMs: number;
 }
 

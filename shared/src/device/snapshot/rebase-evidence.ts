@@ -44,7 +44,8 @@ export function hasSharedEntries(
   if (last.seq === log.seq) return equalBytes(last.hash, log.hash);
   // Entries form a chain, so one that is found vouches for all before it.
   const unproven = shared.slice(shared.findLastIndex(foundIn(snapshot)) + 1);
-  // Engine states keep no entries. A copy of a closed profile shows in sessions of equal length.
+  // CRDT states contain no entries to compare. For a copy of a closed profile, the shared session
+  // ends at the same entry on both sides.
   const next = entries[shared.length];
   const endsAlike =
     snapshot.sessions.get(log.replica)?.has(sharedTo + 1) === true &&

@@ -136,7 +136,7 @@ function wasReissued(
   );
 }
 
-/** Drops what the log has said already, and changes that would have lost on a branch. */
+/** Drops operations that the log already has, and changes that a branch would have overridden. */
 function withoutOutdated(
   entries: readonly OpenedEntry[],
   { contents }: Prepared,

@@ -2,10 +2,11 @@
  * Signs entries again after a snapshot's head, and updates the positions that they refer to.
  *
  * Invariants:
- *  1. Nothing is encrypted under an original session nonce. A hollow entry reopens that session, so
- *     that note and catalog edits keep their peer ids.
- *  2. A new session's nonce is a hash of all that determines its entries. Copies with the same unsent
- *     entries therefore produce the same bytes, and no key and nonce meet two plaintexts.
+ * 1. Nothing is encrypted under an original session nonce. An entry without a body reopens that
+ *    session, so that note and catalog edits keep their peer ids.
+ * 2. A new session's nonce is a hash of everything that determines its entries. Copies with the
+ *    same unsent entries therefore produce the same bytes, and no key and nonce encrypt two
+ *    plaintexts.
  */
 import { Reader } from "../../bytes/reader.ts";
 import { Writer } from "../../bytes/writer.ts";
@@ -110,7 +111,7 @@ function withPeerMoved(
 /** The new end of the log. Each entry is a run of its own, as the writer makes them. */
 class Chain {
   readonly runs: VerifiedRun[] = [];
-  /** Of the next entry. */
+  /** The sequence number of the next entry. */
   seq: number;
   previous: Uint8Array;
   readonly #sealer: EntrySealer;

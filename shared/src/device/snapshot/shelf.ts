@@ -1,7 +1,7 @@
 /**
- * What a device keeps of snapshots: its newest checkpoint and the sealed pieces it stands on, so that
- * the next one need not begin at the first entry, and a relay that lost a piece is given it again.
- * Relaxed throughout: whatever is lost here is made or asked for anew.
+ * Stores a device's newest checkpoint and its encrypted chunks. The next checkpoint can then
+ * continue from it, and a relay that lost a chunk can get it again. All writes use relaxed
+ * durability, because lost data can be rebuilt or fetched.
  */
 import type { BlobId, ReplicaId, SpaceTag } from "../../id/id.ts";
 import type { Blob } from "../../crypto/sealed-object.ts";
@@ -10,31 +10,33 @@ import type { Kv, Writing } from "../kv.ts";
 import { stores } from "../stores.ts";
 import type { SnapshotBlobs } from "./checkpoint.ts";
 
-/** A snapshot that others can load, with all its pieces here: ours, or one that was taken in. */
+/** A snapshot that this device published or installed, and serves to others. */
 export interface HeldSnapshot {
   /** The manifest, encoded (manifest.ts). */
   readonly manifest: Uint8Array;
-  /** The pieces of the manifest itself, as it was published. */
+  /** The chunks of the published manifest itself. */
   readonly root: readonly BlobId[];
 }
 
 /** A row of `checkpoints`. */
 interface Row {
-  /** The newest manifest that was replayed or taken in here, encoded. */
+  /** The newest manifest that was replayed or installed here, encoded. */
   readonly checkpoint: Uint8Array | undefined;
   readonly held: HeldSnapshot | undefined;
-  /** The snapshot that was taken in on its author's word alone: all that was replayed stands on it. */
+  /**
+   * An installed snapshot that no other member has confirmed. All later checkpoints depend on it.
+   */
   readonly unconfirmed?: Taken | undefined;
 }
 
-/** A snapshot that this device has taken in and never replayed. */
+/** A snapshot that this device installed without replaying it. */
 export interface Taken {
-  /** Canonical (manifest.ts). */
+  /** The canonical digest (manifest.ts). */
   readonly digest: Uint8Array;
   readonly author: ReplicaId;
 }
 
-/** In the transaction that takes a snapshot in: whoever has its state has what the next one goes on from. */
+/** Call in the transaction that installs a snapshot, so state and checkpoint stay consistent. */
 export function putTaken(
   tx: Writing,
   space: SpaceTag,
@@ -88,7 +90,7 @@ export class SnapshotShelf implements SnapshotBlobs {
     return (await this.#row())?.unconfirmed;
   }
 
-  /** Somebody else has replayed what was taken in. */
+  /** Records that another member has confirmed the installed snapshot. */
   async confirm(): Promise<void> {
     await this.#change((row) => ({
       checkpoint: undefined,
@@ -112,11 +114,11 @@ export class SnapshotShelf implements SnapshotBlobs {
     });
   }
 
-  /** Drops every piece that is not one of `needed`; how many there were. */
+  /** Deletes all chunks not in `needed`, and returns how many it deleted. */
   async sweep(needed: ReadonlySet<BlobId>): Promise<number> {
     return this.#kv.write([stores.blobs], "relaxed", async (tx) => {
       let dropped = 0;
-      // Keys alone would do, but a database gives rows: a few at a time.
+      // `Kv` cannot read keys without their large values, so read in small batches.
       let from: readonly (string | number)[] = [this.#space];
       const { before } = beginningWith(this.#space);
       for (;;) {

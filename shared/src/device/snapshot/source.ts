@@ -1,6 +1,6 @@
 /**
- * Where objects of snapshots come from: this device's shelf, or whoever is connected. What comes from
- * outside is believed by its hash, and kept: the next relay may lack it.
+ * Fetches snapshot objects from the local store or from connected peers. Downloaded chunks are
+ * verified by hash and stored, because another relay may lack them.
  */
 import { equalBytes } from "../../bytes/bytes.ts";
 import { isMalformed } from "../../bytes/malformed.ts";
@@ -33,7 +33,7 @@ export class SnapshotSource {
     this.#options = options;
   }
 
-  /** Undefined while nobody has it. @param isKept for others, too; else it is for this one look. */
+  /** Undefined if no peer has it. @param isKept whether to store a downloaded chunk. */
   async blob(id: BlobId, isKept = true): Promise<Uint8Array | undefined> {
     const { suite, shelf, sessions } = this.#options;
     const held = await shelf.get(id);
@@ -48,20 +48,20 @@ export class SnapshotSource {
     return undefined;
   }
 
-  /** Undefined while a piece of it is nowhere to be had. */
+  /** Undefined if a chunk is unavailable, and "void" if the object is invalid. */
   async object(ref: ObjectRef, isKept = true): Promise<Uint8Array | "void" | undefined> {
     const opened = await openObject(this.#options.suite, ref, (id) => this.blob(id, isKept));
     return opened === "void" || opened instanceof Uint8Array ? opened : undefined;
   }
 
-  /** The manifest that was published, if it is what its author says. */
+  /** Fetches a published manifest. Returns "void" if it does not match the notice. */
   async manifest({ root, digest, entries }: Published): Promise<Manifest | "void" | undefined> {
     const { suite, space } = this.#options;
     if (root.size > manifestBytesMax) return "void";
     const plain = await this.object(root);
     if (!(plain instanceof Uint8Array)) return plain;
     const manifest = decodeManifest(suite, space, plain);
-    // Who says more than there is would keep others from making what is lacking.
+    // An inflated count would stop other devices from publishing a snapshot that is needed.
     if (isMalformed(manifest) || entriesIn(manifest) !== entries) return "void";
     return equalBytes(canonicalDigest(suite, manifest), digest) ? manifest : "void";
   }

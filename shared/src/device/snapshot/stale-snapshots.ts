@@ -16,7 +16,7 @@ interface StaleSnapshotsOptions extends UpkeepOptions {
 
 export class StaleSnapshots {
   readonly #options: StaleSnapshotsOptions;
-  /** Counts what may have made the published one outdated; how many of these were looked at. */
+  /** Counts the events that may have outdated the published snapshot, and how many were checked. */
   #splits = 1;
   #splitsChecked = 0;
 
@@ -32,7 +32,7 @@ export class StaleSnapshots {
     this.#splits++;
   }
 
-  /** Takes back what was published if it is of logs that have been taken apart since. */
+  /** Withdraws a snapshot whose logs were split since, and replaces those with erased content. */
   async check(): Promise<boolean> {
     const { desk, shelf, suite, space, checkpoints } = this.#options;
     const splits = this.#splits;
@@ -46,7 +46,7 @@ export class StaleSnapshots {
     return true;
   }
 
-  /** Replaces the snapshots that contain erased content. A new notice takes the old one's key from the relay. */
+  /** Replaces snapshots with erased content. The new notice removes the old key from the relay. */
   async #replaceErased(): Promise<boolean> {
     const { desk, shelf, suite, space, host, checkpoints } = this.#options;
     const erasures = (await host.erasures?.()) ?? [];

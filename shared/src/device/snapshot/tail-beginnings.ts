@@ -1,6 +1,7 @@
 /**
- * Where the tails of documents (tail-rows.ts) begin in a space that begins with a snapshot: behind the
- * engine's snapshot of each, which may come later than the updates after it.
+ * Resets documents' tails (their uncompacted updates, tail-rows.ts) when a space snapshot is
+ * installed. Each tail then starts after the document's CRDT snapshot, which may arrive later than
+ * the updates that follow it.
  */
 import type { VersionVector } from "../../clock/version-vector.ts";
 import type { DocumentId, SpaceTag } from "../../id/id.ts";
@@ -10,9 +11,8 @@ import { stores } from "../stores.ts";
 import { type DocumentRow, documentRow, type Snapshot } from "../tail-rows.ts";
 
 /**
- * Empties all tails and takes all snapshots away. What comes next is numbered above everything that
- * was ever there, and behind a snapshot: who has a document open and asks for what came after its
- * last update (`updatesAfter`) is told to read it anew.
+ * Deletes all tails and document snapshots. Update numbers skip ahead, so `updatesAfter` tells a
+ * tab with an open document to reload it.
  */
 export async function restartTails(tx: Writing, space: SpaceTag): Promise<void> {
   const { from, before } = beginningWith(space);
@@ -32,7 +32,7 @@ const restartedRow = (last: number): DocumentRow => ({
   newest: 0,
 });
 
-/** After `restartTails`: the document begins behind a snapshot, which may come later. */
+/** Call after `restartTails`. Reserves an update number for a snapshot that may arrive later. */
 export async function beginBehindSnapshot(
   tx: Writing,
   space: SpaceTag,
@@ -42,7 +42,9 @@ export async function beginBehindSnapshot(
   if (row.snapshot === 0) tx.put(stores.documents, [space, document], restartedRow(row.last));
 }
 
-/** The snapshot behind which the document began, whatever was appended since. */
+/**
+ * Stores the snapshot at the start of the document's tail, and keeps the updates appended since.
+ */
 export async function putSnapshot(
   tx: Writing,
   space: SpaceTag,

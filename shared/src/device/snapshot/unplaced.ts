@@ -1,4 +1,6 @@
-/** What a device that began above a fork does with its logs when a snapshot names the branch. */
+/**
+ * Matches a device's pruned logs with a snapshot's branches, when the fork lies in the pruned part.
+ */
 import { equalBytes } from "../../bytes/bytes.ts";
 import type { ReplicaId } from "../../id/id.ts";
 import { signerOf } from "../../log/branch.ts";
@@ -6,8 +8,8 @@ import type { LogHead } from "../../log/store.ts";
 import type { Manifest, ManifestLog } from "./manifest.ts";
 
 /**
- * Those of the logs `heads` of which nobody can say here which branch they are: the manifest names one
- * that left below where they begin, and that is not held. What it says takes their place.
+ * The logs in `heads` whose branch cannot be determined locally: the manifest has an unknown branch
+ * that forked below their base. The manifest's logs replace them.
  */
 export function unplaced(
   { logs }: Pick<Manifest, "logs">,
@@ -24,7 +26,7 @@ export function unplaced(
   return found;
 }
 
-/** The branch that a log is, to its last entry, whatever it is held as. */
+/** The manifest's branch with exactly this head, whatever id the log is stored under. */
 export const isBranchOf = (
   { logs }: Pick<Manifest, "logs">,
   head: Pick<LogHead, "replica" | "to" | "hash" | "branch">,

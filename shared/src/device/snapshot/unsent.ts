@@ -9,13 +9,13 @@ import { unplaced } from "./unplaced.ts";
 
 export interface OwnLogState {
   readonly replica: ReplicaId;
-  /** Another party is known to store the log up to here. */
+  /** A peer is known to store the log up to this sequence number. */
   readonly storedTo: number;
 }
 
 /** The new position of an entry that was signed again. */
 export interface Move {
-  /** Undefined if the entry is hollow. */
+  /** Undefined if the entry is erased. */
   readonly oldLamport: number | undefined;
   readonly seq: number;
   readonly lamport: number;
@@ -29,11 +29,11 @@ export interface Rebase {
   readonly runs: readonly VerifiedRun[];
   /** By the old seq. */
   readonly moves: ReadonlyMap<number, Move>;
-  /** Of the last entry. */
+  /** The Lamport time of the last entry. */
   readonly lamport: number;
 }
 
-/** What tabs are told after a rebase. */
+/** The result of a rebase, as sent to the other tabs. */
 export interface Rebased extends Pick<Rebase, "moves"> {
   /** The seq of the last new entry, or 0 without any. */
   readonly to: number;

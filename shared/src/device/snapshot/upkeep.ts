@@ -1,18 +1,17 @@
 /**
- * What an idle device does for the snapshots of a space, one thing at a time: makes the next one when
- * nobody else has, replays what others have published and says whether it came to the same, renews
- * the leases of what it holds, and, if its person owns the space, orders relays to let go of what a
- * confirmed snapshot covers.
+ * Runs a space's snapshot maintenance while the device is idle, one job at a time. It publishes a
+ * snapshot if no other device has, verifies (witnesses) others' snapshots by replay, and renews
+ * leases. On an owner's device it also orders relays to prune what a confirmed snapshot covers.
  *
- *   idle ──due──▶ publishing | witnessing | renewing | ordering ──done, or tried in vain──▶ idle
+ *     idle ──due──▶ publishing | witnessing | renewing | ordering ──done or failed──▶ idle
  *
  * Invariants:
- *  1. What is published was replayed from entries (checkpoint.ts), and every piece of it was kept by a
- *     relay before the notice goes out.
- *  2. Nobody confirms what they did not replay themselves: from the first entry, or from a snapshot for
- *     which more than one person stands.
- *  3. An order names only a snapshot of its own author that another device has confirmed and none has
- *     refused.
+ * 1. A published snapshot was replayed from entries (checkpoint.ts), and a relay has all its chunks
+ *    before the notice is sent.
+ * 2. A device confirms only what it has replayed itself, from the first entry or from a snapshot
+ *    that more than one member vouches for.
+ * 3. A prune order cites only its author's own snapshot, confirmed by another device and refused by
+ *    none.
  */
 import { entriesWithin, type VersionVector } from "../../clock/version-vector.ts";
 import { objectKeyBytes, sealObject } from "../../crypto/sealed-object.ts";
@@ -43,37 +42,37 @@ import { Witnessing } from "./witnessing.ts";
 import { Leases } from "./leases.ts";
 import { StaleSnapshots } from "./stale-snapshots.ts";
 
-/** Why nothing came of it, for diagnostics. */
+/** Why a job failed, for diagnostics. */
 export type UpkeepTrouble =
-  /** Entries of ours come to another state than what `author` has published. */
+  /** Replaying the entries here gives a different state than `author` published. */
   | { readonly kind: "disputed"; readonly author: ReplicaId; readonly digest: Uint8Array }
   /** No checkpoint can be made. */
   | { readonly kind: "no checkpoint"; readonly reason: string }
-  /** A relay did not take a piece. */
+  /** A relay refused a chunk. */
   | { readonly kind: "not kept"; readonly code: number };
 
 export interface UpkeepHost {
-  /** Everything that is known of is applied here, and nobody is at work on this device. */
+  /** Whether no entries are being applied and the user is inactive. */
   readonly isIdle: boolean;
   readonly applied: VersionVector;
   readonly sessions: Iterable<Session>;
-  /** Whether this device's person may write; and whether they own the space. */
+  /** Whether this device's member may write, and whether they own the space. */
   readonly mayWrite: boolean;
   readonly isOwner: boolean;
   readonly memberOf: MemberOf;
   /** The messages that this device has erased. */
   erasures?(): Promise<readonly DoneErasure[]>;
   readonly erasedDocuments?: ErasedDocuments | undefined;
-  /** Engines, loaded now that they are needed. */
+  /** Loads the CRDT engines on first use. */
   checkpointPorts(): Promise<CheckpointPorts>;
-  /** Signs the order and sends it to every relay that is connected. */
+  /** Signs a prune order and sends it to every connected relay. */
   order(number: number, snapshot: Uint8Array, rows: readonly TruncationRow[]): Promise<boolean>;
-  /** A snapshot of ours went out, or its leases were renewed: so may what goes with it. */
+  /** Called after publishing or renewing, so that related data can be published or renewed too. */
   onKept(job: "published" | "renewed"): void;
   onTrouble(trouble: UpkeepTrouble): void;
-  /** The disk refused, or something is wrong with the code; it is tried again. */
+  /** Called on a storage error or a bug. The job is retried. */
   onFailed(error: unknown): void;
-  /** A notice of ours may be due, or it wants to be called at another time. */
+  /** Called when the own notice or the wake time may have changed. */
   onChanged(): void;
 }
 
@@ -97,13 +96,13 @@ export class Upkeep {
   #closed = false;
   #busy = false;
   /**
-   * When each job may begin; a time that is not set yet is drawn when the job is found due. One that was
-   * tried in vain waits alone: what a relay has no room for keeps nobody from confirming.
+   * When each job may start, chosen at random once it is due. Jobs back off separately, so a full
+   * relay does not block witnessing.
    */
   readonly #atMs = new Map<Job, number>();
   #lookAtMs = Number.NEGATIVE_INFINITY;
   #publishedAtMs = Number.NEGATIVE_INFINITY;
-  /** Entries that the last order let go of. */
+  /** The number of entries that the last prune order covered. */
   #orderedTo = 0;
   readonly #checkpoints: LocalCheckpoints;
   readonly #witnessing: Witnessing;
@@ -134,7 +133,7 @@ export class Upkeep {
     this.#closed = true;
   }
 
-  /** A log was taken apart: a snapshot from before may have its branch under the log's id. */
+  /** Called after a split. An older snapshot may have the branch's entries under the log's id. */
   onSplit(): void {
     this.checkAgain();
   }
@@ -145,7 +144,7 @@ export class Upkeep {
     this.look();
   }
 
-  /** What was published is no longer kept here. */
+  /** Withdraws the offer of the published snapshot. */
   withdraw(): void {
     const { desk, host } = this.#options;
     desk.setNotice({ ...desk.notice, published: undefined });
@@ -161,12 +160,12 @@ export class Upkeep {
     return this.#lookAtMs;
   }
 
-  /** Something may be due that was not. */
+  /** Schedules an immediate check for due jobs. */
   look(): void {
     this.#lookAtMs = this.#options.env.clock.now();
   }
 
-  /** Looks what is due. Resolves, and never rejects, when the job that was begun, if one was, is over. */
+  /** Runs one due job, if any. Resolves when it ends, and never rejects. */
   async tick(): Promise<void> {
     const now = this.#options.env.clock.now();
     if (this.#closed || this.#busy) return;
@@ -206,7 +205,7 @@ export class Upkeep {
     return this.#options.env.clock.now() + times * this.#options.policy.againAfterMs;
   }
 
-  /** Several devices find the same thing due at the same moment: one of them is enough. */
+  /** A random delay, because a shared job becomes due on all devices but is needed only once. */
   #delayMs(job: Job): number {
     const { env, policy } = this.#options;
     const isOwn = job === "renew" || job === "check";
@@ -249,7 +248,7 @@ export class Upkeep {
     }
   }
 
-  // What there is
+  // Current offers
 
   #notices(): ReadonlyMap<ReplicaId, SnapshotNotice> {
     const { board, desk, self } = this.#options;
@@ -260,11 +259,11 @@ export class Upkeep {
     return offersOf(this.#notices(), this.#options.host.memberOf);
   }
 
-  /** Entries that are applied here and in no snapshot that anybody could load. */
+  /** The number of applied entries that no usable snapshot covers. */
   #unpublished(): number {
     const { self, host } = this.#options;
     const covered = this.#offers().map((offer) => {
-      // Whoever refuses ours refuses the same once more: publishing it again changes nobody's mind.
+      // Count our own snapshot even if it is disputed, since the same one would be refused again.
       const isOurs = offer.author === self;
       const isUsable =
         isOurs || (offer.refusedBy.length === 0 && !this.#witnessing.isUseless(offer));
@@ -273,10 +272,10 @@ export class Upkeep {
     return entriesWithin(host.applied) - Math.max(0, ...covered);
   }
 
-  /** Somebody can take in none of those there are, and ours would have more than it has. */
+  /** Whether a member asks for a snapshot, and a new one would cover more than our last. */
   #isAskedForMore(nowMs: number): boolean {
     const { board, desk, host } = this.#options;
-    // Who asks for ever keeps nobody at work.
+    // Rate-limit this, because a device could ask forever.
     if (nowMs < this.#publishedAtMs + patience * this.#options.policy.againAfterMs) return false;
     const isAsked = [...board.notices].some(
       ([replica, { wants }]) => wants && host.memberOf(replica) !== undefined,
@@ -307,7 +306,8 @@ export class Upkeep {
     if (made === undefined || this.#closed) return false;
     const vector = vectorOf(made);
     const left = entriesWithin(host.applied) - entriesWithin(vector);
-    // What cannot be replayed now would be due again at once.
+    // Fail and back off, or the entries that could not be replayed would make it due again
+    // immediately.
     if (left >= policy.publishEntries) return false;
     const manifest = encodeManifest(made);
     if (manifest.length > manifestBytesMax) {
@@ -330,7 +330,7 @@ export class Upkeep {
     return true;
   }
 
-  // Keeping alive
+  // Leases and pruning
 
   /** See `Leases`. */
   renewOffered(relay: Session): Promise<boolean> {
@@ -346,17 +346,17 @@ export class Upkeep {
       ...{ publicKey, seq, hash },
       ...ifBranch(branch),
     }));
-    // Vectors of one author's snapshots only grow, and so do their sums.
+    // The entry count serves as the order's number, because one author's snapshots only grow.
     if (!(await host.order(offer.entries, offer.digest, rows))) return false;
     this.#orderedTo = offer.entries;
     return true;
   }
 }
 
-/** Nobody tells of time that somebody has to spare. */
+/** Idleness has no event, so it is polled, at most this often. */
 const lookEveryMsMin = 1_000;
 
-/** Nobody waits for what is asked of somebody else. */
+/** Multiplies the retry delay for work that is done for other devices and is not urgent. */
 const patience = 10;
 
 const jobs: readonly Job[] = ["check", "renew", "witness", "publish", "order"];

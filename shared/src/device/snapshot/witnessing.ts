@@ -1,4 +1,7 @@
-/** Replays the snapshots that others offer, and publishes whether the result was the same. */
+/**
+ * Verifies ("witnesses") the snapshots that other devices offer. It replays the same entries
+ * locally, and publishes whether the result was the same.
+ */
 import { equalBytes, toHex } from "../../bytes/bytes.ts";
 import { dominates } from "../../clock/version-vector.ts";
 import type { ReplicaId } from "../../id/id.ts";
@@ -21,9 +24,9 @@ interface WitnessingOptions extends UpkeepOptions {
 
 export class Witnessing {
   readonly #options: WitnessingOptions;
-  /** Until when nothing is done about a snapshot that cannot be replayed here, or not yet; by `offerKey`. */
+  /** When to retry each snapshot that could not be replayed here, by `offerKey`. */
   readonly #passedUntilMs = new Map<string, number>();
-  /** Snapshots that could not be loaded: they cover nothing. Of those that are on offer, by `offerKey`. */
+  /** Offers that could not be loaded, by `offerKey`. They do not count as covering any entries. */
   readonly #useless = new Set<string>();
 
   constructor(options: WitnessingOptions) {
@@ -41,7 +44,7 @@ export class Witnessing {
     return this.#options.offers().find(
       (offer) =>
         offer.author !== self &&
-        // Each refusal asks for one word more: one device alone must not settle it.
+        // Each refusal requires one more witness, so that a single device cannot decide.
         offer.witnesses.length < policy.witnesses + offer.refusedBy.length &&
         !judged.has(toHex(offer.digest)) &&
         now >= (this.#passedUntilMs.get(offerKey(offer)) ?? Number.NEGATIVE_INFINITY),
@@ -61,22 +64,22 @@ export class Witnessing {
     if (this.#options.isClosed()) return false;
     if (manifest === undefined || manifest === "void") {
       this.#useless.add(offerKey(offer));
-      // A void one is no reason to keep its pieces, of which there may be more with every notice.
+      // Delete an invalid manifest's chunks, which could pile up with every notice.
       if (manifest === "void") await checkpoints.sweep();
-      // What its own author's digest denies says nothing. What is nowhere may be had later; the others
-      // do not wait for it.
+      // An invalid manifest gets no verdict. An unavailable one is retried later, without blocking
+      // other offers.
       return pass(manifest === "void" ? undefined : this.#options.retryAtMs());
     }
     this.#useless.delete(offerKey(offer));
     const target = vectorOf(manifest);
-    // Not everything it covers is here yet: later.
+    // Some entries that it covers are not applied here yet.
     if (!dominates(host.applied, target)) return pass(this.#options.retryAtMs());
     const taken = await this.#takenOnFaith();
     const replayed = await checkpoints.reach(target, taken !== undefined);
     if (replayed === undefined || this.#options.isClosed()) return pass();
     if (!isSameVector(vectorOf(replayed), target)) return pass();
-    // Of another branch of a log: that is no fault of its author's. Once all know of the fork nobody
-    // comes in by it, and it covers nothing.
+    // It follows another branch of a forked log, which is not its author's fault. Once the fork is
+    // known, no device installs it, so it covers nothing.
     if (!isOfSameLogs(replayed, manifest)) {
       if (await this.#isForkKnown(replayed, manifest)) this.#useless.add(offerKey(offer));
       return pass(this.#options.retryAtMs());
@@ -87,7 +90,8 @@ export class Witnessing {
     if (agrees === "never known") return pass();
     if (agrees === undefined) return pass(this.#options.retryAtMs());
     if (taken !== undefined) {
-      // As yet this would say no more than that one author agrees with themselves.
+      // Our replay builds on an unconfirmed snapshot, so a match would only show that one author
+      // agrees with themselves.
       if (!this.#isOfAnother(offer, taken)) return pass(this.#options.retryAtMs());
       if (!agrees) {
         host.onTrouble({ kind: "disputed", ...taken });
@@ -101,7 +105,7 @@ export class Witnessing {
     return true;
   }
 
-  /** What is no longer on offer need not be remembered. */
+  /** Forgets snapshots that are no longer offered. */
   #forgetOld(): void {
     const offered = new Set(this.#options.offers().map(offerKey));
     for (const key of this.#passedUntilMs.keys()) {
@@ -110,7 +114,9 @@ export class Witnessing {
     for (const key of this.#useless) if (!offered.has(key)) this.#useless.delete(key);
   }
 
-  /** For snapshots whose digests differ. Undefined if it cannot be decided yet. */
+  /**
+   * Compares the content of snapshots whose digests differ. Undefined if it cannot be decided yet.
+   */
   async #agreesAfterErasure(
     ours: Manifest,
     theirs: Manifest,
@@ -125,7 +131,7 @@ export class Witnessing {
     );
   }
 
-  /** Every log in which the two differ is known to have forked. */
+  /** Whether every log in which the two differ is known to have forked. */
   async #isForkKnown(ours: Manifest, theirs: Manifest): Promise<boolean> {
     const { log } = await this.#options.host.checkpointPorts();
     const forked = new Set((await log.heads()).flatMap(({ branch }) => branch?.signer ?? []));
@@ -136,7 +142,7 @@ export class Witnessing {
     );
   }
 
-  /** What is replayed here goes on from this snapshot, for which nobody but its author's person stands. */
+  /** The installed snapshot that local replays build on, unless another member has confirmed it. */
   async #takenOnFaith(): Promise<Taken | undefined> {
     const { shelf, host } = this.#options;
     const taken = await shelf.unconfirmed();
@@ -149,7 +155,7 @@ export class Witnessing {
     return isConfirmed ? undefined : taken;
   }
 
-  /** Somebody stands for it who is not the person that we took the other one from. */
+  /** Whether the offer is undisputed, and backed by a member other than the author of `taken`. */
   #isOfAnother({ author, witnesses, refusedBy }: Offer, taken: Taken): boolean {
     const { memberOf } = this.#options.host;
     const theirs = memberOf(taken.author);
@@ -160,6 +166,6 @@ export class Witnessing {
   }
 }
 
-/** @param b of the same vector. */
+/** @param b must have the same vector as `a`. */
 const isOfSameLogs = (a: Manifest, b: Manifest): boolean =>
   a.logs.every(({ hash }, at) => equalBytes(hash, b.logs[at]?.hash ?? new Uint8Array(0)));
