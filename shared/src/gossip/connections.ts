@@ -1,6 +1,6 @@
 /**
- * What a device says of its connections to another one that asks, so that people can look at who is
- * connected with whom: docs/protocol.md section 6.4. Nothing depends on it, and nobody vouches for it.
+ * A device's report of its connections, sent on request so that users can see the network
+ * (docs/protocol.md section 6.4). It is unverified and only for display.
  */
 import type { Reader } from "../bytes/reader.ts";
 import type { Writer } from "../bytes/writer.ts";
@@ -8,24 +8,24 @@ import { bytesOfId, idBytes, replicaId, type ReplicaId } from "../id/id.ts";
 
 export interface Connections {
   /**
-   * Frames with entries that passed between it and its relay, either way, since they are connected;
-   * undefined without one.
+   * The number of entry frames exchanged with the relay since connecting, in both directions.
+   * Undefined if there is no relay.
    */
   readonly relay: number | undefined;
   readonly peers: readonly PeerConnection[];
 }
 
-/** With another device, directly. */
+/** A direct connection to another device. */
 export interface PeerConnection {
   readonly replica: ReplicaId;
-  /** As with the relay. */
+  /** The number of entry frames exchanged, in both directions. */
   readonly passed: number;
 }
 
 /** A device has at most twelve neighbours. */
 export const connectionsMax = 16;
 
-/** Leaves out what is beyond `connectionsMax`. */
+/** Omits the peers beyond `connectionsMax`. */
 export function writeConnections(writer: Writer, { relay, peers }: Connections): void {
   writer.varint(relay === undefined ? 0 : relay + 1);
   writer.list(peers.slice(0, connectionsMax), (to, { replica, passed }) =>

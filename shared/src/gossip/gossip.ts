@@ -1,9 +1,9 @@
 /**
- * What replicas tell each other of everybody's presence, beyond their own rumours (docs/protocol.md
- * section 6.2). One form serves for all of it: a mention says how new the sender's rumour of a replica is,
- * and whoever reads it sends the newer rumour, or a mention of its own, which asks for it. That is the
- * reconciliation of van Renesse et al., Efficient Reconciliation and Flow Control for Anti-Entropy
- * Protocols (LADIS 2008), with one value for each participant.
+ * Encodes the messages with which replicas reconcile presence (docs/protocol.md section 6.2). A
+ * rumour is a signed presence update. A mention gives only the version of the sender's rumour for a
+ * replica. The receiver replies with its newer rumour, or requests the sender's by returning its
+ * own older mention. This follows van Renesse et al., Efficient Reconciliation and Flow Control for
+ * Anti-Entropy Protocols (LADIS 2008), with one value per participant.
  */
 import { Malformed } from "../bytes/malformed.ts";
 import type { Reader } from "../bytes/reader.ts";
@@ -11,40 +11,42 @@ import type { Writer } from "../bytes/writer.ts";
 import { bytesOfId, idBytes, replicaId, type ReplicaId } from "../id/id.ts";
 import { readRumour, type Rumour, rumourCountMax, writeRumour } from "./rumour.ts";
 
-/** What the sender knows of a replica. */
+/** The version of a replica's presence that the sender has. */
 export interface Mention {
   readonly replica: ReplicaId;
-  /** Of the newest rumour the sender has; both 0 if it has none, and would like to. */
+  /**
+   * With `version`, identifies the sender's newest rumour. Both are 0 if it has none and wants one.
+   */
   readonly incarnation: number;
   readonly version: number;
   /**
-   * Seconds since the replica gave a sign, if it gives none any more; undefined if it is here. Hearsay:
-   * the replica itself is heard before anybody believes it.
+   * Seconds since an unresponsive replica was last seen, or undefined if it is present. This is
+   * second-hand, so direct contact with the replica overrides it.
    */
   readonly silentS: number | undefined;
 }
 
 /**
- * Replicas are compared by the first six bits of their ids: who shares them is in one bucket. 16 of 1,000
- * are: a search costs little more than what it finds.
+ * Replicas are grouped into buckets by the first six bits of their ids. With 1,000 replicas a
+ * bucket has about 16, so finding a difference is cheap.
  */
 export const bucketCount = 64;
 
 export interface Gossip {
   /**
-   * `printOf` all who are here, the sender among them, joined by XOR: one number for all, equal if both
-   * sides know the same, or one for each bucket, so that the other side can look where they differ.
+   * The XOR of the fingerprints (`printOf`) of all present replicas, including the sender. Either
+   * one number for all, to test for equality, or one per bucket, to locate differences.
    */
   readonly prints: readonly number[];
-  /** Buckets of which everybody is mentioned who is here. */
+  /** The buckets for which `mentions` lists every present replica. */
   readonly whole: readonly number[];
   readonly mentions: readonly Mention[];
   readonly rumours: readonly Rumour[];
 }
 
-/** As long as 136 years. */
+/** About 136 years. */
 export const silenceSMax = 2 ** 32 - 2;
-/** The longest mention. */
+/** The maximum encoded size of a mention. */
 export const mentionBytesMax = idBytes.replica + 7 + 7 + 5;
 
 const countMax = 16_384;
@@ -65,19 +67,19 @@ export function readGossip(reader: Reader): Gossip {
   }
   const whole = reader.list(bucketCount, (from) => from.u8());
   if (whole.some((bucket) => bucket >= bucketCount)) throw new Malformed("a bucket there is not");
-  // The whisper's length is the limit.
+  // In practice the size of the message limits these lists.
   const mentions = reader.list(countMax, readMention);
   return { prints, whole, mentions, rumours: reader.list(countMax, readRumour) };
 }
 
-/** Of all buckets together. */
+/** Combines the fingerprints of all buckets. */
 export const joinedPrint = (prints: readonly number[]): number =>
   prints.reduce((all, print) => all ^ print, 0) >>> 0;
 
 export const bucketOf = (replica: ReplicaId): number =>
   Number.parseInt(replica.slice(0, 2), 16) >>> 2;
 
-/** 32 bits of a rumour's replica and numbers, mixed as MurmurHash3 does at its end. */
+/** A 32-bit fingerprint of a rumour's replica and version, mixed with the MurmurHash3 finalizer. */
 export function printOf(replica: ReplicaId, incarnation: number, version: number): number {
   const start = mix(Number.parseInt(replica.slice(0, 8), 16));
   return mix(mix(start ^ (incarnation % 0x1_0000_0000)) ^ (version % 0x1_0000_0000)) >>> 0;

@@ -1,19 +1,24 @@
 /**
- * How long to wait for an answer. Three times what the quickest of the last three took: where a relay is
- * late all are slow, and when it has caught up the first quick one shows it. Longer still when hardly any
- * first question is answered in time: whoever asks again then makes what is late later, for everybody.
- * One replica that is gone changes nothing, nor do some whispers that are lost.
+ * Computes the timeout for presence probes: three times the fastest of the last three round trips.
+ * A lagging relay slows all replies, and the first fast reply shows that it has recovered. The
+ * timeout grows further when most first attempts time out, because retries would add to the
+ * congestion. One dead replica or a few lost messages do not affect it.
  */
 const leastMs = 350;
 const mostMs = 6_000;
 const tookMax = 3;
 const askedMax = 32;
-/** Of so many first questions, more than so many without an answer are more than bad luck. */
+/**
+ * The timeout backs off when more than `missedUsual` of the last `outcomesMax` first attempts
+ * failed.
+ */
 const outcomesMax = 8;
 const missedUsual = 5;
 
 export class Patience {
-  /** Each question has a number of its own, so that what comes late tells how late. */
+  /**
+   * Send times by probe number. Each probe has its own number, so late replies can be timed too.
+   */
   readonly #askedAt = new Map<number, number>();
   readonly #tookMs: number[] = [];
   readonly #wereInTime: boolean[] = [];
@@ -24,7 +29,7 @@ export class Patience {
     if (this.#askedAt.size > askedMax && oldest !== undefined) this.#askedAt.delete(oldest);
   }
 
-  /** When that was asked; undefined if it was not, or long ago. */
+  /** Records a reply. Returns when the probe was sent, or undefined if it is unknown or too old. */
   answered(number: number, now: number): number | undefined {
     const askedAt = this.#askedAt.get(number);
     if (askedAt === undefined) return undefined;
@@ -34,7 +39,7 @@ export class Patience {
     return askedAt;
   }
 
-  /** What became of the first question to somebody. */
+  /** Records whether a first attempt got its reply in time. */
   judged(wasInTime: boolean): void {
     this.#wereInTime.push(wasInTime);
     if (this.#wereInTime.length > outcomesMax) this.#wereInTime.shift();

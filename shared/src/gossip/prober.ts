@@ -1,41 +1,42 @@
 /**
- * Who does not answer: the failure detector of SWIM (Das, Gupta and Motivala, DSN 2002). Each round one
- * other replica is asked, in an order drawn anew for each pass, so that everybody's turn comes; if it does
- * not answer, three others ask for us. It is called silent only after several such attempts, and never by
- * whom nobody else answered either: then it is this device that is cut off (Dadgar, Phillips and Currey,
- * Lifeguard, DSN-W 2018, found most false alarms to come from such accusers).
+ * Detects unresponsive replicas, with the failure detector of SWIM (Das, Gupta and Motivala, DSN
+ * 2002). Each round probes one replica, in an order that is reshuffled for each pass. If it does
+ * not reply, three others are asked to probe it (an "errand"). It is declared silent only after
+ * several attempts, and only if other replicas did reply. Otherwise this device is the one that is
+ * disconnected, which is the main source of false alarms (Dadgar, Phillips and Currey, Lifeguard,
+ * DSN-W 2018).
  *
- *   ask ──▶ ask again ──▶ three others ask ──▶ ask ──▶ … (`stepsMax`) ──▶ silent
- *       any whisper from it, or an answer of those three: it is there
- *       nobody at all is heard: ask others, too, and ever more rarely, until somebody is
+ *   probe ──▶ retry ──▶ three others probe ──▶ probe ──▶ … (`stepsMax`) ──▶ silent
+ *       any message from it, or a reply from those three: it is alive
+ *       no message from anyone: probe others too, with backoff, until one replies
  *
- * A relay that is late makes everybody ask again, and would be later still for it. So patience follows
- * what answers take, who hears nobody asks for nobody else, and nobody is called silent before a question
- * that was asked later has been answered. Steps follow each other by what was done, not by the clock: a
- * laptop that slept accuses nobody.
+ * A lagging relay causes retries, which would slow it further. So the timeout follows the
+ * round-trip time, an isolated device requests no indirect probes, and a replica is declared silent
+ * only once a later probe got a reply. Progress is counted in steps, not in time, so a laptop that
+ * slept reports no false failures.
  */
 import type { Random } from "../env.ts";
 import type { ReplicaId } from "../id/id.ts";
 import { Patience } from "./patience.ts";
 
-/** Who asks for us if somebody does not answer us: k of SWIM. */
+/** The number of replicas asked to probe indirectly: k in SWIM. */
 const helpersMax = 3;
-/** Steps of three, ask, ask again and let others ask: at 20 % loss one in 50,000 misses them all. */
+/** Three cycles of probe, retry and indirect probe. At 20 % loss, all fail once in 50,000 times. */
 const stepsMax = 9;
 const controlsMax = 3;
-/** Open at a time: in a quiet space there is hardly ever more than one. */
+/** The limit on concurrent probes. A quiet space rarely has more than one. */
 const probesMax = 3;
-/** Nobody was heard for so long: this device is cut off. */
+/** After this long without any message, this device considers itself disconnected. */
 const aloneMs = 3_000;
 const pauseMsMax = 8_000;
 /**
- * Questions that one device asks: so a relay that is late is not asked ever more, whatever else goes wrong.
- * Those for others have an allowance of their own, or whoever sends errands without end would keep everybody
- * from asking for themselves, and the dead would be here for ever.
+ * Rate limits on probes, which bound the load on a lagging relay. Indirect probes have their own
+ * limit. Otherwise a flood of them would starve this device's own probes, and dead replicas would
+ * stay present forever.
  */
 const ownQuestions = { atOnce: 15, perSecond: 3 };
 const errandQuestions = { atOnce: 6, perSecond: 1 };
-/** Errands for others that are open at a time; more are not run. */
+/** The limit on pending indirect probes. Beyond it, the oldest is dropped. */
 const errandsMax = 64;
 const errandMs = 1_000;
 
@@ -47,7 +48,7 @@ export type ProberStep =
       readonly replica: ReplicaId;
       readonly number: number;
     }
-  /** For whom this device asked: `number` is theirs. */
+  /** Reports a successful indirect probe to its requester, with the requester's `number`. */
   | { readonly kind: "answer"; readonly to: ReplicaId; readonly number: number }
   | { readonly kind: "silent"; readonly replica: ReplicaId; readonly sinceMs: number }
   | { readonly kind: "cut off" };
@@ -58,9 +59,9 @@ interface Probe {
   readonly beganAt: number;
   readonly helpers: Set<ReplicaId>;
   steps: number;
-  /** Questions to others, to see whether answers come at all. */
+  /** The number of probes sent to other replicas, to check that replies arrive at all. */
   controls: number;
-  /** Of the steps, how many went out since anybody was heard. */
+  /** The number of steps taken without a message from any replica. */
   aloneSteps: number;
   nextAt: number;
 }
@@ -79,7 +80,7 @@ export class Prober {
   #errands: Errand[] = [];
   #numbers = 0;
   #heardAt = Number.NEGATIVE_INFINITY;
-  /** Of all questions that were answered, when the newest was asked. */
+  /** The send time of the newest probe that got a reply. */
   #answeredSince = Number.NEGATIVE_INFINITY;
   readonly #own = new Questions(ownQuestions);
   readonly #forOthers = new Questions(errandQuestions);
@@ -88,12 +89,15 @@ export class Prober {
     this.#random = random;
   }
 
-  /** How long an answer may take. */
+  /** The current reply timeout. */
   get patienceMs(): number {
     return this.#patience.ms;
   }
 
-  /** A question to `replica`, unless one is open, or nobody has answered the last one. */
+  /**
+   * Starts probing `replica`. Does nothing if it is already being probed, a limit is reached, or
+   * this device seems isolated.
+   */
   ask(replica: ReplicaId, now: number): ProberStep | undefined {
     for (const { aloneSteps } of this.#probes.values()) if (aloneSteps > 0) return undefined;
     if (this.#probes.has(replica) || this.#probes.size >= probesMax) return undefined;
@@ -111,7 +115,7 @@ export class Prober {
     return this.#question(replica, now);
   }
 
-  /** A question to somebody who is gone, as far as is known: no answer is no news. */
+  /** Sends one probe to a replica that is believed to be gone. There is no retry. */
   call(replica: ReplicaId, now: number): ProberStep | undefined {
     return this.#own.may(1, now) ? this.#question(replica, now) : undefined;
   }
@@ -122,7 +126,10 @@ export class Prober {
     return { kind: "probe", to: replica, number };
   }
 
-  /** Something came from `replica`: it is there, and whoever had us ask hears it. */
+  /**
+   * Records that `replica` is alive, and notifies the replicas that requested an indirect probe of
+   * it.
+   */
   heard(replica: ReplicaId, now: number): readonly ProberStep[] {
     this.#heardAt = now;
     if (this.#probes.get(replica)?.steps === 1) this.#patience.judged(true);
@@ -135,7 +142,10 @@ export class Prober {
     return done.map(({ from, number }) => ({ kind: "answer", to: from, number }));
   }
 
-  /** An answer, perhaps of one who asked for us. They may lie: then it is found in a later round. */
+  /**
+   * Handles a reply, possibly to an indirect probe. If the helper lied, a later round finds the
+   * failure.
+   */
   answered(from: ReplicaId, number: number, now: number): void {
     const askedAt = this.#patience.answered(number, now) ?? Number.NEGATIVE_INFINITY;
     this.#answeredSince = Math.max(this.#answeredSince, askedAt);
@@ -144,7 +154,7 @@ export class Prober {
     }
   }
 
-  /** Somebody wants to know whether `replica` is there. */
+  /** Probes `replica` on behalf of `from`. */
   run(from: ReplicaId, number: number, replica: ReplicaId, now: number): ProberStep | undefined {
     if (!this.#forOthers.may(1, now)) return undefined;
     this.#errands.push({ replica, from, number, untilMs: now + errandMs });
@@ -152,7 +162,7 @@ export class Prober {
     return this.#question(replica, now);
   }
 
-  /** @param helper somebody at random who is here; undefined if there is nobody. */
+  /** @param helper returns a random present replica, or undefined if there is none. */
   tick(now: number, helper: () => ReplicaId | undefined): readonly ProberStep[] {
     const steps: ProberStep[] = [];
     for (const [replica, probe] of this.#probes) {
@@ -160,7 +170,7 @@ export class Prober {
       if (this.#heardAt < probe.beganAt) {
         probe.nextAt = now + Math.min(this.#pause() * 2 ** probe.aloneSteps++, pauseMsMax);
         if (now >= probe.beganAt + aloneMs) steps.push({ kind: "cut off" });
-        // Perhaps only this one is gone: anybody else would show it.
+        // Probe another replica, in case only the target is gone.
         const other = this.#other(replica, helper);
         steps.push(this.#question(other ?? replica, now));
         continue;
@@ -176,7 +186,7 @@ export class Prober {
           continue;
         }
         this.#probes.delete(replica);
-        // Otherwise answers are late, perhaps also this one.
+        // Without proof that replies arrive, the target's reply may just be late.
         if (isProven) steps.push({ kind: "silent", replica, sinceMs: probe.beganAt });
         continue;
       }
@@ -214,13 +224,13 @@ export class Prober {
     return undefined;
   }
 
-  /** A little more or less, so that those who began together do not go on together. */
+  /** The timeout with 10 % jitter, so that devices do not stay in lockstep. */
   #pause(): number {
     return this.patienceMs * (0.9 + 0.2 * this.#random.fraction());
   }
 }
 
-/** How many questions may go out: so many at once, and more as time passes. */
+/** A token bucket that limits the rate of probes. */
 class Questions {
   readonly #pace: typeof ownQuestions;
   #left: number;

@@ -1,7 +1,7 @@
 /**
- * A part of what a device publishes as a register, for those whom it concerns: how far it has, or has
- * read, the logs of one member. Both are lattices, so that a part that is lost, late or repeated does no
- * harm. docs/protocol.md section 6.5.
+ * The part of a device's delivery or read receipts that covers one member's logs. It is sent to
+ * that member as an ephemeral message; the full receipt is published as a register. Receipts merge
+ * by maximum, so a lost, late or repeated part is harmless. See docs/protocol.md section 6.5.
  */
 import { Malformed } from "../bytes/malformed.ts";
 import type { Reader } from "../bytes/reader.ts";
@@ -10,12 +10,15 @@ import { readVector, type VersionVector, writeVector } from "../clock/version-ve
 import { bytesOfId, documentId, type DocumentId, idBytes } from "../id/id.ts";
 
 export interface ReceiptPart {
-  /** Whose read mark it is a part of; undefined: of the delivery clock. */
+  /** The document that was read, or undefined for a delivery receipt. */
   readonly document: DocumentId | undefined;
   readonly vector: VersionVector;
 }
 
-/** In one whisper, of all parts together: at most 32 bytes each, so that it fits (`whisperPlainBytesMax`). */
+/**
+ * The limit on rows in one message, over all parts. A row takes at most 32 bytes, so they fit in
+ * `whisperPlainBytesMax`.
+ */
 export const receiptRowsMax = 400;
 
 export function writeReceiptPart(writer: Writer, { document, vector }: ReceiptPart): void {

@@ -1,13 +1,13 @@
 /**
- * An order in which everybody has their turn, drawn anew for each pass. Whoever comes in between gets a
- * random place in it (SWIM, section 4.3): so a replica is asked within two passes, and on average once in
- * each round by somebody.
+ * A round-robin order that is reshuffled for each pass. An item added during a pass gets a random
+ * position (SWIM, section 4.3). So each replica is probed within two passes, and on average by one
+ * device per round.
  */
 import type { Random } from "../env.ts";
 
 export class Ring<Item> {
   readonly #random: Random;
-  /** Those before `#next` had their turn in this pass. */
+  /** The items before `#next` were already returned in this pass. */
   readonly #items: Item[] = [];
   #next = 0;
 
@@ -19,18 +19,18 @@ export class Ring<Item> {
     return this.#items.length;
   }
 
-  /** All of them, in no order that means anything. */
+  /** Iterates in no particular order. */
   [Symbol.iterator](): Iterator<Item> {
     return this.#items[Symbol.iterator]();
   }
 
-  /** @param item one that is not in it. */
+  /** @param item must not be in the ring already. */
   add(item: Item): void {
     this.#items.push(item);
     this.#swap(this.#items.length - 1, this.#anywhere());
   }
 
-  /** Takes time for each item, which those who come and go are rare enough for. */
+  /** Takes linear time, which is acceptable because replicas rarely leave. */
   remove(item: Item): void {
     let at = this.#items.indexOf(item);
     if (at < 0) return;
@@ -43,13 +43,13 @@ export class Ring<Item> {
     this.#items.pop();
   }
 
-  /** Whose turn it is; undefined if there is nobody. */
+  /** Returns the next item, or undefined if the ring is empty. */
   next(): Item | undefined {
     if (this.#next >= this.#items.length) this.#shuffle();
     return this.#items[this.#next++];
   }
 
-  /** Anybody, whosever turn it is. */
+  /** Returns a random item without advancing. */
   pick(): Item | undefined {
     return this.#items[this.#anywhere()];
   }

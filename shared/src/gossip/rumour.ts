@@ -1,8 +1,8 @@
 /**
- * A rumour: what a replica says of its own presence, signed by it, so that it can be passed on by
- * anybody and changed by nobody (docs/protocol.md section 6.1). The newest by (incarnation, version)
- * counts, as in SWIM (Das, Gupta and Motivala, DSN 2002): a device that comes back begins a new
- * incarnation, and every change or renewal counts the version up.
+ * Signs, encodes and orders rumours. A rumour is a replica's signed update of its own presence,
+ * which any device can forward but none can alter (docs/protocol.md section 6.1). The greatest
+ * (incarnation, version) wins, as in SWIM (Das, Gupta and Motivala, DSN 2002). A returning device
+ * starts a new incarnation, and each change or renewal increments the version.
  */
 import { compareBytes } from "../bytes/bytes.ts";
 import { Malformed } from "../bytes/malformed.ts";
@@ -24,12 +24,12 @@ import type { VerifyingSuite } from "../log/suite.ts";
 const rumourLabel = "skein/presence/1";
 
 /**
- * The greatest incarnation and version. Who starts counts from a wall clock in ms or from what it
- * heard of itself, so no honest device comes near; above it bytes are malformed.
+ * The maximum incarnation and version; greater values are malformed. A device starts from the wall
+ * clock in ms or from its last known value, so an honest one stays far below this.
  */
 export const rumourCountMax = 2 ** 48 - 1;
 
-/** The longest rumour: with a document, and every number at its greatest. */
+/** The maximum encoded size of a rumour. */
 export const rumourBytesMax = idBytes.replica + 7 + 7 + 1 + 1 + idBytes.document + 1 + 64;
 
 export type PresenceStatus = "online" | "away" | "left";
@@ -39,7 +39,7 @@ export interface RumourContent {
   readonly incarnation: number;
   readonly version: number;
   readonly status: PresenceStatus;
-  /** Undefined: in no document. */
+  /** The open document, if any. */
   readonly where: DocumentId | undefined;
   readonly typing: boolean;
 }
@@ -58,7 +58,7 @@ export async function signRumour(
   return { ...content, signature };
 }
 
-/** @param publicKey of the replica the rumour names: the caller has it from its log or a proof. */
+/** @param publicKey the key of the rumour's replica, taken from its log or from a proof. */
 export const verifyRumour = (
   suite: VerifyingSuite,
   publicKey: Uint8Array,
@@ -68,8 +68,8 @@ export const verifyRumour = (
   suite.verify(publicKey, rumourLabel, rumourMessage(space, rumour), rumour.signature);
 
 /**
- * Greater than zero if `a` is newer. A replica that says two different things under one number is
- * settled by the bytes, so that everybody ends with the same one.
+ * Returns a positive number if `a` is newer. Different rumours with the same version are ordered by
+ * their bytes, so that all devices choose the same one.
  */
 export function compareRumours(a: Rumour, b: Rumour): number {
   if (a.incarnation !== b.incarnation) return a.incarnation - b.incarnation;

@@ -1,24 +1,26 @@
 /**
- * What a device says of what it shows, to another one that compares: docs/protocol.md section 6.6. Digests
- * alone, so nothing in it says what a document holds.
+ * Encodes the digests of a device's documents, so that another device can check that both show the
+ * same (docs/protocol.md section 6.6). They reveal no content.
  */
 import type { Reader } from "../bytes/reader.ts";
 import type { Writer } from "../bytes/writer.ts";
 import { bytesOfId, documentId, type DocumentId, idBytes } from "../id/id.ts";
 
-/** A part of a device's documents, in ascending order of their ids. */
+/** One page of a device's documents, in ascending order of id. */
 export interface ShownState {
-  /** Of what is applied there; equal digests mean equal documents only where this is equal. */
+  /**
+   * A digest of the applied log positions. Document digests are comparable only if this is equal.
+   */
   readonly vector: Uint8Array;
-  /** How many documents there are in all. */
+  /** The total number of documents. */
   readonly count: number;
-  /** How many of them come before these. */
+  /** The offset of this page. */
   readonly from: number;
   readonly documents: readonly { readonly document: DocumentId; readonly digest: Uint8Array }[];
 }
 
 export const shownDigestBytes = 16;
-/** Of one whisper. */
+/** The limit on documents in one message. */
 export const shownDocumentsMax = 512;
 
 export const writeShownState = (writer: Writer, state: ShownState): Writer =>

@@ -1,6 +1,6 @@
 /**
- * What stands inside a whisper once it is open: docs/protocol.md section 6. Everybody in a space may
- * whisper anything, so a decoder answers an error value for whatever it cannot read.
+ * Encodes the plaintext of ephemeral messages, or "whispers" (docs/protocol.md section 6). Any
+ * member can send arbitrary bytes, so the decoder returns an error value for invalid input.
  */
 import type { Malformed } from "../bytes/malformed.ts";
 import { decode } from "../bytes/reader.ts";
@@ -30,50 +30,56 @@ import { readShownState, type ShownState, writeShownState } from "./shown-state.
 
 export type WhisperContent =
   | { readonly kind: "presence"; readonly rumours: readonly Rumour[] }
-  /** Cursors in one note, as y-protocols encodes them; not looked into here. */
+  /** The cursors in one note, encoded by y-protocols and opaque here. */
   | { readonly kind: "awareness"; readonly document: DocumentId; readonly update: Uint8Array }
   /** Sets up a connection between two devices. */
   | { readonly kind: "signal"; readonly signal: Signal }
-  /** The same for a conversation of the space: its whisper, as people would carry it (sync/hand-code.ts). */
+  /**
+   * A signal for one of the space's conversations, in the format that users exchange by hand
+   * (sync/hand-code.ts).
+   */
   | { readonly kind: "carried"; readonly code: Uint8Array }
-  /** How far the sender has, and has read, what the receiver's person wrote. */
+  /** How far the sender has received and read the recipient's logs. */
   | { readonly kind: "receipts"; readonly parts: readonly ReceiptPart[] }
-  /** From who holds earlier keys of the space alone: who they are, as the first entry of a log says it. */
+  /**
+   * A key request from a device that has only old keys. It identifies itself as the first entry of
+   * a log does.
+   */
   | Plea
   | KeyContent
   | GossipContent
   | ConnectionsContent
   | ShownContent
-  /** Of a later version: to be ignored. */
+  /** A kind from a later version, which must be ignored. */
   | { readonly kind: "unknown"; readonly number: number };
 
 export interface Plea {
   readonly kind: "plea";
-  /** Hashes of the access certificates that they hold, newest first. */
+  /** The hashes of the sender's access certificates, newest first. */
   readonly certificates: readonly Uint8Array[];
   readonly operations: readonly RawOperation[];
 }
 
 export type KeyContent = LackOfKeys | GivenKeys;
 
-/** "These logs go on under keys that nobody has given me." */
+/** Reports that these logs continue under keys that the sender has not received. */
 export interface LackOfKeys {
   readonly kind: "lack";
-  /** 1 for the first time. */
+  /** Counts from 1. */
   readonly attempt: number;
   readonly logs: readonly { readonly replica: ReplicaId; readonly epoch: EpochId }[];
 }
 
-/** Content keys, sealed to the device that lacks them. */
+/** Content keys, encrypted for the device that lacks them. */
 export interface GivenKeys extends SealedToKey {
   readonly kind: "keys";
 }
 
 export type GossipContent =
-  /** "Are you there?" The answer names the same number. */
+  /** A liveness check. The reply has the same number. */
   | { readonly kind: "probe"; readonly number: number; readonly gossip: Gossip }
   | { readonly kind: "answer"; readonly number: number; readonly gossip: Gossip }
-  /** "Ask `replica` for me, and answer if it does." */
+  /** An indirect probe: the recipient probes `replica`, and replies if that succeeds. */
   | {
       readonly kind: "errand";
       readonly number: number;
@@ -83,12 +89,12 @@ export type GossipContent =
   | { readonly kind: "gossip"; readonly gossip: Gossip };
 
 export type ConnectionsContent =
-  /** "With whom are you connected?" */
+  /** Requests the recipient's list of connections. */
   | { readonly kind: "inquiry" }
   | { readonly kind: "connections"; readonly connections: Connections };
 
 export type ShownContent =
-  /** "What do you show?", from that number of documents on. */
+  /** Requests the recipient's document digests, starting at offset `from`. */
   | { readonly kind: "comparison"; readonly from: number }
   | { readonly kind: "shown"; readonly state: ShownState };
 
@@ -111,7 +117,7 @@ const numberOfKind = {
   carried: 12,
 } as const;
 
-/** Throws a `RangeError` for more than a whisper holds. */
+/** Throws a `RangeError` if the content does not fit in one message. */
 export function encodeWhisperContent(
   content: Exclude<WhisperContent, { kind: "unknown" }>,
 ): Uint8Array<ArrayBuffer> {
@@ -176,13 +182,13 @@ export function encodeWhisperContent(
   return writer.finish();
 }
 
-/** Updates are views of `bytes`. */
+/** The returned updates are views of `bytes`, not copies. */
 export const decodeWhisperContent = (bytes: Uint8Array): WhisperContent | Malformed =>
   decode(bytes, (reader): WhisperContent => {
     const number = reader.u8();
     switch (number) {
       case numberOfKind.presence:
-        // The whisper's length is the limit.
+        // In practice the size of the message limits the list.
         return { kind: "presence", rumours: reader.list(whisperPlainBytesMax, readRumour) };
       case numberOfKind.awareness: {
         const document = documentId(reader.raw(idBytes.document));

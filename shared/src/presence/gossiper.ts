@@ -1,14 +1,14 @@
 /**
- * One device among those who gossip: it tells a few others at once what is new, looks each round whether
- * somebody is still there, and compares on that occasion what both know. Nobody keeps who is here, and
- * nobody says again what others know: while nothing happens a round costs a question and an answer,
- * however many are here.
+ * Runs the presence gossip protocol for one device. It pushes changes to a few peers immediately.
+ * In each round it probes one peer and compares state with it. There is no central list and known
+ * state is not resent, so an idle round costs one probe and one reply in a space of any size.
  *
- *   news ──▶ a few others at once ──▶ each of them a few others …      most know it in a second
- *        └─▶ mentioned in the next probes, O(log n) of them            nearly all know it
- *   all else: prints differ, and where they do both sides compare      everybody knows it
+ *   change ──▶ a few peers at once ──▶ a few more each …       reaches most in a second
+ *          └─▶ mentioned in the next O(log n) probes           reaches nearly all
+ *   the rest: peers compare where their fingerprints differ    reaches all
  *
- * Pure: the caller signs what is `due`, checks what comes in, whispers what `take` gives and wakes it.
+ * It does no I/O. The caller signs the result of `due`, verifies incoming rumours (signed presence
+ * updates), sends the messages from `take`, and calls `tick`.
  */
 import type { Random } from "../env.ts";
 import { type Gossip, joinedPrint, type Mention } from "../gossip/gossip.ts";
@@ -24,33 +24,36 @@ import { Restraint } from "./restraint.ts";
 import type { OwnPresence } from "./voice.ts";
 
 const gossiperTimes = {
-  /** While there is news, or something to find out. */
+  /** The round interval while changes are spreading or peers disagree. */
   roundMs: 1_000,
   quietRoundMs: 2_000,
-  /** Of who is away: their device answers all the same. */
+  /** The round interval while the user is away. The device still replies to probes. */
   idleRoundMs: 15_000,
-  /** News that come closer together than this are passed on together. */
+  /** Changes within this interval are forwarded in one batch. */
   passGapMs: 250,
-  /** Timers of hidden pages wait up to a minute: whoever did nothing for longer has slept. */
+  /**
+   * A longer gap between calls means that the device slept. Timers in hidden pages can lag by a
+   * minute.
+   */
   sleptMs: 90_000,
-  /** Whoever fell silent is asked now and then for so long: they may be behind a cut that heals. */
+  /** How long a silent replica is still probed occasionally, in case a network partition heals. */
   rememberMs: 3_600_000,
-  /** Whoever fell silent so long ago may be back with many others. */
+  /** A replica that went silent this recently may return with many others, after a partition. */
   backSoonMs: 600_000,
 } as const;
 
-/** Up to so many others a rumour goes to all present, in one whisper; beyond it is passed on. */
+/** With fewer peers than this, a rumour is broadcast. Otherwise it spreads by gossip. */
 const smallCrowd = 20;
-/** So many hear at once of what this device does, and so many of what it was told. */
+/** The fan-out for this device's own updates (`tellOwn`) and for forwarded ones (`tellOn`). */
 const tellOwn = 4;
 const tellOn = 2;
-/** A device that is away, with nothing to learn or watch, probes in one of so many rounds. */
+/** An away device with nothing to learn or monitor probes once in this many rounds. */
 const restingRounds = 4;
-/** Between the questions of who learns who is here. */
+/** The interval between probes while the device discovers who is present. */
 const learnGapMs = 50;
 
 export interface Outgoing {
-  /** Undefined: everybody present. */
+  /** Undefined for a broadcast. */
   readonly to: ReplicaId | undefined;
   readonly content: GossipContent | Extract<WhisperContent, { kind: "presence" }>;
 }
@@ -65,7 +68,7 @@ export class Gossiper {
   #passAt = Number.NEGATIVE_INFINITY;
   #roundAt = Number.NEGATIVE_INFINITY;
   readonly #newcomer = new Newcomer();
-  /** Whoever spoke last knew the same. */
+  /** Whether the last peer's fingerprint matched ours. */
   #isLevel = false;
   #wasWorthIt = false;
   #awakeAt = Number.POSITIVE_INFINITY;
@@ -85,7 +88,7 @@ export class Gossiper {
     this.presence.voice.set(own);
   }
 
-  /** What to sign and hand to `said`. */
+  /** Returns the update, if one is due, that the caller must sign and pass to `said`. */
   due(now: number): RumourContent | undefined {
     return this.presence.voice.due(now);
   }
@@ -96,7 +99,7 @@ export class Gossiper {
     this.#tellOwn(rumour);
   }
 
-  /** There are others to talk to, these among them. */
+  /** Called when peers become reachable. `present` lists some of them. */
   meet(present: readonly ReplicaId[], now: number): void {
     this.#newcomer.meet(
       present.filter((replica) => replica !== this.#self && !this.presence.isHere(replica)),
@@ -106,12 +109,15 @@ export class Gossiper {
     if (own !== undefined) this.#tellOwn(own);
   }
 
-  /** There is nobody to talk to. */
+  /** Called when no peer is reachable. */
   cutOff(now: number): void {
     this.presence.cutOff(now);
   }
 
-  /** Of what `from` whispered: the rumours whose signatures are to be checked, one of each replica. */
+  /**
+   * Selects the rumours in a message whose signatures the caller must verify, at most one per
+   * replica.
+   */
   toCheck(from: ReplicaId, content: Outgoing["content"]): readonly Rumour[] {
     const all = new Map(rumoursOf(content).map((rumour) => [rumour.replica, rumour]));
     const isWorthIt = (rumour: Rumour) => rumour.replica === from || this.presence.isNews(rumour);
@@ -119,9 +125,9 @@ export class Gossiper {
   }
 
   /**
-   * What `from` whispered. Whether what is shown may be another.
-   * @param genuine those of its rumours that are signed by whom they name; the others are hearsay.
-   * @param isForAll it was whispered to everybody present: nobody needs to pass it on.
+   * Handles a message. Returns whether the displayed presence may have changed.
+   * @param genuine the rumours whose signatures were verified. The others are treated as mentions.
+   * @param isForAll whether the message was a broadcast, which needs no forwarding.
    */
   hear(
     from: ReplicaId,
@@ -130,7 +136,7 @@ export class Gossiper {
     isForAll: boolean,
     now: number,
   ): boolean {
-    // One whisper must not make everybody answer, or run errands.
+    // A single broadcast must not make every device reply or send probes.
     if (isForAll && content.kind !== "presence") return false;
     if (!this.#restraint.mayHear(from, now)) return false;
     this.#wakeUp(now);
@@ -141,17 +147,18 @@ export class Gossiper {
     for (const step of this.#prober.heard(from, now)) this.#do(step, now);
 
     const fresh = this.presence.hear(genuine, from, now);
-    // What others tell a newcomer they all know.
+    // Replies to a newcomer hold state that the others already have, so it is not forwarded.
     const isOld = this.#newcomer.isLearning && content.kind === "answer";
     if (fresh.length > 0 && this.presence.hereCount === fresh.length) {
-      // Until now there was nobody to ask.
+      // These are the first known peers, so start probing soon.
       this.#roundAt = Math.min(this.#roundAt, now + gossiperTimes.roundMs);
     }
     for (const { replica } of fresh) {
       if (!isOld) this.#news.add(replica, !isForAll);
     }
     if (content.kind === "presence") {
-      // Heard twice is no matter; but who comes back from long ago has to go beyond what is known.
+      // Duplicates are harmless. But a returning sender with an outdated version must learn which
+      // version to exceed.
       const own = genuine.find(({ replica }) => replica === from);
       const newer = own === undefined ? undefined : this.presence.newerThan(own);
       if (newer !== undefined) this.#whisper(from, { kind: "presence", rumours: [newer] });
@@ -163,7 +170,7 @@ export class Gossiper {
       this.#do(this.#prober.run(from, content.number, content.replica, now), now);
     }
     const isNews = this.#answer(from, content, genuine, now) || fresh.length > 0;
-    // Where one thing was missing more may be.
+    // If this reply had something new, more may be missing.
     if (content.kind === "answer") {
       this.#wasWorthIt = isNews;
       this.#newcomer.answered(isNews || content.gossip.mentions.length > 0);
@@ -171,7 +178,7 @@ export class Gossiper {
     return isFound || isNews;
   }
 
-  /** Whether what is shown may be another. */
+  /** Runs the timers. Returns whether the displayed presence may have changed. */
   tick(now: number): boolean {
     this.#wakeUp(now);
     const has = this.presence.expire(now);
@@ -192,14 +199,14 @@ export class Gossiper {
     );
   }
 
-  /** What is to be whispered, since it was last asked. */
+  /** Returns and clears the queue of outgoing messages. */
   take(): readonly Outgoing[] {
     const out = this.#out;
     this.#out = [];
     return out;
   }
 
-  /** What was known before a laptop was closed is nothing to tell others. */
+  /** Detects sleep, so that stale state is not gossiped after waking. */
   #wakeUp(now: number): void {
     if (now > this.#awakeAt + gossiperTimes.sleptMs) this.presence.cutOff(this.#awakeAt);
     this.#awakeAt = now;
@@ -208,7 +215,7 @@ export class Gossiper {
   // Rounds
 
   #round(now: number): void {
-    // Rounds stay short, because a long pause is taken for sleep.
+    // Skip rounds instead of lengthening them, because a long pause is treated as sleep.
     if (this.#mayRest() && ++this.#roundsRested < restingRounds) {
       return this.#beginRound(now, gossiperTimes.idleRoundMs);
     }
@@ -216,7 +223,7 @@ export class Gossiper {
     const stranger = this.#newcomer.nextStranger(this.presence.hereCount > 0);
     const next = stranger ?? this.#nextToAsk();
     if (next !== undefined) this.#do(this.#prober.ask(next, now), now);
-    // A cut heals unannounced.
+    // Probe a silent replica occasionally, because nothing announces that a partition has healed.
     const isTurn = next === undefined || this.#random.fraction() < 0.2;
     const gone = isTurn ? this.#anySilent(now) : undefined;
     if (gone !== undefined) this.#do(this.#prober.call(gone, now), now);
@@ -227,7 +234,10 @@ export class Gossiper {
     this.#beginRound(now, isIdle || isAlone ? idleRoundMs : isQuiet ? quietRoundMs : roundMs);
   }
 
-  /** Not while the next device by id is in use: this one is the first to notice if it disappears. */
+  /**
+   * Whether rounds may be skipped. They may not while the next device by id is active, because this
+   * device monitors it.
+   */
   #mayRest(): boolean {
     const { presence } = this;
     if (presence.voice.own.status !== "away" || this.#newcomer.isLearning) return false;
@@ -237,15 +247,15 @@ export class Gossiper {
   }
 
   /**
-   * In turns the one whose id follows, so that everybody is asked by somebody in every other round, and
-   * anybody, so that all compare with all.
+   * Alternates between the next replica by id, so that each is probed every other round, and a
+   * random one, so that all pairs eventually compare.
    */
   #nextToAsk(): ReplicaId | undefined {
     this.#isTurnOfNext = !this.#isTurnOfNext;
     return this.#isTurnOfNext ? this.presence.after(this.#self) : this.presence.next();
   }
 
-  /** Where answers take long, rounds do, too. */
+  /** Schedules the next round. Slow replies lengthen the interval. */
   #beginRound(now: number, afterMs: number): void {
     const pause = Math.max(afterMs, 2 * this.#prober.patienceMs);
     this.#roundAt = now + pause * (1 + 0.2 * this.#random.fraction());
@@ -281,10 +291,10 @@ export class Gossiper {
     }
   }
 
-  /** What a question says besides. */
+  /** Builds the gossip that is attached to a probe. */
   #opening(to: ReplicaId, now: number): Gossip {
     const mentions = this.#news.mentions(now);
-    // So that it can say that it is there.
+    // Tell a target that is considered absent, so that it can refute that.
     const isMentioned = mentions.some(({ replica }) => replica === to);
     if (!isMentioned && !this.presence.isHere(to)) {
       mentions.push(this.presence.mentionOf(to, now));
@@ -299,9 +309,12 @@ export class Gossiper {
     };
   }
 
-  /** News on their way make a difference, too: they need no search, unless some may be back after a cut. */
+  /**
+   * Whether to send per-bucket fingerprints. Changes that are still spreading also cause a
+   * mismatch, but need no search unless replicas may be returning from a partition.
+   */
   #looksFurther(now: number): boolean {
-    // At the idle pace, news have long arrived by the next round.
+    // At the idle interval, changes have finished spreading by the next round.
     if (this.presence.voice.own.status === "away") return true;
     if (this.#news.isNone || this.#wasWorthIt || this.#random.fraction() < 0.1) return true;
     const [silent] = this.presence.silent(now - gossiperTimes.backSoonMs);
@@ -312,7 +325,9 @@ export class Gossiper {
     return { prints: [joinedPrint(this.presence.prints)], whole: [], mentions: [], rumours: [] };
   }
 
-  /** Perhaps everybody was cut off, and nobody knows of anybody any more. */
+  /**
+   * Restarts discovery after a long disconnection. The other devices may have lost their state too.
+   */
   #startAnew(lost: number): void {
     this.#newcomer.startAnew(lost);
     const own = this.presence.voice.rumour;
@@ -321,9 +336,12 @@ export class Gossiper {
     this.#tellOwn(own);
   }
 
-  // Answers
+  // Replies
 
-  /** Says what `from` lacks and asks for what this device does; whether it learned of a silence. */
+  /**
+   * Sends the state that `from` lacks and requests the state that this device lacks. Returns
+   * whether a replica was found to be silent or back.
+   */
   #answer(
     from: ReplicaId,
     content: GossipContent,
@@ -334,7 +352,7 @@ export class Gossiper {
     const { presence } = this;
     this.#isLevel = joinedPrint(prints) === joinedPrint(presence.prints);
     if (this.#isLevel) this.#newcomer.isLevel();
-    // At the idle pace, repeating what others already know would go on for minutes.
+    // At the idle interval, repeating known changes would go on for minutes.
     if (this.#isLevel && presence.voice.own.status === "away") this.#news.stopMentioning();
 
     let isNews = false;
@@ -357,14 +375,14 @@ export class Gossiper {
     } else if (gossip.rumours.length + gossip.mentions.length + gossip.whole.length > 0) {
       this.#whisper(from, { kind: "gossip", gossip });
     }
-    // Whoever learns goes on at once.
+    // During discovery, send the next probe almost immediately.
     if (content.kind === "answer" && this.#newcomer.isLearning) {
       this.#roundAt = Math.min(this.#roundAt, now + learnGapMs);
     }
     return isNews;
   }
 
-  /** To one mention; whether it was news of somebody. */
+  /** Handles one mention. Returns whether it changed a replica's presence. */
   #react(mention: Mention, from: ReplicaId, reply: Reply, now: number): boolean {
     const { replica } = mention;
     switch (this.presence.hearMention(mention, from, now)) {
@@ -391,7 +409,10 @@ export class Gossiper {
     }
   }
 
-  /** Tells somebody that they are said to be silent: they say otherwise, or do not answer here either. */
+  /**
+   * Probes a replica that was reported silent. It either refutes the report or fails this probe
+   * too.
+   */
   #doubt(mention: Mention, now: number): void {
     if (!this.#restraint.mayDoubt(now)) return;
     const step = this.#prober.ask(mention.replica, now);
@@ -400,7 +421,7 @@ export class Gossiper {
     this.#whisper(step.to, { kind: "probe", number: step.number, gossip });
   }
 
-  // News
+  // Spreading changes
 
   #tellOwn(rumour: Rumour): void {
     const content = { kind: "presence", rumours: [rumour] } as const;

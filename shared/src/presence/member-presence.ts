@@ -1,22 +1,25 @@
-/** Presence as people mean it: of members, not of devices. Each counts by the best of their devices. */
+/**
+ * Combines the presence of devices into that of members. A member has the status of their most
+ * active device.
+ */
 import type { DocumentId, MemberId, ReplicaId } from "../id/id.ts";
 import type { DevicePresence } from "./presence.ts";
 
 export interface MemberPresence {
   readonly presence: "online" | "away" | "offline";
-  /** Where the device is that spoke last of those that are best. */
+  /** The document open on the most active device. Ties go to the latest update. */
   readonly where: DocumentId | undefined;
   readonly typingIn: DocumentId | undefined;
-  /** When there was news of any of them; undefined if there never was. */
+  /** The time of the last update from any of the devices, if there was one. */
   readonly heardAtMs: number | undefined;
-  /** Through whom that came; undefined if from themselves. */
+  /** The replica that forwarded that update, or undefined if it came directly. */
   readonly via: ReplicaId | undefined;
   readonly devices: readonly DevicePresence[];
 }
 
 const rankOfPresence = { offline: 0, away: 1, online: 2 } as const;
 
-/** @param devices of one member, as far as there was ever news of them. */
+/** @param devices the known devices of one member. */
 export function memberPresence(devices: readonly DevicePresence[]): MemberPresence {
   let best: DevicePresence | undefined;
   let latest: DevicePresence | undefined;
@@ -37,7 +40,7 @@ export function memberPresence(devices: readonly DevicePresence[]): MemberPresen
   };
 }
 
-/** Presence by member, for those who have a device that was heard of. Replicas of nobody are left out. */
+/** Groups the known devices by member. Replicas without a member are omitted. */
 export function presenceByMember(
   devices: readonly DevicePresence[],
   memberOf: (replica: ReplicaId) => MemberId | undefined,
@@ -50,7 +53,7 @@ export function presenceByMember(
   return presences;
 }
 
-/** Who types in a document now, on whichever device. */
+/** Returns the members who are typing in a document, on any device. */
 export const typingIn = (
   presences: ReadonlyMap<MemberId, MemberPresence>,
   document: DocumentId,

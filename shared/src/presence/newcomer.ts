@@ -1,23 +1,25 @@
 /**
- * A device that does not know yet who is here, because it has just come or was cut off for long. It asks one
- * after the other without a pause, those first whom a relay has named, until others know the same as it does
- * or have nothing left to tell.
+ * Tracks the discovery phase of a device that has just connected or was disconnected for long. The
+ * device probes peers in quick succession, starting with those that the relay listed, until a peer
+ * has the same state or replies bring nothing new.
  */
 import type { ReplicaId } from "../id/id.ts";
 
-/** Questions to those whom a relay has named, while nobody answers. */
+/** The limit on retries to listed peers while none replies. */
 const strangerTurnsMax = 60;
-/** Whoever learned nothing from so many knows what there is to know. */
+/** Discovery ends after this many consecutive replies with nothing new. */
 const fruitlessMax = 4;
 
 export class Newcomer {
   #isLearning = true;
-  /** Present at the relay or reached directly, and not heard of yet. */
+  /**
+   * Peers that are connected to the relay or to this device, but whose presence is still unknown.
+   */
   #strangers: ReplicaId[] = [];
   #strangerTurns = 0;
-  /** Answers in a row that taught nothing. */
+  /** The number of consecutive replies with nothing new. */
   #fruitless = 0;
-  /** Others who were here before this device was cut off: perhaps they still are. */
+  /** The number of peers before the disconnection. They may still be present. */
   #crowdBefore = 0;
 
   get isLearning(): boolean {
@@ -28,20 +30,23 @@ export class Newcomer {
     return this.#strangers;
   }
 
-  /** There are others to talk to, these among them. */
+  /** Starts discovery with these reachable peers. */
   meet(strangers: readonly ReplicaId[]): void {
     this.#strangers = [...strangers];
     this.#strangerTurns = strangerTurnsMax;
     this.#isLearning = true;
   }
 
-  /** It was cut off for so long that it knows of nobody any more. */
+  /** Restarts discovery after a disconnection in which all presence expired. */
   startAnew(crowdBefore: number): void {
     this.#isLearning = true;
     this.#crowdBefore = crowdBefore;
   }
 
-  /** They may not know yet that this device belongs here: until one has answered all are asked again. */
+  /**
+   * Returns the next peer to probe. Peers may not know this device yet, so all are retried until
+   * one replies.
+   */
   nextStranger(hasAnswer: boolean): ReplicaId | undefined {
     const stranger = this.#strangers.shift();
     if (stranger === undefined || hasAnswer) return stranger;
@@ -54,12 +59,12 @@ export class Newcomer {
     if (this.#fruitless >= fruitlessMax) this.#isLearning = false;
   }
 
-  /** Somebody knows the same. */
+  /** Ends discovery, because a peer has the same state. */
   isLevel(): void {
     this.#isLearning = false;
   }
 
-  /** How many others there may be, of whom it knows `hereCount`. */
+  /** Estimates the number of peers, given that `hereCount` are known. */
   crowd(hereCount: number): number {
     return Math.max(hereCount, this.#strangers.length, this.#isLearning ? this.#crowdBefore : 0);
   }

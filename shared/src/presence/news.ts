@@ -1,19 +1,18 @@
 /**
- * What is new of others, as far as others may not know it yet: passed on to a few at once, and mentioned in
- * as many probes as it takes until hardly anybody is left who has not heard, which grows with the logarithm
- * of how many are here.
+ * Queues the presence changes that peers may not have yet. Each change is forwarded to a few peers
+ * immediately, and then mentioned in O(log n) probes, which reaches nearly all of n replicas.
  */
 import { type Mention, mentionBytesMax } from "../gossip/gossip.ts";
 import { type Rumour, rumourBytesMax } from "../gossip/rumour.ts";
 import type { ReplicaId } from "../id/id.ts";
 import type { Presence } from "./presence.ts";
 
-/** Mentions and rumours of one message; more has to wait for the next. */
+/** The size limit for the changes in one message. The rest waits for the next. */
 const newsBytesMax = 1_400;
 
 export class News {
   readonly #presence: Presence;
-  /** In how many more probes each is mentioned. */
+  /** For each replica, the number of further probes that will mention it. */
   readonly #left = new Map<ReplicaId, number>();
   readonly #toPass = new Set<ReplicaId>();
 
@@ -25,26 +24,26 @@ export class News {
     return this.#left.size === 0;
   }
 
-  /** Whether some of it is still to be passed on. */
+  /** Whether any change is waiting to be forwarded. */
   get isUrgent(): boolean {
     return this.#toPass.size > 0;
   }
 
-  /** @param isUrgent others have not been told by whoever said it. */
+  /** @param isUrgent whether to forward the change, because its sender did not broadcast it. */
   add(replica: ReplicaId, isUrgent: boolean): void {
     this.#left.delete(replica);
     this.#left.set(replica, this.#probes);
     if (isUrgent) this.#toPass.add(replica);
   }
 
-  /** For one probe, newest first. */
+  /** Returns the mentions for one probe, newest first. */
   mentions(now: number): Mention[] {
     const mentions: Mention[] = [];
     for (const [replica, left] of [...this.#left].sort(([, a], [, b]) => b - a)) {
       if (mentions.length < newsBytesMax / mentionBytesMax) {
         mentions.push(this.#presence.mentionOf(replica, now));
       }
-      // Also what had no room: what is old by then is found by comparing.
+      // Changes that did not fit also count down. Comparison finds any that expire unsent.
       if (left > 1) this.#left.set(replica, left - 1);
       else this.#left.delete(replica);
     }
@@ -55,12 +54,12 @@ export class News {
     this.#left.clear();
   }
 
-  /** All of it. */
+  /** Yields every queued change, and whether it is recent. */
   *all(): Iterable<readonly [replica: ReplicaId, isYoung: boolean]> {
     for (const [replica, left] of this.#left) yield [replica, left > this.#probes / 2];
   }
 
-  /** What fits one message of what is to be passed on. */
+  /** Dequeues as many changes to forward as fit in one message. */
   take(now: number): {
     readonly rumours: readonly Rumour[];
     readonly mentions: readonly Mention[];

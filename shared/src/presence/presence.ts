@@ -1,25 +1,25 @@
 /**
- * Who is here, as one device believes it: the newest rumour of each replica, and whether it still gives a
- * sign. A state-based CRDT (the newest rumour by (incarnation, version) wins, and under the same numbers
- * silence), which no server keeps. What is said here costs nothing while it stays true: nobody renews
- * it, and whoever falls silent is found by asking (gossip/prober.ts).
+ * One device's view of who is present: each replica's newest signed update (a rumour), and whether
+ * the replica still responds. It is a state-based CRDT that no server stores. The greatest
+ * (incarnation, version) wins, and on a tie "silent" wins. Unchanged presence is not renewed;
+ * probes find unresponsive replicas instead (gossip/prober.ts).
  *
  *            rumour             silence           3 s without a newer rumour
  *   unknown ───────▶ here ──────────────▶ silent ────────────────────────────▶ shown as gone
  *                     ▲                     │
  *                     └─── newer rumour ◀───┘       A rumour of `left` is gone at once.
  *
- * The caller has checked that a rumour is signed by the replica it names and that the replica is
- * admitted. Times are those of `Env.clock`, which only goes forward.
+ * The caller must check that each rumour is signed by its replica and that the replica is admitted.
+ * Times come from the monotonic `Env.clock`.
  *
  * Invariants (tests cite the numbers):
- *  1. Nobody is shown as here for longer than `graceMs` after their silence was heard of, nor anybody for
- *     longer than `cutOffMs` after this device found that it reaches nobody.
- *  2. A rumour is news once.
- *  3. Old rumours, repeated by whomever, change nothing: what was newest stays so after silence too.
- *  4. Hearing of itself what it did not say, or that it is silent, a device begins an incarnation above it,
- *     at most once a second (voice.ts).
- *  5. Nobody but a replica itself makes its numbers greater, and nobody silences one that speaks up.
+ * 1. A replica is shown as present for at most `graceMs` after it is reported silent, and for at
+ *    most `cutOffMs` after this device finds itself disconnected.
+ * 2. Each rumour counts as new only once.
+ * 3. Replayed old rumours change nothing, even after a replica has gone silent.
+ * 4. A device that receives a rumour about itself that it did not send, or is reported silent,
+ *    starts a higher incarnation, at most once a second (voice.ts).
+ * 5. Only a replica can raise its own version, and no peer can silence a replica that responds.
  */
 import type { Random } from "../env.ts";
 import type { DocumentId, ReplicaId } from "../id/id.ts";
@@ -29,28 +29,28 @@ import { compareRumours, type Rumour } from "../gossip/rumour.ts";
 import { Voice, voiceTimes } from "./voice.ts";
 
 export const presenceTimes = {
-  /** Whoever is said to be silent has so long to speak up before they are shown as gone. */
+  /** How long a replica has to refute a report of its silence before it is shown as gone. */
   graceMs: 3_000,
   /**
-   * Everybody on this side of a cut has heard of a silence by then: who is told of an older one asks for
-   * themselves.
+   * A report of silence reaches all connected devices within this time. An older one is checked
+   * with a probe.
    */
   staleMs: 15_000,
-  /** Longer ago nobody is told of, nor believes it. */
+  /** Last-seen times older than this are neither sent nor accepted. */
   seenMs: 30 * 86_400_000,
-  /** Whoever reaches nobody knows nothing of anybody; a relay that restarts is back sooner. */
+  /** After this long without any peer, all presence is discarded. A relay restart takes less. */
   cutOffMs: 15_000,
 } as const;
 
 export interface DevicePresence {
   readonly replica: ReplicaId;
   readonly presence: "online" | "away" | "offline";
-  /** Undefined when nowhere, or gone. */
+  /** The open document. Undefined if there is none or the device is offline. */
   readonly where: DocumentId | undefined;
   readonly typing: boolean;
-  /** When there was news of it last, by this device's clock; of who is gone, the last sign of it. */
+  /** The local time of the last update. For an offline device, when it was last seen. */
   readonly heardAtMs: number;
-  /** Through whom that came; undefined if from itself. */
+  /** The replica that forwarded that information, or undefined if it came directly. */
   readonly via: ReplicaId | undefined;
 }
 
@@ -58,43 +58,46 @@ export interface PresenceOptions {
   readonly self: ReplicaId;
   /** See `Voice`. */
   readonly incarnation: number;
-  /** Replicas remembered at most; of more, the longest gone are forgotten. */
+  /** The limit on remembered replicas. Those gone the longest are evicted first. */
   readonly replicasMax: number;
   readonly random: Random;
 }
 
-/** What follows from a mention; undefined: nothing. */
+/** How to react to a mention. Undefined means that there is nothing to do. */
 export type Reaction =
-  /** Our rumour is newer: they lack it. Or theirs is: we do. */
+  /** `tell`: send our newer rumour. `ask`: request the peer's newer one. */
   | "tell"
   | "ask"
-  /** They do not know that it is silent; now we know; we have to see for ourselves. */
+  /**
+   * `warn`: tell the peer that the replica is silent. `warned`: we just learned that. `doubt`:
+   * check with a probe.
+   */
   | "warn"
   | "warned"
   | "doubt"
-  /** It is still here, which this device did not know any more. */
+  /** A replica that was `lost` is still present. */
   | "found"
   | undefined;
 
 /**
- * `here`: part of what this device tells others. `lost`: it was here when this device was cut off, and
- * comes back with whatever is heard of it.
+ * `here`: present, and included in gossip. `lost`: known before this device was disconnected; any
+ * new sign of the replica restores it.
  */
 type State = "here" | "silent" | "left" | "lost";
 
-/** When something was heard, and through whom; undefined if from itself. */
+/** When information arrived, and through which replica. `via` is undefined if it came directly. */
 interface Word {
   readonly atMs: number;
   readonly via: ReplicaId | undefined;
 }
 
-/** Small, since there may be thousands: what came in one whisper shares its word. */
+/** The state of one replica. There may be thousands, so rumours from one message share a `Word`. */
 interface Neighbour {
   rumour: Rumour;
   state: State;
-  /** Of the rumour. */
+  /** When the rumour arrived. */
   heard: Word;
-  /** The last sign of it, by whomever. */
+  /** The last sign of life, from any source. */
   sign: Word;
 }
 
@@ -103,15 +106,17 @@ export class Presence {
   readonly #self: ReplicaId;
   readonly #replicasMax: number;
   readonly #neighbours = new Map<ReplicaId, Neighbour>();
-  /** Who was gone before this device came: when others say they gave a sign, and who says so. */
+  /**
+   * The last-seen times of replicas that left before this device connected, as reported by others.
+   */
   readonly #seenBefore = new Map<ReplicaId, Word>();
   readonly #here: Ring<ReplicaId>;
   /**
-   * Of whom what is shown changes by itself, and when: who is silent is shown as gone, and who is here does
-   * not type any more.
+   * When each replica's displayed state expires: a silent one becomes gone, and a present one stops
+   * typing.
    */
   readonly #ends = new Map<ReplicaId, number>();
-  /** Of others, by bucket. */
+  /** The fingerprints of the other present replicas, by bucket. */
   readonly #prints = new Uint32Array(bucketCount);
   #cutOffAt = Number.POSITIVE_INFINITY;
   #isCutOff = false;
@@ -123,12 +128,12 @@ export class Presence {
     this.voice = new Voice(self, incarnation);
   }
 
-  /** Others that are here, as far as this device knows. */
+  /** The number of other replicas known to be present. */
   get hereCount(): number {
     return this.#here.size;
   }
 
-  /** See `Gossip`: one for each bucket. */
+  /** One fingerprint per bucket, including this device. See `Gossip`. */
   get prints(): readonly number[] {
     const prints = [...this.#prints];
     const own = this.voice.hasLeft ? undefined : this.voice.rumour;
@@ -148,22 +153,22 @@ export class Presence {
     return this.#neighbours.get(replica)?.state === "silent";
   }
 
-  /** Of others, in no order. */
+  /** The other present replicas, in no particular order. */
   here(): Iterable<ReplicaId> {
     return this.#here;
   }
 
-  /** Of others who are here, the one whose turn it is: all have one before anybody has another. */
+  /** Returns the next present replica in a shuffled round-robin order. */
   next(): ReplicaId | undefined {
     return this.#here.next();
   }
 
-  /** Anybody else who is here. */
+  /** Returns a random present replica other than this one. */
   anybody(): ReplicaId | undefined {
     return this.#here.pick();
   }
 
-  /** Who follows by id of those who are here; after the last comes the first. */
+  /** Returns the present replica with the next greater id, wrapping around. */
   after(replica: ReplicaId): ReplicaId | undefined {
     let [next, first]: (ReplicaId | undefined)[] = [];
     for (const here of this.#here) {
@@ -173,28 +178,28 @@ export class Presence {
     return next ?? first;
   }
 
-  /** Of others who gave a sign since `sinceMs` and give none now: they may be back. */
+  /** Yields the replicas seen since `sinceMs` that no longer respond and may return. */
   *silent(sinceMs: number): Iterable<ReplicaId> {
     for (const [replica, { state, sign }] of this.#neighbours) {
       if (state !== "here" && state !== "left" && sign.atMs >= sinceMs) yield replica;
     }
   }
 
-  /** Of others who gave a sign since `sinceMs` and are gone now, whether they said so or not. */
+  /** Yields the replicas seen since `sinceMs` that have left or gone silent. */
   *gone(sinceMs: number): Iterable<ReplicaId> {
     for (const [replica, { state, sign }] of this.#neighbours) {
       if ((state === "silent" || state === "left") && sign.atMs >= sinceMs) yield replica;
     }
   }
 
-  /** This device's own included. */
+  /** Returns a replica's newest rumour. It also works for this device. */
   rumourOf(replica: ReplicaId): Rumour | undefined {
     if (replica === this.#self) return this.voice.rumour;
     const neighbour = this.#neighbours.get(replica);
     return neighbour?.state === "lost" ? undefined : neighbour?.rumour;
   }
 
-  /** What others are told of a replica: also that nothing is known of it. */
+  /** Builds the mention of a replica for peers. An unknown replica gets version 0. */
   mentionOf(replica: ReplicaId, now: number): Mention {
     const rumour = this.rumourOf(replica);
     if (rumour === undefined) return { replica, incarnation: 0, version: 0, silentS: undefined };
@@ -207,7 +212,7 @@ export class Presence {
     return { replica, incarnation, version, silentS };
   }
 
-  /** Whether a rumour would change anything: worth checking its signature. */
+  /** Whether a rumour would change anything, so that its signature is worth checking. */
   isNews(rumour: Rumour): boolean {
     if (rumour.replica === this.#self) return this.voice.isForeign(rumour);
     const known = this.#neighbours.get(rumour.replica);
@@ -216,15 +221,16 @@ export class Presence {
     return newer > 0 || (newer === 0 && known.state === "lost");
   }
 
-  /** What is known of its replica, if that is newer. */
+  /** Returns the stored rumour of the same replica if it is newer. */
   newerThan(rumour: Rumour): Rumour | undefined {
     const known = this.#neighbours.get(rumour.replica)?.rumour;
     return known !== undefined && compareRumours(rumour, known) < 0 ? known : undefined;
   }
 
   /**
-   * @param from the replica that whispered them: the author of some, a messenger of others.
-   * @returns what was new.
+   * Merges verified rumours.
+   * @param from the sender, which may be their author or only a forwarder.
+   * @returns the rumours that were new.
    */
   hear(rumours: readonly Rumour[], from: ReplicaId, now: number): readonly Rumour[] {
     const fresh: Rumour[] = [];
@@ -260,7 +266,7 @@ export class Presence {
     return fresh;
   }
 
-  /** What `from` says it knows of a replica; no more than hearsay. */
+  /** Handles an unsigned report by `from` about a replica. */
   hearMention(mention: Mention, from: ReplicaId, now: number): Reaction {
     const { replica, silentS } = mention;
     const known = this.rumourOf(replica);
@@ -291,14 +297,17 @@ export class Presence {
     if (silentS === undefined) return neighbour.state === "silent" ? "warn" : undefined;
     if (neighbour.state !== "here") return undefined;
     if (silentS * 1_000 > presenceTimes.staleMs) return "doubt";
-    // Between the last sign that came here and now, whatever they say.
+    // Clamp the reported time between the last known sign of life and now.
     const atMs = now - silentS * 1_000;
     if (atMs > neighbour.sign.atMs) neighbour.sign = { atMs, via: from };
     this.#move(replica, neighbour, "silent", now);
     return "warned";
   }
 
-  /** This device asked since `sinceMs`, and there was no answer. Until then others had theirs. */
+  /**
+   * Marks a replica as silent after probes since `sinceMs` failed. It is assumed to have been alive
+   * until then.
+   */
   fellSilent(replica: ReplicaId, sinceMs: number, now: number): void {
     const neighbour = this.#neighbours.get(replica);
     if (neighbour?.state !== "here") return;
@@ -306,7 +315,9 @@ export class Presence {
     this.#move(replica, neighbour, "silent", now);
   }
 
-  /** Anything that a replica whispered shows that it is there. Whether that is news. */
+  /**
+   * Records a message from a replica as a sign of life. Returns whether that made it present again.
+   */
   gaveSign(replica: ReplicaId, now: number): boolean {
     const neighbour = this.#neighbours.get(replica);
     if (neighbour === undefined) return false;
@@ -316,12 +327,15 @@ export class Presence {
     return true;
   }
 
-  /** This device reaches nobody: if that lasts, it knows nothing of anybody. */
+  /** Called when no peer is reachable. If that lasts, all presence expires. */
   cutOff(now: number): void {
     this.#cutOffAt = Math.min(this.#cutOffAt, now + presenceTimes.cutOffMs);
   }
 
-  /** It reaches somebody again. How many were here, if it has to learn anew who is. */
+  /**
+   * Called when a peer is reachable again. If presence had expired, returns how many replicas were
+   * present; otherwise 0.
+   */
   reconnected(now: number): number {
     const isLost = now >= this.#cutOffAt;
     this.#cutOffAt = Number.POSITIVE_INFINITY;
@@ -334,14 +348,14 @@ export class Presence {
     return count;
   }
 
-  /** When what is shown changes by itself; may be past until `expire`. */
+  /** When the displayed presence next expires. It may be in the past until `expire` is called. */
   get wakeAtMs(): number {
     let wake = this.#isCutOff ? Number.POSITIVE_INFINITY : this.#cutOffAt;
     for (const at of this.#ends.values()) wake = Math.min(wake, at);
     return wake;
   }
 
-  /** Whether what is shown has changed by itself since it was last asked. */
+  /** Returns whether any displayed presence has expired since the last call. */
   expire(now: number): boolean {
     let has = !this.#isCutOff && now >= this.#cutOffAt;
     if (has) this.#isCutOff = true;
@@ -353,7 +367,7 @@ export class Presence {
     return has;
   }
 
-  /** This device first, then everybody it has heard of. */
+  /** Returns this device first, and then all other known devices. */
   devices(now: number): readonly DevicePresence[] {
     const { hasLeft, own } = this.voice;
     const first: DevicePresence = {
@@ -376,7 +390,7 @@ export class Presence {
     return [first, ...others];
   }
 
-  /** Of somebody who is gone nobody needs a rumour who never had one. */
+  /** Records only the last-seen time of an absent replica, since its rumour is not needed. */
   #sawBefore(replica: ReplicaId, atMs: number, via: ReplicaId, now: number): void {
     const known = this.#seenBefore.get(replica)?.atMs ?? now - presenceTimes.seenMs;
     if (atMs <= known || this.#neighbours.has(replica)) return;
@@ -403,7 +417,7 @@ export class Presence {
     }
   }
 
-  /** Into the prints, or out of them. */
+  /** Adds a rumour to its bucket's fingerprint or removes it, which is the same XOR. */
   #turnPrint({ replica, incarnation, version }: Rumour): void {
     const bucket = bucketOf(replica);
     const print = printOf(replica, incarnation, version);
@@ -415,7 +429,7 @@ export class Presence {
       ([, a], [, b]) =>
         Number(a.state === "here") - Number(b.state === "here") || a.sign.atMs - b.sign.atMs,
     );
-    // An eighth at once: sorting for each newcomer would be slow.
+    // Evict an eighth at once, because sorting for each new replica would be slow.
     const kept = this.#replicasMax - Math.floor(this.#replicasMax / 8);
     const excess = this.#neighbours.size - kept;
     for (const [replica, neighbour] of oldestFirst.slice(0, excess)) {

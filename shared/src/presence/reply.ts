@@ -1,7 +1,8 @@
 /**
- * What one device answers another that has told what it knows: the rumours that the other one lacks, and
- * mentions of what it does not know either way (van Renesse et al., LADIS 2008; see gossip/gossip.ts). Under
- * a budget, and of whom the other one knows least that is true comes first.
+ * Builds the reply to a peer's gossip message. It contains the signed presence updates (rumours)
+ * that the peer lacks, and version numbers (mentions) where it is unclear which side is newer (van
+ * Renesse et al., LADIS 2008; see gossip/gossip.ts). The size is limited, and the rumours that are
+ * most outdated on the peer come first.
  */
 import {
   bucketOf,
@@ -18,25 +19,27 @@ import type { News } from "./news.ts";
 import { type Presence, presenceTimes } from "./presence.ts";
 
 const bytesMax = 4_096;
-/** For who knows hardly anybody yet: nearly as much as a whisper holds. */
+/** The size limit for a peer that knows few replicas, close to the maximum message size. */
 const newcomerBytesMax = 12_000;
-/** All that is in a whisper, with some room for prints and counts. */
+/** The maximum message size, less some room for fingerprints and counts. */
 const wholeBytesMax = whisperPlainBytesMax - 400;
-/** A bucket is mentioned whole, also the last one that fits. */
+/**
+ * The limit on mentions. A bucket is always mentioned in full, including the last one that fits.
+ */
 const mentionsMax = 200;
 
-/** By their prints: 0 for whole buckets of which they know nobody. */
+/** Whether many of the peer's buckets are empty, which gives a fingerprint of 0. */
 export const knowsFew = (prints: readonly number[]): boolean =>
   prints.filter((print) => print === 0).length > prints.length / 4;
 
-/** Nobody but itself: it has just come. */
+/** Whether the peer knows only itself, because it has just connected. */
 export const knowsNobody = (prints: readonly number[]): boolean =>
   prints.length > 1 && prints.filter((print) => print !== 0).length <= 1;
 
 export class Reply {
   readonly #presence: Presence;
   readonly #self: ReplicaId;
-  /** Whose rumours the other one lacks, and how far it is behind. */
+  /** The replicas whose rumours the peer lacks, and how many versions it is behind. */
   readonly #lacking = new Map<ReplicaId, number>();
   readonly #mentioned = new Set<ReplicaId>();
   #whole: readonly number[] = [];
@@ -51,7 +54,7 @@ export class Reply {
     this.#mentioned.add(replica);
   }
 
-  /** They know nothing of it, or what they have `known`. */
+  /** Queues a replica's rumour. `known` is the peer's version, if it has one. */
   tell(replica: ReplicaId, known?: Mention): void {
     const rumour = this.#presence.rumourOf(replica);
     const isClose = known !== undefined && known.incarnation === rumour?.incarnation;
@@ -59,7 +62,7 @@ export class Reply {
     this.#lacking.set(replica, lead);
   }
 
-  /** They have mentioned all whom they know in these buckets. */
+  /** Queues the rumours that the peer omitted from the buckets that it listed in full. */
   complete(whole: readonly number[], mentioned: ReadonlySet<ReplicaId>): void {
     if (whole.length === 0) return;
     for (const replica of this.#here()) {
@@ -67,20 +70,20 @@ export class Reply {
     }
   }
 
-  /** They have just come: more is said at a time. */
+  /** Raises the size limit for a peer that has just connected. */
   welcome(): void {
     this.#bytesMax = newcomerBytesMax;
   }
 
   /**
-   * Looks into some of the buckets in which both sides differ. Whoever knows nobody there is told at once;
-   * otherwise all who are here are mentioned.
+   * Compares some of the buckets whose fingerprints differ. If the peer's bucket is empty, sends
+   * the rumours directly. Otherwise mentions every present replica in it.
    */
   compare(theirs: readonly number[], random: Random): void {
     const mine = this.#presence.prints;
     if (theirs.length !== mine.length) return;
     const differing = mine.flatMap((print, bucket) => (print === theirs[bucket] ? [] : [bucket]));
-    // Anywhere, so that those who ask several learn something else from each.
+    // Start at a random bucket, so that a peer learns something different from each device.
     const start = Math.floor(random.fraction() * differing.length);
     const known = Map.groupBy(this.#here(), bucketOf);
     const whole: number[] = [];
@@ -99,12 +102,15 @@ export class Reply {
     this.#whole = whole;
   }
 
-  /** They know nobody else: when those who are gone were seen last they cannot know. */
+  /** Adds the last-seen times of absent replicas, which a new peer cannot know. */
   recall(now: number): void {
     for (const replica of this.#presence.gone(now - presenceTimes.seenMs)) this.mention(replica);
   }
 
-  /** Whoever mentions nothing so young does not know it; what is older was perhaps mentioned before. */
+  /**
+   * Adds changes that the peer did not mention. It must lack the recent ones, so they are sent in
+   * full. Older ones are only mentioned.
+   */
   addNews(news: News, mentioned: ReadonlySet<ReplicaId>): void {
     for (const [replica, isYoung] of news.all()) {
       if (mentioned.has(replica)) continue;
@@ -114,13 +120,13 @@ export class Reply {
     }
   }
 
-  /** @param to knows itself. */
+  /** @param to the recipient, which is never sent its own rumour. */
   finish(to: ReplicaId, now: number): Gossip {
     const presence = this.#presence;
     this.#lacking.delete(to);
     if (!presence.isHere(to)) this.mention(to);
     const rumours: Rumour[] = [];
-    // "Scuttle depth" of the paper.
+    // This is the paper's "scuttle depth" ordering.
     const furthest = [...this.#lacking].sort(([, a], [, b]) => b - a);
     for (const [replica] of furthest.slice(0, Math.floor(this.#bytesMax / rumourBytesMax))) {
       const rumour = presence.rumourOf(replica);

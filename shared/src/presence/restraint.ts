@@ -1,13 +1,16 @@
-/** What one device does at most for others in a second, whatever they whisper. */
+/** Per-second limits on the presence work that peers can cause on this device. */
 import type { ReplicaId } from "../id/id.ts";
 
-/** Whispers that one replica is heard for; a person who types says 20. */
+/** The limit on messages handled per replica. A user who is typing sends 20. */
 const heardMax = 64;
-/** Of these, to how many a long answer is given. */
+/** How many of those messages may get a long reply. */
 const muchMax = 4;
-/** After a cut there are many whom others take for silent: somebody else asks the rest. */
+/**
+ * The limit on probes that verify reports of silence. There are many after a partition, and other
+ * devices check the rest.
+ */
 const doubtsMax = 2;
-/** How long a rumour is under way that was asked for. */
+/** How long to wait for a requested rumour before asking again. */
 const askAgainMs = 400;
 
 export class Restraint {
@@ -16,7 +19,7 @@ export class Restraint {
   readonly #heard = new Map<ReplicaId, number>();
   readonly #askedAt = new Map<ReplicaId, number>();
 
-  /** Whether one more whisper of `from` counts. */
+  /** Counts a message from `from`, and returns whether to handle it. */
   mayHear(from: ReplicaId, now: number): boolean {
     this.#renew(now);
     const count = (this.#heard.get(from) ?? 0) + 1;
@@ -24,19 +27,19 @@ export class Restraint {
     return count <= heardMax;
   }
 
-  /** Whether to tell `from` of many at once: it needs that from each only now and then. */
+  /** Whether `from` may get a long reply, which it needs only occasionally. */
   mayTellMuch(from: ReplicaId): boolean {
     return (this.#heard.get(from) ?? 0) <= muchMax;
   }
 
-  /** Whether to ask for a rumour: somebody else was asked, perhaps, and may not have answered yet. */
+  /** Whether to request a rumour. A request to another peer may still be pending. */
   mayAskFor(replica: ReplicaId, now: number): boolean {
     if (now < (this.#askedAt.get(replica) ?? Number.NEGATIVE_INFINITY) + askAgainMs) return false;
     this.#askedAt.set(replica, now);
     return true;
   }
 
-  /** Whether to see for oneself if somebody is silent. */
+  /** Whether to send a probe to verify a report of silence. */
   mayDoubt(now: number): boolean {
     this.#renew(now);
     return ++this.#doubts <= doubtsMax;

@@ -1,6 +1,7 @@
 /**
- * What this device says of itself: counted up with every change, so that the newest counts, and above
- * whatever else is said of it, so that no number and no rumour of its death silences it.
+ * Produces this device's own presence updates (rumours). Each change increments the version, so
+ * that the newest wins. If a peer has a higher version or reports this device as silent, the device
+ * starts a higher incarnation to refute that.
  */
 import type { DocumentId, ReplicaId } from "../id/id.ts";
 import {
@@ -12,15 +13,15 @@ import {
 } from "../gossip/rumour.ts";
 
 export const voiceTimes = {
-  /** Changes closer together than this go out as one: at most twenty a second. */
+  /** Changes within this interval are merged, which allows twenty updates per second. */
   gapMs: 50,
-  /** While somebody types it is said again; what is heard of typing counts for `typingMs`. */
+  /** How often "typing" is resent. Receivers show it for `typingMs`. */
   renewTypingMs: 5_000,
   typingMs: 10_000,
   refuteEveryMs: 1_000,
 } as const;
 
-/** What this device wants known of itself. */
+/** The presence that this device publishes. */
 export interface OwnPresence {
   readonly status: Exclude<PresenceStatus, "left">;
   readonly where: DocumentId | undefined;
@@ -39,7 +40,10 @@ export class Voice {
   #changed = true;
   #left = false;
 
-  /** @param incarnation greater than before: the wall clock in ms does. If it is not, others say so. */
+  /**
+   * @param incarnation should exceed the previous one, as the wall clock in ms does. If it does
+   * not, peers correct it.
+   */
   constructor(self: ReplicaId, incarnation: number) {
     this.#self = self;
     this.#incarnation = Math.min(Math.max(0, Math.floor(incarnation)), rumourCountMax);
@@ -53,7 +57,7 @@ export class Voice {
     return this.#left;
   }
 
-  /** The newest that was signed. */
+  /** The newest signed rumour. */
   get rumour(): Rumour | undefined {
     return this.#said;
   }
@@ -66,8 +70,8 @@ export class Voice {
   }
 
   /**
-   * What to sign and whisper now, if anything is due: a change, a refutation, that somebody still types.
-   * Each call that returns something counts the version up. Hand the signed rumour to `said`.
+   * Returns the update to sign and send if one is due: a change, a refutation or a typing renewal.
+   * Each returned update has a new version. Pass the signed rumour to `said`.
    */
   due(now: number): RumourContent | undefined {
     if (now < this.dueAtMs) return undefined;
@@ -86,35 +90,44 @@ export class Voice {
     return this.#own.typing ? this.#saidAt + renewTypingMs : Number.POSITIVE_INFINITY;
   }
 
-  /** The last thing this device says: that it goes. Final; `due` stays silent from here on. */
+  /**
+   * Returns the final update, which says that this device is leaving. `due` returns nothing after
+   * it.
+   */
   leave(now: number): RumourContent {
     const content = this.#say(now, { status: "left", where: undefined, typing: false });
     this.#left = true;
     return content;
   }
 
-  /** Whether it is newer than what was said before. */
+  /** Records a signed rumour. Returns false if it is not newer than the previous one. */
   said(rumour: Rumour): boolean {
     if (this.#said !== undefined && compareRumours(rumour, this.#said) <= 0) return false;
     this.#said = rumour;
     return true;
   }
 
-  /** Somebody takes this device for gone. */
+  /** Called when a peer reports this device as gone. */
   refute(): void {
     if (this.#left || this.#mustRefute) return;
     this.#goBeyond(this.#incarnation, this.#version);
     this.#mustRefute = true;
   }
 
-  /** A rumour in this device's name. Two copies of one profile must not talk each other to death. */
+  /**
+   * Handles a rumour signed with this device's key. Refutations are rate-limited, so that two
+   * copies of a profile do not flood each other.
+   */
   hear(rumour: Rumour): void {
     if (!this.isForeign(rumour)) return;
     this.#goBeyond(rumour.incarnation, rumour.version);
     this.#mustRefute = true;
   }
 
-  /** Newer than anything this device said, or under its newest number and yet not its words. */
+  /**
+   * Whether a rumour is newer than this device's own, or has the same version but different
+   * content.
+   */
   isForeign(rumour: Rumour): boolean {
     if (this.#left) return false;
     if (rumour.incarnation !== this.#incarnation) return rumour.incarnation > this.#incarnation;
@@ -135,7 +148,7 @@ export class Voice {
     return { replica: this.#self, incarnation, version, status, where, typing };
   }
 
-  /** Above what was heard; at the very end of the numbers only versions are left to count. */
+  /** Moves past the given version. At the maximum incarnation, only the version can still grow. */
   #goBeyond(incarnation: number, version: number): void {
     if (incarnation < rumourCountMax) {
       this.#incarnation = incarnation + 1;

@@ -11,7 +11,7 @@ export const accessCertificateBytes = 214;
 
 export const accessSaltBytes = 16;
 
-/** Everything a certificate says; the signature vouches for it. */
+/** The signed fields of a certificate. */
 export interface AccessStatement {
   readonly suite: SuiteId;
   /** 0, 1, 2, …; below 2^32. */
@@ -29,7 +29,7 @@ export interface AccessCertificate extends AccessStatement {
   readonly signature: Uint8Array;
 }
 
-/** Its arrays are views of `bytes`. Nothing but the form is checked. */
+/** Checks only the format. The returned arrays are views of `bytes`. */
 export function parseAccessCertificate(bytes: Uint8Array): AccessCertificate | Malformed {
   return decode(bytes, (reader) => {
     const version = reader.u8();

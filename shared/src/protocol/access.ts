@@ -1,8 +1,9 @@
 /**
- * Who may speak of a space at a relay (docs/protocol.md sections 3 and 7). An access certificate
- * names the keys; each is signed by the one before, and the space tag is the hash of the first, so a
- * relay that knows nothing but the tag can follow them. A hello proves, freshly for this connection
- * and this relay, that its sender holds a key of the newest certificate.
+ * Verifies access to a space at a relay (docs/protocol.md sections 3 and 7). An access certificate
+ * names the space's keys. Each certificate is signed with the previous one's admin key, and the
+ * space tag is the hash of the first, so a relay can verify the chain from the tag alone. A hello
+ * proves that its sender has a key of the newest certificate. The proof is bound to this connection
+ * and relay.
  */
 import { equalBytes } from "../bytes/bytes.ts";
 import { isMalformed, Malformed } from "../bytes/malformed.ts";
@@ -34,18 +35,18 @@ export {
   parseAccessCertificate,
 } from "./access-certificate.ts";
 
-/** What each side's `greet` contributes to a proof. */
+/** The size of the nonce that each side's `greet` contributes to a proof. */
 export const accessNonceBytes = 16;
 
 export const accessLabels = {
   space: "skein/space",
-  /** Of a certificate's hash and of its signature. */
+  /** Used for both a certificate's hash and its signature. */
   certificate: "skein/access-certificate",
   access: "skein/access/1",
   replica: "skein/replica-proof/1",
 } as const;
 
-/** The byte of a mode in `hello` and in the proof of access. */
+/** The byte that encodes a mode in `hello` and in the access proof. */
 export const numberOfMode: Readonly<Record<Mode, number>> = { read: 1, write: 2 };
 
 /** Throws `Malformed`, like every read inside a decoder. */
@@ -72,7 +73,7 @@ export const certificateHash = (
   certificate: AccessStatement,
 ): Uint8Array<ArrayBuffer> => suite.hash(accessLabels.certificate, accessStatement(certificate));
 
-/** The address of the space that certificate 0 founds. */
+/** Derives a space's tag from its certificate 0. */
 export const spaceTagOf = (suite: VerifyingSuite, first: AccessStatement): SpaceTag =>
   spaceTag(suite.hash(accessLabels.space, accessStatement(first)).subarray(0, idBytes.space));
 
@@ -89,7 +90,7 @@ const verifyCertificate = (
     certificate.signature,
   );
 
-/** Those that a hello shows: the newest, as far as they are held without a gap. */
+/** Selects the certificates to send in a hello: the newest consecutive ones. */
 export function shownCertificates(certificates: readonly Uint8Array[]): readonly Uint8Array[] {
   const shown: Uint8Array[] = [];
   let after = Number.NaN;
@@ -113,9 +114,9 @@ export type ChainVerdict =
   | Refused;
 
 /**
- * Judges the certificates of a space as somebody hands them on, from the first to the newest. Where there are
- * many those after the first may be left out: that the others belong to the same space is then the word of who
- * hands on the keys as well.
+ * Verifies a space's certificates, from the first to the newest, as received with its keys. A long
+ * chain may omit those directly after the first. The sender of the keys is then trusted that the
+ * rest belongs to the same space.
  */
 export async function verifyCertificateChain(
   suite: VerifyingSuite,
@@ -146,22 +147,22 @@ export async function verifyCertificateChain(
 // Proofs
 
 export interface Transcript {
-  /** What the initiator connected to, as an origin (scheme http or https). */
+  /** The origin (http or https) that the initiator connected to. */
   readonly origin: string;
   readonly responderNonce: Uint8Array;
   readonly initiatorNonce: Uint8Array;
   readonly space: SpaceTag;
 }
 
-/** What the holder of the read or write key signs under `accessLabels.access`. */
+/** The message that is signed with the read or write key, under `accessLabels.access`. */
 export const accessProofMessage = (transcript: Transcript, mode: Mode): Uint8Array<ArrayBuffer> =>
   writeTranscript(transcript).u8(numberOfMode[mode]).finish();
 
-/** What the holder of a replica key signs under `accessLabels.replica`. */
+/** The message that is signed with a replica key, under `accessLabels.replica`. */
 export const replicaProofMessage = (transcript: Transcript): Uint8Array<ArrayBuffer> =>
   writeTranscript(transcript).finish();
 
-/** A certificate that was accepted once, as a responder keeps it. */
+/** An accepted certificate, as the responder stores it. */
 export interface KnownCertificate {
   readonly n: number;
   /** 214 bytes. */
@@ -170,11 +171,11 @@ export interface KnownCertificate {
 }
 
 export interface HelloContext {
-  /** Where the responder was reached: one of its own origins, never what the initiator says. */
+  /** One of the responder's own origins. It must never be taken from the initiator. */
   readonly origin: string;
   readonly responderNonce: Uint8Array;
   readonly initiatorNonce: Uint8Array;
-  /** Its bytes stay as they are until the verdict. */
+  /** Its bytes must not change until the check finishes. */
   readonly hello: Hello;
   /** The newest certificate of the space that the responder has accepted. */
   readonly known?: KnownCertificate | undefined;
@@ -182,22 +183,22 @@ export interface HelloContext {
 
 export interface AcceptedHello {
   readonly kind: "accepted";
-  /** The newest shown, at least as new as the known one. */
+  /** The newest certificate in the hello. It is at least as new as the known one. */
   readonly certificate: KnownCertificate;
-  /** It is newer than the known one: keep it. */
+  /** Whether it is newer than the known one and must be stored. */
   readonly news: boolean;
   readonly mode: Mode;
-  /** Those whose keys the initiator has proven. */
+  /** The replicas whose keys the initiator has proven. */
   readonly replicas: readonly { readonly id: ReplicaId; readonly publicKey: Uint8Array }[];
 }
 
 export type HelloVerdict = AcceptedHello | Refused;
 
-/** Certificates that were shown and lead on from what is known, or are it. */
+/** The result for a chain that ends at the known certificate or extends it. */
 export interface AcceptedCertificates {
   readonly kind: "accepted";
   readonly certificate: KnownCertificate;
-  /** It is newer than the known one. */
+  /** Whether the certificate is newer than the known one. */
   readonly news: boolean;
 }
 
@@ -205,14 +206,13 @@ export const isHelloRefusal = (verdict: HelloVerdict): verdict is Refused =>
   verdict.kind === "refused";
 
 /**
- * Judges a hello. Cheap checks come first, signatures last and only those that are needed: one for
- * the access proof, one per replica, and one per certificate that the responder cannot know yet.
- * What is accepted is copied out of the frame. Costs at most 1 + certificatesMax + proofsMax
- * verifications.
+ * Verifies a hello. Cheap checks come first, and then only the necessary signatures: the access
+ * proof, one per replica, and one per certificate that is new to the responder. That is at most 1 +
+ * certificatesMax + proofsMax verifications. Accepted data is copied out of the frame.
  *
- * A certificate is believed if signatures lead to it from the known one, or, where none is known, from certificate
- * 0 of this very tag. Who shows a row that went another way before, as after two changes apart from each other, is
- * refused however long it is: whoever was removed by the one change may hold the keys of the other.
+ * A certificate is trusted if signatures lead to it from the known one or, if none is known, from
+ * certificate 0 of this tag. A chain that diverged earlier, as after concurrent rotations, is
+ * refused however long it is. A member removed by one rotation may have the keys of the other.
  */
 export async function checkHello(
   suite: VerifyingSuite,
@@ -242,7 +242,7 @@ export async function checkHello(
   const replicas = await provenReplicas(suite, transcript, hello);
   if (replicas === undefined) return refuse.unprovenReplica;
   const { certificate, bytes, hash } = newest;
-  // Of the known one only the kept bytes were ever verified, signature included.
+  // For the known certificate, return the stored bytes. Only their signature was ever verified.
   const isKnown = known !== undefined && equalBytes(known.hash, hash);
   return {
     kind: "accepted",
@@ -254,7 +254,7 @@ export async function checkHello(
   };
 }
 
-/** Judges certificates by themselves, by the rules of `checkHello`. */
+/** Verifies certificates without a hello, by the rules of `checkHello`. */
 export async function checkCertificates(
   suite: VerifyingSuite,
   tag: SpaceTag,
@@ -277,20 +277,24 @@ export async function checkCertificates(
   };
 }
 
-/** Who holds keys of a certificate that is no longer the newest. */
+/** A hello from a peer whose keys belong to an outdated certificate. */
 export interface EarlierHello {
-  /** What they have shown, newest first. */
+  /** The hello's certificates, newest first. */
   readonly certificates: readonly KnownCertificate[];
   readonly replicas: AcceptedHello["replicas"];
 }
 
-/** Whether that may be somebody who holds earlier keys, or those of a change that others did not follow. */
+/**
+ * Whether the refused peer may have older keys, or keys of a rotation that the others did not
+ * adopt.
+ */
 export const mayBeEarlier = (refused: Refused): boolean =>
   refused === refuse.outdated || refused === refuse.rootless;
 
 /**
- * Of a hello that was refused (`mayBeEarlier`): whether its sender once could enter. Undefined if not.
- * @param isKnown whether a certificate of that hash was ever accepted for the space.
+ * Checks whether the sender of a refused hello (`mayBeEarlier`) once had access. Returns undefined
+ * if not.
+ * @param isKnown whether a certificate with this hash was ever accepted for the space.
  */
 export async function checkEarlierHello(
   suite: VerifyingSuite,
@@ -359,12 +363,12 @@ interface Link {
 }
 
 interface Chain {
-  /** Never empty; each names the hash of the one before. */
+  /** Never empty. Each certificate contains the hash of the previous one. */
   readonly links: readonly Link[];
   readonly newest: Link;
 }
 
-/** Reads certificates that follow one another, in the suite's own format. No signature is checked. */
+/** Parses consecutive certificates and checks their suite and links, but not their signatures. */
 function readChain(suite: VerifyingSuite, certificates: readonly Uint8Array[]): Chain | Refused {
   const links: Link[] = [];
   let newest: Link | undefined;
@@ -385,7 +389,9 @@ function readChain(suite: VerifyingSuite, certificates: readonly Uint8Array[]): 
   return newest === undefined ? refuse.rootless : { links, newest };
 }
 
-/** Whether `certificate` names `before` as the one it follows; of the first shown any name will do. */
+/**
+ * Whether the certificate links to `before`. The first one of a partial chain may link to anything.
+ */
 function follows({ n, previous }: AccessCertificate, before: Link | undefined): boolean {
   if (n === 0) return before === undefined && equalBytes(previous, zeroHash);
   if (before === undefined) return true;
@@ -394,12 +400,12 @@ function follows({ n, previous }: AccessCertificate, before: Link | undefined): 
 
 function readKnown(suite: VerifyingSuite, bytes: Uint8Array): Link {
   const chain = readChain(suite, [bytes]);
-  // It was accepted once: if it cannot be read now, the store gave back something else.
+  // It was valid when it was accepted, so a failure means that the store returned other bytes.
   if ("kind" in chain) throw new Error(`the known access certificate: ${chain.words}`);
   return chain.newest;
 }
 
-/** It is not newer than the known one, and is not that one either. */
+/** Whether `newest` is older than the known certificate, or is a rival with the same number. */
 const isBehind = (newest: Link, known: Link): boolean =>
   newest.certificate.n < known.certificate.n ||
   (newest.certificate.n === known.certificate.n && !equalBytes(newest.hash, known.hash));
@@ -407,14 +413,14 @@ const isBehind = (newest: Link, known: Link): boolean =>
 interface Trust {
   /** Links whose signatures must still be checked, oldest first. */
   readonly unproven: readonly Link[];
-  /** The one before them; undefined if they begin with certificate 0. */
+  /** The certificate before them, or undefined if they start with certificate 0. */
   readonly parent: AccessStatement | undefined;
 }
 
 /**
- * Where the chain meets something that needs no signature: the known certificate, or where none is known
- * certificate 0, of which the space tag is the hash. Undefined if it meets none, and is about another space, leaves
- * a gap, or went another way before.
+ * Finds the chain's trust anchor: the known certificate or, if none is known, certificate 0, whose
+ * hash is the space tag. Returns undefined if the chain belongs to another space, leaves a gap, or
+ * diverged earlier.
  */
 function trustedPart(
   suite: VerifyingSuite,
@@ -425,7 +431,7 @@ function trustedPart(
   const oldest = links[0];
   if (oldest === undefined) return undefined;
   const founding = oldest.certificate.n === 0;
-  // The tag is asked for even where the known certificate would do: no chain may mix two spaces.
+  // Check the tag even if the known certificate would suffice, so that no chain mixes two spaces.
   if (founding && spaceTagOf(suite, oldest.certificate) !== tag) return undefined;
   if (known !== undefined) {
     const at = links.findLastIndex(({ hash }) => equalBytes(hash, known.hash));

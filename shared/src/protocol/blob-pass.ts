@@ -1,7 +1,8 @@
 /**
- * A pass to a space's blobs over HTTP (docs/protocol.md section 7.2). Whoever holds an access key
- * writes it without asking anybody, for one relay's address and up to an hour, and shows it with each
- * request; every relay behind that address can check it by the space's newest access certificate.
+ * A signed token for HTTP access to a space's blobs (docs/protocol.md section 7.2). A client
+ * creates it locally with an access key and sends it with each request. It is valid for one origin
+ * and up to an hour. Any relay behind that origin can verify it with the space's newest access
+ * certificate.
  */
 import { fromBase64Url, toBase64Url } from "../bytes/base64url.ts";
 import { Malformed } from "../bytes/malformed.ts";
@@ -15,14 +16,16 @@ import type { Mode } from "./messages.ts";
 
 const version = 1;
 export const blobPassLabel = "skein/blob-pass/1";
-/** From the relay's time on; long enough for a large file, and for clocks that differ by minutes. */
+/**
+ * The maximum lifetime, by the relay's clock. It allows for a large file and minutes of clock skew.
+ */
 export const passLifeMsMax = 3_600_000;
 
 export interface BlobPassStatement {
   readonly suite: SuiteId;
-  /** Signed with the read key, or with the write key: then it reads, too. */
+  /** Which key signed the pass. The write key also grants read access. */
   readonly mode: Mode;
-  /** By the relay's clock, milliseconds since 1970. */
+  /** The expiry time by the relay's clock, in milliseconds since 1970. */
   readonly untilMs: number;
 }
 
@@ -30,21 +33,21 @@ export interface BlobPass extends BlobPassStatement {
   readonly signature: Uint8Array;
 }
 
-/** What it opens, which it does not say itself. */
+/** The scope of a pass, which is signed but not included in the token. */
 export interface PassPlace {
-  /** What the client connected to, as in a proof of access. */
+  /** The origin that the client connected to, as in an access proof. */
   readonly origin: string;
   readonly space: SpaceTag;
 }
 
-/** What the holder of the key signs under `blobPassLabel`. */
+/** The message that is signed under `blobPassLabel`. */
 export const blobPassMessage = (
   { origin, space }: PassPlace,
   statement: BlobPassStatement,
 ): Uint8Array<ArrayBuffer> =>
   writeStatement(new Writer().text(origin).raw(bytesOfId(space)), statement).finish();
 
-/** As it stands in a header: `Authorization: Skein <pass>`. */
+/** Encodes the pass for the header `Authorization: Skein <pass>`. */
 export const encodeBlobPass = (pass: BlobPass): string =>
   toBase64Url(writeStatement(new Writer(), pass).fixed(pass.signature, signatureBytes).finish());
 
@@ -68,14 +71,14 @@ export function parseBlobPass(text: string): BlobPass | Malformed {
 
 export type PassFault =
   | "suite"
-  /** It has expired, or lives longer than a pass may: whoever wrote it has another idea of the time. */
+  /** The pass has expired or lasts too long, which suggests clock skew. */
   | "time"
-  /** Signed for something else, or with another key than the newest certificate names. */
+  /** The pass was signed for another scope, or with a key that is not in the newest certificate. */
   | "forged";
 
 /**
- * Why a pass opens nothing; undefined if it does.
- * @param newest the space's newest certificate; undefined where the space is unknown.
+ * Returns why a pass is invalid, or undefined if it is valid.
+ * @param newest the space's newest certificate, or undefined if the space is unknown.
  */
 export async function faultOfPass(
   suite: VerifyingSuite,

@@ -1,7 +1,7 @@
 /**
- * Frames to bytes and back (docs/protocol.md section 8), and entries between frames, stores' rows
- * and runs. What is decoded shares the buffer it came from: whoever keeps a part of it beyond the
- * step copies that part, or the whole buffer stays in memory.
+ * Encodes and decodes frames (docs/protocol.md section 8), and converts entries between frames,
+ * database rows and runs. Decoded values share the input buffer. A caller that retains a part must
+ * copy it, or the whole buffer stays in memory.
  */
 import { Malformed } from "../bytes/malformed.ts";
 import { decode, type Reader } from "../bytes/reader.ts";
@@ -20,14 +20,14 @@ import {
 import { limits } from "./limits.ts";
 import type { Frame } from "./messages.ts";
 
-/** Throws `RangeError` for a frame that every receiver would refuse: a bug of the sender. */
+/** Throws `RangeError` for a frame that receivers would reject, which is a bug in the sender. */
 export function encodeFrame(frame: Frame): Uint8Array<ArrayBuffer> {
   const writer = new Writer();
   write(writer, frame.type, frame);
   return finish(writer);
 }
 
-/** A frame valid in itself, or why not. Its arrays are views of `bytes`. */
+/** Returns a well-formed frame or the reason why it is not. Its arrays are views of `bytes`. */
 export function decodeFrame(bytes: Uint8Array): Frame | Malformed {
   if (bytes.length > limits.frameBytesMax) {
     return new Malformed(`a frame of ${bytes.length} bytes`, "size");
@@ -36,8 +36,8 @@ export function decodeFrame(bytes: Uint8Array): Frame | Malformed {
 }
 
 /**
- * The frame that carries `run` under the sender's number of its log: `entry` where that will do,
- * else `entries`. `epochOfAlias` is the epoch that was announced with the number.
+ * Encodes `run` under the sender's log number, as a compact `entry` frame if possible and otherwise
+ * as `entries`. `epochOfAlias` is the epoch that was announced with that number.
  */
 export function frameOfRun(log: number, epochOfAlias: EpochId, run: Run): Uint8Array<ArrayBuffer> {
   const only = run.entries.length === 1 ? run.entries[0] : undefined;
@@ -57,7 +57,7 @@ export function frameOfRun(log: number, epochOfAlias: EpochId, run: Run): Uint8A
   return finish(writer.fixed(run.signature, signatureBytes));
 }
 
-/** The run that a frame carries, given what its log number was announced for. */
+/** Extracts the run from a frame, given the replica and epoch that its log number stands for. */
 export function runOfFrame(
   replica: ReplicaId,
   epochOfAlias: EpochId,
@@ -78,20 +78,22 @@ export function runOfFrame(
   return { replica, first: frame.first, entries, signature };
 }
 
-/** Entries of a run as one row of a store: `list(item)` whose first item names its epoch. */
+/**
+ * Encodes a run's entries as one database row: a `list(item)` whose first item states its epoch.
+ */
 export function encodeItems(first: number, entries: readonly Entry[]): Uint8Array<ArrayBuffer> {
   const writer = new Writer(entriesLength(entries, undefined));
   writeEntries(writer, first, entries, undefined);
   return writer.finish();
 }
 
-/** What `encodeItems` wrote; arrays are views of `bytes`. */
+/** Decodes the output of `encodeItems`. The arrays are views of `bytes`. */
 export function decodeItems(first: number, bytes: Uint8Array): Entry[] | Malformed {
   const items = decode(bytes, (reader) => readItems(reader, first));
   return items instanceof Malformed ? items : entriesOfItems(items, undefined);
 }
 
-/** The hot path: exactly as many bytes as the frame takes. */
+/** This is the hot path, so it allocates exactly the frame's size. */
 function entryFrame(
   log: number,
   run: Run,

@@ -1,6 +1,6 @@
 /**
- * Why a session or connection ended, and whether to come back (docs/protocol.md section 8.2).
- * The same numbers serve as WebSocket close codes.
+ * The codes that say why a session or connection ended, and when to reconnect (docs/protocol.md
+ * section 8.2). They are also the WebSocket close codes.
  */
 import type { RefusalFault } from "../log/refusal.ts";
 
@@ -25,7 +25,7 @@ export const codes = {
 
 export type Code = (typeof codes)[keyof typeof codes];
 
-/** The code that answers bytes or a signature that were not taken. */
+/** Maps the reason for rejecting data or a signature to its code. */
 export function codeOfFault(fault: RefusalFault): Code {
   switch (fault) {
     case "version":
@@ -47,7 +47,7 @@ export const isCode = (value: number): value is Code => known.has(value);
 
 export type Return = "soon" | "after a minute" | "when something changed";
 
-/** What the party that was sent away should do when no time was given. */
+/** When to reconnect after each code, if the peer gave no delay. */
 export const returnAfter: Readonly<Record<Code, Return>> = {
   [codes.closed]: "soon",
   [codes.goingAway]: "soon",

@@ -1,8 +1,7 @@
 /**
- * The layout of every frame of docs/protocol.md section 8: for each type its number, and next to
- * each other how it is written and how it is read. Readers are total: whatever bytes come, they
- * answer a frame that is valid in itself or throw `Malformed`. Writers throw `RangeError` for what
- * a reader would refuse: that is a bug of the sender.
+ * The binary layout of every frame type in docs/protocol.md section 8: its number, writer and
+ * reader. For any input, a reader returns a well-formed frame or throws `Malformed`. A writer
+ * throws `RangeError` for a frame that a reader would reject, which is a bug in the sender.
  */
 import { Malformed } from "../bytes/malformed.ts";
 import type { Reader } from "../bytes/reader.ts";
@@ -42,7 +41,7 @@ interface Layout<F extends Frame> {
   readonly read: (reader: Reader) => F;
 }
 
-/** Bytes of a code hash of an invite, and of a register's hash in `versions`. */
+/** The sizes of an invite's code hash and of a register's hash in `versions`. */
 const codeHashBytes = 16;
 const shortHashBytes = 8;
 
@@ -615,7 +614,7 @@ function readCode(reader: Reader): Code {
   return code;
 }
 
-/** 0: it was done. */
+/** 0 means success. */
 function readAnswerCode(reader: Reader): Code | 0 {
   const code = reader.u16();
   if (code !== 0 && !isCode(code)) throw new Malformed(`code ${code}`);
@@ -628,7 +627,7 @@ function readSeq(reader: Reader): number {
   return seq;
 }
 
-/** A register or whisper: head and body, to the end of the frame. */
+/** Reads the rest of the frame as the header and body of a register or ephemeral message. */
 function readSealed(reader: Reader, headBytes: number, bodyBytesMax: number): Uint8Array {
   const length = reader.remaining - headBytes;
   if (length < 0) throw new Malformed("shorter than its head");
@@ -638,13 +637,13 @@ function readSealed(reader: Reader, headBytes: number, bodyBytesMax: number): Ui
   return reader.rest();
 }
 
-// What a sender must not get wrong
+// Checks on outgoing frames
 
-/** The end of a long reason is cut off: it is for people, and must not keep a session from ending. */
+/** Truncates a long reason. It is only for humans, and must not prevent a session from ending. */
 function writeDetail(writer: Writer, detail: string): void {
   const bytes = new TextEncoder().encode(detail);
   let length = Math.min(bytes.length, limits.detailBytesMax);
-  // Never in the middle of a character: continuation bytes begin with the bits 10.
+  // Do not cut inside a UTF-8 character. Continuation bytes begin with the bits 10.
   while (length < bytes.length && ((bytes[length] ?? 0) & 0xc0) === 0x80) length--;
   writer.bytes(bytes.subarray(0, length));
 }

@@ -1,6 +1,6 @@
 /**
- * Entries as they stand in `entries` frames and in stores' rows: the `list(item)` of docs/protocol.md
- * section 8. Everything the receiver can compute (hashes, ids, seqs) is left out.
+ * Encodes entries for `entries` frames and database rows, as the `list(item)` of docs/protocol.md
+ * section 8. It omits everything that the receiver can compute: hashes, ids and sequence numbers.
  */
 import { Malformed } from "../bytes/malformed.ts";
 import type { Reader } from "../bytes/reader.ts";
@@ -27,7 +27,7 @@ export function writeItems(writer: Writer, first: number, items: readonly Item[]
   for (const item of items) writeItem(writer, seq++, item, item.epoch);
 }
 
-/** The same for entries: an epoch is named where it differs from the one before. */
+/** Like `writeItems`, but writes an entry's epoch only if it differs from the previous one. */
 export function writeEntries(
   writer: Writer,
   first: number,
@@ -44,7 +44,10 @@ export function writeEntries(
   }
 }
 
-/** How many bytes `writeEntries` writes: a writer that knows copies no long run twice. */
+/**
+ * The number of bytes that `writeEntries` writes. Sizing the buffer first avoids copying a long run
+ * twice.
+ */
 export function entriesLength(entries: readonly Entry[], epochBefore: EpochId | undefined): number {
   let length = varintLength(entries.length);
   let before = epochBefore;
@@ -58,7 +61,10 @@ export function entriesLength(entries: readonly Entry[], epochBefore: EpochId | 
   return length;
 }
 
-/** Items whose first has seq `first`; bodies, hashes and nonces are views of the input. */
+/**
+ * Reads items starting at sequence number `first`. Bodies, hashes and nonces are views of the
+ * input.
+ */
 export function readItems(reader: Reader, first: number): Item[] {
   let seq = first;
   let bodyBytes = 0;
@@ -75,7 +81,7 @@ export function readItems(reader: Reader, first: number): Item[] {
   return items;
 }
 
-/** Entries, once the epoch before them is known; undefined where the first must name its own. */
+/** Fills in each item's epoch. If `epochBefore` is undefined, the first item must state its own. */
 export function entriesOfItems(
   items: readonly Item[],
   epochBefore: EpochId | undefined,
@@ -90,7 +96,10 @@ export function entriesOfItems(
   return entries;
 }
 
-/** Distance to the entry that opened the writer session of the entry `seq`: it must exist. */
+/**
+ * Reads the distance from entry `seq` back to the entry that opened its writer session, and checks
+ * its range.
+ */
 export function readDistance(reader: Reader, seq: number): number {
   const distance = reader.varint();
   if (distance < 1 || distance >= seq || distance > 0xffff_ffff) {

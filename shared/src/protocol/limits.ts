@@ -1,79 +1,83 @@
 /**
- * Every limit of the protocol, with its reason. Sizes of entries, operations and lists belong to
- * the format version: all parties must agree on what is refused, so they never differ by setup.
+ * The protocol's limits, with their reasons. Sizes of entries, operations and lists are part of the
+ * format version. All peers must reject the same data, so they are not configurable.
  */
 import { blobListMax } from "../log/blob.ts";
 import { runEntriesMax } from "../log/entry.ts";
 import { dependenciesMax, operationsMax } from "../log/plain.ts";
 
 export const limits = {
-  /** One frame. Fits a WebSocket message everywhere and bounds what a decoder may hold. */
+  /**
+   * The size of a frame. It fits in a WebSocket message everywhere and bounds a decoder's memory.
+   */
   frameBytesMax: 262_144,
-  /** A sealed body; larger content travels as a blob. */
+  /** The size of an encrypted entry body. Larger content is sent as a blob. */
   bodyBytesMax: 65_536,
   /** Operations in one entry, so that no single entry stalls a frame. */
   operationsMax,
-  /** Frontier heads an entry may name: more writers than that are implied by one another. */
+  /**
+   * The frontier heads that an entry may depend on. With more writers, some heads imply the others.
+   */
   dependenciesMax,
-  /** Entries in one run; a store never hands out more at once. */
+  /** Entries in one run. A store never returns more at once. */
   runEntriesMax,
-  /** Bodies in one run; leaves room for items' heads within a frame. */
+  /** The total size of a run's bodies. It leaves room in the frame for the item headers. */
   runBytesMax: 196_608,
   /** A post's text. */
   postBytesMax: 16_384,
   /** Names of spaces, members, devices. */
   nameBytesMax: 256,
-  /** A setting of a person: short keys, values up to a small record. */
+  /** A user's setting has a short key and a value up to the size of a small record. */
   settingKeyBytesMax: 256,
   settingValueBytesMax: 16_384,
-  /** In flight beyond the last `stored`, per session: bodies, and 64 bytes for each entry. */
+  /** The unacknowledged bytes per session, counting bodies plus 64 bytes per entry. */
   windowBytes: 1_048_576,
-  /** Spaces on one connection: each conversation of some members is one. */
+  /** Spaces on one connection. Each private conversation is a space too. */
   spacesMax: 512,
-  /** Logs of one space: a delivery clock over all of them fits a register. */
+  /** Logs in one space. A delivery clock for all of them fits in a register. */
   logsMax: 3_000,
-  /** Branches of one replica's log: copies of a profile are few. */
+  /** Branches of one replica's log. They come from copies of a profile, which are rare. */
   branchesMax: 16,
   /** Rows in one `heads`, `versions` or `stored` frame: 3,000 of at most 64 bytes fit a frame. */
   rowsMax: 3_000,
   /** Logs, and registers, in one `news` frame: both fit a frame. */
   newsMax: 1_000,
-  /** Hashes in one `hashes` frame: 131 KB, and the search for a fork halves its range anyway. */
+  /** Hashes in one `hashes` frame (131 KB). The fork search bisects, so it needs no more. */
   hashesMax: 4_096,
-  /** Present replicas named in a welcome: some to gossip with. */
+  /** Present replicas listed in a welcome, as initial gossip peers. */
   presentMax: 20,
   /** Aliases a sender may announce on one connection. */
   aliasesMax: 65_536,
-  /** A register's sealed body: a clock over 3,000 replicas. */
+  /** The size of a register's encrypted body, enough for a clock of 3,000 replicas. */
   registerBytesMax: 65_536,
-  /** Registers of one replica: a few of its own and a read mark per document it reads. */
+  /** Registers per replica: a few fixed ones, and a read mark for each document. */
   registersMax: 4_096,
-  /** A whisper's sealed body. */
+  /** The size of an ephemeral message's encrypted body. */
   whisperBytesMax: 16_384,
   /** Blobs in one `keep` or `lacking`. */
   blobsMax: blobListMax,
-  /** Requests about blobs that one side may have open in a session: their answers are a frame each. */
+  /** Pending blob requests per side of a session. Each reply can fill a frame. */
   blobRequestsMax: 4,
   /** Certificates in one hello, and replica proofs: together less than `unprovenBytesMax`. */
   certificatesMax: 14,
   proofsMax: 8,
-  /** Before the first valid proof. */
+  /** The limits that apply before the first valid proof of access. */
   unprovenBytesMax: 4_096,
   unprovenHellosMax: 3,
   proofDeadlineMs: 5_000,
-  /** A sealed invite part, and its longest life. */
+  /** The size of each encrypted part of an invite, and the invite's maximum lifetime. */
   inviteBytesMax: 8_192,
   inviteLifeMsMax: 366 * 86_400_000,
   /** Reason texts of leave, bye and done. */
   detailBytesMax: 512,
-  /** Silence after which a ping goes out, and after which the connection is dead. */
+  /** The idle time before a ping is sent, and before the connection counts as dead. */
   pingAfterMs: 25_000,
   deadAfterMs: 60_000,
-  /** A relay's silence while it gives beats, and for how long it does after an entry. */
+  /** A relay's heartbeat interval, and how long heartbeats continue after an entry. */
   beatAfterMs: 50,
   beatsForMs: 1_200,
-  /** Silence in a space after which digests are compared again. */
+  /** The idle time in a space before digests are compared again. */
   antiEntropyMs: 60_000,
-  /** Ranges one session may be asked for, and may ask for, at a time. */
+  /** Pending range requests per session, in each direction. */
   wantsMax: 64,
 } as const;

@@ -1,7 +1,7 @@
 /**
- * The frames of docs/protocol.md section 8 as one union. `codec.ts` turns them into bytes and
- * back; `decodeFrame(encodeFrame(frame))` equals `frame`. Numbers of spaces and logs are the
- * sender's own and were announced by `hello`, `welcome` and `alias`.
+ * The types of all frames in docs/protocol.md section 8. `codec.ts` encodes and decodes them, and
+ * `decodeFrame(encodeFrame(frame))` equals `frame`. Space and log numbers are chosen by the sender
+ * and announced in `hello`, `welcome` and `alias`.
  */
 import type { BlobId, EpochId, RegisterName, ReplicaId, SpaceTag } from "../id/id.ts";
 import type { Entry } from "../log/entry.ts";
@@ -94,7 +94,10 @@ export type Frame =
     }
   | { readonly type: "versions"; readonly space: number; readonly rows: readonly VersionRow[] }
   | {
-      /** Between devices: what else the sender has got since. The rest stands as it was listed. */
+      /**
+       * Between devices: announces data that the sender received since its last list. Other rows
+       * are unchanged.
+       */
       readonly type: "news";
       readonly space: number;
       readonly heads: readonly HeadRow[];
@@ -142,11 +145,14 @@ export type Frame =
       readonly hash: Uint8Array;
     }
   | {
-      /** The sender holds a branch of that key's log, `from` on; comes before all else about it. */
+      /**
+       * Announces that the sender has a branch of this key's log, starting at `from`. It precedes
+       * all other frames about the branch.
+       */
       readonly type: "branch";
       readonly space: number;
       readonly publicKey: Uint8Array;
-      /** The branch's own first entry. */
+      /** The branch's fork point: the first entry that is its own. */
       readonly seq: number;
       readonly hash: Uint8Array;
       readonly from: number;
@@ -170,14 +176,14 @@ export type Frame =
       readonly codeHash: Uint8Array;
     }
   | {
-      /** Renews what is kept for the space; answered by what is not. */
+      /** Renews the leases of the space's blobs. The reply lists those that are missing. */
       readonly type: "keep";
       readonly space: number;
       readonly request: number;
       readonly blobs: readonly BlobId[];
     }
   | {
-      /** Answers `keep`, and a `get` in vain. */
+      /** The reply to `keep`, and to a `get` for a missing blob. */
       readonly type: "lacking";
       readonly space: number;
       readonly request: number;
@@ -190,7 +196,7 @@ export type Frame =
       readonly blob: BlobId;
     }
   | {
-      /** Of the sender's own request: to be kept. Of the other side's: what its `get` asked for. */
+      /** An upload, or with `isAnswer` the reply to the peer's `get`. */
       readonly type: "blob";
       readonly space: number;
       readonly request: number;
@@ -198,7 +204,7 @@ export type Frame =
       readonly bytes: Uint8Array;
     }
   | {
-      /** Answers a blob that was to be kept. */
+      /** The reply to an upload. */
       readonly type: "kept";
       readonly space: number;
       readonly request: number;
@@ -212,7 +218,10 @@ export type Frame =
       readonly order: Uint8Array;
     }
   | {
-      /** Before a `leave` with which a relay answers a hello under earlier keys: a change since (rotation.ts). */
+      /**
+       * A key rotation that the peer missed (rotation.ts). A relay sends it before refusing a hello
+       * with old keys.
+       */
       readonly type: "rotation";
       readonly yourSpace: number;
       readonly rotation: Uint8Array;
@@ -226,16 +235,16 @@ export type Frame =
 
 /** Bits of `greet.capabilities`. */
 export const capabilities = {
-  /** Understands `branch`. Who does not is told of no branch. */
+  /** Understands `branch`. Other peers are not told about branches. */
   branches: 1,
   /**
-   * Checks every head itself and asks a relay again for a run whose head is wrong: it may be sent what was not
-   * checked yet.
+   * Verifies every signature itself and requests an invalid run again, so a relay may send it
+   * unverified runs.
    */
   checksHeads: 2,
-  /** Understands `rotation`. Who does not is only told that keys have changed. */
+  /** Understands `rotation`. Other peers are only told that the keys have changed. */
   rotations: 4,
-  /** Listens for a relay's beats (8.1). Who does not is given none. */
+  /** Wants a relay's heartbeats (8.1). Other peers get none. */
   beats: 8,
   /** A relay that stores addressed registers and understands `inbox`. */
   inboxes: 16,
@@ -257,7 +266,7 @@ export interface ReplicaProof {
   readonly proof: Uint8Array;
 }
 
-/** A log as its holder knows it: entries `from`..`to` are held, `hash` is that of `to`. */
+/** The stored range of a log: entries `from` to `to`, and the hash of entry `to`. */
 export interface HeadRow {
   readonly replica: ReplicaId;
   readonly from: number;
@@ -265,7 +274,10 @@ export interface HeadRow {
   readonly hash: Uint8Array;
 }
 
-/** An entry on the wire; without `epoch` it is that of the item before, or of the log's alias. */
+/**
+ * An entry on the wire. If `epoch` is absent, it is that of the previous item or of the log's
+ * alias.
+ */
 export type Item = Omit<Entry, "epoch"> & { readonly epoch: EpochId | undefined };
 
 export interface VersionRow {

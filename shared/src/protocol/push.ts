@@ -33,7 +33,7 @@ export interface PushRequest {
     readonly seq: number;
     readonly hash: string;
   };
-  /** Subscription ids with their sealed previews, base64url. */
+  /** Subscription ids with their encrypted previews, in base64url. */
   readonly pushes: readonly { readonly to: string; readonly data: string }[];
   /** Sent after `pushHoldMs` unless withdrawn. With this field, even empty, the relay waits for the entry. */
   readonly held?: PushRequest["pushes"];

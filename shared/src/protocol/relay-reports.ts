@@ -16,12 +16,14 @@ export interface ConnectionReport {
 
 export interface InviteReport {
   readonly state: "open" | "spent" | "unknown";
-  /** Of an open invite: see `inviteVersion`. */
+  /** Present for an open invite. See `inviteVersion`. */
   readonly version?: string;
 }
 
 /** Invite codes in one request. */
 export const inviteReportsMax = 32;
 
-/** Differs each time an invite is sealed, so its author can tell that the relay has an older one. */
+/**
+ * Changes each time an invite is encrypted, so its author can tell that the relay has an older one.
+ */
 export const inviteVersion = (preview: Uint8Array): string => toHex(preview.subarray(-8));

@@ -22,13 +22,13 @@ export interface StorageUsage {
 
 /** States that the sender has just renewed every blob that the space still needs. */
 export interface ReclaimRequest {
-  /** When it began, by its own clock. */
+  /** When the sender started renewing, by its own clock. */
   readonly startedMs: number;
   /** Leases that ended less than this long ago are spared. */
   readonly graceMs: number;
   /** The names of the registers that can refer to blobs. */
   readonly registers: readonly string[];
-  /** The `referenceDigest` of what it read. */
+  /** The `referenceDigest` of the state that the sender read. */
   readonly digest: string;
 }
 

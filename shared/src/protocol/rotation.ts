@@ -1,7 +1,8 @@
 /**
- * A change of a space's keys as a relay keeps it for devices that come later (docs/protocol.md section 9.1):
- * the new access certificate in clear, and what its members are given, sealed under the content key of
- * before. An owner of the new keys signs it, so nobody else can put anything in its place.
+ * The record of a key rotation, which a relay stores for devices that connect later
+ * (docs/protocol.md section 9.1). It contains the new access certificates in plaintext, and the
+ * members' key grants encrypted with the previous content key. It is signed with the new admin key,
+ * so only an owner can replace it.
  *
  *   version 4 ‖ suite ‖ space 16 ‖ list(access certificate 214) ‖ sealed bytes ‖ signature 64 by the admin key
  *   of the last certificate
@@ -16,17 +17,17 @@ import { readSuiteId, type SuiteId, type VerifyingSuite } from "../log/suite.ts"
 import { truncationBytesMax } from "../log/truncation.ts";
 import { accessCertificateBytes, parseAccessCertificate } from "./access.ts";
 
-/** After those of the other orders, which reach a relay the same way. */
+/** It continues the numbering of the other signed relay commands, which are sent the same way. */
 export const rotationVersion = 4;
 export const rotationLabel = "skein/rotation/1";
 const rotationBytesMax = truncationBytesMax;
-/** Mostly one. Who was away for long may be led over many. */
+/** A record usually has one certificate. A device that was offline for long may need many. */
 const rotationCertificatesMax = 127;
 
 export interface RotationStatement {
   readonly suite: SuiteId;
   readonly space: SpaceTag;
-  /** At least one, each followed by its successor. */
+  /** One or more consecutive certificates, oldest first. */
   readonly certificates: readonly Uint8Array[];
   readonly sealed: Uint8Array;
 }
@@ -35,7 +36,7 @@ export interface Rotation extends RotationStatement {
   readonly signature: Uint8Array;
 }
 
-/** What the signature signs. */
+/** The bytes that are signed. */
 export const rotationStatement = (rotation: RotationStatement): Uint8Array<ArrayBuffer> =>
   new Writer()
     .u8(rotationVersion)
@@ -48,7 +49,7 @@ export const rotationStatement = (rotation: RotationStatement): Uint8Array<Array
 export const encodeRotation = (rotation: Rotation): Uint8Array<ArrayBuffer> =>
   new Writer().raw(rotationStatement(rotation)).fixed(rotation.signature, signatureBytes).finish();
 
-/** Its arrays are views of `bytes`. Nothing but the form is checked. */
+/** Checks only the format. The returned arrays are views of `bytes`. */
 export const parseRotation = (bytes: Uint8Array): Rotation | Malformed =>
   decode(bytes, (reader) => {
     const version = reader.u8();
@@ -63,8 +64,8 @@ export const parseRotation = (bytes: Uint8Array): Rotation | Malformed =>
   });
 
 /**
- * Who holds the admin key that it names last has signed it. Whether its certificates lead on from what is
- * known is another question (`checkCertificates`).
+ * Verifies that the record is signed with the admin key of its last certificate.
+ * `checkCertificates` checks separately that the certificates extend the known chain.
  */
 export async function verifyRotation(
   suite: VerifyingSuite,

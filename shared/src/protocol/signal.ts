@@ -1,7 +1,7 @@
 /**
- * What two devices tell each other to open a WebRTC connection (docs/protocol.md section 6.2): the few
- * facts of a session description (RFC 8829) that differ between data channels, not its text, so that
- * nobody can slip a line into the other's browser, and a whole offer fits a QR code.
+ * Encodes the signalling messages that open a WebRTC connection (docs/protocol.md section 6.2).
+ * They carry only the variable fields of a session description (RFC 8829), not its text. So a peer
+ * cannot inject SDP lines, and an offer fits in a QR code.
  */
 import { Malformed } from "../bytes/malformed.ts";
 import { decode, type Reader } from "../bytes/reader.ts";
@@ -9,17 +9,20 @@ import { Writer } from "../bytes/writer.ts";
 
 export const attemptBytes = 8;
 const fingerprintBytes = 32;
-/** A device has a few networks, each with two families of addresses. */
+/** A device has a few networks, each with IPv4 and IPv6 addresses. */
 export const candidatesMax = 16;
 const credentialBytesMax = 256;
 const addressBytesMax = 64;
 
-/** Where a device may be reached (an ICE candidate, RFC 8445); UDP alone. */
+/**
+ * An ICE candidate (RFC 8445): an address at which a device may be reachable. Only UDP is
+ * supported.
+ */
 export interface Candidate {
   readonly type: "host" | "reflexive" | "relayed";
   /** Below 2^32; greater ones are tried first. */
   readonly priority: number;
-  /** An IP address, or the name under which a browser hides one: `….local`. */
+  /** An IP address, or the `.local` name behind which a browser hides one. */
   readonly address: string;
   readonly port: number;
 }
@@ -34,11 +37,11 @@ export interface Description {
 }
 
 /**
- * `attempt` is 8 random bytes of who offers, one for each connection; `round` counts its offers from 0:
- * later ones look for a new way for the same connection.
+ * `attempt` identifies a connection, with 8 random bytes chosen by the offerer. `round` counts its
+ * offers from 0. Later offers look for a new network path for the same connection.
  */
 export type Signal =
-  /** Make me an offer; for an attempt that stands: find a new way. */
+  /** Requests an offer, or a new network path for an existing attempt. */
   | { readonly kind: "call"; readonly attempt: Uint8Array }
   | {
       readonly kind: "offer" | "answer";
@@ -46,13 +49,13 @@ export type Signal =
       readonly round: number;
       readonly description: Description;
     }
-  /** Found after the description was sent. */
+  /** Candidates that were found after the description was sent. */
   | {
       readonly kind: "candidates";
       readonly attempt: Uint8Array;
       readonly candidates: readonly Candidate[];
     }
-  /** Not now: enough others are connected. */
+  /** Declines the connection, because the device has enough peers. */
   | { readonly kind: "refusal"; readonly attempt: Uint8Array };
 
 const numberOfKind = { call: 1, offer: 2, answer: 3, candidates: 4, refusal: 5 } as const;
@@ -60,7 +63,7 @@ const types = ["host", "reflexive", "relayed"] as const;
 
 const credential = /^[A-Za-z0-9+/]+$/;
 const address = /^(?:[0-9a-f-]{1,58}\.local|(?:\d{1,3}\.){3}\d{1,3}|[0-9a-f:]*:[0-9a-f:.]*)$/;
-/** Multicast, broadcast, and the addresses that stand for none. */
+/** Matches multicast, broadcast and unspecified addresses. */
 const nobodys = /^(?:(?:::ffff:)?(?:0|22[4-9]|2[34]\d|25[0-5])\.\d|ff[0-9a-f]*:|::$)/;
 
 export const isAddress = (text: string): boolean =>
@@ -78,7 +81,7 @@ export function writeSignal(writer: Writer, signal: Signal): Writer {
 export const encodeSignal = (signal: Signal): Uint8Array<ArrayBuffer> =>
   writeSignal(new Writer(), signal).finish();
 
-/** Its arrays are copies. */
+/** The returned arrays are copies. */
 export const decodeSignal = (bytes: Uint8Array): Signal | Malformed => decode(bytes, readSignal);
 
 /** Throws `Malformed`, like every read inside a decoder. */
@@ -112,7 +115,7 @@ function readDescription(reader: Reader): { round: number; description: Descript
   };
 }
 
-/** Letters, digits, `+` and `/`, of at least so many: RFC 8839 section 5.4. */
+/** Reads at least `lengthMin` letters, digits, `+` and `/` (RFC 8839 section 5.4). */
 function readCredential(reader: Reader, lengthMin: number): string {
   const text = reader.text(credentialBytesMax);
   if (text.length < lengthMin || !credential.test(text)) throw new Malformed("ICE credentials");

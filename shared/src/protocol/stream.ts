@@ -1,34 +1,35 @@
 /**
- * Frames over a channel that carries messages of a size of its own (docs/protocol.md section 8.5): a stream
- * of `length varint ‖ frame`, cut wherever a message is full. Many small frames share a message, a large one
- * takes several. Both ends of a data channel; the sender's half also says how much still waits.
+ * Carries frames over a data channel with a limited message size (docs/protocol.md section 8.5).
+ * They form a stream of `length varint ‖ frame`, which is cut into messages. Small frames share a
+ * message, and a large one spans several. `FrameCutter` is the sending side and `FrameJoiner` the
+ * receiving side.
  */
 import { Malformed } from "../bytes/malformed.ts";
 import { Writer } from "../bytes/writer.ts";
 import { limits } from "./limits.ts";
 
-/** The largest message that every browser takes from every other, and a fast one. */
+/** The largest message that works between all browsers. It is also efficient. */
 export const messageBytesMax = 16_384;
 
 export class FrameCutter {
   #parts: Uint8Array[] = [];
-  /** Of the first part, so much is gone. */
+  /** The number of bytes of the first part that were already sent. */
   #cut = 0;
   #bytes = 0;
 
-  /** Not sent yet. */
+  /** The number of queued bytes. */
   get bytes(): number {
     return this.#bytes;
   }
 
-  /** @param frame kept until it is sent. */
+  /** @param frame retained, not copied, until it is sent. */
   push(frame: Uint8Array): void {
     const length = new Writer(4).varint(frame.length).finish();
     this.#parts.push(length, frame);
     this.#bytes += length.length + frame.length;
   }
 
-  /** The next message; undefined if nothing waits. */
+  /** Returns the next message, or undefined if the queue is empty. */
   take(): Uint8Array<ArrayBuffer> | undefined {
     if (this.#bytes === 0) return undefined;
     const message = new Uint8Array(Math.min(this.#bytes, messageBytesMax));
@@ -49,17 +50,20 @@ export class FrameCutter {
   }
 }
 
-/** A length has three bytes at most. */
+/** A length prefix has at most three bytes. */
 const scaleMax = 0x80 ** 3;
 
 export class FrameJoiner {
-  /** The length, as far as it was read. */
+  /** The value of the length prefix read so far. */
   #length = 0;
   #scale = 1;
   #frame: Uint8Array<ArrayBuffer> | undefined;
   #filled = 0;
 
-  /** Frames that are whole now, each with a buffer of its own. After an error nothing more can be read. */
+  /**
+   * Returns the frames that this message completes, each in its own buffer. The stream is unusable
+   * after an error.
+   */
   push(message: Uint8Array): readonly Uint8Array[] | Malformed {
     const frames: Uint8Array[] = [];
     for (let at = 0; at < message.length;) {

@@ -1,6 +1,7 @@
 /**
- * A whisper: sealed, signed by its sender's replica key, forwarded to one replica or to all that
- * are present, never stored (docs/protocol.md section 6).
+ * The wire format of an ephemeral message, or "whisper" (docs/protocol.md section 6). It is
+ * encrypted, signed with the sender's replica key, forwarded to one or all present replicas, and
+ * never stored.
  *
  *   head 118 (signed) ‖ signature 64 ‖ body
  */
@@ -25,9 +26,9 @@ import { replicaIdOf } from "../log/replica-key.ts";
 import { readSuiteId, type SuiteId, type VerifyingSuite } from "../log/suite.ts";
 
 const whisperVersion = 1;
-/** What the body is sealed under: the header without bodyHash. */
+/** The size of the associated data for encryption, which is the header without `bodyHash`. */
 const whisperAadBytes = 86;
-/** What the signature signs. */
+/** The size of the signed header. */
 const whisperHeaderBytes = whisperAadBytes + hashBytes;
 /** Everything before the body. */
 export const whisperHeadBytes = whisperHeaderBytes + signatureBytes;
@@ -41,7 +42,7 @@ export interface WhisperFields {
   readonly suite: SuiteId;
   readonly space: SpaceTag;
   readonly from: ReplicaId;
-  /** Undefined: everybody who is present. */
+  /** Undefined for a broadcast. */
   readonly to: ReplicaId | undefined;
   readonly epoch: EpochId;
   /** 16 random bytes, one per writer session. */
@@ -57,7 +58,7 @@ export interface Whisper extends WhisperFields {
   readonly body: Uint8Array;
 }
 
-/** The 86 bytes that a body of `bodyLength` bytes (tag included) is sealed under. */
+/** The 86 bytes of associated data for a body of `bodyLength` bytes, including its tag. */
 export const whisperAad = (fields: WhisperFields, bodyLength: number): Uint8Array<ArrayBuffer> =>
   writeAad(new Writer(whisperAadBytes), fields, bodyLength).finish();
 
@@ -79,7 +80,7 @@ export const encodeWhisper = (whisper: Whisper): Uint8Array<ArrayBuffer> =>
     .raw(whisper.body)
     .finish();
 
-/** Parts are views of `bytes`. Nothing but the form is checked. */
+/** Checks only the format. The returned arrays are views of `bytes`. */
 export function parseWhisper(bytes: Uint8Array): Whisper | Malformed {
   return decode(bytes, (reader) => {
     const version = reader.u8();
@@ -112,8 +113,8 @@ export function parseWhisper(bytes: Uint8Array): Whisper | Malformed {
 }
 
 /**
- * The whisper, once it is certain that the holder of `publicKey` said it in `space`. Whether it was
- * heard before is for a `WhisperWindow` to say. Its arrays are views of `bytes`.
+ * Parses a message and verifies that `publicKey` signed it for `space`. Use a `WhisperWindow` to
+ * detect replays. The returned arrays are views of `bytes`.
  */
 export async function verifyWhisper(
   suite: VerifyingSuite,
@@ -138,9 +139,12 @@ export async function verifyWhisper(
   return whisper;
 }
 
-/** How far a whisper may have been overtaken by later ones of its writer session. */
+/** How many later messages of the same writer session may overtake a message. */
 const windowBits = 64;
-/** Writer sessions remembered per replica, and replicas: an open tab each; the oldest goes first. */
+/**
+ * The limits on remembered writer sessions (one per open tab) per replica, and on replicas. The
+ * oldest is evicted.
+ */
 const sessionsMax = 16;
 const replicasMax = 8_192;
 
@@ -151,13 +155,16 @@ interface Heard {
 }
 
 /**
- * Tells new whispers from repeated ones (the sliding window of IPsec, RFC 4303 section 3.4.3).
- * Memory is bounded per replica, so nobody who invents writer sessions makes us forget others'.
+ * Detects replayed messages, with the sliding window of IPsec (RFC 4303 section 3.4.3). Memory is
+ * bounded per replica, so one that invents writer sessions cannot evict those of others.
  */
 export class WhisperWindow {
   readonly #heard = new RecentMap<ReplicaId, RecentMap<string, Heard>>(replicasMax);
 
-  /** True once for each whisper that is new and not too late. Ask only about verified ones. */
+  /**
+   * Returns true once for each message that is within the window. Call it only for verified
+   * messages.
+   */
   accept(whisper: Pick<WhisperFields, "from" | "nonce" | "counter">): boolean {
     let sessions = this.#heard.get(whisper.from);
     if (sessions === undefined) {
@@ -172,7 +179,7 @@ export class WhisperWindow {
     }
     const ahead = whisper.counter - heard.greatest;
     if (ahead > 0) {
-      // A jump beyond the window leaves nothing of it; shifting by 2^53 would exhaust memory.
+      // A jump beyond the window clears it. Shifting by up to 2^53 would exhaust memory.
       const kept = ahead < windowBits ? heard.accepted << BigInt(ahead) : 0n;
       heard.accepted = BigInt.asUintN(windowBits, kept) | 1n;
       heard.greatest = whisper.counter;

@@ -1,14 +1,15 @@
 /**
- * The memory behind the ticks: the most that was ever known of where entries of mine have come. It
- * only grows, so a tick never goes back, though a relay may lose its store, a device may come back
- * with an old clock, and the record of members may turn out to hold one more. (What is *waiting* now
- * is another question: the outbox asks the parties' present vectors.)
+ * Records how far the user's own entries have been stored, delivered and read, for the status marks
+ * on messages. The record only grows, so a mark never goes back, even if a relay loses data, a
+ * device returns with an old clock, or another member turns up. The outbox instead uses the peers'
+ * current positions to decide what is still unsent.
  *
- * Clocks and marks name entries by seq alone. They are stored as claimed, and cut down when read to what
- * cannot mean the entries of a copy of this device (scope.ts).
+ * Delivery clocks and read marks identify entries only by sequence number. They are stored as
+ * claimed. When read, they are limited to positions that cannot refer to a copy of this device
+ * (scope.ts).
  *
- * It holds numbers about logs of mine alone, a few for each device of the space and document, none
- * for messages. One tab keeps it up and saves it; it is as good as its last save.
+ * The ledger covers only the user's own logs, with a few numbers per device and document and none
+ * per message. One tab updates and saves it. Changes since the last save can be lost.
  */
 import { mergeVectors, seqOf, type VersionVector } from "../clock/version-vector.ts";
 import type { DocumentId, ReplicaId } from "../id/id.ts";
@@ -26,12 +27,12 @@ import {
 import { extendDayTrail, extendTrail, knownByMs, reachedBy, type Trail } from "./trail.ts";
 import type { ReceiptScope } from "./scope.ts";
 
-/** By the log of mine that they are about. */
+/** Trails keyed by the user's log that they describe. */
 export type Trails = ReadonlyMap<ReplicaId, Trail>;
-/** By the device that said so. */
+/** Trails keyed by the device that reported them. */
 export type TrailsByReplica = ReadonlyMap<ReplicaId, Trails>;
 
-/** Plain (structured clone). */
+/** Plain data, suitable for structured cloning. */
 export interface LedgerState {
   readonly stored: Trails;
   readonly clocks: TrailsByReplica;
@@ -40,12 +41,16 @@ export interface LedgerState {
 }
 
 /**
- * Up to where entries in a document were complete for all of their audience. Whoever is in the audience of an entry
- * is in those of all later ones by the same author, so what is complete for one was complete for those before, if
- * those were for anybody: a first member may come later, or the first who tells what they read.
+ * How far a document's entries have been shown as delivered to or read by their whole audience. An
+ * entry's audience is contained in that of its author's later entries. So completeness extends to
+ * earlier entries, provided that they had an audience: the first member, or the first who sends
+ * read receipts, may have come later.
  */
 export interface Shown extends Readonly<Record<Complete, VersionVector>> {
-  /** The first entries that were seen to be complete. Earlier versions kept none: then all are. */
+  /**
+   * The first entries that were seen to be complete. Older versions did not store this, and then
+   * all entries count.
+   */
   readonly from?: Readonly<Record<Complete, VersionVector>>;
 }
 
@@ -53,19 +58,19 @@ type Complete = "delivered" | "read";
 
 const nothingShown: Shown = { delivered: new Map(), read: new Map() };
 
-/** Whose logs have receipts here. */
+/** Describes the logs whose receipts the ledger tracks. */
 export interface LedgerOwner {
-  /** Where this device's own entries go on. */
+  /** The log that this device currently appends to. */
   log(): ReplicaId;
-  /** Greatest seq there. */
+  /** The last sequence number of that log. */
   head(): number;
-  /** Whose log that is, or is a branch of (log/branch.ts). */
+  /** The replica that signs a log or branch (log/branch.ts). */
   signerOf(log: ReplicaId): ReplicaId;
-  /** Whether a replica is a device of this person, this one included. */
+  /** Whether a replica is one of the user's devices, including this one. */
   isMine(replica: ReplicaId): boolean;
   /** Without it, every clock and mark is taken to be about this copy of the device. */
   readonly scope?: ReceiptScope;
-  /** A device's whole read mark for a document, or without a document its clock. */
+  /** A device's full read mark for a document, or its delivery clock if `document` is undefined. */
   vectorOf?(replica: ReplicaId, document: DocumentId | undefined): VersionVector;
 }
 
@@ -87,7 +92,7 @@ export class ReceiptLedger implements Evidence {
     this.#shown = new Map(state?.shown);
   }
 
-  /** Goes up whenever something was learned: what to save, and what to draw again. */
+  /** Incremented on every change, so that callers know when to save and redraw. */
   get revision(): number {
     return this.#revision;
   }
@@ -102,8 +107,8 @@ export class ReceiptLedger implements Evidence {
   }
 
   /**
-   * A relay, or another device that says its storage is durable, has committed a log of mine up to
-   * `seq`. Never told of a tab of this device: it stores where this one does.
+   * Records that a relay, or another device with durable storage, has committed one of the user's
+   * logs up to `seq`. Do not call it for another tab of this device, which shares the same store.
    */
   noteStored(author: ReplicaId, seq: number, atMs: number): void {
     this.#extend(this.#stored, author, seq, atMs);
@@ -121,7 +126,7 @@ export class ReceiptLedger implements Evidence {
     if (trails.size > 0) this.#marks.set(document, trails);
   }
 
-  /** The receipt as it is to be shown: it remembers what it has said. */
+  /** Returns the receipt to display, and remembers its level so that it never goes back. */
   receipt(roster: Roster, inquiry: Inquiry): Receipt {
     const derived = deriveReceipt(this, roster, inquiry);
     this.#remember(inquiry, derived.level);
@@ -136,7 +141,8 @@ export class ReceiptLedger implements Evidence {
 
   storedTo(author: ReplicaId): number {
     const own = this.#owner.log();
-    // Another copy's entries came from elsewhere. Just after a split, views still show own ones under that id.
+    // Another copy's entries came from a peer, so they are stored elsewhere. But just after a
+    // split, views still show own entries under that id.
     const isOfCopy = author !== own && this.#isOwnKey(author) && this.#stored.has(own);
     return isOfCopy ? Number.MAX_SAFE_INTEGER : reachedBy(this.#stored.get(author));
   }
@@ -181,7 +187,10 @@ export class ReceiptLedger implements Evidence {
     return Math.min(certain, this.#matchedTo(author));
   }
 
-  /** Nobody can have an entry of this device that no party has confirmed by its hash. */
+  /**
+   * The limit for this device's entries: a peer can have only those that some peer has confirmed by
+   * hash.
+   */
   #matchedTo(author: ReplicaId): number {
     if (!this.#isOwnKey(author)) return Number.MAX_SAFE_INTEGER;
     return Math.max(this.storedTo(author), this.#owner.scope?.matchedTo(author) ?? 0);
@@ -200,12 +209,14 @@ export class ReceiptLedger implements Evidence {
   ): void {
     const trails = trailsByReplica.get(replica) ?? new Map<ReplicaId, Trail>();
     for (const [row, seq] of vector) {
-      // The plain row may be stuck above the head, at the length of a branch that has left the log.
+      // The unscoped row may be stuck above the head, at the length of a branch that was split off.
       const author = this.#owner.scope?.logOf(row) ?? row;
-      // Not cut down to what there is: a register is read at every start, and would cover more each time.
+      // Ignore a claim beyond the head instead of clamping it. Registers are reread at every start,
+      // so it would cover more each time.
       if (author === this.#owner.log() && seq > this.#owner.head()) continue;
       this.#extend(trails, author, seq, atMs);
-      // Whose clock or mark covers it has committed it, and goes on having it when they leave.
+      // A device whose clock or mark covers an entry has committed it, and still has it after
+      // leaving.
       if (this.#owner.signerOf(author) === replica) continue;
       this.#extend(this.#stored, author, Math.min(seq, this.#matchedTo(author)), atMs);
     }
@@ -214,10 +225,11 @@ export class ReceiptLedger implements Evidence {
 
   #extend(trails: Map<ReplicaId, Trail>, author: ReplicaId, seq: number, atMs: number): void {
     if (!this.#owner.isMine(author)) return;
-    // Nobody has what does not exist yet, whatever they claim.
+    // A peer cannot have entries that do not exist yet, whatever it claims.
     const claimed = author === this.#owner.log() ? Math.min(seq, this.#owner.head()) : seq;
     const before = trails.get(author) ?? [];
-    // Own messages that disappear go by when they left (`ownExpiresAtMs`).
+    // Own disappearing messages expire relative to when they were first stored elsewhere
+    // (`ownExpiresAtMs`).
     const extend = trails === this.#stored ? extendDayTrail : extendTrail;
     const after = extend(before, claimed, atMs);
     if (after === before) return;
@@ -250,7 +262,7 @@ export class ReceiptLedger implements Evidence {
 const firstOf = ({ from }: Shown, level: Complete, author: ReplicaId): number =>
   from?.[level].get(author) ?? 0;
 
-/** The same object if it says so already. */
+/** Returns the same object if nothing changes. */
 function withShown(shown: Shown, level: Complete, author: ReplicaId, seq: number): Shown {
   const to = mergeVectors(shown[level], new Map([[author, seq]]));
   const isFirst = !shown[level].has(author) || seq < firstOf(shown, level, author);

@@ -1,40 +1,52 @@
 /**
- * How the devices of a person come to agree on which spaces they are in. Each has a record of the space; all share a
- * list in the personal space (own-space.ts), where the last writer wins. Here is what becomes of a record, and what a
- * device does about each pair of record and list; client/src/runtime/devices/own-spaces.ts does it.
+ * The state machines by which a user's devices agree on which spaces the user is in. Each device
+ * has its own record of a space. All devices share a last-writer-wins list in the personal space
+ * (own-space.ts). This file defines the record's transitions and the action for each combination of
+ * record and list; client/src/runtime/devices/own-spaces.ts performs the actions. "Put away"
+ * removes a space from one device only.
  *
  *               put away                  all is elsewhere
  *        ┌────────────────▶ putting away ──────────────────▶ away ── brought back ──▶ here
  *   here ┤                       │ left                       │ left on another device
  *        │                       ▼                            ▼
- *        └──── left ─────────▶ leaving ─── others know ─────▶ gone ── joined anew ───▶ here
+ *        └──── left ─────────▶ leaving ─── others know ─────▶ gone ── rejoined ──────▶ here
  *
- * Invariants (parting.test.ts goes through every order in which two devices can act and hear of each other):
- *  1. Once they have heard each other, devices stop writing, and the person is in the space on all or on none.
- *  2. Of two wishes the later one holds, if it was made where the earlier one was known.
- *  3. A space is put away only while the list has its keys.
+ * Invariants (parting.test.ts checks every order in which two devices can act and sync):
+ * 1. Once devices have synced, they stop writing, and the user is in the space on all of them or on
+ *    none.
+ * 2. Of two user actions, the later wins if its device knew of the earlier.
+ * 3. A space is put away only while the list has its keys.
  *
- * Not promised: a leaving holds against a device that lists new keys without having heard of it. The list cannot tell
- * that from a joining, and a space that comes back loses less than one that goes.
+ * Not guaranteed: a departure can be undone by a device that lists new keys before learning of it.
+ * The list cannot distinguish that from a join, and restoring a space loses less than dropping one.
  */
 
-/** The part of a space's record that is about parting. */
+/** The fields of a space's record that track leaving it. */
 export interface Stay {
   /**
-   * `gone`: others know that this person has left, and nothing is kept here but this, so that it is not entered again
-   * by the same handover, or because another device of theirs has not heard yet. `away`: it was put away, on this
-   * device alone.
+   * `gone`: the other members know that the user has left. Only this record remains, so that an old
+   * handover or an outdated device does not rejoin the space. `away`: the space was removed from
+   * this device only.
    */
   readonly left?: "leaving" | "gone" | "putting away" | "away" | undefined;
-  /** The list has said that it was left: if it stands there again, somebody has joined it anew. */
+  /**
+   * Whether the list has shown the space as left. If it is listed again after that, the user has
+   * rejoined.
+   */
   readonly isLeftTold?: boolean;
-  /** Joined here, and not yet listed: that it was left before does not count. */
+  /**
+   * Whether the space was joined on this device and is not listed yet. An earlier departure is then
+   * ignored.
+   */
   readonly isAnew?: boolean | undefined;
 }
 
 export type Parting = "leave" | "put away" | "listed as left" | "over";
 
-/** The same object where that changes nothing. `over`: nothing of it is only here any more. */
+/**
+ * Applies an event, and returns the same object if nothing changes. `over` means that no data
+ * exists only on this device any more.
+ */
 export function after<Held extends Stay>(held: Held, event: Parting): Held {
   const left = transitions[held.left ?? "here"][event];
   const isLeftTold = event === "listed as left" || held.isLeftTold === true;
@@ -53,29 +65,35 @@ const transitions: Readonly<Record<Left, Readonly<Record<Parting, Left>>>> = {
   gone:           { leave: "gone",    "put away": "gone",         "listed as left": "gone",    over: "gone" },
 };
 
-/** Nothing of the space is on this device. */
+/** Whether the space's data has been deleted from this device. */
 export const isLetGo = ({ left }: Stay): boolean => left === "gone" || left === "away";
 
 export type Listed = "nothing" | "in" | "left";
 
 export type Step =
   | "rest"
-  /** With the keys of the list, and a new replica. */
+  /** Open the space with the listed keys and a new replica. */
   | "enter"
-  /** As in it, where the list lacks it or has older keys; newer ones are taken from there. */
+  /**
+   * List the space as joined, if the list lacks it or has older keys. Newer keys are taken from the
+   * list.
+   */
   | "list"
-  /** The event `listed as left` follows at once: two devices would take turns for as long as it does not. */
+  /**
+   * The event `listed as left` must follow immediately, or two devices would keep overwriting each
+   * other.
+   */
   | "list as left"
-  /** That event alone. */
+  /** Only apply the event `listed as left`. */
   | "follow";
 
 /**
- * @param held undefined where this device has never had it.
- * @param within of a conversation: the record of its space, if there is one here.
+ * @param held the local record, or undefined if this device never had the space.
+ * @param within for a conversation, the local record of its parent space, if any.
  */
 export function nextStep(held: Stay | undefined, listed: Listed, within?: Stay): Step {
   const standing = standingOf(held);
-  // A conversation comes back with its space, and none comes without it.
+  // A conversation returns with its parent space, and is never entered without it.
   if (standing === "away" && listed === "in" && within !== undefined && within.left === undefined) {
     return "enter";
   }

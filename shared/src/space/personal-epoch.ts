@@ -1,4 +1,7 @@
-/** Keys of the personal space. Each generation derives from the member seed, so recovery words open all of them. */
+/**
+ * Derives the keys of the personal space. Every generation derives from the member seed, so the
+ * recovery words restore all of them.
+ */
 import { isMalformed } from "../bytes/malformed.ts";
 import { Writer } from "../bytes/writer.ts";
 import type { OwnerSeeds } from "../crypto/access-keys.ts";

@@ -1,6 +1,7 @@
 /**
- * How far a revoked device's logs speak for its member. Any editor can make everyone apply more of them, so only the
- * cuts written by the member's other devices count.
+ * Computes how much of a revoked device's logs is still attributed to its member. Any editor can
+ * make everyone apply more of those logs, so only the cuts (log positions) written by the member's
+ * other devices count.
  */
 import { equalBytes } from "../bytes/bytes.ts";
 import type { OpId } from "../crdt/crdt.ts";
@@ -17,7 +18,10 @@ export interface RevocationCopy {
 
 const statementOf = (proof: Uint8Array): Uint8Array => proof.subarray(0, -signatureBytes);
 
-/** The last seq by signer. Omits the devices whose revocation their member has not confirmed. */
+/**
+ * Returns the last trusted sequence number by signer. Omits devices whose member has not confirmed
+ * the revocation.
+ */
 export function revocationCuts(
   { revoked = [], memberByReplica }: Membership,
   copies: readonly RevocationCopy[],
@@ -37,7 +41,8 @@ export function revocationCuts(
   );
   const cuts = new Map<ReplicaId, number>();
   for (;;) {
-    // As in membership-revoked.ts, a revoked carrier's copy stands like its other operations.
+    // As in membership-revoked.ts, a copy written by a revoked device counts only as far as its
+    // other operations do.
     const kept = [...pending].filter(
       ({ carrier, seq }) => !revokedSigners.has(carrier) || seq <= (cuts.get(carrier) ?? 0),
     );

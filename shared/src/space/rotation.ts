@@ -1,7 +1,8 @@
 /**
- * New keys for a space (docs/protocol.md section 9): an owner makes them, seals them to the devices of
- * everybody who stays, and whoever is given some checks them against the access certificate. That names the
- * access keys, and its salt is a hash of the content key: nobody can be given others than everybody else.
+ * Rotates a space's keys (docs/protocol.md section 9). An owner generates new keys and encrypts
+ * them for each remaining device. Recipients check them against the access certificate, which names
+ * the access keys and whose salt is a hash of the content key. So no member can be given different
+ * keys from the others.
  */
 import { concatBytes, equalBytes } from "../bytes/bytes.ts";
 import { isMalformed, Malformed } from "../bytes/malformed.ts";
@@ -51,23 +52,23 @@ const contentKeyLabel = "skein/content-key";
 const boxLabel = "skein/rotation-box/1";
 const format = 1;
 const nonceBytes = 12;
-/** Of one record, whatever the roles: a relay takes so much at a time. */
+/** The limit on grants per record, so that a relay accepts it whatever the roles are. */
 const grantsPerRecordMax = 1_000;
 
 export interface NewKeys {
-  /** One or two, the last of which names the keys. */
+  /** One or two certificates. The last one names the keys. */
   readonly certificates: readonly Uint8Array[];
   readonly seeds: OwnerSeeds;
   readonly contentKey: Uint8Array;
 }
 
-/** The salt of the certificate that comes with a content key; certificate 0 has dice in its place. */
+/** Derives a certificate's salt from its content key. Certificate 0 has a random salt instead. */
 export const saltOf = (suite: VerifyingSuite, contentKey: Uint8Array): Uint8Array =>
   suite.hash(contentKeyLabel, contentKey).subarray(0, accessSaltBytes);
 
 /**
- * @param twice where somebody who goes holds the admin key: they can sign a rival of the first certificate,
- * and nothing that stands beside the second.
+ * @param twice set when a departing member has the admin key. They could sign a rival to the first
+ * new certificate, but not to the second.
  */
 export async function newKeys(
   suite: Suite,
@@ -109,12 +110,15 @@ export async function newKeys(
 
 export interface Recipient {
   readonly device: DeviceId;
-  /** X25519. */
+  /** The X25519 public key. */
   readonly agreement: Uint8Array;
   readonly role: Role;
 }
 
-/** Whose key agrees with nobody is given nothing: only its owner can have made it so. */
+/**
+ * Encrypts the keys for each recipient. An invalid agreement key is skipped; only its owner can
+ * have created it.
+ */
 export async function sealGrants(
   suite: Suite,
   space: SpaceTag,
@@ -130,17 +134,17 @@ export async function sealGrants(
   return grants;
 }
 
-/** Of the device that opens what it is given. */
+/** The keys with which this device decrypts its grants. */
 export interface OwnKeys {
   readonly device: DeviceId;
   readonly agreement: AgreementPair;
-  /** `K_0`: certificate 0 says nothing of it. */
+  /** The first content key, `K_0`. Certificate 0 does not commit to it. */
   readonly firstKey: Uint8Array;
 }
 
 /**
- * The most that this device is given with the certificate, in bytes of its own. "none": nothing, or nothing
- * that it can open. "wrong": other keys than the certificate stands for.
+ * Returns a copy of the most privileged valid grant for this device. Returns "none" if it can
+ * decrypt no grant, and "wrong" if the keys do not match the certificate.
  */
 export async function openGrants(
   suite: Suite,
@@ -168,7 +172,7 @@ export async function openGrants(
   return outcome;
 }
 
-/** Whether the seeds are those of the keys that the certificate names. */
+/** Whether the seeds produce the keys in the certificate. */
 export async function seedsFit(
   suite: Suite,
   seeds: AccessSeeds,
@@ -182,7 +186,7 @@ export async function seedsFit(
   return seeds.role === "editor" || opens(seeds.admin, adminKey);
 }
 
-/** Content keys of before, for somebody who was not there or was forgotten. */
+/** Encrypts earlier content keys for a device that joined later or was left out. */
 export async function sealOlder(
   suite: Suite,
   space: SpaceTag,
@@ -214,16 +218,19 @@ export async function openOlder(
 
 // Records for relays
 
-/** What members find in a record. */
+/** The decrypted content of a rotation record. */
 export interface Handed {
   readonly grants: readonly Grant[];
-  /** Who was removed, so that they are told. */
+  /** The removed members, listed so that they learn of their removal. */
   readonly gone: readonly MemberId[];
-  /** Content keys from between, sealed to who was not given them at their time. */
+  /** Intermediate content keys, encrypted for devices that did not receive them at the time. */
   readonly older: readonly Grant[];
 }
 
-/** As many as it takes. @param before the content key of the certificate before the first of these. */
+/**
+ * Builds as many records as the grants need. @param before the content key that was current before
+ * these certificates.
+ */
 export async function sealRotation(
   suite: Suite,
   random: Random,
@@ -251,7 +258,7 @@ export async function sealRotation(
   return records;
 }
 
-/** Undefined if it was sealed under another key, or makes no sense. */
+/** Returns undefined if the record is malformed or was encrypted with another key. */
 export async function openRotation(
   suite: Suite,
   before: Uint8Array,
@@ -265,7 +272,7 @@ export async function openRotation(
   return isMalformed(handed) ? undefined : handed;
 }
 
-/** The content key that came with a certificate; with certificate 0 it was `K_0`. */
+/** Finds the content key that belongs to a certificate. For certificate 0 it is `K_0`. */
 export function contentKeyOf(
   suite: VerifyingSuite,
   certificate: Uint8Array,

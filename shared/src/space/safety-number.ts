@@ -1,7 +1,7 @@
 /**
- * Numbers that people read to each other, or scan, to know that each has the other's own keys and nobody
- * stands between them: the numeric fingerprints of Signal (libsignal, `fingerprint.rs`), on our hash. 60
- * digits belong to a pair of members, 30 to the list of all who are in a space. docs/protocol.md section 9.1.
+ * Computes safety numbers, which users compare or scan to rule out a man in the middle. They are
+ * Signal's numeric fingerprints (libsignal, `fingerprint.rs`) with our hash function. A pair of
+ * members has 60 digits, and a space's member list has 30. See docs/protocol.md section 9.1.
  */
 import { Writer } from "../bytes/writer.ts";
 import { numberOfRole, type Role } from "../crypto/access-keys.ts";
@@ -9,18 +9,18 @@ import type { IdentityKeys } from "../crypto/identity.ts";
 import { bytesOfId, type MemberId, type SpaceTag } from "../id/id.ts";
 import type { VerifyingSuite } from "../log/suite.ts";
 
-/** Whoever looks for other keys with the same digits pays for them all at each try. */
+/** The number of hash iterations, which makes a search for keys with the same digits expensive. */
 const rounds = 5_200;
 const groups = 6;
 
-/** The same whoever of the two asks. */
+/** The result does not depend on the order of `a` and `b`. */
 export const safetyNumber = (suite: VerifyingSuite, a: IdentityKeys, b: IdentityKeys): string =>
   [a, b]
     .map(({ signing, agreement }) => digitsOf(suite, signing, agreement))
     .sort()
     .join("");
 
-/** The same for all who know of the same members, with the same keys and roles. */
+/** The result is equal on devices that know the same members, keys and roles. */
 export function memberListNumber(
   suite: VerifyingSuite,
   space: SpaceTag,

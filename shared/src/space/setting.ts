@@ -1,6 +1,6 @@
 /**
- * The bytes of a setting: docs/protocol.md section 4.2, kind `0x50`, in the *settings* document of a
- * personal space. What keys there are and what their values mean is each feature's own matter.
+ * Encodes the operation that changes a setting (docs/protocol.md section 4.2, kind `0x50`), in the
+ * *settings* document of a personal space. Each feature defines its own keys and values.
  */
 import { isMalformed, Malformed } from "../bytes/malformed.ts";
 import { decode } from "../bytes/reader.ts";
@@ -16,7 +16,9 @@ export type SetSetting = SetOperation<Uint8Array>;
 
 const unset = new Uint8Array(0);
 
-/** Throws a `RangeError` for a key that is empty, or a key or value that is too long. */
+/**
+ * Throws a `RangeError` if the key is empty or not valid Unicode, or the key or value is too long.
+ */
 export function encodeSetting({ key, value = unset }: SetSetting): RawOperation {
   const keyBytes = new TextEncoder().encode(key);
   if (keyBytes.length === 0 || keyBytes.length > limits.settingKeyBytesMax) {
@@ -30,14 +32,17 @@ export function encodeSetting({ key, value = unset }: SetSetting): RawOperation 
   return { kind: setKind, payload: writer.finish() };
 }
 
-/** What an operation of the settings document means to this version. */
+/**
+ * Decodes an operation of the settings document. Unknown kinds are parked, and malformed ones are
+ * void.
+ */
 export function understandSetting(raw: RawOperation): Understood<SetSetting> {
   if (raw.kind !== setKind) return { kind: "parked", raw };
   const op = decode(raw.payload, (reader) => {
     const key = reader.text(limits.settingKeyBytesMax);
     if (key === "") throw new Malformed("a setting without a key");
     const value = reader.bytes(limits.settingValueBytesMax);
-    // A copy: the entry that the payload is a view into goes away.
+    // Copy the value, because the payload is a view into a short-lived entry.
     return { key, value: value.length === 0 ? undefined : value.slice() };
   });
   return isMalformed(op) ? { kind: "void", reason: op.message } : { kind: "known", op };

@@ -1,12 +1,12 @@
 /**
- * Whose removal of a member holds, if somebody has taken that member's keys and fights it with a modified app
- * (docs/design/devices.md).
+ * Determines who can permanently remove a member whose keys were stolen, even if the thief resists
+ * with a modified app (docs/design/devices.md).
  */
 import type { MemberId } from "../id/id.ts";
 import type { Membership } from "./membership.ts";
 
 /**
- * Nobody's, where the way out is a new space.
+ * Returns an empty list if nobody can, so that the only remedy is a new space.
  * @param isFounderNamed whether the space's address names its founder (founder.ts).
  */
 export function removersForGood(
@@ -23,8 +23,9 @@ export function removersForGood(
     if (member === ranks.primary || ranks.contenders.includes(member)) return [];
     return present.filter((id) => id === ranks.primary || members.get(member)?.role !== "owner");
   }
-  // Who is or was an owner can answer with a removal that they date back, and of two such the senior one counts. By a
-  // link that they kept they may come to stand before other owners, but never before who made it.
+  // A current or former owner can respond with a backdated removal, and the senior owner's removal
+  // wins. With a saved invite link they can become senior to other owners, but never to the link's
+  // creator.
   const [senior] = present;
   const isBefore = senior !== undefined && owners.indexOf(senior) < owners.indexOf(member);
   return isBefore && isFounderNamed ? [senior] : [];

@@ -1,7 +1,8 @@
 /**
- * What an owner has said of other members in a log that no relay takes any more, as they tell it to whoever is in
- * the space (docs/protocol.md section 9.2). By it those judge whether keys were changed without reason to shut
- * them out. It stands among the operations of a plea, where earlier versions pass over it.
+ * Encodes an owner's rulings (removals and role changes) that relays no longer accept from their
+ * log, so that they can be sent directly to members (docs/protocol.md section 9.2). Members use
+ * them to judge whether keys were rotated only to lock that owner out. They travel among the
+ * operations of a key request, where older versions ignore them.
  */
 import { isMalformed } from "../bytes/malformed.ts";
 import { decode } from "../bytes/reader.ts";
@@ -9,14 +10,14 @@ import { Writer } from "../bytes/writer.ts";
 import type { RawOperation } from "../crdt/crdt.ts";
 import { operationsMax, plainBytesMax } from "../log/plain.ts";
 
-/** In no log: who meets it there parks it. */
+/** This kind never belongs in a log. A device that finds it there parks it. */
 export const unheardWordKind = 0x1a;
 
 export interface UnheardWord {
-  /** Of the entry in which it stands. */
+  /** The sequence number of the entry that contains the ruling. */
   readonly seq: number;
   readonly lamport: number;
-  /** The first ones of that entry. */
+  /** The first operations of that entry. */
   readonly operations: readonly RawOperation[];
 }
 
@@ -29,7 +30,7 @@ export const encodeUnheardWord = ({ seq, lamport, operations }: UnheardWord): Ra
     .finish(),
 });
 
-/** Undefined for another operation, or one that cannot be read. */
+/** Returns undefined for another kind of operation or a malformed payload. */
 export function decodeUnheardWord({ kind, payload }: RawOperation): UnheardWord | undefined {
   if (kind !== unheardWordKind) return undefined;
   const word = decode(payload, (reader) => ({

@@ -1,8 +1,8 @@
 /**
- * Under which content key a device writes: the newest that nobody holds who has gone. Where owners removed
- * people apart from each other there may be none: each of the new keys is then held by whom the other one
- * excludes. Until somebody has made newer ones, a key that follows from all of them together is held by those
- * alone who hold each.
+ * Chooses the content key for new entries: the newest one that no former member has. If owners
+ * removed members concurrently there may be none, because each new key was given to the member whom
+ * the other rotation excludes. Until the next rotation, devices then write with a joined key. It is
+ * a hash of several keys, so only devices with all of them can derive it.
  */
 import { compareBytes, equalBytes, toHex } from "../bytes/bytes.ts";
 import { compareStamps, type Stamp } from "../crdt/crdt.ts";
@@ -17,14 +17,14 @@ import { isExposed, protectionFrom } from "./denials.ts";
 import { isRevokedLog, revokedDevices } from "./membership-revocation.ts";
 
 const joinedLabel = "skein/joined-content-keys";
-/** Changes apart from each other that are joined: more at a time than ever happen. */
+/** The limit on concurrent rotations whose keys are joined. It exceeds what happens in practice. */
 const joinedMax = 4;
 
 /** How many of the newest keys `allJoinedKeys` combines: 781 hashes. */
 const combinedMax = 12;
 
 /**
- * @param contentKeys all that this device has, `K_0` first.
+ * @param contentKeys all content keys that this device has, `K_0` first.
  * @param joinsAncestors whether every reader can derive a combination of a key and its descendant.
  */
 export function writingKey(
@@ -35,17 +35,18 @@ export function writingKey(
   joinsAncestors = false,
 ): Uint8Array | undefined {
   const all = withKeys(suite, epochs, contentKeys);
-  // The first one everybody knows who ever came, also where somebody was handed it later, or calls it a new one.
+  // Everyone who ever joined knows the first key, even if it was granted again or presented as new.
   const [first = new Uint8Array()] = contentKeys;
   const changed = all.filter(({ epoch, key }) => epoch.n > 0 && !equalBytes(key, first));
   const known = changed.length > 0 ? changed : all;
-  // Who is no owner may have left some, or invented them, that seem newer than all others, or to follow them.
+  // A non-owner may have left behind or invented keys that appear to be the newest.
   const held = known.map(({ epoch }) => epoch);
   const vouched = known.filter(({ epoch }) => isVouchedFor(membership, epoch, held));
-  // What came by a relay alone may be older than those of an owner who has left.
+  // Keys known only through a relay may be older than those of an owner who has left.
   const isSaid = vouched.some(({ epoch }) => epoch.authors.size > 0);
   const heads = endsOf(isSaid ? vouched : known, epochs);
-  // Earlier ones may have been given to anybody since who was a member (client/src/runtime/keys/lacking-keys.ts).
+  // Only the newest keys qualify. Earlier ones may since have been given to any member
+  // (client/src/runtime/keys/lacking-keys.ts).
   const clean = heads.find(
     ({ epoch }) =>
       epoch.n === heads[0]?.epoch.n &&
@@ -62,7 +63,8 @@ export function writingKey(
   const candidates = [...new Set([...against, ...newest])];
   const ends = endsOf(candidates, epochs);
   const ancestors = joinsAncestors ? neededAncestors(membership, candidates, ends) : [];
-  // Whom they are against may know all others, however many of these are newer.
+  // Keys that exclude someone come first, because that person may know all the others, even newer
+  // ones.
   const joined = ends.toSorted((a, b) => +against.includes(b) - +against.includes(a));
   const keys = [...ancestors, ...joined].slice(0, joinedMax).map(({ key }) => key);
   return keys.length > 1 ? join(suite, keys) : (keys[0] ?? contentKeys[0]);
@@ -102,8 +104,8 @@ const standingRemovals = ({ events, members }: Membership): readonly MembershipE
   events.filter(({ kind, member }) => kind === "removed" && members.get(member)?.hasLeft === true);
 
 /**
- * Those that came with the removal of somebody who knows all of `others`. Whoever made them may be no owner any more,
- * and nobody is to write for who was removed again because of that.
+ * Returns the keys created with the removal of a member who knows all of `others`. They count even
+ * if their creator is no longer an owner, so that the removed member does not regain access.
  */
 function againstWhoKnows(
   membership: Membership,
@@ -120,8 +122,8 @@ function againstWhoKnows(
   const against = known.filter(({ epoch }) => entries.has(entryOf(epoch.since)));
   if (new Set(against.map(({ epoch }) => entryOf(epoch.since))).size === entries.size)
     return against;
-  // This device was not given the key of some removal. The newest key that no former member holds stands in,
-  // preferably one made after the removals.
+  // This device was not given the key of some removal. Substitute the newest key that no former
+  // member has, preferably one created after the removals.
   const candidates = known
     .toSorted((a, b) => b.epoch.n - a.epoch.n)
     .filter(({ epoch }) => epoch.held.size > 0 && holdingOf(membership, epoch).gone.length === 0);
@@ -130,7 +132,10 @@ function againstWhoKnows(
   return substitute === undefined ? against : [...against, substitute];
 }
 
-/** The newest key that no revoked device has, if all of `others` are exposed. Its maker may have left. */
+/**
+ * Returns the newest key that no revoked device has, if all of `others` are exposed. Its creator
+ * may have left.
+ */
 function againstRevoked(
   membership: Membership,
   known: readonly Held[],
@@ -142,7 +147,7 @@ function againstRevoked(
 
 const entryOf = ({ id }: Stamp): string => `${id.replica}:${id.seq}`;
 
-/** Those that no other one of them follows, over whatever stands between, the newest first. */
+/** Returns the keys that have no direct or indirect descendant in `known`, newest first. */
 function endsOf(known: readonly Held[], epochs: readonly Epoch[]): readonly Held[] {
   const previous = new Map(epochs.map((epoch) => [epoch.hash, epoch.previous]));
   const followed = new Set<string>();
@@ -160,17 +165,19 @@ function endsOf(known: readonly Held[], epochs: readonly Epoch[]): readonly Held
 }
 
 /**
- * Whether its maker may have heard of every removal. Who has not may still be handing these keys to who has gone; and
- * with a removal there always come newer ones.
+ * Whether the epoch's creator may have known of every removal. One who did not may still be giving
+ * these keys to the removed member. Every removal comes with newer keys.
  */
 const isAfterRemovals = (membership: Membership, epoch: Epoch): boolean =>
-  // An owner may have named the last time that there is: then nobody writes a later one, however often.
+  // No Lamport time is later than the maximum, so rotating again would never help.
   epoch.since.lamport === lamportMax ||
   standingRemovals(membership).every((removal) => isAfter(membership, epoch, removal));
 
 /**
- * Mostly a later time will do: who had not heard of the removal has handed the keys to that member, for all to read.
- * But not to one who had left, and who may fetch them from the link by which they came.
+ * Whether the epoch was created after the removal. A later Lamport time usually suffices, because a
+ * creator who was unaware of the removal has visibly granted the keys to that member. A member who
+ * had left gets no grant but could fetch the keys through their invite link, so then the epoch must
+ * have seen the removal.
  */
 function isAfter(
   membership: Membership,
@@ -189,15 +196,16 @@ function isAfter(
 const hasEverLeft = ({ events }: Membership, id: MemberId): boolean =>
   events.some(({ kind, member }) => kind === "left" && member === id);
 
-/** Whether whoever makes keys has to say what they have seen. */
+/** Whether a new epoch must record the log positions that its creator has seen. */
 export const asksForSight = (membership: Membership): boolean =>
   membership.events.some(
     ({ kind, member }) => kind === "removed" && hasEverLeft(membership, member),
   );
 
 /**
- * Whether others changed keys apart from those of `newest`, and came as far, or whoever made these may not have heard
- * of a removal: then there are to be newer ones. What was only said by who is no owner any more is left alone.
+ * Whether another rotation is needed. It is if a concurrent rotation got at least as far as
+ * `newest`, or if the creator of `newest` may have missed a removal. Epochs announced only by
+ * former owners are ignored.
  */
 export const isSplit = (
   membership: Membership,
@@ -210,9 +218,9 @@ export const isSplit = (
   });
 
 /**
- * Whether an owner says it, or nobody has yet: it came by a relay.
- * @param others a revoked device's keys count until one of these denies it. Before that, they may be the only
- * ones that exclude a former member.
+ * Whether a current owner announced the epoch, or nobody has yet because it came from a relay.
+ * @param others a revoked device's keys count until one of these epochs excludes that device.
+ * Before that, they may be the only ones that exclude a former member.
  */
 export function isVouchedFor(
   membership: Membership,
@@ -236,9 +244,10 @@ export function isVouchedFor(
 }
 
 /**
- * Under which others may have written, who knew of some of these changes.
- * @param countMax of changes apart from each other, the newest, that are looked at; those last of which only who is
- * no owner any more has said anything.
+ * Returns the joined keys that other devices may have written with, if they knew only some of the
+ * rotations.
+ * @param countMax how many of the newest concurrent rotations to consider. Those announced only by
+ * former owners have the lowest priority.
  */
 export function joinedKeys(
   suite: VerifyingSuite,
@@ -281,7 +290,7 @@ function combinations(
     .filter(({ length }) => length > 1)
     .map((set) => set.map(({ key }) => key))
     .map((keys) => join(suite, keys));
-  // Two certificates of one change have one content key.
+  // Remove duplicates: the two certificates of one rotation share a content key.
   return [...new Map(joined.map((key) => [toHex(key), key])).values()];
 }
 
@@ -303,9 +312,10 @@ const withKeys = (
 };
 
 /**
- * Whether neither of two certificates leads to the other over those that are known, or whether there is any such
- * other. Each follows one, so they stand in trees, and what follows one of them stands between two marks of a walk.
- * Time grows with their number: a space may have changed its keys thousands of times.
+ * Returns a test for whether two epochs are concurrent (neither descends from the other), or, given
+ * one, whether any epoch is concurrent with it. Epochs form trees, so a depth-first walk numbers
+ * each one's descendants as an interval. This takes linear time, since a space may have thousands
+ * of rotations.
  */
 function apartFrom(known: readonly Held[]): (one: Held, other?: Held) => boolean {
   const hashes = new Set(known.map(({ epoch }) => epoch.hash));
@@ -331,7 +341,7 @@ function apartFrom(known: readonly Held[]): (one: Held, other?: Held) => boolean
   const placeOf = ({ epoch }: Held) => places.get(epoch.hash) ?? { from: 0, to: 0, depth: 0 };
   return (one, other) => {
     const { from, to, depth } = placeOf(one);
-    // All but itself, those before it and those that follow.
+    // Check for an epoch other than this one, its ancestors and its descendants.
     if (other === undefined) return known.length > depth + (to - from);
     const at = placeOf(other).from;
     const isAfter = at >= from && at < to;
@@ -340,6 +350,6 @@ function apartFrom(known: readonly Held[]): (one: Held, other?: Held) => boolean
   };
 }
 
-/** In whatever order they came. */
+/** The result does not depend on the order of the keys. */
 const join = (suite: VerifyingSuite, keys: readonly Uint8Array[]): Uint8Array =>
   suite.hash(joinedLabel, ...keys.toSorted(compareBytes));

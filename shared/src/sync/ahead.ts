@@ -1,10 +1,10 @@
 /**
- * Entries of one log that a relay has passed on and not taken yet: their chain holds, and their author has
- * proven the key in the session they came by. One signature vouches for all before it, so the head of
- * what has come meanwhile is checked for all of them at once.
+ * Buffers entries of one log that a relay has forwarded but not yet verified. They continue the
+ * hash chain, and their sender has proven the log's key. A signature covers all earlier entries, so
+ * one check of the last run verifies the whole buffer.
  *
- * They wait as bytes. As objects an entry is a kilobyte in fifteen pieces, which the collector copies twice
- * in the second that it may wait: a busy relay stood still for 40 ms at a time. A run is packed as
+ * The entries are stored as bytes. As objects, each takes a kilobyte in fifteen allocations, and
+ * copying them paused a busy relay for 40 ms per garbage collection. A run is packed as
  *
  *   varint entries ‖ varint bytes of bodies ‖ varint listings ‖ list(item) ‖ hash of each ‖ signature
  */
@@ -25,10 +25,10 @@ import { entriesOfItems, readItems, writeEntries } from "../protocol/items.ts";
 import { limits } from "../protocol/limits.ts";
 import type { Arrival, RunSource } from "./run-source.ts";
 
-/** To begin with: what somebody types in a second. */
+/** The initial buffer size, enough for a second of typing. */
 const packedBytes = 2_048;
 
-/** Runs that were taken together. */
+/** Several received runs, merged into one. */
 interface Taken {
   readonly run: VerifiedRun;
   readonly arrivals: readonly Arrival[];
@@ -36,22 +36,28 @@ interface Taken {
 
 export class Ahead {
   readonly source: RunSource;
-  /** Where the next run goes on. */
+  /** The sequence number and hash of the last buffered entry. */
   to: number;
   hash: Uint8Array;
-  /** The signature's turn was asked for, or has come. */
+  /** Whether the time for the signature check is being awaited or has come. */
   turn: "none" | "awaited" | "come" = "none";
   readonly #replica: ReplicaId;
   readonly #publicKey: Uint8Array;
-  /** Goes without saying in what is packed. */
+  /** The default epoch, which packed entries omit. */
   readonly #epoch: EpochId | undefined;
-  /** Of the entry before those that wait: the very array that the log has, or that was taken last. */
+  /**
+   * The hash before the buffered entries. The intake compares it by identity, so it must be the
+   * same array.
+   */
   #previous: Uint8Array;
   #packed: Writer | undefined;
   #bytes = 0;
   #entries = 0;
 
-  /** @param first the run that will be added first: it goes on after `hash`, and is of no branch. */
+  /**
+   * @param first the run that will be added first. It must follow `hash` and must not belong to a
+   * branch.
+   */
   constructor({ source, run, publicKey }: Arrival, to: number, hash: Uint8Array) {
     this.source = source;
     this.to = to;
@@ -66,12 +72,15 @@ export class Ahead {
     return this.#entries === 0;
   }
 
-  /** One signature cannot vouch for more: a run of that size is all a frame or a row holds. */
+  /**
+   * Whether the buffer has reached the size of one run, which is all that a frame or database row
+   * holds.
+   */
   get isFull(): boolean {
     return this.#entries >= runEntriesMax || this.#bytes >= limits.runBytesMax / 2;
   }
 
-  /** @param hashes of its entries. */
+  /** @param hashes the hashes of the run's entries. */
   add({ run, listings }: Arrival, hashes: readonly Uint8Array[]): void {
     const bytes = bodyBytes(run);
     const packed = (this.#packed ??= new Writer(packedBytes));
@@ -85,7 +94,9 @@ export class Ahead {
     this.hash = hashes[hashes.length - 1] ?? this.hash;
   }
 
-  /** The first of them as one run, as many as fit, and how they came. */
+  /**
+   * Removes as many of the oldest runs as fit in one, and returns them both merged and as received.
+   */
   take(): Taken {
     const packed = this.#packed?.finish() ?? new Uint8Array(0);
     const reader = new Reader(packed);
@@ -118,14 +129,14 @@ export class Ahead {
     return { run: { replica, first, entries, signature, publicKey, previous, hashes }, arrivals };
   }
 
-  /** How the rest came. */
+  /** Removes and returns the remaining runs as they were received. */
   giveUp(): readonly Arrival[] {
     const arrivals: Arrival[] = [];
     while (!this.isEmpty) arrivals.push(...this.take().arrivals);
     return arrivals;
   }
 
-  /** @param hashes is given those of its entries. */
+  /** @param hashes receives the hashes of the run's entries. */
   #read(reader: Reader, first: number, hashes: Uint8Array[]): Run {
     const entries = entriesOfItems(readItems(reader, first), this.#epoch);
     if (isMalformed(entries)) throw entries;

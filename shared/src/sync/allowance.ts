@@ -1,4 +1,4 @@
-/** How much of something another device may have: so much at once, and more as time passes (a token bucket). */
+/** A token bucket that rate-limits another device: a burst of `atOnce`, refilled at `perSecond`. */
 import type { Env } from "../env.ts";
 
 export interface AllowanceOptions {
@@ -19,11 +19,11 @@ export class Allowance {
     this.#atMs = clock.now();
   }
 
-  /** How many of `wanted` there are left, which are gone then. */
+  /** Takes up to `wanted` tokens, and returns how many it took. */
   take(wanted = 1): number {
     const { atOnce, perSecond } = this.#options;
     const now = this.#clock.now();
-    // A clock that was put back gives nothing, and takes nothing.
+    // If the clock was set back, the number of tokens stays the same.
     const passedMs = Math.max(0, now - this.#atMs);
     this.#atMs = now;
     this.#left = Math.min(atOnce, this.#left + (passedMs / 1_000) * perSecond);

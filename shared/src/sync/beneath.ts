@@ -1,11 +1,11 @@
 /**
- * What lies beneath where a log begins here. Who came in by a snapshot has no entry that shows a branch
- * from before it to be one. So the party that offers the branch is asked for the log's own entries from
- * there on, up to where it begins here: if their chain ends in the hash that is held of that place, they
- * are the log's. They are looked at and let go.
+ * Verifies a branch whose fork point is below the local log's base. A device that started from a
+ * snapshot lacks the entry that proves such a fork. So it asks the peer that offers the branch for
+ * the log's entries from the fork point up to the base. They are authentic if their hash chain ends
+ * in the stored base hash. They are discarded after the check.
  *
- *   asked ──runs that chain──▶ asked (further on) ──the last one ends in our base──▶ shown
- *     └──another hash, too much, no answer three times──▶ not asked of this party again
+ *   asked ──runs that chain──▶ asked (further on) ──the last one ends in our base──▶ proven
+ *     └──another hash, too much data, or three timeouts──▶ this peer is not asked again
  */
 import { SparseMap } from "../bytes/sparse.ts";
 import { equalBytes } from "../bytes/bytes.ts";
@@ -16,55 +16,61 @@ import type { VerifyingSuite } from "../log/suite.ts";
 import { flowBytes } from "./flow.ts";
 import type { Holder } from "./mending.ts";
 
-/** An entry of a log, and the one before it. */
+/** The hashes of an entry and of its predecessor. */
 export interface Place {
   readonly before: Uint8Array;
   readonly hash: Uint8Array;
 }
 
-/** From `seq` on, which is beneath `from`, where the log begins here. */
+/** A request for the entries from `seq` up to `from`, the first entry of the local log. */
 export interface Question {
   readonly log: ReplicaId;
   readonly seq: number;
   readonly from: number;
-  /** The hash before `seq`, by who offers the branch, and that before `from`, which is held. */
+  /**
+   * `before` is the hash before `seq`, according to the peer. `base` is the stored hash before
+   * `from`.
+   */
   readonly before: Uint8Array;
   readonly base: Uint8Array;
 }
 
-/** Who offers a branch, and has the log it left. */
+/** A peer that offers a branch and has the log that it forked from. */
 export interface Offerer extends Holder {
   holdsFrom(replica: ReplicaId): number;
-  /** How far both are known to hold the same entries. */
+  /** The last sequence number up to which both sides are known to have the same entries. */
   agreesTo(replica: ReplicaId): number;
 }
 
 interface Search extends Question {
-  /** The last entry that was asked for. */
+  /** The last requested entry. */
   askedTo: number;
   /** The next entry, and the hash before it. */
   next: number;
   hash: Uint8Array;
-  /** That at `seq`. */
+  /** The hash of the entry at `seq`, once received. */
   found: Uint8Array | undefined;
 }
 
-/** Who is told of a fork further back waits for a snapshot that names it. */
+/**
+ * The limit on the distance below the base. An older fork must wait for a snapshot that includes
+ * it.
+ */
 const depthMax = 16 * runEntriesMax;
-/** The same after so many bytes of one log from one party: what lies beneath is not to be fetched whole. */
+/** The limit on bytes per log and peer, so that the pruned history is not downloaded in full. */
 const bytesMax = 4_194_304;
-/** Who does not answer, or is interrupted, is asked so often. */
+/** The limit on attempts when a peer does not reply or is interrupted. */
 const triesMax = 3;
-/** Places remembered: more branches than a space has logs would be a lie. */
+/** The limit on cached results. An honest space has fewer branches than this. */
 const placesMax = 256;
 
 export class Beneath {
   readonly #suite: VerifyingSuite;
   readonly #space: SpaceTag;
-  /** One of each party at a time. */
+  /** Each peer has at most one search at a time. */
   readonly #searches = new WeakMap<Offerer, Search>();
   readonly #tries = new WeakMap<Offerer, Map<string, number>>();
-  /** Bytes by log. */
+  /** The bytes received, by peer and log. */
   readonly #spent = new WeakMap<Offerer, Map<ReplicaId, number>>();
   readonly #shown = new SparseMap<string, Place & Pick<Question, "base">>();
 
@@ -73,15 +79,16 @@ export class Beneath {
     this.#space = space;
   }
 
-  /** What was shown to stand there, in the log that has `base` where it begins here. */
+  /** Returns the verified hashes at `seq`, if they were checked against this `base`. */
   place({ log, seq, base }: Pick<Question, "log" | "seq" | "base">): Place | undefined {
     const shown = this.#shown.get(`${log}/${seq}`);
     return shown !== undefined && equalBytes(shown.base, base) ? shown : undefined;
   }
 
   /**
-   * Only where both hold the same at the beginning: then what is sent of it counts as confirmed, and is
-   * of the log that is held. Whoever waits for that offers the branch again when more of the log has come.
+   * Starts a search, but only if both sides agree at the base. Then the peer's entries belong to
+   * the local log and count as acknowledged. Otherwise the branch is offered again when more of the
+   * log has arrived.
    */
   ask(offerer: Offerer, question: Question): void {
     const { log, seq, from, before } = question;
@@ -99,13 +106,16 @@ export class Beneath {
     lendNext(offerer, search);
   }
 
-  /** Whether that run was asked for here. */
+  /** Whether this run was requested for a search. */
   awaits(offerer: Offerer, run: Run): boolean {
     const search = this.#searches.get(offerer);
     return search?.log === run.replica && search.next === run.first;
   }
 
-  /** Looks at a run that `awaits`; whether it is shown now what stands there. */
+  /**
+   * Checks a run for which `awaits` is true. Returns whether the entry at the fork point is now
+   * proven.
+   */
   look(offerer: Offerer, run: Run): boolean {
     const search = this.#searches.get(offerer);
     if (search === undefined) return false;
@@ -133,7 +143,7 @@ export class Beneath {
   }
 }
 
-/** As much as a run may hold at a time, so that news gets its turn in between. */
+/** Requests at most one run's worth at a time, so that new entries are not held up. */
 function lendNext(offerer: Offerer, search: Search): void {
   const { log, next, from } = search;
   search.askedTo = Math.min(from, next + runEntriesMax) - 1;

@@ -1,4 +1,4 @@
-/** What is answered when the other party asks about blobs: so many requests at a time, each once. */
+/** Replies to a peer's blob requests, with a limit on how many run concurrently. */
 import { type Code, codes } from "../protocol/codes.ts";
 import { limits } from "../protocol/limits.ts";
 import type { Frame } from "../protocol/messages.ts";
@@ -12,13 +12,13 @@ export interface BlobAnswersOptions {
   readonly mySpace: number;
   readonly shelf: BlobShelf;
   readonly effects: Effects;
-  /** Whether the other party may bring anything: a relay's readers may not. */
+  /** Whether the peer may upload blobs. At a relay, read-only members may not. */
   readonly mayKeep: boolean;
   readonly isClosed: () => boolean;
   readonly send: (frame: Frame) => void;
-  /** They ask more at a time than anybody may. */
+  /** Called when the peer exceeds the limit on concurrent requests. */
   readonly onTooMany: () => void;
-  /** The shelf does not answer: they ask again in another session. */
+  /** Called when the blob store fails. The peer retries in a new session. */
   readonly onFailed: (code: Code) => void;
 }
 

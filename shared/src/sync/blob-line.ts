@@ -1,7 +1,7 @@
 /**
- * Requests about blobs in one session: asking whether they are kept, bringing them, taking them. A
- * few at a time, so that a snapshot of many megabytes neither fills anybody's memory nor holds up
- * the entries beside it; the rest wait here, oldest first.
+ * Queues one session's outgoing blob requests: renew, upload and download. Only a few are in flight
+ * at a time, so that a large snapshot neither fills memory nor delays entries. The rest wait in
+ * order.
  */
 import { SparseMap } from "../bytes/sparse.ts";
 import type { BlobId } from "../id/id.ts";
@@ -11,7 +11,7 @@ import type { Frame } from "../protocol/messages.ts";
 
 type Of<Type extends Frame["type"]> = Extract<Frame, { type: Type }>;
 
-/** A request without the numbers that the line gives it. */
+/** A request before the queue assigns its space and request numbers. */
 export type BlobRequest =
   | { readonly type: "keep"; readonly blobs: readonly BlobId[] }
   | { readonly type: "get"; readonly blob: BlobId }
@@ -21,12 +21,12 @@ export type BlobAnswer =
   | Pick<Of<"lacking">, "type" | "blobs">
   | Pick<Of<"kept">, "type" | "code">
   | Pick<Of<"blob">, "type" | "bytes">
-  /** The session ended, or nobody answered in time. */
+  /** The session ended, or the request timed out. */
   | { readonly type: "unanswered" };
 
 /**
- * A way for such requests beside the session, where they hold up no entries. Undefined: this one was
- * not answered there and has to go as a frame.
+ * Sends a request outside the session, where it does not delay entries. Resolves to undefined if
+ * the request must be sent as a frame instead.
  */
 export type BlobsAside = (request: BlobRequest) => Promise<BlobAnswer | undefined>;
 
@@ -35,7 +35,7 @@ interface Waiting {
   readonly done: (answer: BlobAnswer) => void;
 }
 
-/** A frame of 200 KB over the slowest line that anybody would load a snapshot over. */
+/** The timeout allows for a 200 KB frame on the slowest usable connection. */
 const answerWithinMs = 60_000;
 
 export interface BlobLineOptions {
@@ -66,7 +66,7 @@ export class BlobLine {
     });
   }
 
-  /** False if nobody asked: the other side speaks out of turn. */
+  /** Handles a reply. Returns false if it matches no request, which is a protocol error. */
   answered(answer: Of<"lacking"> | Of<"kept"> | Of<"blob">): boolean {
     const asked = this.#open.get(answer.request);
     if (asked === undefined || !answers[asked.request.type].includes(answer.type)) return false;
@@ -82,7 +82,7 @@ export class BlobLine {
     return wake;
   }
 
-  /** True if a question was not answered in time: the line is as good as dead. */
+  /** Whether a request has timed out, in which case the connection counts as dead. */
   expired(nowMs: number): boolean {
     return nowMs >= this.wakeAtMs();
   }
@@ -113,16 +113,16 @@ const answers: Readonly<Record<BlobRequest["type"], readonly BlobAnswer["type"][
   blob: ["kept"],
 };
 
-/** What answers the other side's requests. */
+/** The blob store that serves a peer's requests. */
 export interface BlobShelf {
-  /** Renews what is kept; those that are not, in order. */
+  /** Renews the leases of the stored blobs, and returns the missing ones in order. */
   keep(blobs: readonly BlobId[]): Promise<readonly BlobId[]>;
   get(blob: BlobId): Promise<Uint8Array | undefined>;
-  /** Durable on return, or why not. */
+  /** Resolves to 0 once the blob is durable, or to an error code. */
   put(bytes: Uint8Array): Promise<Code | 0>;
 }
 
-/** Who asks for blobs of a party that has none. */
+/** An empty blob store that refuses uploads. */
 export const noShelf: BlobShelf = {
   keep: (blobs) => Promise.resolve(blobs),
   get: () => Promise.resolve(undefined),

@@ -1,4 +1,7 @@
-/** What the two parties of a session have said of branches (log/branch.ts): each is told once, before it is named. */
+/**
+ * Tracks the branches (log/branch.ts) that each side of a session has announced. A branch is
+ * announced once, before any other frame refers to it.
+ */
 import { SparseMap } from "../bytes/sparse.ts";
 import type { ReplicaId } from "../id/id.ts";
 import type { Branch } from "../log/branch.ts";
@@ -10,7 +13,10 @@ import type { Session, SessionOwner } from "./session.ts";
 
 type BranchFrame = Extract<Frame, { type: "branch" }>;
 
-/** A branch as they hold it. `start`: undefined where its own first entry is no longer there. */
+/**
+ * A branch as the peer stores it. `start` is undefined if the peer has pruned the branch's fork
+ * point.
+ */
 export interface TheirBranch {
   readonly branch: Branch;
   readonly publicKey: Uint8Array;
@@ -21,7 +27,7 @@ export class BranchWords {
   readonly #session: Session;
   readonly #owner: SessionOwner;
   readonly #theirs = new SparseMap<ReplicaId, TheirBranch>();
-  /** Where each begins here, as they were told. */
+  /** For each branch that we announced, the first sequence number that we gave. */
   readonly #told = new SparseMap<ReplicaId, number>();
 
   constructor(session: Session, owner: SessionOwner) {
@@ -29,17 +35,17 @@ export class BranchWords {
     this.#owner = owner;
   }
 
-  /** Those they hold, by the ids of their logs. */
+  /** The peer's branches, by log id. */
   get theirs(): ReadonlyMap<ReplicaId, TheirBranch> {
     return this.#theirs.rows;
   }
 
-  /** Whether they understand what that log is. */
+  /** Whether the peer supports this kind of log. Older peers do not support branches. */
   isHeard(head: LogHead | undefined): boolean {
     return head?.branch === undefined || this.#session.connection.theyCan(capabilities.branches);
   }
 
-  /** Before that log is named to them. */
+  /** Announces the log if it is a branch. Call it before sending any frame about the log. */
   tell(head: LogHead | undefined): void {
     if (head?.branch === undefined || this.#told.get(head.replica) === head.from) return;
     const { publicKey, from, branch } = head;
@@ -49,7 +55,7 @@ export class BranchWords {
     connection.send({ type: "branch", space: mySpace, publicKey, seq, hash, from, base });
   }
 
-  /** False if they speak of more than a space may have. */
+  /** Records an announcement. Returns false if the peer exceeds a space's limit on logs. */
   heard(frame: BranchFrame): boolean {
     const { replica, branch } = this.#owner.branchOf(frame);
     if (this.#theirs.size >= limits.logsMax && !this.#theirs.has(replica)) return false;

@@ -1,14 +1,14 @@
 /**
- * Which branches (log/branch.ts) a party takes in from others, and that no branch is held under two ids:
- * what keeps a lie about a branch from doing more than no branch at all. Finding forks and taking logs
- * apart is told in forks.ts.
+ * Decides which branches (log/branch.ts) to accept from peers, and ensures that none is stored
+ * under two ids. This makes a false claim about a branch harmless. Finding forks and splitting logs
+ * is in forks.ts.
  *
  * Invariants:
- *  1. A branch is taken only where an entry is held that shows it to be one: another of the same key,
- *     after the same entry, which keeps the id.
- *  2. The first entry of a branch that is held stands in no other log; where two runs were under way at
- *     once the two logs become one.
- *  3. Of one signer at most `branchesMax` branches are taken. Admissions go one after the other.
+ * 1. A branch is accepted only if a stored entry proves the fork: one with the same key and
+ *    predecessor that wins the log's id.
+ * 2. A stored branch's first entry is in no other log. If concurrent runs put it in two, they are
+ *    merged.
+ * 3. At most `branchesMax` branches are accepted per signer. Admissions run one at a time.
  */
 import { SparseMap, SparseSet } from "../bytes/sparse.ts";
 import { equalBytes } from "../bytes/bytes.ts";
@@ -35,21 +35,23 @@ export interface BranchesOptions {
     first: number,
     last: number,
   ) => Promise<readonly Uint8Array[]>;
-  /** They hold another entry of that log than we. */
+  /** Called when the peer has a different entry of this log. */
   readonly suspect: (session: Session, replica: ReplicaId) => void;
-  /** What that log holds of a branch belongs to the branch's own. */
+  /** Moves a branch's entries out of another log and into the branch's own. */
   readonly merge: (split: Split) => void;
-  /** Another party of the same store may have written what is not known here. */
+  /**
+   * Called when another process with the same store may have written entries that are unknown here.
+   */
   readonly stale: (signer: ReplicaId) => void;
   readonly onFailed: (error: unknown) => void;
 }
 
 export class Branches {
   readonly #options: BranchesOptions;
-  /** Admitted and not held yet. */
+  /** The branches that were admitted but are not committed yet. */
   readonly #taken = new SparseSet<ReplicaId>();
   #admitting: Promise<unknown> = Promise.resolve();
-  /** Those that nothing held here shows to be any, and who offered them last. */
+  /** The branches that no stored entry proves yet, with the session that last offered each. */
   readonly #unshown = new SparseMap<ReplicaId, Session>();
   readonly #beneath: Beneath;
 
@@ -58,24 +60,26 @@ export class Branches {
     this.#beneath = new Beneath(options.suite, options.space);
   }
 
-  /** The branch that is held as another log, and that this run of a log goes on as. */
+  /** Returns the branch, stored as a separate log, that this run continues into. */
   within(run: VerifiedRun): Branch | undefined {
     const { holdings, stale } = this.#options;
     for (const { branch } of holdings.kinOf(run)) {
       if (branch === undefined) continue;
-      // A branch that left another may begin with entries of that.
+      // A branch of a branch may start with entries of its parent.
       if ((run.branch?.seq ?? 0) > branch.seq) continue;
       if (!holdsItsFirst(branch, run.first, run.hashes)) continue;
-      // What shows the branch to be one was kept with it: another relay may have it in our store.
+      // The proof was stored with the branch, so another relay may have written it to our store.
       if (holdings.to(run.replica) < branch.seq) stale(branch.signer);
       return branch;
     }
     return undefined;
   }
 
-  /** Whether a verified run may be the first of its branch here. @param session that brought it. */
+  /**
+   * Decides whether a verified run may start a new branch here. @param session the run's source.
+   */
   admit(run: VerifiedRun, session: Session | undefined): Promise<boolean> {
-    // One after the other: each counts those before it.
+    // Admissions run in sequence, so that each counts the earlier ones against the limit.
     const admitting = this.#admitting.then(() => this.#admits(run, session));
     this.#admitting = admitting.then(
       (admitted) => admitted && this.#taken.add(run.replica),
@@ -84,7 +88,10 @@ export class Branches {
     return admitting;
   }
 
-  /** What it may have brought together, and who waited for it. */
+  /**
+   * After a commit, merges any branch that is now stored twice, and retries the branches that
+   * lacked a proof.
+   */
   onHeld(run: VerifiedRun): void {
     const { suite, merge, effects, onFailed } = this.#options;
     this.#taken.delete(run.replica);
@@ -107,7 +114,7 @@ export class Branches {
     this.#taken.clear();
   }
 
-  /** Branches of that key may be shown to be any now. */
+  /** Requests this signer's unproven branches again, because a proof may now exist. */
   #askAgain(signer: ReplicaId): void {
     for (const [branch, session] of this.#unshown.rows) {
       if (!session.isClosed && session.signerOf(branch) !== signer) continue;
@@ -131,7 +138,8 @@ export class Branches {
       if (place === undefined || !equalBytes(place.before, before)) continue;
       if (staysInLog(place.hash, branch.hash)) isShown = true;
       if (!equalBytes(place.hash, branch.hash)) continue;
-      // Ours under another name. Whoever lists it holds the entry that shows the fork.
+      // We store this branch under another id. The peer that lists it has the entry that proves the
+      // fork.
       if (session !== undefined) this.#options.suspect(session, head.replica);
       return false;
     }
@@ -142,7 +150,7 @@ export class Branches {
     return isShown;
   }
 
-  /** The log may begin here behind where the branch left it. */
+  /** Requests a proof from the peer if the fork point is below the local log's base. */
   async #askBeneath(session: Session, head: LogHead, { seq }: Branch, before: Uint8Array) {
     const { replica: log, from } = head;
     if (from <= seq || (head.branch?.seq ?? 0) > seq) return;
@@ -150,20 +158,23 @@ export class Branches {
     if (base !== undefined) this.#beneath.ask(session, { log, seq, from, before, base });
   }
 
-  /** The hash before the first entry that is held, of a log that begins above 1. */
+  /** The hash before the first stored entry, for a log that starts above 1. */
   async #baseOf({ replica, from }: LogHead): Promise<Uint8Array | undefined> {
     const [base] = await this.#options.hashes(replica, from - 1, from - 1);
     return base;
   }
 
-  /** Whether the run was asked for to see what lies beneath where the log begins here. */
+  /** Consumes the run and returns true if it was requested to prove a fork below the log's base. */
   looksBeneath(session: Session, run: Run): boolean {
     if (!this.#beneath.awaits(session, run)) return false;
     if (this.#beneath.look(session, run)) this.#askAgain(signerOf(run));
     return true;
   }
 
-  /** What to move to the branch that has just begun, and came into another log at the same time. */
+  /**
+   * Finds another log that received the new branch's first entry concurrently, and returns the
+   * split that moves it.
+   */
   async #heldTwice(run: VerifiedRun, branch: Branch): Promise<Split | undefined> {
     for (const head of this.#options.holdings.kinOf(run)) {
       const place = await this.#placeIn(head, branch);
@@ -173,10 +184,10 @@ export class Branches {
     return undefined;
   }
 
-  /** The entry of that log at the seq where a branch begins, and the hash before it. */
+  /** Returns the hashes of this log's entry at the branch's fork point and of its predecessor. */
   async #placeIn(head: LogHead, { seq }: Branch): Promise<Place | undefined> {
     const { replica, from, branch } = head;
-    // What a branch begins with before its own first entry is another log's.
+    // A branch's entries before its own fork point belong to another log.
     if ((branch?.seq ?? 0) > seq) return undefined;
     if (from > seq) {
       const base = await this.#baseOf(head);

@@ -1,7 +1,8 @@
 /**
- * How two parties find out what the other one holds: a digest each, and whole lists of logs and registers
- * where these differ. Whoever is sent a list answers with their own, once in a round. Either side may
- * begin a round: after a silence, when something was lost, when a log was taken apart.
+ * Finds out which logs and registers the peer has. The sides exchange digests, and then full lists
+ * if the digests differ. A side that receives a list replies with its own, once per round. Either
+ * side can start a round: after an idle period, after data was lost, or after a forked log was
+ * split.
  *
  *   digest ──equal──▶ known        digest ──differs──▶ lists ──the last page──▶ known
  */
@@ -17,9 +18,9 @@ import type { Session, SessionOwner } from "./session.ts";
 
 type Of<Type extends Frame["type"]> = Extract<Frame, { type: Type }>;
 
-/** What of theirs was listed. */
+/** One page of the peer's list of logs or registers. */
 export type Listed =
-  /** They hold what we hold: nobody lists anything. */
+  /** The digests match, so no list is sent. */
   | { readonly kind: "equal"; readonly what: "heads" | "versions" }
   | { readonly kind: "heads"; readonly rows: readonly HeadRow[]; readonly isComplete: boolean }
   | {
@@ -36,41 +37,47 @@ export interface ComparisonOptions {
   readonly branches: BranchWords;
 }
 
-/** A round that the other party begins is answered with lists at most so often. */
+/** The minimum interval between rounds that the peer starts. */
 const roundMs = 5_000;
 
 export class Comparison {
   readonly #options: ComparisonOptions;
-  /** Since when this round goes on: they may begin the next one a while later. */
+  /** When the current round started. The peer may start another `roundMs` later. */
   #roundAtMs = Number.NEGATIVE_INFINITY;
-  /** They asked too soon, or a fork may be seen by now: we begin a round then. */
+  /**
+   * When to start a round, for example because the peer asked too early or a fork may now be
+   * detectable.
+   */
   #dueAtMs = Number.POSITIVE_INFINITY;
   #sentHeads = false;
   #listsWanted = 0;
   #listAtMs = Number.POSITIVE_INFINITY;
   #hasAskedAgain = false;
-  /** Ours are due, and held back. */
+  /** Whether our list of heads is due but being withheld. */
   #owesHeads = false;
   #sentDigest: Uint8Array | undefined;
   #hearsRegisters = false;
   #sentVersions = false;
-  /** Their whole list of registers was answered in this round. */
+  /** Whether the peer's complete list of registers was handled in this round. */
   #heardVersions = false;
   readonly #headsPages = new Pages();
   readonly #versionsPages = new Pages();
-  /** What they list of own logs, until the entry was read to compare it: it may have to be mended first. */
+  /**
+   * The peer's heads of our own logs that await a hash check. The local entry may need a repair
+   * first.
+   */
   readonly #unchecked = new SparseMap<ReplicaId, HeadRow>();
 
   constructor(options: ComparisonOptions) {
     this.#options = options;
   }
 
-  /** When to begin a round. */
+  /** When to start the next round. */
   get dueAtMs(): number {
     return Math.min(this.#dueAtMs, this.#listAtMs);
   }
 
-  /** Their registers were compared with ours, or are about to be. */
+  /** Whether the peer's registers have been compared with ours, or are about to be. */
   get hearsRegisters(): boolean {
     return this.#hearsRegisters;
   }
@@ -79,7 +86,7 @@ export class Comparison {
     this.#unchecked.clear();
   }
 
-  /** Says our digests: whoever sees a difference answers with lists. */
+  /** Starts a round by sending our digests. The peer replies with lists if its own differ. */
   begin(): void {
     const { session, owner } = this.#options;
     const { holdings } = owner;
@@ -103,13 +110,13 @@ export class Comparison {
     );
   }
 
-  /** Makes them list their logs in the next rounds, even if they hold the same as we do. */
+  /** Makes the peer list its logs in the next rounds, even if the digests match. */
   askForLists(rounds: number): void {
     this.#listsWanted = Math.max(this.#listsWanted, rounds);
     this.#listAtMs = Math.min(this.#listAtMs, this.#nowMs() + roundMs);
   }
 
-  /** Begins a round as soon as they answer one. */
+  /** Starts a round as soon as the peer's rate limit allows. */
   beginSoon(): void {
     const atMs = Math.max(this.#nowMs(), this.#roundAtMs + roundMs);
     this.#dueAtMs = Math.min(this.#dueAtMs, atMs);
@@ -120,7 +127,7 @@ export class Comparison {
     this.#dueAtMs = Math.min(this.#dueAtMs, this.#nowMs() + 2 * roundMs);
   }
 
-  /** Lists are sent, and answered, once in a round. */
+  /** Resets the state that limits lists to one per round. */
   #beginRound(nowMs: number): void {
     this.#roundAtMs = nowMs;
     this.#dueAtMs = Number.POSITIVE_INFINITY;
@@ -134,7 +141,8 @@ export class Comparison {
     const { holdings } = owner;
     this.#hearsRegisters = true;
     const now = this.#nowMs();
-    // They may ask at any time: they know what they have lost. Lists are long, so not all the time.
+    // The peer may ask at any time, because it may have lost data. Lists are long, so they are
+    // rate-limited.
     if (now >= this.#roundAtMs + roundMs) this.#beginRound(now);
     else this.#dueAtMs = this.#roundAtMs + roundMs;
     if (equalBytes(frame.logs, holdings.logDigest())) {
@@ -142,7 +150,8 @@ export class Comparison {
       session.follow();
       owner.onListed(session, { kind: "equal", what: "heads" });
     } else if (this.#sentDigest !== undefined && equalBytes(frame.logs, this.#sentDigest)) {
-      // Our logs grew since our digest. They see no difference, so they will never list first.
+      // Our logs grew after we sent our digest. The peer sees no difference, so it will never list
+      // first.
       this.#sendHeads(false);
     } else this.#sendHeads();
     if (equalBytes(frame.registers, holdings.registerDigest())) {
@@ -171,14 +180,17 @@ export class Comparison {
 
   // Logs
 
-  /** What is held here may be said now. */
+  /** Sends the list of heads if it was withheld. */
   tellHeads(): void {
     if (!this.#owesHeads) return;
     this.#owesHeads = false;
     this.#sendHeads();
   }
 
-  /** Logs have leapt here, by a snapshot: by our last list they would send nothing until the next round. */
+  /**
+   * Resends our heads after a snapshot advanced the logs. Based on the old list, the peer would
+   * send nothing until the next round.
+   */
   listAnew(): void {
     if (!this.#sentHeads && !this.#options.session.isFollowing) return;
     this.#sentHeads = false;
@@ -196,7 +208,7 @@ export class Comparison {
     const held = [...owner.holdings.logs.values()].filter((head) => branches.isHeard(head));
     for (const head of held) branches.tell(head);
     for (const heads of pages(held, byReplica)) {
-      // `since` all zeros: a complete list, in as many frames as it takes.
+      // An all-zero `since` marks a complete list, which may span several frames.
       const since = new Uint8Array(16);
       session.connection.send({ type: "heads", space: session.mySpace, since, heads });
     }
@@ -204,12 +216,12 @@ export class Comparison {
 
   onHeads(rows: readonly HeadRow[]): void {
     const { session, owner, cursors } = this.#options;
-    // Whoever lists expects our list too; a difference may be known to one side only by then.
+    // The peer expects our list in return, because it may be the only side that saw a difference.
     this.#sendHeads();
     const listed = new Set(rows.map(byReplica));
     const inPage = this.#headsPages.next(rows, byReplica);
     for (const row of rows) this.#onHead(row);
-    // What a complete list leaves out is not held there, whatever was sent before.
+    // A log that a complete list omits is absent from the peer, whatever was sent before.
     for (const replica of cursors.logs) {
       if (!listed.has(replica) && inPage(replica)) this.#theyList(replica, 0, 0);
     }
@@ -244,20 +256,23 @@ export class Comparison {
     this.#options.sending.theyHold(replica, to, sent);
   }
 
-  /** People are told how far their own words have come: by the hash of the very entry, not by its seq. */
+  /**
+   * Confirms that the peer stores our own entries. Users see this as delivery status, so it
+   * compares the entry's hash and not only its sequence number.
+   */
   #check(replica: ReplicaId): void {
     const { session, owner, cursors } = this.#options;
     const row = this.#unchecked.get(replica);
     if (row === undefined || row.to > owner.holdings.to(replica)) return;
     const { to, hash } = row;
-    // A snapshot has replaced the entry that they listed, so only a newer list can be checked.
+    // A snapshot has replaced the listed entry, so only a newer list can be checked.
     if (to < (owner.holdings.head(replica)?.from ?? 1) - 1) {
       if (!this.#hasAskedAgain) this.askForLists(1);
       this.#hasAskedAgain = true;
       return;
     }
     const compared = ([ours]: readonly Uint8Array[]): void => {
-      // They may have said something else since.
+      // A newer list may have arrived in the meantime.
       if (ours === undefined || this.#unchecked.get(replica) !== row) return;
       this.#unchecked.delete(replica);
       if (!equalBytes(ours, hash)) return session.forked(replica, to, hash);
@@ -265,21 +280,23 @@ export class Comparison {
       cursor.stored = Math.max(cursor.stored, to);
       owner.onStored(session, replica, to);
     };
-    // What is damaged is mended first.
+    // On failure the entry is corrupted. The check is retried after its repair.
     owner.effects.start(owner.hashes(replica, to, to), compared, () => {});
   }
 
-  /** How much of an own log their list will confirm once its hash has been compared. */
+  /**
+   * The sequence number of an own log that the peer's list will confirm once its hash is checked.
+   */
   listedTo(replica: ReplicaId): number {
     return this.#unchecked.get(replica)?.to ?? 0;
   }
 
-  /** More of a log is held, or can be read, here. */
+  /** Called when more of a log is stored or readable locally. */
   grew(replica: ReplicaId): void {
     this.#check(replica);
   }
 
-  /** What they listed of the log holds no more. */
+  /** Discards the peer's listed head of a log, which is now outdated. */
   forget(replica: ReplicaId): void {
     this.#unchecked.delete(replica);
   }

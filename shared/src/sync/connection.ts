@@ -1,17 +1,17 @@
 /**
- * One connection with another party: greeting, numbers of spaces and logs, liveness, and the way
- * of each frame to its session. Transports (WebSocket, data channel, tab channel) move the bytes
- * and know nothing else.
+ * One connection to a relay or device. It handles the greeting, the short numbers that stand for
+ * spaces and logs, and liveness, and routes each frame to its session. Transports (WebSocket, data
+ * channel, tab channel) only move bytes.
  *
  *   opened ──greet──▶ greeted ──bye / silence / malformed──▶ ended
  *
  * Invariants:
- *  1. Nothing but `greet` is handled before it; a second one is out of turn.
- *  2. A number is used only after it was announced; a frame that names an unknown one ends the
- *     connection, with one exception: a space that was refused or left may still be spoken of.
- *  3. Before its first valid proof an initiator costs at most `unprovenBytesMax` bytes,
- *     `unprovenHellosMax` hellos and `proofDeadlineMs`.
- *  4. After `ended` nothing is sent and nothing handled; `end` is idempotent.
+ * 1. `greet` must be the first frame, and must come only once.
+ * 2. A number must be announced before use, or the connection ends. Frames for a space that was
+ *    refused or left are ignored instead.
+ * 3. Before its first valid proof, an initiator is limited to `unprovenBytesMax` bytes,
+ *    `unprovenHellosMax` hellos and `proofDeadlineMs`.
+ * 4. After `ended`, nothing is sent or handled. `end` is idempotent.
  */
 import { SparseMap, SparseSet } from "../bytes/sparse.ts";
 import { equalBytes } from "../bytes/bytes.ts";
@@ -30,32 +30,41 @@ import {
 } from "../protocol/messages.ts";
 import type { Session } from "./session.ts";
 
-/** The wire below: an ordered, reliable way to move frames. */
+/** The transport, which must deliver frames reliably and in order. */
 export interface Wire {
   send(frame: Uint8Array): void;
-  /** Closes after what was sent; `code` is the WebSocket close code too. */
+  /** Closes after sending the queued frames. `code` is also the WebSocket close code. */
   close(code: Code): void;
-  /** This side listens for a relay's beats (docs/protocol.md 8.1). */
+  /** Whether this side wants the relay's heartbeats (docs/protocol.md 8.1). */
   readonly hearsBeats?: boolean;
 }
 
 export type Greet = Extract<Frame, { type: "greet" }>;
 
 export interface ConnectionHost {
-  /** The other side has greeted: spaces may be asked for. */
+  /** Called when the peer's greeting arrives. Spaces can be requested from then on. */
   onGreeted(connection: Connection): void;
-  /** The other side asks for a space: answer with `accept` or `refuse`, now or later. */
+  /** Called when the peer requests a space. Respond with `accept` or `refuse`, now or later. */
   onHello(connection: Connection, hello: Hello): void;
-  /** It let us into a space: make the session with `open`. */
+  /** Called when the peer admits us to a space. Create the session with `open`. */
   onWelcome(connection: Connection, mySpace: number, welcome: Welcome): void;
-  /** It refused a space, or ended it. */
+  /** Called when the peer refuses a space or ends its session. */
   onLeave(connection: Connection, mySpace: number, leave: Leave): void;
   onDone(connection: Connection, request: number, code: Code | 0, detail: string): void;
-  /** Where this side's keys of a space are no longer the newest: what came since. Without it out of turn. */
+  /**
+   * Receives the key rotations that this side has missed. Without this handler, such a frame is a
+   * protocol error.
+   */
   onRotation?(connection: Connection, mySpace: number, rotation: Uint8Array): void;
-  /** A whisper for a space that the other side was not let into. False: nothing is to come from there. */
+  /**
+   * Receives an ephemeral message for a space that the peer was not admitted to. Returns false if
+   * none is expected.
+   */
   onOutsideWhisper?(connection: Connection, whisper: Extract<Frame, { type: "whisper" }>): boolean;
-  /** Final. `theirs` when the other side said bye or the wire broke. */
+  /**
+   * The last callback. `end.by` says whether this side, the peer or the transport ended the
+   * connection.
+   */
   onEnded(connection: Connection, end: Ending): void;
 }
 
@@ -65,30 +74,33 @@ export type Leave = Extract<Frame, { type: "leave" }>;
 export interface Ending {
   readonly by: "us" | "them" | "wire";
   readonly code: Code;
-  /** 0 = by the code's own rule (codes.ts). */
+  /** 0 means the default delay for the code (codes.ts). */
   readonly retryAfterMs: number;
   readonly detail: string;
 }
 
-/** What this side calls a log, and the epoch that goes without saying under that number. */
+/** This side's short number for a log, and the epoch that its entries have by default. */
 export interface LogNumber {
   readonly log: number;
   readonly epoch: EpochId;
 }
 
-/** This side's numbers for the logs of one space. A relay shares them over all connections. */
+/** This side's numbers for the logs of one space. A relay shares them across all connections. */
 export interface LogNumbers {
-  /** Of the epoch if that has one; else one under which entries name their epoch. */
+  /**
+   * Returns the number for this log and epoch. Once the log has used up its numbers, returns the
+   * last one, and entries must state their epoch.
+   */
   numberOf(replica: ReplicaId, epoch: EpochId): LogNumber;
 }
 
 /**
- * Numbers of one log. An epoch is anything its author says: who invented one for every entry would
- * use up what each connection may announce, everybody else's too.
+ * The limit on numbers per log. Authors choose epoch ids freely, so a new epoch for every entry
+ * could otherwise exhaust the aliases of every connection.
  */
 const numbersPerLog = 4;
 
-/** @param next the next number that no log on any of the same connections has. */
+/** @param next returns a number that is unused on all connections that share these numbers. */
 export function newLogNumbers(next: () => number): LogNumbers {
   const numbers = new Map<ReplicaId, LogNumber[]>();
   return {
@@ -105,7 +117,7 @@ export function newLogNumbers(next: () => number): LogNumbers {
   };
 }
 
-/** 0, 1, 2, … */
+/** Returns a function that counts 0, 1, 2, … */
 export function newCounter(): () => number {
   let next = 0;
   return () => next++;
@@ -117,19 +129,19 @@ export interface ConnectionOptions {
   readonly host: ConnectionHost;
   readonly party: Party;
   /**
-   * The other side need not prove itself: it is the relay that was dialled. Between devices neither is
-   * one, and each proves itself (`prove`).
+   * Whether this side dialled a relay, which does not have to prove access. Between devices it is
+   * false on both sides, and each sends a proof (`prove`).
    */
   readonly initiator: boolean;
-  /** Whether what this side stores survives a restart: a private window's does not. */
+  /** Whether this side's store survives a restart. That of a private window does not. */
   readonly durable: boolean;
   /** This side is a relay that stores addressed registers. */
   readonly hasInboxes?: boolean;
-  /** Capabilities of the other side that this side does not use. */
+  /** A bit set of the peer's capabilities to ignore. */
   readonly declines?: number;
 }
 
-/** What the other side calls a log. */
+/** The log that one of the peer's log numbers stands for. */
 interface Alias {
   readonly session: Session;
   readonly replica: ReplicaId;
@@ -146,26 +158,27 @@ export class Connection {
   readonly nonce: Uint8Array<ArrayBuffer>;
   readonly #options: ConnectionOptions;
   #state: State = { kind: "opened" };
-  // Said by `#options` and `#state`, too; a relay asks for these with each message that it hands on.
-  /** Undefined once it has ended. */
+  // These duplicate `#options` and `#state`, because a relay reads them for every forwarded
+  // message.
+  /** Undefined once the connection has ended. */
   #wire: Wire | undefined;
   #theirCapabilities = 0;
-  /** One for each space; most have one or a few. */
+  /** One per space. This is an array because most connections have only a few. */
   readonly #sessions: Session[] = [];
   readonly #leftTheirSpaces = new SparseSet<number>();
   readonly #aliases = new SparseMap<number, Alias>();
-  /** Logs announced for a space that has just been left: what follows for them is not heard. */
+  /** The log numbers of spaces that were just left. Frames still in flight for them are ignored. */
   readonly #unheardLogs = new SparseSet<number>();
   readonly #announced = new SparseMap<number, { session: Session; replica: ReplicaId }>();
   #proven = false;
   #unprovenBytes = 0;
   #hellos = 0;
-  /** Hellos whose answer is being worked out: each may become a session. */
+  /** The number of hellos that await a response. Each may become a session. */
   #answering = 0;
   readonly #openedAtMs: number;
   #heardAtMs: number;
   #pingedAtMs: number | undefined;
-  /** Token 0 asks only whether somebody is there. */
+  /** The next ping token. Token 0 is reserved for liveness checks. */
   #nextProbe = 1;
   readonly #probes = new SparseMap<number, () => void>();
 
@@ -195,7 +208,7 @@ export class Connection {
     return this.#options.env;
   }
 
-  /** What the other side said of itself; undefined before it did. */
+  /** The peer's greeting. Undefined before it arrives and after the connection ends. */
   get theirs(): Greet | undefined {
     return this.#state.kind === "greeted" ? this.#state.greet : undefined;
   }
@@ -204,7 +217,7 @@ export class Connection {
     return this.#state.kind === "ended";
   }
 
-  /** Whether the other side has greeted with one of `capabilities`. */
+  /** Whether the peer announced this bit of `capabilities`. */
   theyCan(capability: number): boolean {
     return (this.#theirCapabilities & capability) !== 0;
   }
@@ -213,14 +226,14 @@ export class Connection {
     return this.#sessions.values();
   }
 
-  // What the owner does
+  // Called by the owner
 
-  /** Asks for a space under the number `hello.space`. */
+  /** Requests a space under the number `hello.space`. */
   hello(hello: Hello): void {
     this.#write(hello);
   }
 
-  /** Lets the other side into the space it called `hello.space`. */
+  /** Admits the peer to the space that it numbered `hello.space`. */
   accept(hello: Hello, session: Session, certificate: number, present: readonly ReplicaId[]): void {
     if (this.ended) return;
     this.#proven = true;
@@ -236,14 +249,20 @@ export class Connection {
     this.#register(session, hello.space);
   }
 
-  /** The hello that was heard holds, and is answered by this side's own, which awaits its welcome. */
+  /**
+   * Accepts the proof in the peer's hello and replies with this side's own hello, which then awaits
+   * a welcome.
+   */
   prove(own: Hello): void {
     this.#proven = true;
     this.#answering--;
     this.#write(own);
   }
 
-  /** @param isProven it holds keys all the same, of another time: no stranger. */
+  /**
+   * @param isProven whether the peer proved keys of another epoch, which lifts the limits for
+   * unproven peers.
+   */
   refuse(
     hello: Hello,
     code: Code,
@@ -252,24 +271,25 @@ export class Connection {
     isProven: boolean = false,
   ): void {
     if (isProven) this.#proven = true;
-    // Only attempts that failed for lack of a proof count against the initiator.
+    // Only attempts without a valid proof count against the initiator.
     if (code !== codes.unproven) this.#hellos--;
-    // A device of many spaces asks for the next one all the same, and is no stranger for that.
+    // A device with many spaces goes on to request the next one, and must not hit the byte limit
+    // for that.
     if (code === codes.unavailable || code === codes.unknownSpace) this.#unprovenBytes = 0;
     this.#answering--;
-    // Who holds keys of another time says so, and does not know yet whether this side takes them for any.
+    // A peer with keys of another epoch may send frames for the space before it sees this refusal.
     this.#leftTheirSpaces.add(hello.space);
     this.#write({ type: "leave", yourSpace: hello.space, code, retryAfterMs, detail });
   }
 
-  /** Opens the session that a `welcome` allowed. */
+  /** Opens a session after the peer's `welcome`. */
   open(session: Session, theirSpace: number): void {
     if (this.ended) return;
     this.#makeWay(session.mySpace, theirSpace);
     this.#register(session, theirSpace);
   }
 
-  /** Ends one space's session; the connection and its other spaces go on. */
+  /** Ends the session of one space. The connection and its other sessions continue. */
   leave(session: Session, code: Code, retryAfterMs: number, detail: string): void {
     if (!this.#sessions.includes(session)) return;
     this.#write({ type: "leave", yourSpace: session.theirSpace, code, retryAfterMs, detail });
@@ -277,7 +297,7 @@ export class Connection {
     session.closed();
   }
 
-  /** Says why and closes. */
+  /** Sends `bye` with the reason, and closes the connection. */
   end(code: Code, detail: string, retryAfterMs = 0): void {
     if (this.ended) return;
     this.#write({ type: "bye", code, retryAfterMs, detail });
@@ -285,20 +305,20 @@ export class Connection {
     this.#finish({ by: "us", code, retryAfterMs, detail });
   }
 
-  // What sessions use
+  // Called by sessions
 
   send(frame: Frame): void {
     this.#write(frame);
   }
 
-  /** Bytes that were encoded once for many. */
+  /** Sends a frame that was encoded once for many connections. */
   sendEncoded(frame: Uint8Array): void {
     this.#wire?.send(frame);
   }
 
   /**
-   * Calls back when the other side has read all that was sent up to now; never if it ends before, or
-   * after what is returned was called.
+   * Calls `done` when the peer has read everything sent so far, unless the connection ends first.
+   * Returns a function that cancels the wait.
    */
   whenRead(done: () => void): () => void {
     const token = this.#nextProbe++;
@@ -307,12 +327,12 @@ export class Connection {
     return () => this.#probes.delete(token);
   }
 
-  /** Questions whether something was read that are still open. */
+  /** The number of pending `whenRead` calls. */
   get probes(): number {
     return this.#probes.size;
   }
 
-  /** This side's number of a log, announced to the other side if it was not yet. */
+  /** Returns this side's number for a log, and announces it to the peer if necessary. */
   announce(
     session: Session,
     replica: ReplicaId,
@@ -328,7 +348,7 @@ export class Connection {
     return number;
   }
 
-  // What the transport reports
+  // Called by the transport
 
   receive(bytes: Uint8Array): void {
     if (this.ended) return;
@@ -353,18 +373,18 @@ export class Connection {
     else this.#handle(frame);
   }
 
-  /** The wire broke or the other side closed it without a bye. */
+  /** Called when the transport fails or the peer closes it without `bye`. */
   wireClosed(code: number, detail: string): void {
     const known = Object.values(codes).find((each) => each === code) ?? codes.goingAway;
     this.#finish({ by: "wire", code: known, retryAfterMs: 0, detail });
   }
 
-  /** When anything came from the other side last. */
+  /** When the last frame was received. */
   get heardAtMs(): number {
     return this.#heardAtMs;
   }
 
-  /** When `tick` has something to do next, in ms of the env's clock. */
+  /** When `tick` must next be called, in ms on the clock of `env`. */
   wakeAtMs(): number {
     if (this.ended) return Number.POSITIVE_INFINITY;
     let wake = (this.#pingedAtMs ?? this.#heardAtMs) + limits.pingAfterMs;
@@ -460,9 +480,9 @@ export class Connection {
     if (greet.versionMin > protocolVersion || greet.versionMax < protocolVersion) {
       return this.end(codes.noCommonVersion, `this side speaks version ${protocolVersion}`);
     }
-    // A reflected nonce would let a hostile party answer a challenge with our own proof.
+    // A reflected nonce would let a hostile peer answer a challenge with our own proof.
     if (equalBytes(greet.nonce, this.nonce)) return this.end(codes.malformed, "nonce is ours");
-    // The frame's buffer is the transport's: what outlives the step is copied.
+    // The transport owns the frame's buffer, so retained bytes must be copied.
     this.#state = { kind: "greeted", greet: { ...greet, nonce: greet.nonce.slice() } };
     this.#theirCapabilities = greet.capabilities & ~(this.#options.declines ?? 0);
     this.#options.host.onGreeted(this);
@@ -518,7 +538,7 @@ export class Connection {
     session.theirLogNumbers.set(replica, frame.log);
   }
 
-  /** By the number the other side gave the space. */
+  /** Finds a session by the peer's number for its space. */
   #byTheirSpace(space: number): Session | undefined {
     return this.#sessions.find(({ theirSpace }) => theirSpace === space);
   }
@@ -527,7 +547,10 @@ export class Connection {
     return this.#sessions.find(({ mySpace }) => mySpace === space);
   }
 
-  /** Whoever opens a space or takes a number again has given up what it was for before. */
+  /**
+   * Closes any session that still uses either space number, because reusing a number abandons its
+   * previous use.
+   */
   #makeWay(mySpace: number, theirSpace: number): void {
     for (const before of [this.#byMySpace(mySpace), this.#byTheirSpace(theirSpace)]) {
       if (before !== undefined) this.leave(before, codes.closed, 0, "opened again");
@@ -543,7 +566,7 @@ export class Connection {
 
   #drop(session: Session): void {
     this.#sessions.splice(this.#sessions.indexOf(session), 1);
-    // What is in flight for it goes unheard; of the session itself nothing is kept.
+    // Ignore the frames still in flight for the session, and drop the aliases that refer to it.
     this.#leftTheirSpaces.add(session.theirSpace);
     for (const [log, alias] of this.#aliases.rows) {
       if (alias.session !== session) continue;
@@ -556,7 +579,7 @@ export class Connection {
     this.#wire?.send(encodeFrame(frame));
   }
 
-  /** A token nobody waits for says nothing. */
+  /** Handles a pong. Unknown tokens are ignored. */
   #read(token: number): void {
     const done = this.#probes.get(token);
     this.#probes.delete(token);

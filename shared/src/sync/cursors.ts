@@ -1,34 +1,43 @@
 /**
- * How far each log of a space has come towards the other party of a session, and what is known of
- * theirs. Comparing, sending and receiving all move these numbers; nobody else does.
+ * A session's sync position in one log: how much was sent to the peer, and how much the peer is
+ * known to have. Positions are sequence numbers. Only comparing, sending and receiving update them.
  */
 import type { ReplicaId } from "../id/id.ts";
 import type { LogNumber } from "./connection.ts";
 
 export interface Cursor {
-  /** They hold it, or it is under way: the next run begins after. */
+  /** The last entry that the peer has or that is in flight. The next run starts after it. */
   sent: number;
-  /** The most that was ever sent here: `sent` goes back when one side turns out to hold less. */
+  /**
+   * The highest entry ever sent in this session. Unlike `sent`, it does not go back when a side
+   * turns out to have less.
+   */
   sentMost: number;
-  /** Their log begins there: what lies below they cannot give. */
+  /** The peer's first entry. It cannot provide earlier ones. */
   theirFrom: number;
-  /** They hold entries up to here, as far as is known. */
+  /** The last entry that the peer is known to have. */
   theirs: number;
   /**
-   * They have committed the very entries that stand here, up to there: by their confirmation of what was
-   * sent, or by the hash of their list. What they list or forward is none of that by its seq alone.
+   * The last entry that the peer has committed and that is identical to ours. This takes an
+   * acknowledgement or a matching hash. A sequence number that the peer merely lists or forwards is
+   * not enough.
    */
   stored: number;
-  /** Where both hold the same entry by their lists. What they confirm may be another branch by now. */
+  /**
+   * The last entry whose hash matched in the peer's list. Acknowledgements do not count, because
+   * they may refer to another branch by now.
+   */
   agreed: number;
-  /** How often they have said what they hold of it. */
+  /** How many times the peer has reported its head of this log. */
   listings: number;
-  /** What they have sent is held here up to there; they may have lost it since. */
+  /** The last entry received from the peer and stored here. The peer may have lost it since. */
   came: number;
-  /** Asked for by `want`, beyond what is pushed anyway. */
+  /**
+   * The last entry that the peer requested with `want`, for a log that is not pushed by default.
+   */
   wantedTo: number;
   forked: boolean;
-  /** Under which number and epoch the log was announced to them last. */
+  /** The number and epoch under which the log was last announced to the peer. */
   announced: LogNumber | undefined;
 }
 
@@ -47,7 +56,7 @@ export class Cursors {
     return this.#byLog.entries();
   }
 
-  /** Undefined where the log was not spoken of. */
+  /** Returns undefined if the session has no cursor for the log yet. */
   known(replica: ReplicaId): Readonly<Cursor> | undefined {
     return this.#byLog.get(replica);
   }
@@ -73,7 +82,7 @@ export class Cursors {
     return cursor;
   }
 
-  /** Their list names the entry that stands there here. */
+  /** Records that the peer listed the same entry at `seq` as the local log has. */
   agree(replica: ReplicaId, seq: number): void {
     const cursor = this.of(replica);
     cursor.agreed = Math.max(cursor.agreed, seq);
@@ -89,8 +98,8 @@ export class Cursors {
   }
 
   /**
-   * What they hold of the log is known anew, by their own word: where both were known to agree may be
-   * on another branch by now.
+   * Called when the peer reports a new head. Earlier agreement is reset, because the peer may be on
+   * another branch now.
    */
   listed(replica: ReplicaId): void {
     const cursor = this.of(replica);

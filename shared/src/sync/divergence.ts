@@ -1,11 +1,11 @@
 /**
- * Where the other party's log is another one than ours: what is asked when a run of theirs does not
- * continue what is held here, and what is said and kept when their log has left ours. Finding the place
- * is told in forks.ts.
+ * Handles a peer whose copy of a log differs from ours. When a received run does not continue the
+ * local log, this requests the peer's hash at our head to tell a fork from invalid data. It also
+ * reports forks and suspends the forked log. The search for the fork point is in forks.ts.
  *
- *   a run does not fit ──hash at our end──▶ another: forked
- *                             ├──the same: wrong, or sent of another branch
- *                             └──moved on: compare again
+ *   a run does not fit ──hash at our head──▶ differs: forked
+ *                             ├──equal: invalid, or sent from another branch
+ *                             └──log has changed: compare again
  */
 import { SparseMap } from "../bytes/sparse.ts";
 import { equalBytes } from "../bytes/bytes.ts";
@@ -32,33 +32,35 @@ export interface DivergenceOptions {
     first: number,
     last: number,
   ) => Promise<readonly Uint8Array[]>;
-  /** Whether branches of that key's log are known. */
+  /** Whether any branches signed by this log's key are known. */
   readonly hasForked: (log: LogHead) => boolean;
   readonly isClosed: () => boolean;
   readonly send: (frame: Of<"want"> | Of<"hashes"> | Of<"fork">) => void;
   readonly compare: () => void;
-  /** Another entry stands there in theirs. */
+  /** Called when the peer has a different entry at `seq`. */
   readonly onFork: (replica: ReplicaId, seq: number, theirHash: Uint8Array) => void;
-  /** Their entries are wrong beyond doubt. */
+  /** Called when the peer's entries are certainly invalid. */
   readonly onWrong: (replica: ReplicaId) => void;
-  /** They ask more at a time than anybody may. */
+  /** Called when the peer exceeds the limit on concurrent requests. */
   readonly onTooMany: () => void;
 }
 
-/** Somebody who has taken a log apart says something else of it once, and while that is on its way twice. */
+/**
+ * An honest peer that splits a log can contradict itself once, or twice while frames are in flight.
+ */
 const contradictionsMax = 3;
-/** Hashes in one answer: those of a run. */
+/** The limit on hashes in one reply, which is the length of a run. */
 const hashesTold = 1_024;
 
 export class Divergence {
   readonly #options: DivergenceOptions;
-  /** Logs of which the hash at our end was asked for, and where that was. */
+  /** For each log with a pending hash request, the requested sequence number. */
   readonly #asked = new SparseMap<ReplicaId, number>();
-  /** How often a run of theirs did not continue what both hold. */
+  /** For each log, how many of the peer's runs failed to continue an entry that both sides have. */
   readonly #contradictions = new SparseMap<ReplicaId, number>();
-  /** Their questions for hashes that the store is answering. */
+  /** The number of the peer's hash requests that are being read from the store. */
   #telling = 0;
-  /** Forks they have told of, with which our entries are being compared. */
+  /** The number of reported forks that are being checked against local entries. */
   #comparing = 0;
 
   constructor(options: DivergenceOptions) {
@@ -70,7 +72,10 @@ export class Divergence {
     this.#contradictions.clear();
   }
 
-  /** A run of theirs does not continue the entry at `heldTo`: the hash there tells who is right. */
+  /**
+   * Called when a received run does not continue the entry at `heldTo`. Requests the peer's hash of
+   * that entry.
+   */
   diverges(replica: ReplicaId, heldTo: number): void {
     if (this.#asked.has(replica) || this.#asked.size >= limits.wantsMax) return;
     this.#asked.set(replica, heldTo);
@@ -85,24 +90,27 @@ export class Divergence {
     const ours = this.#options.holdings.head(replica);
     const theirs = hashes[0];
     if (theirs === undefined || ours === undefined || ours.to !== first) {
-      // Either side has moved on.
+      // One side's log has changed in the meantime.
       this.#options.compare();
     } else if (equalBytes(theirs, ours.hash)) this.#contradicted(replica, ours);
     else this.forked(replica, first, theirs.slice());
   }
 
-  /** Their run does not continue the entry that both hold: wrong, unless it was sent of another branch. */
+  /**
+   * Handles a run that does not continue an entry that both sides have. It is invalid, unless it
+   * came from another branch.
+   */
   #contradicted(replica: ReplicaId, ours: LogHead): void {
     const { hasForked, compare, onWrong } = this.#options;
     const times = (this.#contradictions.get(replica) ?? 0) + 1;
     this.#contradictions.set(replica, times);
-    // Set aside until both list it anew.
+    // A log with known branches is suspended until both sides list it again.
     if (hasForked(ours)) this.#setAside(replica);
     else if (times < contradictionsMax) compare();
     else onWrong(replica);
   }
 
-  /** They ask for hashes of ours. */
+  /** Replies to the peer's request for hashes. */
   tell({ replica, first, last }: Of<"want">): void {
     const { mySpace: space, effects, hashes, isClosed, send, onTooMany } = this.#options;
     if (this.#telling >= limits.wantsMax) return onTooMany();
@@ -112,11 +120,14 @@ export class Divergence {
       if (!isClosed()) send({ type: "hashes", space, replica, first, hashes: found });
     };
     const end = Math.min(last, first + hashesTold - 1);
-    // What the store does not give is as good as not held: they compare again.
+    // If the read fails, reply with no hashes. The peer then compares again.
     effects.start(hashes(replica, first, end), tell, () => tell([]));
   }
 
-  /** Another entry of theirs stands at `seq`: they are told where ours ends. */
+  /**
+   * Called when the peer has a different entry at `seq`. Suspends the log and sends the peer our
+   * head.
+   */
   forked(replica: ReplicaId, seq: number, theirHash: Uint8Array): void {
     const { mySpace: space, cursors, holdings, send, onFork } = this.#options;
     if (cursors.of(replica).forked) return;
@@ -126,14 +137,14 @@ export class Divergence {
     onFork(replica, seq, theirHash);
   }
 
-  /** Theirs goes on as a branch that is a log of its own here. */
+  /** Called when the peer's log continues along a branch that is stored here as a separate log. */
   isOfBranch(replica: ReplicaId, { seq, hash }: Branch): void {
     if (this.#options.cursors.of(replica).forked) return;
     this.#setAside(replica);
     this.#options.send({ type: "fork", space: this.#options.mySpace, replica, seq, hash });
   }
 
-  /** They say that their log is another one, and has that entry. */
+  /** Handles the peer's report of a fork, which names one of its entries. */
   onFork({ replica, seq, hash }: Of<"fork">): void {
     const { cursors, effects, hashes, holdings, isClosed, onFork } = this.#options;
     const cursor = cursors.of(replica);
@@ -145,30 +156,30 @@ export class Divergence {
     this.#comparing++;
     const compared = ([ours]: readonly Uint8Array[]): void => {
       this.#comparing--;
-      // The same entry is one that they hold in a branch, and not in this log.
+      // If the entry equals ours, the peer has it in a branch and not in this log.
       if (isClosed() || !cursor.forked || (ours && equalBytes(ours, theirs))) return;
       cursor.theirs = Math.max(cursor.theirs, seq);
       onFork(replica, seq, theirs);
     };
-    // Damage is asked for; the next comparison tells.
+    // Corrupted entries are requested separately, and the next comparison retries.
     effects.start(hashes(replica, seq, seq), compared, () => {
       this.#comparing--;
     });
   }
 
-  /** The log is taken apart here. */
+  /** Called when the log is split locally. */
   takenApart(replica: ReplicaId): void {
     this.#setAside(replica);
-    // What is answered now was asked about what stood here before.
+    // The reply to a pending request would refer to the log before the split.
     this.#asked.delete(replica);
   }
 
-  /** Nothing of the log goes either way as news until both have listed it anew. */
+  /** Suspends normal sync of the log in both directions, until both sides have listed it again. */
   #setAside(replica: ReplicaId): void {
     const cursor = this.#options.cursors.of(replica);
     cursor.forked = true;
     cursor.stored = 0;
-    // Nobody will confirm what was sent of our branch.
+    // The peer will never acknowledge the entries sent from our branch.
     this.#options.sending.landed(replica, Number.POSITIVE_INFINITY);
   }
 }

@@ -1,13 +1,15 @@
 /**
- * How the core waits without `await`: an effect is started, its result comes back later as an
- * event of its own, in whatever order the world likes. After `close` nothing comes back.
+ * Runs asynchronous work for the synchronous core. Each result is delivered later to a callback, in
+ * any order. No callback runs after `close`.
  */
 export class Effects {
   #closed = false;
   #pending = 0;
   readonly #onBug: (error: unknown) => void;
 
-  /** @param onBug a handler threw, or an effect failed that has no failure handler: a bug. */
+  /**
+   * @param onBug called when a handler throws, or when an effect without a failure handler fails.
+   */
   constructor(onBug: (error: unknown) => void) {
     this.#onBug = onBug;
   }
@@ -16,7 +18,7 @@ export class Effects {
     return this.#closed;
   }
 
-  /** Effects that have started and not settled. */
+  /** The number of effects that have not settled. */
   get pending(): number {
     return this.#pending;
   }

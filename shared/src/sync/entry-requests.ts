@@ -9,7 +9,7 @@ import type { Exchange } from "./exchange.ts";
 export class EntryRequests {
   readonly #exchange: Exchange;
   readonly #intake: Intake;
-  /** Whom missing entries of a log were asked of. */
+  /** For each log, the sessions that were already asked for its missing entries. */
   readonly #asked = new SparseMap<ReplicaId, WeakSet<Session>>();
 
   constructor(exchange: Exchange, intake: Intake) {
@@ -18,14 +18,15 @@ export class EntryRequests {
   }
 
   onTheyHoldMore(session: Session, rows: readonly HeadRow[]): void {
-    // A relay pushes unasked; only what others merely hold is asked for, of one at a time.
+    // A relay pushes everything. A device pushes its own logs, so only its other logs are
+    // requested.
     if (session.withRelay || !session.isSource) return;
     for (const { replica, from, to } of rows) {
       if (session.proven.has(replica)) continue;
       const isHeld = this.#exchange.holdings.head(replica) !== undefined;
       const start = isHeld ? undefined : session.startOf(replica)?.seq;
       const first = Math.max(this.#intake.reachesTo(replica), start ?? 0) + 1;
-      // What lies below where it begins there, nobody can ask for.
+      // The peer cannot provide entries before its first one.
       if (from > first || first > to) continue;
       if (!session.mayWant) return session.askLater();
       let asked = this.#askedFor(replica);
@@ -41,7 +42,10 @@ export class EntryRequests {
     this.#asked.delete(replica);
   }
 
-  /** Who holds it may be unable to read it: each is asked once before any is asked again. */
+  /**
+   * A peer may be unable to read its copy, so every candidate is asked once before any is asked
+   * again.
+   */
   #nextToAsk(session: Session, replica: ReplicaId, first: number): Session {
     const asked = this.#asked.get(replica) ?? new WeakSet();
     this.#asked.set(replica, asked);

@@ -1,15 +1,16 @@
 /**
- * One party's side of one space: what it holds, all sessions about it, and the way of entries and
- * registers from a session through verification and commit to the other sessions. A relay's room
- * and a device's replica are both built around one.
+ * Coordinates all sync sessions of one space on a relay or device. It tracks what is stored, and
+ * takes entries and registers from one session through verification and commit to the others. A
+ * relay's room and a device's replica each have one.
  *
  * Invariants:
- *  1. `holdings` names only what the store has committed; `stored` and digests speak from it.
- *  2. A run goes to other sessions after verification (`forwards: "verified"`, a relay) or after the
- *     commit (`"held"`, a device). A relay passes on before it has checked the head what continues the chain
- *     and comes from who has proven the key, to those who check heads themselves (`ahead.ts`).
- *  3. A register is kept and passed on only if its signature holds and it is newer.
- *  4. Another party is asked for a log only while no other session is being asked.
+ * 1. `holdings` lists only committed data. Acknowledgements (`stored`) and digests are based on it.
+ * 2. A run is forwarded after verification (`forwards: "verified"`, a relay) or after the commit
+ *    (`"held"`, a device). As an exception, a relay forwards a run before checking its signature if
+ *    it continues the hash chain and its sender has proven the log's key. It does so only to peers
+ *    that accept unverified runs (`ahead.ts`).
+ * 3. A register is stored and forwarded only if its signature is valid and it is newer.
+ * 4. A log is requested from at most one session at a time.
  */
 import { SparseMap, SparseSet } from "../bytes/sparse.ts";
 import {
@@ -55,51 +56,62 @@ import { reachingBack } from "./fork-proof.ts";
 import { HeadReloader } from "./head-reloader.ts";
 import { EntryRequests } from "./entry-requests.ts";
 
-/** The store as one space sees it. */
+/** The store, scoped to one space. */
 export interface SpaceStore {
   append(runs: readonly VerifiedRun[]): Promise<readonly Appended[]>;
   read(replica: ReplicaId, first: number, bytesMax: number): Promise<Run | undefined>;
   hashes(replica: ReplicaId, first: number, last: number): Promise<readonly Uint8Array[]>;
   putRegisters(registers: readonly StoredRegister[]): Promise<readonly boolean[]>;
-  /** Of a store that others write, too. */
+  /** Present if other processes also write to the store. */
   heads?(): Promise<readonly LogHead[]>;
-  /** Takes a log apart that has forked; absent where forks are only told. */
+  /** Splits a forked log in two. Absent if this side only reports forks. */
   split?(split: Split): Promise<SplitOff>;
-  /** Of a store whose records can be damaged one by one (log/damage.ts). */
+  /** Present if individual records can be corrupted (log/damage.ts). */
   repair?(run: VerifiedRun): Promise<Repaired>;
-  /** Of a store that keeps some entries twice: a run of what it has of these, from the first on. */
+  /**
+   * Present if the store has spare copies of some entries. Returns those available, starting at
+   * `first`.
+   */
   readSpares?(replica: ReplicaId, first: number, last: number): Promise<Run | undefined>;
 }
 
 export interface ExchangeHost {
-  /** A verified run has been passed on or will be; not durable yet. */
+  /** Called when a run is verified but not yet committed. It may already have been forwarded. */
   onVerified(run: VerifiedRun): void;
-  /** Durable here now. */
+  /** Called when a run is committed. */
   onHeld(run: VerifiedRun): void;
-  /** Durable here now, newer than what was held. */
+  /** Called when a newer version of a register is committed. */
   onRegister(register: StoredRegister): void;
-  /** In place of `onRegister` when it was read from the store before its own write had returned. */
+  /**
+   * Called instead of `onRegister` if the register was read from the store before its write
+   * returned.
+   */
   onRegisterReadEarly?(register: StoredRegister): void;
   onWhisper(session: Session, publicKey: Uint8Array, whisper: Uint8Array): void;
   onStored(session: Session, replica: ReplicaId, seq: number): void;
   onCompared(session: Session): void;
   onFork(session: Session, replica: ReplicaId, seq: number, theirHash: Uint8Array): void;
-  /** A log was taken apart, here: its rest and its branch are held as two logs now. */
+  /** Called after a local split, which stores the branch and the rest of the log as two logs. */
   onSplit(replica: ReplicaId, off: LogsSplit): void;
-  /** The store holds other entries of a log than was known: another party of it wrote them. */
+  /** Called when the store turns out to have entries that another process wrote. */
   onFound(head: LogHead): void;
   onListed(session: Session, listed: Listed): void;
   onTruncate(session: Session, frame: Extract<Frame, { type: "truncate" }>): void;
   onInvite(session: Session, frame: Extract<Frame, { type: "invite" | "uninvite" }>): void;
   onSessionClosed(session: Session): void;
   onStoreFailed(error: unknown): void;
-  /** Own entries are about to be read for somebody else, once this has resolved; undefined: they may be. */
+  /**
+   * Called before own entries are read for a peer. The read waits for the returned promise, if any.
+   */
   beforeLending?(): Promise<void> | undefined;
-  /** Entries of a log cannot be read here and are asked for: `holes` tells which. */
+  /**
+   * Called when entries of a log are unreadable and are being requested from peers. `holes` lists
+   * them.
+   */
   onHole(replica: ReplicaId): void;
-  /** Some or all of them can be read again. */
+  /** Called when some or all of a log's corrupted entries have been repaired. */
   onMended(replica: ReplicaId): void;
-  /** Nothing is on its way into the store any more (`idle`). */
+  /** Called when no more writes are pending (`idle`). */
   onIdle(): void;
 }
 
@@ -115,9 +127,9 @@ export interface ExchangeOptions {
   readonly effects: Effects;
   readonly host: ExchangeHost;
   readonly forwards: "verified" | "held";
-  /** Where a relay waits before it checks the next head (`intake.ts`). */
+  /** Lets a relay throttle signature checks (`intake.ts`). */
   readonly turnToCheck?: IntakeOptions["turnToCheck"];
-  /** Where a device waits before it stores more of what others wrote (`intake.ts`). */
+  /** Lets a device throttle writes of received data (`intake.ts`). */
   readonly turnToStore?: IntakeOptions["turnToStore"];
   readonly shelf: BlobShelf;
 }
@@ -127,14 +139,19 @@ export class Exchange implements SessionOwner, IntakeHost {
   readonly effects: Effects;
   readonly shelf: BlobShelf;
   readonly sessions = new Set<Session>();
-  /** Logs that are pushed unasked where not all are: own ones, and branches of them that were written here. */
+  /** This device's own logs, including branches written here. They are pushed without a request. */
   readonly ownLogs = new Set<ReplicaId>();
-  /** Whether an own log may be about to be replaced. Meanwhile it is neither lent nor split. */
+  /**
+   * Whether an own log may be about to be replaced. Meanwhile it is not served to peers or split.
+   */
   isWithheld: ((replica: ReplicaId) => boolean) | undefined;
   inbox: InboxEnd | undefined;
   readonly #splitting = new SparseSet<ReplicaId>();
   #holdsBack = false;
-  /** What was taken back here though others have it: up to where it is asked for, by log. */
+  /**
+   * For each log, the last entry requested again because its body was erased here while a peer
+   * still has it.
+   */
   readonly #hollow = new SparseMap<ReplicaId, number>();
   readonly #requests: EntryRequests;
   readonly #options: ExchangeOptions;
@@ -143,7 +160,10 @@ export class Exchange implements SessionOwner, IntakeHost {
   readonly #forks: Forks | undefined;
   readonly #branches: Branches;
   readonly #reloader: HeadReloader;
-  /** Keys of logs that are not held yet but were announced: needed to pass a first run on. */
+  /**
+   * The keys of announced logs that are not stored yet, which are needed to forward their first
+   * runs.
+   */
   readonly #publicKeys = new SparseMap<ReplicaId, Uint8Array>();
   readonly #registers: RegisterIntake;
 
@@ -200,7 +220,7 @@ export class Exchange implements SessionOwner, IntakeHost {
     };
     const common = (suspect: Suspect, publicKey: Uint8Array, run: Run) => {
       if (suspect instanceof Session && !suspect.isClosed) {
-        // They may have listed another log while it was looked at.
+        // The peer may have listed a different head during the search.
         this.#intake.offer(suspect, publicKey, run, outdated);
       }
     };
@@ -208,7 +228,7 @@ export class Exchange implements SessionOwner, IntakeHost {
     this.#forks = new Forks({ suite, space, holdings, hashes, split, common, stale });
   }
 
-  /** No run is being verified or committed. */
+  /** Whether no run or register is being verified or committed. */
   get idle(): boolean {
     return !this.#intake.busy && !this.#registers.busy;
   }
@@ -218,8 +238,8 @@ export class Exchange implements SessionOwner, IntakeHost {
   }
 
   /**
-   * The store holds own entries that did not come through a session.
-   * @param newest the last of them, if it is at hand: where it may leave at once it is not read again.
+   * Called when own entries were committed locally, not through a session.
+   * @param newest the last run, if available. It saves a read when it can be sent immediately.
    */
   ownHeld(head: LogHead, newest?: Run): void {
     if (head.to <= this.holdings.to(head.replica)) return;
@@ -234,7 +254,7 @@ export class Exchange implements SessionOwner, IntakeHost {
     }
   }
 
-  /** What is held may come from a snapshot: until then nobody is told what is. */
+  /** Whether our heads are withheld from peers, because a snapshot may be about to be installed. */
   get holdsBack(): boolean {
     return this.#holdsBack;
   }
@@ -248,14 +268,14 @@ export class Exchange implements SessionOwner, IntakeHost {
     for (const session of this.sessions) session.tellHeads();
   }
 
-  /** Something of the log is held, or on its way into the store. */
+  /** Whether any of the log is stored or is being stored. */
   isKnown(replica: ReplicaId): boolean {
     return this.holdings.head(replica) !== undefined || this.#publicKeys.has(replica);
   }
 
   /**
-   * The log begins after a base now. What is above it only grows: news of it may come late, and what
-   * was committed since counts.
+   * Called when a log gets a new base. The notification may be late, so it never moves the head
+   * back over entries committed since.
    */
   began(head: LogHead): void {
     const held = this.holdings.head(head.replica);
@@ -269,7 +289,10 @@ export class Exchange implements SessionOwner, IntakeHost {
     for (const session of this.sessions) session.mended(head.replica);
   }
 
-  /** The store holds these logs otherwise now, less of them perhaps: all parties compare anew. */
+  /**
+   * Called when these logs were replaced in the store, possibly by shorter ones. All sessions
+   * compare again.
+   */
   replaced(heads: readonly LogHead[]): void {
     for (const head of heads) {
       this.holdings.setHead(head);
@@ -279,7 +302,7 @@ export class Exchange implements SessionOwner, IntakeHost {
     this.compare();
   }
 
-  /** A run that another party of the same store has committed (a relay beside us, another tab). */
+  /** Handles a run that another process with the same store (a relay or a tab) has committed. */
   heldElsewhere(run: VerifiedRun): void {
     const to = this.holdings.to(run.replica);
     const end = Math.max(to, to === 0 ? beginsAfter(run) : 0);
@@ -289,7 +312,7 @@ export class Exchange implements SessionOwner, IntakeHost {
     const hash = run.hashes[run.hashes.length - 1];
     if (hash === undefined) throw new Error("a run is never empty");
     const held = this.holdings.head(replica);
-    // Another relay holds another branch by now: what we hold is read anew when it matters.
+    // The other relay is on a different branch. Our heads are reloaded when that matters.
     if (run.first === to + 1 && held !== undefined && !equalBytes(run.previous, held.hash)) return;
     const from = held?.from ?? beginsAfter(run) + 1;
     const branch = held?.branch ?? ifHeldBranch(run.branch, run.previous).branch;
@@ -299,29 +322,29 @@ export class Exchange implements SessionOwner, IntakeHost {
     this.#forward(run, undefined);
   }
 
-  /** The store holds a register that did not come through a session. */
+  /** Called when a register was committed locally, not through a session. */
   ownRegister(register: StoredRegister): void {
     this.#registers.ownRegister(register);
   }
 
-  /** Somebody here holds another branch of that log, and it has not healed. */
+  /** Whether any peer has an unresolved fork of this log. */
   isForked(replica: ReplicaId): boolean {
     for (const session of this.sessions) if (session.isForked(replica)) return true;
     return false;
   }
 
-  /** Entries that are held and cannot be read, by log. */
+  /** The ranges of stored but unreadable entries, by log. */
   get holes(): ReadonlyMap<ReplicaId, readonly Hole[]> {
     return this.#mending.holes;
   }
 
-  /** They have entries whole that are hollow here. */
+  /** Requests entries whose bodies are erased here but intact on the peer. */
   askAgain(session: Session, replica: ReplicaId, first: number, last: number): void {
     this.#hollow.set(replica, last);
     session.lend(replica, first, last);
   }
 
-  /** Every party is compared with again. */
+  /** Starts a new comparison in every session. */
   compare(): void {
     for (const session of this.sessions) session.compare();
   }
@@ -358,7 +381,8 @@ export class Exchange implements SessionOwner, IntakeHost {
     const run = await this.#mending.watch(store.read(replica, first, bytesMax));
     const head = this.holdings.head(replica);
     const isMissed = run === undefined && head !== undefined && first >= head.from;
-    // A database was put back to an older backup: those who have what it lost are asked for it.
+    // The database was restored from an older backup. Reload the heads, so that peers resend the
+    // lost entries.
     if (isMissed && first <= head.to && store.heads !== undefined) {
       this.splitElsewhere(signerOf(head));
     }
@@ -399,7 +423,10 @@ export class Exchange implements SessionOwner, IntakeHost {
     return true;
   }
 
-  /** Asks for what is damaged still. Where nothing is, a fork may be what stood behind the damage. */
+  /**
+   * Requests the entries that are still corrupted, and resumes any fork search that the corruption
+   * blocked.
+   */
   #afterMending(replica: ReplicaId): void {
     this.#mending.ask();
     for (const session of this.sessions) {
@@ -435,14 +462,14 @@ export class Exchange implements SessionOwner, IntakeHost {
 
   onCompared(session: Session): void {
     this.#mending.ask();
-    // What their lists showed before the last of them had come.
+    // Search the forks that were found before the peer's list was complete.
     for (const replica of session.forkedLogs) this.#forks?.suspect(session, replica);
     this.#options.host.onCompared(session);
   }
 
   onNotLent(session: Session): void {
     this.#mending.ask();
-    // What was asked for may be damaged there, until somebody has mended it: the next one is asked, or it again.
+    // The peer's copy may be corrupted too. Try the other peers in order, and this one last.
     const all = [...this.sessions];
     const after = all.indexOf(session) + 1;
     const inTurn = [...all.slice(after), ...all.slice(0, after)];
@@ -464,7 +491,7 @@ export class Exchange implements SessionOwner, IntakeHost {
 
   looksForFork(session: Session, publicKey: Uint8Array, run: Run): boolean {
     if (this.#branches.looksBeneath(session, run)) {
-      // What reaches beyond what is held here is news, and is confirmed when it is held.
+      // A run that extends past our head is handled as new, and is acknowledged once committed.
       if (lastSeq(run) > this.holdings.to(run.replica)) return false;
       session.runLookedAt(run.replica, lastSeq(run));
       return true;
@@ -473,7 +500,7 @@ export class Exchange implements SessionOwner, IntakeHost {
     this.effects.start(
       this.#forks.look(session, publicKey, run),
       () => {},
-      // Damage is known and asked for; another comparison looks again.
+      // Corrupted entries are already being requested, and a later comparison retries.
       (error) => {
         if (!(error instanceof DamagedEntries)) this.#options.host.onStoreFailed(error);
       },
@@ -490,7 +517,11 @@ export class Exchange implements SessionOwner, IntakeHost {
     return { replica: branchIdOf(suite, branch), branch };
   }
 
-  /** @param proof the run of the other branch that shows the fork; undefined where one is held twice. */
+  /**
+   * Splits a forked log in the store.
+   * @param proof the run from the other branch that proves the fork. Undefined when merging a
+   * branch that is stored twice.
+   */
   #takeApart(split: Split, proof: VerifiedRun | undefined): void {
     const { store } = this.#options;
     this.#intake.pause(split.replica, async () => {
@@ -504,7 +535,7 @@ export class Exchange implements SessionOwner, IntakeHost {
         this.tookApart(split.replica, off);
         if (reaching !== undefined && off.proven !== undefined) this.#holdsProof(off, reaching);
       } catch (error) {
-        // Damage is known and asked for; another comparison looks again.
+        // Corrupted entries are already being requested, and a later comparison retries.
         if (!(error instanceof DamagedEntries)) this.#options.host.onStoreFailed(error);
       } finally {
         this.#endSplitting(split.replica);
@@ -519,7 +550,10 @@ export class Exchange implements SessionOwner, IntakeHost {
     for (const session of this.sessions) this.onStored(session, replica, session.storedTo(replica));
   }
 
-  /** Another party of the same store has taken logs of that key apart, and says so, perhaps again. */
+  /**
+   * Reloads the logs of this key after another process with the same store has split them. Repeated
+   * calls are safe.
+   */
   splitElsewhere(signer: ReplicaId): void {
     this.#reloader.reload(signer);
   }
@@ -533,7 +567,7 @@ export class Exchange implements SessionOwner, IntakeHost {
     this.onHeld({ ...proof, first: proof.first + skip, entries, previous, hashes }, undefined);
   }
 
-  /** The store holds the log's branch as a log of its own now. */
+  /** Called after the store has split a branch off into a separate log. */
   tookApart(replica: ReplicaId, off: LogsSplit): void {
     const { rest, branch } = off;
     if (rest === undefined) this.holdings.removeLog(replica);
@@ -577,14 +611,15 @@ export class Exchange implements SessionOwner, IntakeHost {
   onClosed(session: Session): void {
     this.sessions.delete(session);
     this.#options.host.onSessionClosed(session);
-    // Who has given up leading closes all sessions, one after the other.
+    // A tab that gives up leadership closes all its sessions in a row, so do not retry on the
+    // others.
     if (this.effects.closed) return;
     this.#mending.ask();
     this.onNotSent(session);
   }
 
   onNotSent(session: Session): void {
-    // What was asked of it may be held by another: compare, who has it will say so.
+    // Another device may have the requested entries, and a comparison reveals that.
     for (const other of this.sessions) {
       if (other !== session && !other.withRelay && other.missing > 0) other.compare();
     }
@@ -616,7 +651,7 @@ export class Exchange implements SessionOwner, IntakeHost {
       this.#forward(run, source);
       for (const session of this.sessions) if (session !== source) session.grew(run.replica);
     }
-    // Sessions that were too far behind to be forwarded to read it from the store.
+    // Sessions that were too far behind for forwarding read the run from the store.
     else {
       const to = this.holdings.to(run.replica);
       for (const session of this.sessions) session.offerRest(run.replica, to);
@@ -631,7 +666,7 @@ export class Exchange implements SessionOwner, IntakeHost {
   onStoreFailed(error: unknown): void {
     this.#publicKeys.clear();
     this.#branches.onStoreFailed();
-    // The host first: it may want to tell those whose entries were lost from the others.
+    // Notify the host first, while it can still see which sessions lost entries.
     this.#options.host.onStoreFailed(error);
     for (const session of this.sessions) session.forgetReceived();
   }
@@ -657,7 +692,7 @@ export class Exchange implements SessionOwner, IntakeHost {
 }
 
 const moved: SplitOff = { kind: "moved" };
-/** No session has ever listed a log so often. */
+/** A listing count that never matches a session's current one. */
 const outdated = -1;
 
 /** Devices recognise the refusal by this text, since its code has other causes too. */

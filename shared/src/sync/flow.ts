@@ -1,25 +1,25 @@
 /**
- * Flow control by bytes: what a run counts for in a window, what is under way in one direction, and
- * the receiver's half: what came and is not committed yet, and when to say that it is.
+ * Byte-based flow control for a session. It defines the cost of a run, tracks the runs in flight in
+ * one direction, and decides when the receiver acknowledges them.
  */
 import { SparseMap } from "../bytes/sparse.ts";
 import type { ReplicaId } from "../id/id.ts";
 import { bodyBytes, type Run, runEntriesMax } from "../log/entry.ts";
 import { limits } from "../protocol/limits.ts";
 
-/** Entries without bodies are not free. */
+/** A run's cost in the window. Each entry has a fixed overhead, so empty entries count too. */
 export const flowBytes = (run: Run): number => bodyBytes(run) + 64 * run.entries.length;
 export const runFlowBytesMax = limits.runBytesMax + 64 * runEntriesMax;
 
-/** A window, and another where a comparison crossed it and all of it was sent again; and a run. */
+/** Allows for one window, a second that is resent after a comparison, and a further run. */
 const receivedBytesMax = 3 * limits.windowBytes;
-/** How long a device may keep a relay waiting for `stored` while the window is wide open. */
+/** How long a device may delay its acknowledgement to a relay while the window is mostly free. */
 const confirmRelayAfterMs = 1_000;
 
-/** Of a run that has left one side and is not confirmed by the other. */
+/** A run that was sent but not yet acknowledged. */
 export interface Passage {
   readonly replica: ReplicaId;
-  /** Of its last entry. */
+  /** The sequence number of its last entry. */
   readonly seq: number;
   readonly bytes: number;
 }
@@ -40,18 +40,19 @@ export class Underway {
     return this.#runs.map(({ replica }) => replica);
   }
 
-  /** @param run kept as it is: one that goes to many is the same for all. */
+  /** @param run stored by reference, so that all sessions share one object. */
   begin(run: Passage): void {
     this.#runs.push(run);
     this.#bytes += run.bytes;
   }
 
-  /** Of the log nothing up to `seq` is under way any more; how many bytes that frees. */
+  /** Removes the log's runs up to `seq`, and returns the number of bytes freed. */
   end(replica: ReplicaId, seq: number): number {
     const runs = this.#runs;
     let freed = 0;
     let kept = 0;
-    // In place: a new list for each log of each confirmation is much garbage on a busy relay.
+    // Filter in place. A new array per log and acknowledgement creates too much garbage on a busy
+    // relay.
     for (const run of runs) {
       if (run.seq <= seq && run.replica === replica) freed += run.bytes;
       else runs[kept++] = run;
@@ -67,10 +68,10 @@ export class Underway {
   }
 }
 
-/** Received and not yet confirmed, and the confirmations that are due. */
+/** The receiver's state: uncommitted runs and pending acknowledgements. */
 export class Received {
   readonly #underway = new Underway();
-  /** Confirmed to ourselves since the last `stored` we sent. */
+  /** The bytes released since the last `stored` frame was sent. */
   #freedBytes = 0;
   readonly #toConfirm = new SparseMap<ReplicaId, number>();
   #confirmAtMs = Number.POSITIVE_INFINITY;
@@ -87,31 +88,34 @@ export class Received {
     return this.#underway.logs;
   }
 
-  /** When `take` has something that should not wait longer. */
+  /** When the pending acknowledgements must be sent. */
   get dueAtMs(): number {
     return this.#confirmAtMs;
   }
 
-  /** False if they have more under way than the window allows. */
+  /** Returns false if the peer has exceeded the window. */
   begin(replica: ReplicaId, seq: number, bytes: number): boolean {
     if (this.#underway.bytes + bytes > receivedBytesMax) return false;
     this.#underway.begin({ replica, seq, bytes });
     return true;
   }
 
-  /** Dropped or kept: it fills the window no more. */
+  /** Removes runs from the window, whether they were stored or dropped. */
   release(replica: ReplicaId, seq: number): void {
     this.#freedBytes += this.#underway.end(replica, seq);
   }
 
-  /** @param lazily they need our word only to open the window. */
+  /**
+   * @param lazily whether the acknowledgement can be delayed, because the peer needs it only for
+   * flow control.
+   */
   confirmSoon(replica: ReplicaId, seq: number, nowMs: number, lazily: boolean): void {
     this.#toConfirm.set(replica, Math.max(this.#toConfirm.get(replica) ?? 0, seq));
     const canWait = lazily && this.#freedBytes < limits.windowBytes / 4;
     this.#confirmAtMs = Math.min(this.#confirmAtMs, nowMs + (canWait ? confirmRelayAfterMs : 0));
   }
 
-  /** Up to where each log is to be confirmed now. */
+  /** Returns and clears the sequence numbers to acknowledge, by log. */
   take(): readonly (readonly [ReplicaId, number])[] {
     const due = [...this.#toConfirm.rows];
     this.#toConfirm.clear();
@@ -120,7 +124,7 @@ export class Received {
     return due;
   }
 
-  /** What came and is not committed is as good as never received. */
+  /** Treats the uncommitted runs as never received. */
   forget(): void {
     this.#underway.clear();
   }

@@ -10,9 +10,10 @@ import type { Exchange } from "./exchange.ts";
 type Logs = Pick<Exchange, "holdings" | "read" | "hashes">;
 
 /**
- * Whoever holds a branch holds what shows that it is one: others take it for nothing less. What stays of
- * a log may end at an earlier head than the proof begins at: then it needs what both have in common in
- * between, at most a run. What cannot be read, or is more, comes from the other party with the rest.
+ * A branch must be stored with its proof, or peers will not accept it. After a split, the remaining
+ * log may end at a signed head before the start of the proof. This prepends the shared entries in
+ * between, up to the size of one run. If they are unreadable or too large, they arrive later from
+ * the peer.
  */
 export async function reachingBack(logs: Logs, proof: VerifiedRun): Promise<VerifiedRun> {
   const { replica, first } = proof;
@@ -36,18 +37,22 @@ export async function reachingBack(logs: Logs, proof: VerifiedRun): Promise<Veri
   }
 }
 
-/** What stands between the last signed head before `end` and there; or from `earliest` on. */
+/**
+ * Reads the entries between the last signed head before `end` and `end`, going back no further than
+ * `earliest`.
+ */
 async function behindHead(
   logs: Logs,
   replica: ReplicaId,
   earliest: number,
   end: number,
 ): Promise<{ readonly first: number; readonly entries: readonly Entry[] } | undefined> {
-  // Mostly near: further back only if there is no head.
+  // A head is usually close, so widen the search only if none is found.
   for (let back = 16; ; back *= 4) {
     const start = Math.max(earliest, end - back);
     for (let next = start; next < end;) {
-      // One stored run each, so that each ends at a head; where the first begins is known at `earliest` only.
+      // Each read returns one stored run, which ends at a head. The first may start mid-run, so it
+      // counts only at `earliest`.
       const run = await logs.read(replica, next, 1);
       if (run === undefined) return undefined;
       const last = lastSeq(run);

@@ -1,19 +1,19 @@
 /**
- * Healing a fork (log/branch.ts): finds where the other party's log leaves ours, by runs of theirs
- * that are checked against what is held here, and takes ours apart where theirs is the one that keeps
- * the log's id. Where ours keeps it nothing is done: the other party finds out the same way, and lists
- * its branch as a log then, which comes to us like any other.
+ * Resolves forked logs (log/branch.ts). It finds the fork point by requesting the peer's runs and
+ * checking them against the local log. If the peer's branch wins the log's id, the local log is
+ * split. If ours wins, nothing happens here: the peer runs the same search and then lists its
+ * branch as a new log.
  *
- *   suspected ──ask──▶ asked ──wrong before──▶ asked (further back)
+ *   suspected ──ask──▶ asked ──does not chain──▶ asked (further back)
  *                        ├──all in common──▶ asked (further on)
- *                        └──they differ──▶ ours stays | ours is taken apart
+ *                        └──entries differ──▶ ours stays | ours is split
  *
  * Invariants:
- *  1. A log is taken apart only where a run of the other branch was verified: chain and signature,
- *     from an entry that both have. No other party's word suffices.
- *  2. One session is asked at a time about a log, and one run at a time.
- *  3. Of one signer at most `branchesMax` branches are made: whoever signs two entries for one seq may
- *     do so for ever. Beyond that a fork is told, and its log stays as it is.
+ * 1. A log is split only after a run of the other branch was verified, by hash chain and signature,
+ *    from an entry that both sides have. A peer's claim is not enough.
+ * 2. For each log, one run is requested from one session at a time.
+ * 3. A signer gets at most `branchesMax` branches, because it could fork without end. Further forks
+ *    are only reported.
  */
 import { SparseMap } from "../bytes/sparse.ts";
 import { equalBytes } from "../bytes/bytes.ts";
@@ -36,36 +36,41 @@ export interface ForksOptions {
     first: number,
     last: number,
   ) => Promise<readonly Uint8Array[]>;
-  /** The store holds other entries of that key than is believed here: another party of it wrote them. */
+  /**
+   * Called when the store has different entries for this signer than the cached heads say, because
+   * another process wrote them.
+   */
   readonly stale: (signer: ReplicaId) => void;
-  /** A run of theirs is in common, or more than is held here: it is news like any other. */
+  /**
+   * Called for a run that matches or extends the local log. It is handled like any received run.
+   */
   readonly common: (suspect: Suspect, publicKey: Uint8Array, run: Run) => void;
-  /** Takes the log apart, while nothing else of it is on its way into the store, and keeps the proof. */
+  /** Splits the log while its other writes are paused, and stores the proof. */
   readonly split: (split: Split, proof: VerifiedRun) => void;
 }
 
-/** A party whose log may have left ours. */
+/** A peer whose log may have forked from ours. */
 export interface Suspect extends Holder {
-  /** Seqs of the log that it is known to hold: none below, and none above. */
+  /** The first and last sequence numbers of the peer's copy of the log. */
   holdsFrom(replica: ReplicaId): number;
   holdsTo(replica: ReplicaId): number;
 }
 
 interface Search {
   readonly suspect: Suspect;
-  /** First entry of the run that was asked for. */
+  /** The first entry of the requested run. */
   seq: number;
-  /** A run of theirs that began there did not continue what is held here; undefined before the first. */
+  /** The start of a run that did not chain onto the local log, once one was found. */
   wrongAt: number | undefined;
-  /** Both hold the same up to there; undefined before a run of theirs continued ours. */
+  /** The last entry known to be shared. Undefined until one of the peer's runs chains onto ours. */
   commonTo: number | undefined;
   /** How far to go back next. */
   step: number;
-  /** What they have sent is being looked at. */
+  /** Whether a received run is being checked. */
   isLooking: boolean;
 }
 
-/** Forks are found soon after they happen: what is asked for first lies so far back. */
+/** The first step back, in entries. It is small because forks are usually found early. */
 const firstStep = 16;
 
 type Verdict =
@@ -81,11 +86,11 @@ export class Forks {
     this.#options = options;
   }
 
-  /** Another entry stands there in theirs than in ours. */
+  /** Starts a search, because the peer's log has an entry that differs from ours. */
   suspect(suspect: Suspect, replica: ReplicaId): void {
     const known = this.#searches.get(replica);
     if (known?.isLooking === true || known?.suspect.isLending(replica) === true) return;
-    // What is damaged here comes first: it may be what has to be compared.
+    // Let a pending repair finish first, because the comparison may need those entries.
     if (suspect.isLending(replica)) return;
     const head = this.#options.holdings.head(replica);
     const common = Math.min(head?.to ?? 0, suspect.holdsTo(replica));
@@ -97,7 +102,7 @@ export class Forks {
     this.#ask(replica, { suspect, seq: common, step: firstStep, ...nothing });
   }
 
-  /** Of which logs it was asked, and did not answer in time. */
+  /** Returns the logs whose requests to this peer timed out. */
   unanswered(suspect: Suspect): ReplicaId[] {
     return [...this.#searches.rows]
       .filter(
@@ -107,20 +112,21 @@ export class Forks {
       .map(([log]) => log);
   }
 
-  /** Whether that run of theirs was asked for here. */
+  /** Whether this run was requested for a search. */
   awaits(suspect: Suspect, run: Run): boolean {
     const search = this.#searches.get(run.replica);
     return search?.suspect === suspect && !search.isLooking && search.seq === run.first;
   }
 
-  /** Looks at a run that `awaits`. Rejects only when the store failed. */
+  /** Checks a run for which `awaits` is true. Rejects only if the store fails. */
   async look(suspect: Suspect, publicKey: Uint8Array, run: Run): Promise<void> {
     const { replica } = run;
     const search = this.#searches.get(replica);
     if (search?.suspect !== suspect) return;
     search.isLooking = true;
     const verdict = await this.#judge(publicKey, run).catch((error: unknown) => {
-      // Damage: what they send of it next is to mend it, and the next comparison looks again.
+      // Local entries are corrupted. The peer's next runs repair them, and the next comparison
+      // restarts the search.
       if (this.#searches.get(replica) === search) this.#searches.delete(replica);
       throw error;
     });
@@ -133,16 +139,16 @@ export class Forks {
     const end = Math.min(head.to, suspect.holdsTo(replica));
     switch (verdict.kind) {
       case "wrong":
-        // Nothing of theirs continues anything of ours: told, and left alone.
+        // None of the peer's runs chains onto ours, so the fork stays reported but unresolved.
         if (search.seq <= Math.max(from, (search.commonTo ?? 0) + 1)) return;
         search.wrongAt = search.seq;
         return this.#ask(replica, next(search, from, end));
       case "common":
         search.commonTo = verdict.to;
-        // Ours was another log when that was found wrong.
+        // The local log has changed since that mismatch was found.
         if (search.wrongAt !== undefined && search.wrongAt <= verdict.to)
           search.wrongAt = undefined;
-        // Where all is in common the next comparison tells: one of the two has to learn more first.
+        // If everything matches, one side needs more entries first. The next comparison continues.
         if (verdict.to < end) this.#ask(replica, next(search, from, end));
         else await this.#allInCommon(search, publicKey, run, head);
         return;
@@ -151,7 +157,9 @@ export class Forks {
     }
   }
 
-  /** Then it is news like any other, unless the store holds something else than is believed here. */
+  /**
+   * Handles the run as ordinary data, unless the store turns out to differ from the cached head.
+   */
   async #allInCommon(
     { suspect }: Search,
     publicKey: Uint8Array,
@@ -164,7 +172,7 @@ export class Forks {
     else stale(signerOf(head));
   }
 
-  /** Of a signer's branches there are as many as may be. */
+  /** Whether the signer has reached the limit on branches. */
   #isFull(signer: ReplicaId): boolean {
     return this.#options.holdings.kinOf({ replica: signer }).length >= limits.branchesMax;
   }
@@ -193,7 +201,7 @@ export class Forks {
     if (ours === undefined || theirs === undefined) {
       return { kind: "common", to: first + held.length - 1 };
     }
-    // Up to its own first entry a branch is what its id says.
+    // A branch's id fixes all its entries up to its fork point, so they cannot differ.
     const { branch: own } = holdings.head(replica) ?? {};
     if (own !== undefined && first + at <= own.seq) return { kind: "wrong" };
     const proof: VerifiedRun = { ...run, publicKey, previous, hashes: checked.hashes };
@@ -205,8 +213,8 @@ export class Forks {
 }
 
 /**
- * Back in growing steps until a run continues ours, then by halves: at the latest right behind that. Where
- * nothing was wrong and both logs have grown meanwhile, their new end.
+ * Chooses the next position to request. It steps back exponentially until a run chains onto ours,
+ * and then bisects. If there was no mismatch and both logs have grown, it jumps to their new end.
  */
 function next(search: Search, from: number, end: number): Search {
   const { wrongAt, commonTo } = search;

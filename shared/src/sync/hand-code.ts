@@ -1,7 +1,7 @@
 /**
- * A whisper as text that people carry to each other, on a screen, on paper or in any messenger: how two devices
- * connect without a relay (docs/protocol.md section 8.5). It is sealed and signed like every other one:
- * whoever else sees it learns by which tag relays know the space, and which device it is from, and no address.
+ * Formats an ephemeral message as text that users can copy or send in any messenger, so that two
+ * devices can connect without a relay (docs/protocol.md section 8.5). It is encrypted and signed as
+ * usual. An observer learns the space's tag and the sending device, but no network address.
  *
  *   "skein-" ‖ base64url(version u8 = 1 ‖ replica public key 32 ‖ whisper)
  */
@@ -13,7 +13,9 @@ import { publicKeyBytes } from "../log/replica-key.ts";
 
 const prefix = "skein-";
 const version = 1;
-/** Of an offer with all it may say, and room for what comes; people paste whole pages. */
+/**
+ * Enough for the largest connection offer, with room to grow. Users sometimes paste whole pages.
+ */
 const lettersMax = 16_384;
 
 export interface HandCode {
@@ -21,17 +23,20 @@ export interface HandCode {
   readonly whisper: Uint8Array;
 }
 
-/** What the text says, for where it stands inside another one. */
+/** Encodes the code's bytes, for embedding in another message. */
 export const encodeHandCode = ({ publicKey, whisper }: HandCode): Uint8Array<ArrayBuffer> =>
   new Writer().u8(version).fixed(publicKey, publicKeyBytes).raw(whisper).finish();
 
 export const formatHandCode = (bytes: Uint8Array): string => prefix + toBase64Url(bytes);
 
-/** `not a code`: no trace of one. `damaged`: its end is missing, or a letter is wrong. */
+/**
+ * `not a code`: the text contains no code. `damaged`: the code is truncated or has a wrong
+ * character.
+ */
 export type HandCodeFault = "not a code" | "damaged" | "newer version";
 
 export function parseHandCode(text: string): HandCode | HandCodeFault {
-  // Mails and messengers break long words.
+  // Mail clients and messengers wrap long strings.
   const pasted = text.slice(0, 4 * lettersMax).replaceAll(/\s+/g, "");
   const letters = /skein-([\w-]+)/.exec(pasted)?.[1];
   if (letters === undefined) return "not a code";

@@ -1,4 +1,4 @@
-/** Reloads a signer's log heads after another party has changed them in a shared store. */
+/** Reloads a signer's log heads after another process has changed them in a shared store. */
 import { SparseMap } from "../bytes/sparse.ts";
 import { signerOf } from "../log/branch.ts";
 import type { ReplicaId } from "../id/id.ts";
@@ -19,7 +19,7 @@ export class HeadReloader {
     this.#options = options;
   }
 
-  /** A read that is under way may miss the signer's newest entries, so it is repeated. */
+  /** A read in progress may miss the signer's newest entries, so it is repeated. */
   onGrown(signer: ReplicaId): void {
     if (this.#rereading.has(signer)) this.#rereading.set(signer, "again");
   }
@@ -53,7 +53,7 @@ export class HeadReloader {
     for (const replica of new Set(logs)) {
       const [held, head] = [this.#exchange.holdings.head(replica), stored.get(replica)];
       if (held !== before.get(replica)) {
-        // What has come while the store was read may not be in it: it is read again.
+        // The log changed during the read, so the result may be stale. Read again.
         this.#rereading.set(signer, "again");
         continue;
       }

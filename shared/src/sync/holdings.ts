@@ -1,6 +1,7 @@
 /**
- * What one party holds of one space, in memory: the head of every log and the newest version of
- * every register, with their digests. Sessions compare against it; only durable facts enter it.
+ * An in-memory index of what the local store has for one space: the head of every log and the
+ * newest version of every register, with their digests. Sessions compare against it. It contains
+ * only committed data.
  */
 import { SparseMap } from "../bytes/sparse.ts";
 import type { RegisterName, ReplicaId } from "../id/id.ts";
@@ -15,7 +16,7 @@ export class Holdings {
   /** Branches by their signer. */
   readonly #branches = new SparseMap<ReplicaId, Set<ReplicaId>>();
   readonly #registers = new Map<string, StoredRegister>();
-  /** Outside the digest, since every party holds different ones. */
+  /** Addressed registers are excluded from the digest, because every peer has different ones. */
   readonly #addressed = new Map<string, StoredRegister>();
   readonly #registersOf = new SparseMap<ReplicaId, number>();
   readonly #logDigest = new LogDigest();
@@ -42,7 +43,7 @@ export class Holdings {
     return this.#registers.size;
   }
 
-  /** How many registers of that replica are held. */
+  /** The number of stored registers of this replica. */
   registersOf(replica: ReplicaId): number {
     return this.#registersOf.get(replica) ?? 0;
   }
@@ -51,7 +52,7 @@ export class Holdings {
     return this.#logs.get(replica);
   }
 
-  /** Greatest seq held of a log, 0 for none. */
+  /** The last stored sequence number of a log, or 0 if it is absent. */
   to(replica: ReplicaId): number {
     return this.#logs.get(replica)?.to ?? 0;
   }
@@ -60,7 +61,7 @@ export class Holdings {
     return (isAddressed({ name }) ? this.#addressed : this.#registers).get(`${replica}/${name}`);
   }
 
-  /** Other logs of the same key. Costs as much as there are. */
+  /** Returns the other logs signed by the same key, in time linear in their number. */
   kinOf(log: Pick<Run, "replica" | "branch">): LogHead[] {
     const signer = signerOf(log);
     const branches = this.#branches.get(signer);
@@ -81,7 +82,6 @@ export class Holdings {
     this.#logs.set(head.replica, head);
   }
 
-  /** Nothing is held of the log any more. */
   removeLog(replica: ReplicaId): void {
     const held = this.#logs.get(replica);
     if (held === undefined) return;
@@ -101,7 +101,7 @@ export class Holdings {
     this.#registers.set(key, register);
   }
 
-  /** Nobody is told of it any more; the store keeps it until a newer one comes. */
+  /** Stops offering the register to peers. The store retains it until a newer version arrives. */
   removeRegister(replica: ReplicaId, name: RegisterName): void {
     const register = this.register(replica, name);
     if (register === undefined) return;
@@ -110,7 +110,7 @@ export class Holdings {
     this.#registers.delete(`${replica}/${name}`);
   }
 
-  /** XOR over head hashes[:16]; a snapshot. */
+  /** Returns a copy of the XOR of the first 16 bytes of every head's hash. */
   logDigest(): Uint8Array {
     return this.#logDigest.value();
   }

@@ -1,16 +1,16 @@
-/** The port through which sessions reach the inboxes of a relay or device. */
+/** The interface through which sessions reach the inboxes of a relay or device. */
 import type { StoredRegister } from "../log/store.ts";
 import type { Frame } from "../protocol/messages.ts";
 import type { Session } from "./session.ts";
 
 export type InboxFrame = Extract<Frame, { type: "inbox" | "missing" }>;
 
-/** One party's handling of addressed registers (log/addressed.ts). */
+/** Handles addressed registers (log/addressed.ts) on one relay or device. */
 export interface InboxEnd {
   onFrame(session: Session, frame: InboxFrame): void;
-  /** Passes on a stored register. */
+  /** Forwards a stored register. */
   send(register: StoredRegister): unknown;
-  /** A relay verifies and stores them itself, and keeps them out of its holdings. */
+  /** Implemented by relays, which verify and store addressed registers outside their `Holdings`. */
   onRegister?(session: Session, unverified: StoredRegister): void;
   tick?(session: Session, nowMs: number): void;
 }

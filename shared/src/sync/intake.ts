@@ -1,17 +1,18 @@
 /**
- * The way of foreign runs into a log: chain recomputed, head signature checked, committed. One
- * verification per log at a time (each needs the hash before it), many logs at once; commits are
- * batched, one batch at a time, and keep each log's order.
+ * Verifies and commits the runs received from peers. It recomputes the hash chain and checks the
+ * signature of the last entry. Each log verifies one run at a time, because a run needs the
+ * preceding hash, but logs proceed concurrently. Commits happen one batch at a time and preserve
+ * each log's order.
  *
  * Invariants:
- *  1. Nothing is persisted that was not verified against the entry before it.
- *  2. A log's runs are persisted in order; `holdings` moves only after the commit.
- *  3. A source is blamed only where its run must be wrong: by its own word it holds the same entry before
- *     the run. That it has sent that entry is no such word: a relay forwards before its commit, which may
- *     fail. Otherwise the two may hold branches of a fork, which ends nobody's session; where one is
- *     known already nobody is blamed at all.
- *  4. What is queued is bounded by the sources' windows (session.ts enforces them).
- *  5. A source hears that a run is held only if what is held is that run.
+ * 1. A run is persisted only after it was verified against the preceding entry.
+ * 2. A log's runs are persisted in order, and `holdings` advances only after the commit.
+ * 3. A source is blamed only if its run must be invalid, because it has reported the same preceding
+ *    entry as ours. Having sent that entry is not enough, since a relay forwards before its commit,
+ *    which may fail. Otherwise the log may have forked, which never ends a session. If a fork is
+ *    already known, no source is blamed.
+ * 4. The queues are bounded by the sources' flow-control windows, which session.ts enforces.
+ * 5. A run is acknowledged only if the stored entries are identical to it.
  */
 import { SparseSet } from "../bytes/sparse.ts";
 import type { ReplicaId, SpaceTag } from "../id/id.ts";
@@ -27,50 +28,56 @@ import type { Holdings } from "./holdings.ts";
 import type { Arrival, RunSource } from "./run-source.ts";
 
 export interface IntakeHost {
-  /** Its chain holds, and its author has proven the key: a relay passes it on before the head is checked. */
+  /**
+   * Lets a relay forward a run before its signature is checked. The run continues the hash chain,
+   * and its sender has proven the log's key.
+   */
   onAhead(run: Run, publicKey: Uint8Array, source: RunSource): void;
   /**
-   * Verified, not yet durable: a relay forwards it now, to who has not got it.
-   * @param wentAhead `onAhead` has had all of it.
+   * Called when a run is verified but not yet committed. A relay now forwards it to the remaining
+   * peers.
+   * @param wentAhead whether the whole run was already passed to `onAhead`.
    */
   onVerified(run: VerifiedRun, source: RunSource, wentAhead: boolean): void;
-  /** Durable: `holdings` has it. */
+  /** Called when a run is committed and recorded in `holdings`. */
   onHeld(run: VerifiedRun, source: RunSource): void;
-  /** A commit is through: who is waiting for `stored` may hear it. */
+  /** Called after each commit, when acknowledgements can be sent. */
   onBatchHeld(): void;
-  /** The store holds something else of that key's logs than `holdings` does. */
+  /** Called when the store disagrees with `holdings` about this signer's logs. */
   splitElsewhere(signer: ReplicaId): void;
-  /** The store failed; nothing of the batch is promised. The intake has forgotten the batch. */
+  /**
+   * Called when a commit fails. The intake has discarded the batch, and none of it is acknowledged.
+   */
   onStoreFailed(error: unknown): void;
-  /** Nothing is being verified or committed any more. */
+  /** Called when nothing is being verified or committed any more. */
   onIdle(): void;
-  /** The branch, held as another log, that a verified run of this log goes on as. */
+  /** Returns the branch, stored as a separate log, that this verified run continues into. */
   branchWithin(run: VerifiedRun): Branch | undefined;
-  /** Whether branches of that key's log are known. */
+  /** Whether any branches signed by this log's key are known. */
   hasForked(log: Pick<Run, "replica" | "branch">): boolean;
-  /** A verified run would be the first of its branch here: whether it is taken. */
+  /** Decides whether to accept a verified run that would start a new branch here. */
   admitsBranch(run: VerifiedRun, source: RunSource): Promise<boolean>;
   persist(runs: readonly VerifiedRun[]): Promise<readonly Appended[]>;
-  /** Of entries that are held, contiguous from `first`. */
+  /** Returns the hashes of consecutive stored entries, starting at `first`. */
   hashes(replica: ReplicaId, first: number, last: number): Promise<readonly Uint8Array[]>;
 }
 
 interface LogIntake {
-  /** Verified up to here; at least what is durable. */
+  /** The last verified entry. It is never behind the last committed one. */
   to: number;
   hash: Uint8Array;
-  /** A run is compared or verified, and the next one waits. */
+  /** Whether a run is being compared or verified, which blocks the next. */
   verifying: boolean;
-  /** Verified runs whose commit is on its way. */
+  /** The number of verified runs that await their commit. */
   committing: number;
   readonly queue: Arrival[];
-  /** Happens while nothing of the log is verified or committed. */
+  /** A change to apply once no run of the log is being verified or committed. */
   pause: (() => Promise<void>) | undefined;
-  /** Runs that repeat what is being committed: looked at again when it is held. */
+  /** Runs that duplicate entries being committed. They are compared after the commit. */
   repeats: Arrival[];
-  /** Passed on, and verified later. */
+  /** Runs that were forwarded and still await their signature check. */
   ahead: Ahead | undefined;
-  /** Who brought the entry at `to`. */
+  /** The source of the entry at `to`. */
   by: RunSource | undefined;
 }
 
@@ -81,11 +88,14 @@ export interface IntakeOptions {
   readonly effects: Effects;
   readonly host: IntakeHost;
   /**
-   * When the next head is checked of runs that have gone ahead; undefined is now. Without it none goes
-   * ahead.
+   * Resolves when the signature of already forwarded runs may be checked; undefined means now.
+   * Without this option, no run is forwarded unverified.
    */
   readonly turnToCheck?: (() => Promise<void> | undefined) | undefined;
-  /** When what has come is stored, with all that comes until then; undefined is now. */
+  /**
+   * Resolves when the next batch may be committed; undefined means now. Runs that arrive meanwhile
+   * join the batch.
+   */
   readonly turnToStore?: (() => Promise<void> | undefined) | undefined;
 }
 
@@ -94,16 +104,18 @@ export class Intake {
   readonly #logs = new Map<ReplicaId, LogIntake>();
   #batch: { readonly run: VerifiedRun; readonly source: RunSource }[] = [];
   #persisting = false;
-  /** Counts resets; results of verifications begun before one are dropped. */
+  /** Incremented after a failed commit, so that verifications started earlier are ignored. */
   #generation = 0;
-  /** Logs of which runs have gone ahead that were not taken: of these none does any more. */
+  /**
+   * Logs that had a run rejected after it was forwarded. Their runs are now always verified first.
+   */
   readonly #doubted = new SparseSet<ReplicaId>();
 
   constructor(options: IntakeOptions) {
     this.#options = options;
   }
 
-  /** What comes next of the log begins after that. */
+  /** The last entry of the log that is stored or being processed. */
   reachesTo(replica: ReplicaId): number {
     const log = this.#logs.get(replica);
     return log?.ahead?.to ?? log?.to ?? this.#options.holdings.to(replica);
@@ -113,7 +125,7 @@ export class Intake {
     return this.#persisting || this.#batch.length > 0 || this.#logs.size > 0;
   }
 
-  /** @param listings what the source's `listingsOf` was when the run came. */
+  /** @param listings the source's `listingsOf` when the run arrived. */
   offer(source: RunSource, publicKey: Uint8Array, run: Run, listings: number): void {
     const log = this.#log(run.replica);
     log.queue.push({ source, run, publicKey, listings });
@@ -121,8 +133,8 @@ export class Intake {
   }
 
   /**
-   * Lets `change` happen to the log in the store while nothing of it is on its way there; later runs
-   * continue from what is held then.
+   * Runs `change` once none of the log's runs is being verified or committed. Later runs continue
+   * from the resulting head.
    */
   pause(replica: ReplicaId, change: () => Promise<void>): void {
     const log = this.#log(replica);
@@ -150,7 +162,7 @@ export class Intake {
     return log;
   }
 
-  /** The holdings of a log moved without us (own entries, a base): later runs continue from there. */
+  /** Called when a log advanced outside the intake, through own entries or a new base. */
   reset(replica: ReplicaId): void {
     const log = this.#logs.get(replica);
     if (log !== undefined && log.to < this.#options.holdings.to(replica)) {
@@ -158,7 +170,10 @@ export class Intake {
     }
   }
 
-  /** The same, also where less is held than before: what is being verified continues nothing. */
+  /**
+   * Like `reset`, but the log may also have become shorter, which invalidates the run being
+   * verified.
+   */
   rewound(replica: ReplicaId): void {
     const log = this.#logs.get(replica);
     if (log !== undefined && log.committing === 0) this.#goOnFromHoldings(replica, log);
@@ -180,13 +195,13 @@ export class Intake {
         continue;
       }
       if (log.pause !== undefined) {
-        // Who settles the last commit comes by again.
+        // Otherwise the last commit calls this again when it settles.
         if (log.committing === 0) this.#change(replica, log, log.pause);
         return;
       }
       const waiting = log.queue.shift();
       if (waiting === undefined) {
-        // Holdings know it all: forget.
+        // Once everything is committed, `holdings` has all the state that is needed.
         if (log.committing > 0) return;
         this.#logs.delete(replica);
         if (!this.busy) this.#options.host.onIdle();
@@ -201,7 +216,10 @@ export class Intake {
     }
   }
 
-  /** What its author has signed as far as anybody can tell is passed on once it continues the chain. */
+  /**
+   * Forwards a run before its signature check if it comes from its author and continues the hash
+   * chain. Returns whether it did.
+   */
   #goesAhead(log: LogIntake, arrival: Arrival): boolean {
     const { suite, space, host, turnToCheck } = this.#options;
     const { source, run, publicKey } = arrival;
@@ -219,12 +237,18 @@ export class Intake {
     return true;
   }
 
-  /** Who sends it has proven the key, and has brought or is known to hold what it continues. */
+  /**
+   * Whether the sender has proven the log's key, and either sent the preceding entry or is known to
+   * have it.
+   */
   #isOfAuthor(log: LogIntake, { source, run, listings }: Arrival): boolean {
     return source.vouchesFor(run.replica, log.by === source ? 0 : log.to, listings);
   }
 
-  /** Whether the head of what has gone ahead is checked now; if not, `next` is called when it is. */
+  /**
+   * Whether to check the signature of the forwarded runs now. If not, `#next` is called when it is
+   * time.
+   */
   #isTurn(replica: ReplicaId, log: LogIntake, ahead: Ahead): boolean {
     if (ahead.isFull || ahead.turn === "come") return true;
     if (ahead.turn === "awaited") return false;
@@ -238,7 +262,10 @@ export class Intake {
     return false;
   }
 
-  /** One signature for all that has gone ahead; if anything is strange, run by run as if none had. */
+  /**
+   * Checks one signature for all forwarded runs. If anything is wrong, they are requeued and
+   * verified one by one.
+   */
   #checkAhead(replica: ReplicaId, log: LogIntake, ahead: Ahead): void {
     const { suite, space, host } = this.#options;
     const { run, arrivals } = ahead.take();
@@ -262,7 +289,7 @@ export class Intake {
 
   #missing(log: LogIntake, { run, source }: Arrival): void {
     const { replica, branch } = run;
-    // Its first run was not taken, and would not be now.
+    // The branch's first run was rejected, so requesting it again is pointless.
     const isRefused = branch !== undefined && this.#isBeginning(log, run);
     if (isRefused) source.runIgnored(replica, lastSeq(run));
     else source.runMissing(replica, log.to + 1);
@@ -274,7 +301,7 @@ export class Intake {
     this.#whileVerifying(replica, log, change(), changed, changed);
   }
 
-  /** A branch of which nothing is held or on its way begins where its source says. */
+  /** A branch with no stored or pending entries starts where its source says. */
   #beginAsBranch(replica: ReplicaId, log: LogIntake, { source, run }: Arrival): void {
     if (run.branch === undefined || log.committing > 0) return;
     if (this.#options.holdings.head(replica) !== undefined) return;
@@ -283,7 +310,10 @@ export class Intake {
     log.hash = start?.hash ?? zeroHash;
   }
 
-  /** The run repeats what is held, if it is the same: "held" said of another branch were a lie. */
+  /**
+   * Checks that a run within the stored range matches the stored entries. A run from another branch
+   * must not be acknowledged.
+   */
   #compare(replica: ReplicaId, log: LogIntake, { source, run }: Arrival): void {
     const { suite, space, host } = this.#options;
     const last = lastSeq(run);
@@ -304,7 +334,7 @@ export class Intake {
   #verify(replica: ReplicaId, log: LogIntake, waiting: Arrival): void {
     const { suite, space } = this.#options;
     const { source, publicKey } = waiting;
-    // An overlap is cut off: the chain and the signature decide whether the rest continues ours.
+    // Trim the overlap. The hash chain and signature then show whether the rest continues our log.
     const known = log.to - waiting.run.first + 1;
     const run: Run =
       known > 0
@@ -315,7 +345,7 @@ export class Intake {
     const checking = checkRun(suite, { space, run, previous }, publicKey);
     this.#whileVerifying(replica, log, checking, ({ hashes, isSigned }) => {
       const verified = { ...run, publicKey, previous, hashes };
-      // The log moved meanwhile: what was verified continues nothing.
+      // The log changed during verification, so the result no longer applies.
       if (log.to !== before || log.hash !== previous) {
         log.queue.unshift(waiting);
         return;
@@ -326,7 +356,7 @@ export class Intake {
         this.#admit(replica, log, verified, source);
       } else if (isSigned) this.#accept(log, verified, source);
       else if (this.#options.host.hasForked(run)) {
-        // What each side meant by the log may have changed while the run was on its way.
+        // Either side may have split the log while the run was in flight.
         if (this.#isBeginning(log, run)) source.runIgnored(replica, lastSeq(run));
         else source.runDiverges(replica, before);
       } else if (
@@ -338,7 +368,9 @@ export class Intake {
     });
   }
 
-  /** Nothing of the log is held, or about to be: where it begins is its source's word. */
+  /**
+   * Whether the log has no stored or pending entries, so that only the source says where it starts.
+   */
   #isBeginning(log: LogIntake, { replica }: Run): boolean {
     return log.committing === 0 && this.#options.holdings.head(replica) === undefined;
   }
@@ -354,7 +386,7 @@ export class Intake {
       else source.runIgnored(replica, lastSeq(run));
     };
     const admitting = this.#options.host.admitsBranch(run, source);
-    // What cannot be looked up is left for the next comparison.
+    // If the lookup fails, the next comparison retries.
     this.#whileVerifying(replica, log, admitting, judged, () => judged(false));
   }
 
@@ -426,17 +458,18 @@ export class Intake {
     switch (outcome.kind) {
       case "held":
         if (outcome.head.to > holdings.to(replica)) holdings.setHead(outcome.head);
-        // First who brought it: then nobody sends it back to them.
+        // Notify the source first, so that the run is not sent back to it.
         source.runHeld(replica, lastSeq(run));
         host.onHeld(run, source);
         break;
       case "fork":
-        // Another relay on the same store has taken the log apart, or an own entry came meanwhile.
+        // Another relay with the same store has split the log, or an own entry was appended
+        // meanwhile.
         if (!isSameHead(outcome.head, holdings.head(replica))) host.splitElsewhere(signerOf(run));
         source.runDiverges(replica, outcome.head.to);
         break;
       case "gap":
-        // The store was put back to an older state under us: what it has is read anew, and asked for.
+        // The store was restored to an older state. Reload its heads and request the lost entries.
         if (outcome.to < holdings.to(replica)) host.splitElsewhere(signerOf(run));
         source.runMissing(replica, outcome.to + 1);
         break;
@@ -456,7 +489,7 @@ export class Intake {
     log.by = undefined;
   }
 
-  /** After a failed commit only what is durable counts; sources are compared with again. */
+  /** Discards all uncommitted state after a failed commit. The sources then compare again. */
   #forgetUndurable(): void {
     this.#generation++;
     this.#batch = [];

@@ -1,17 +1,16 @@
 /**
- * Entries that this party holds by their heads and cannot read any more: which they are, whom to
- * ask for them, and putting right what comes. The store finds the damage (log/damage.ts); nothing
- * of the log behind it is given up. First it is looked whether the store has a second copy itself.
+ * Repairs log entries that are corrupted in the local store. The store detects the corrupted
+ * ranges, or holes (log/damage.ts), and the entries after them are kept. A repair tries the store's
+ * spare copy first, and then asks peers.
  *
- *   whole ──a read finds damage──▶ looking, then asking ──entries fit──▶ whole (or what is left)
+ *   intact ──a read finds a hole──▶ try spares, then peers ──entries fit──▶ intact (or a smaller hole)
  *
  * Invariants:
- *  1. What is put in the place of damaged entries has its log's chain and signature.
- *  2. Of each log the holes are known that reading has come upon; reading on finds the next.
- *  3. One session is asked for one hole of a log at a time, each once before any is asked again,
- *     and none again before it had time to answer.
- *  4. Runs of one log are put in their place in the order in which they came: each needs the hash
- *     before it.
+ * 1. A replacement is verified against the log's hash chain and signature.
+ * 2. Only holes that a read has hit are known. Further reads find the others.
+ * 3. For each log, one hole is requested from one session at a time. Every session is asked once
+ *    before any is asked again, and each gets time to reply.
+ * 4. A log's replacement runs are applied in arrival order, because each needs the preceding hash.
  */
 import { SparseMap } from "../bytes/sparse.ts";
 import type { ReplicaId, SpaceTag } from "../id/id.ts";
@@ -21,13 +20,16 @@ import { lastSeq, type Run } from "../log/entry.ts";
 import type { VerifiedRun } from "../log/store.ts";
 import type { VerifyingSuite } from "../log/suite.ts";
 
-/** Whom entries can be asked of. */
+/** A peer from which entries can be requested again (`lend`). */
 export interface Holder {
-  /** Whether it is known to hold the log up to there, and may be asked now. */
+  /** Whether the peer is known to have the log up to `seq`, and can take a request now. */
   mayLend(replica: ReplicaId, seq: number): boolean;
   lend(replica: ReplicaId, first: number, last: number): void;
   isLending(replica: ReplicaId): boolean;
-  /** Finds out whether it holds more by now. Nobody announces entries to a party that has listed them. */
+  /**
+   * Asks the peer for its current heads. Peers do not announce entries that we have listed as
+   * stored.
+   */
   refresh?(): void;
 }
 
@@ -41,21 +43,24 @@ export interface MendingOptions {
     last: number,
   ) => Promise<readonly Uint8Array[]>;
   readonly repair: (run: VerifiedRun) => Promise<Repaired>;
-  /** Whole copies of the store's own from `first` on, if there are any. */
+  /** Returns the store's intact spare copies from `first` on, if there are any. */
   readonly readSpares: (
     replica: ReplicaId,
     first: number,
     last: number,
   ) => Promise<Run | undefined>;
-  /** A hole is new, or smaller: to be answered by `look`, then by `ask` unless that failed. */
+  /**
+   * Called when a hole is new or has shrunk. The handler must call `look`, and then `ask` if that
+   * succeeds.
+   */
   readonly onUnlooked: (replica: ReplicaId, hole: Hole) => void;
-  /** A hole was found that was not known. */
+  /** Called when a new hole is found. */
   readonly onHole: (replica: ReplicaId) => void;
-  /** A hole is smaller now, or gone: more of the log can be read. */
+  /** Called when a hole has shrunk or is gone. */
   readonly onMended: (replica: ReplicaId) => void;
 }
 
-/** Entries `first` to `last` cannot be read. */
+/** An inclusive range of unreadable entries. */
 export interface Hole {
   readonly first: number;
   readonly last: number;
@@ -64,27 +69,30 @@ export interface Hole {
 interface Known extends Hole {
   readonly asked: WeakSet<Holder>;
   readonly refreshed: WeakSet<Holder>;
-  /** Done: the store has no other copy, or none that fits what can be read before it. */
+  /**
+   * The state of the search for a spare copy. `done` means that none exists or none fits the
+   * preceding entry.
+   */
   readonly look: "due" | "underway" | "done";
 }
 
 export class Mending {
   readonly #options: MendingOptions;
-  /** Of each log, those first that were asked for longest ago. */
+  /** The holes of each log, least recently requested first. */
   readonly #holes = new SparseMap<ReplicaId, readonly Known[]>();
-  /** The last run of each log that is being put in its place. */
+  /** The last queued repair of each log. */
   readonly #turns = new SparseMap<ReplicaId, Promise<unknown>>();
 
   constructor(options: MendingOptions) {
     this.#options = options;
   }
 
-  /** Never an empty list. */
+  /** The known holes by log. No list is empty. */
   get holes(): ReadonlyMap<ReplicaId, readonly Hole[]> {
     return this.#holes.rows;
   }
 
-  /** `reading`, of which damage is not lost. */
+  /** Awaits a store read and records any corruption that it reports. Errors are rethrown. */
   async watch<T>(reading: Promise<T>): Promise<T> {
     try {
       return await reading;
@@ -105,7 +113,9 @@ export class Mending {
     this.ask();
   }
 
-  /** Somebody may hold more than before, or did not answer. */
+  /**
+   * Requests the open holes. Call it when a peer may have more entries, or a request has timed out.
+   */
   ask(): void {
     for (const [replica, holes] of this.#holes.rows) this.#askFor(replica, holes);
   }
@@ -116,7 +126,7 @@ export class Mending {
     if (holes.some(({ look }) => look === "underway")) return;
     for (const hole of holes) {
       const { first, last, asked } = hole;
-      // The hash before it is needed: that hole comes first.
+      // A repair needs the preceding hash, so the adjacent earlier hole goes first.
       if (holes.some((before) => before.last === first - 1)) continue;
       if (hole.look === "due") {
         const others = holes.filter((other) => other !== hole);
@@ -140,10 +150,10 @@ export class Mending {
   }
 
   /**
-   * Looks whether the entry before a hole can be read, without which no answer is of use: what is found
-   * there is mended first. Then whether the store has another copy itself. Rejects only when the store
-   * failed: who comes upon the damage next looks once more.
-   * @param publicKey undefined for a log that only the store knows yet.
+   * Tries to repair a hole from the store's spare copy. It first reads the preceding entry, which
+   * any repair needs; if that is corrupted, it is repaired first. Rejects only if the store fails,
+   * and the next read that hits the hole then retries.
+   * @param publicKey undefined for a log that only the store knows so far.
    */
   async look(
     publicKey: Uint8Array | undefined,
@@ -171,7 +181,9 @@ export class Mending {
     if (holes !== undefined) this.#holes.set(replica, holes);
   }
 
-  /** Whether `run` may stand in for what is damaged. @param heldTo where the log ends here. */
+  /**
+   * Whether `run` overlaps a hole and could repair it. @param heldTo the local log's last entry.
+   */
   wants(run: Run, heldTo: number): boolean {
     const last = lastSeq(run);
     const holes = this.#holes.get(run.replica) ?? [];
@@ -179,8 +191,8 @@ export class Mending {
   }
 
   /**
-   * Checks `run` and puts it where it belongs; whether all its entries can be read now. Rejects only
-   * when the store failed.
+   * Verifies `run` and writes it over the corrupted entries. Resolves to whether all its entries
+   * are now readable. Rejects only if the store fails.
    */
   mend(publicKey: Uint8Array, run: Run): Promise<boolean> {
     const { replica } = run;
@@ -211,7 +223,7 @@ export class Mending {
     return true;
   }
 
-  /** Undefined where it cannot be read either: then that is mended first. */
+  /** Returns undefined if that entry is corrupted too, which schedules its repair first. */
   async #hashBefore(replica: ReplicaId, first: number): Promise<Uint8Array | undefined> {
     if (first === 1) return zeroHash;
     try {
@@ -228,7 +240,7 @@ export class Mending {
     const last = lastSeq(run);
     const holes = (this.#holes.get(replica) ?? []).flatMap((hole): Known[] => {
       if (hole.last < run.first || hole.first > last + 1) return [hole];
-      // A copy that did not fit, for want of the hash before it, may fit now.
+      // A spare copy that lacked the preceding hash may fit now.
       const look = "due";
       const before = { ...hole, last: Math.min(hole.last, run.first - 1), look } as const;
       const behind = { ...hole, first: Math.max(hole.first, last + 1), look } as const;

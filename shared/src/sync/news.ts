@@ -1,12 +1,13 @@
 /**
- * What devices tell each other of entries and registers that are not their own. A relay pushes everything;
- * between devices that would be as many copies as there are neighbours. So each says in a few bytes what it
- * has got, and who still lacks it a moment later asks one of those who have it, and is sent that log from
- * then on: a tree grows for each author by itself, as in Plumtree (Leitão, Pereira and Rodrigues, SRDS 2007).
+ * Announces entries and registers that a device received from others. A relay pushes everything,
+ * but between devices that would deliver one copy per neighbour. So a device sends a short `news`
+ * frame instead. A peer that still lacks the data shortly afterwards requests it from one
+ * announcer, which pushes that log from then on. This builds a broadcast tree per author, as in
+ * Plumtree (Leitão, Pereira and Rodrigues, SRDS 2007).
  *
  * Invariants:
- *  1. What came from them, what is pushed to them and what they have written themselves is no news to them.
- *  2. Nothing is asked for before it had time to come from its author or a relay.
+ * 1. Data that the peer sent, wrote, or receives by push is not announced to it.
+ * 2. Data is requested only after it had time to arrive from its author or a relay.
  */
 import { compareBytes, equalBytes } from "../bytes/bytes.ts";
 import type { RegisterName, ReplicaId } from "../id/id.ts";
@@ -24,27 +25,33 @@ export interface NewsOptions {
   readonly branches: BranchWords;
 }
 
-/** So long news is gathered: somebody who types makes an entry more often. */
+/** How long announcements are batched. Typing produces entries more often than this. */
 const gatherMs = 250;
-/** A relay mostly gets it from its author. If not, it sees by a digest that something is lacking, and asks. */
+/**
+ * The delay before contacting a relay, which usually gets the data from its author. If it did not,
+ * a digest shows it the gap.
+ */
 const relayPatienceMs = 3_000;
-/** What is told of is on its way from its author, mostly. Not the same for all, so that one asks first. */
+/**
+ * The delay before requesting announced data, which is usually already in flight from its author.
+ * It is random, so that one device asks first.
+ */
 const patienceMsMin = 300;
 const patienceMsMax = 900;
-/** Another was asked for it, mostly, and may never send it: then it is this one's turn. */
+/** The retry interval, in case the data was requested from another peer that never sends it. */
 const askAgainMs = 5_000;
-/** Who is told of more at a time hears the rest by the next comparison. */
+/** The limit on remembered announcements. The next comparison finds any others. */
 const lackedMax = 4 * limits.newsMax;
 
 type RegisterKey = Pick<StoredRegister, "replica" | "name">;
 
 export class News {
   readonly #options: NewsOptions;
-  /** Logs that have grown here, and registers that are newer, since they were told. */
+  /** The logs and registers that have changed since the last announcement. */
   readonly #grown = new Set<ReplicaId>();
   readonly #renewed = new Map<string, RegisterKey>();
   #tellAtMs = Number.POSITIVE_INFINITY;
-  /** What they have, and was not here when they said so. */
+  /** The announced logs and registers that were missing here at the time. */
   readonly #lackedLogs = new Map<ReplicaId, HeadRow>();
   readonly #lackedRegisters = new Map<string, VersionRow>();
   #askAtMs = Number.POSITIVE_INFINITY;
@@ -53,14 +60,14 @@ export class News {
     this.#options = options;
   }
 
-  /** More of a log is held here, durably. */
+  /** Called when more entries of a log were committed. */
   grew(replica: ReplicaId): void {
     if (this.#options.session.proven.has(replica)) return;
     this.#grown.add(replica);
     this.#tellSoon();
   }
 
-  /** A newer register of somebody else is held here, durably. */
+  /** Called when a newer version of another replica's register was committed. */
   renewed({ replica, name }: StoredRegister): void {
     const { session } = this.#options;
     if (session.proven.has(replica)) return;
@@ -68,7 +75,7 @@ export class News {
     this.#tellSoon();
   }
 
-  /** They sent the version that is held here, so it is not news to them. */
+  /** Cancels the announcement of a register, because the peer sent the same version. */
   shares(register: RegisterKey): void {
     this.#renewed.delete(keyOf(register));
   }
@@ -78,7 +85,7 @@ export class News {
     for (const row of versions) this.#hearVersion(row);
   }
 
-  /** They were asked for as much as may be asked for at a time. */
+  /** Remembers listed entries that could not be requested yet because of the request limit. */
   lacks(rows: readonly HeadRow[]): void {
     const { session } = this.#options;
     // A relay pushes everything, and each device its own log.
@@ -93,7 +100,8 @@ export class News {
   }
 
   tick(nowMs: number): void {
-    // Until then comparing tells them everything; what has come since is told after.
+    // Until the peer's heads are known, the comparison covers everything. Announce later changes
+    // after it.
     if (!this.#options.session.isFollowing) {
       if (nowMs >= this.#tellAtMs) this.#tellAtMs = nowMs + gatherMs;
     } else if (nowMs >= this.#tellAtMs) this.#tell();
@@ -170,7 +178,7 @@ export class News {
     }
     cursor.theirs = Math.max(cursor.theirs, to);
     cursor.theirFrom = from;
-    // What they have by another way is not sent to them again.
+    // Do not send entries that the peer got elsewhere.
     cursor.sent = Math.max(cursor.sent, Math.min(to, ours?.to ?? 0));
     if (to <= (ours?.to ?? 0)) return;
     this.#lack(row);
@@ -194,18 +202,21 @@ export class News {
     this.#askSoon();
   }
 
-  /** What has not come from elsewhere: entries by `want`, registers by saying what is here instead. */
+  /**
+   * Requests the data that is still missing: entries with `want`, and registers by announcing our
+   * older version.
+   */
   #ask(): void {
     const { session, owner } = this.#options;
     this.#askAtMs = Number.POSITIVE_INFINITY;
     for (const replica of [...this.#lackedLogs.keys()]) {
-      // It has come, or they have said since that they hold less.
+      // The entries have arrived, or the peer has since reported a shorter log.
       const isOver = session.holdsTo(replica) <= owner.holdings.to(replica);
       if (isOver || session.isForked(replica)) this.#lackedLogs.delete(replica);
     }
     if (this.#lackedLogs.size > 0) {
       owner.onTheyHoldMore(session, [...this.#lackedLogs.values()]);
-      // While some are on their way from here, there may soon be room to ask for others.
+      // Pending requests may soon finish and make room for others.
       const isAsking = [...this.#lackedLogs.keys()].some((log) => session.isWanting(log));
       this.#askAtMs = this.#nowMs() + (isAsking ? gatherMs : askAgainMs);
     }
@@ -238,6 +249,9 @@ const versionOf = ({ replica, name, number, bodyHash }: StoredRegister): Version
   hash8: bodyHash.subarray(0, 8),
 });
 
-/** Above 0 if `a` is newer (docs/protocol.md section 5), as far as eight bytes tell. */
+/**
+ * Positive if `a` is newer (docs/protocol.md section 5). Ties are broken by the first eight bytes
+ * of the hash.
+ */
 const compareVersions = (a: VersionRow, b: VersionRow): number =>
   a.number - b.number || compareBytes(a.hash8, b.hash8);

@@ -1,10 +1,13 @@
 /**
- * Long lists of rows (`heads`, `versions`) in as many frames as they take, and which part of the
- * order each frame speaks for.
+ * Splits long lists (`heads`, `versions`) across frames, and tracks the key range that each frame
+ * covers.
  */
 import { limits } from "../protocol/limits.ts";
 
-/** A list in ascending order, in frames of `rowsMax` rows; one with fewer rows, even none, ends it. */
+/**
+ * Sorts the rows and splits them into pages of `rowsMax`. A shorter page, possibly empty, marks the
+ * end.
+ */
 export function pages<Row>(rows: readonly Row[], keyOf: (row: Row) => string): Row[][] {
   const sorted = [...rows].sort((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1));
   const split: Row[][] = [];
@@ -14,7 +17,10 @@ export function pages<Row>(rows: readonly Row[], keyOf: (row: Row) => string): R
   return split;
 }
 
-/** Which part of the order each frame of such a list speaks for. */
+/**
+ * Follows a paged list on the receiving side. `next` returns a test for whether a key is in that
+ * page's range.
+ */
 export class Pages {
   #after = "";
   complete = true;

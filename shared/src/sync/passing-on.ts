@@ -1,11 +1,11 @@
 /**
- * A device between two others hands on what one of them whispers to the other: so they can set up a
- * connection of their own without any relay (docs/protocol.md section 8.5). Once only: what was handed on
- * already, or is for nobody in reach, goes no further. What is for everybody goes on from each device once,
- * where there is no relay and not all are neighbours.
+ * Forwards ephemeral messages between a device's direct peers, so that they can connect to each
+ * other without a relay (docs/protocol.md section 8.5). An addressed message is forwarded one hop
+ * only, and only to a connected recipient. Each device forwards a broadcast once, if there is no
+ * relay and not all devices are neighbours.
  *
- * Whoever receives it counts it as the hander's. So of each neighbour only so much is handed on that a flood
- * of theirs costs nobody else a connection.
+ * The receiver counts a forwarded message against the forwarder's rate limit. So forwarding is
+ * limited per neighbour, and one neighbour's flood cannot get this device disconnected.
  */
 import { isMalformed } from "../bytes/malformed.ts";
 import type { Env } from "../env.ts";
@@ -14,21 +14,24 @@ import { parseWhisper } from "../protocol/whisper.ts";
 import { Allowance } from "./allowance.ts";
 import type { Session } from "./session.ts";
 
-/** What it takes of a session. */
+/** The part of a session that forwarding needs. */
 type Neighbour = Pick<Session, "proven" | "withRelay" | "sendWhisper">;
 
-/** A whisper that is what it says, and that was not heard before. */
+/** A verified message that was not seen before. */
 interface NewWhisper {
   readonly from: ReplicaId;
   readonly publicKey: Uint8Array;
   readonly bytes: Uint8Array;
 }
 
-/** Setting up a connection takes a handful; gossip asks now and then. */
+/** Connection setup takes a handful of messages, and gossip an occasional one. */
 const whispers = { atOnce: 100, perSecond: 20 };
-/** Somebody whose cursor moves says twenty. A dozen neighbours together stay below what one device may send. */
+/**
+ * A moving cursor sends twenty per second. A dozen neighbours together stay below one device's
+ * limit.
+ */
 const whispersForAll = { atOnce: 100, perSecond: 40 };
-/** Among so few others it costs next to nothing to hand on what most have heard already. */
+/** With this few peers, redundant forwarding costs almost nothing. */
 const fewOthers = 3;
 
 export class PassingOn {
@@ -42,7 +45,9 @@ export class PassingOn {
     this.#self = self;
   }
 
-  /** @returns whether the whisper was for somebody else, wherever it went. */
+  /**
+   * @returns whether the message was addressed to another device, whether or not it was forwarded.
+   */
   take(
     sessions: Iterable<Neighbour>,
     source: Neighbour,
@@ -52,7 +57,8 @@ export class PassingOn {
     const parts = parseWhisper(whisper);
     if (isMalformed(parts) || parts.to === undefined || parts.to === this.#self) return false;
     const { from, to } = parts;
-    // Who it is for checks the signature; here it is enough that the neighbour speaks for itself.
+    // The recipient checks the signature. Here it is enough that the neighbour is the stated
+    // sender.
     if (!source.proven.has(from)) return true;
     for (const session of sessions) {
       if (session === source || !session.proven.has(to)) continue;
@@ -62,8 +68,9 @@ export class PassingOn {
   }
 
   /**
-   * What is for everybody, this device among them.
-   * @param hereCount others that are here. Who is connected with all of many leaves it: so are they, mostly.
+   * Forwards a broadcast.
+   * @param hereCount the number of other present devices. A device that is connected to all of many
+   * does not forward, because the others probably are too.
    */
   takeForAll(
     sessions: Iterable<Neighbour>,

@@ -1,15 +1,18 @@
 /**
- * What one session asks of the other party and has not been answered: entries that are missing here
- * (*wants*), and entries that are held and damaged (*borrows*). One question of each kind a log, at
- * most `wantsMax` together, each with a time after which it counts as unanswered.
+ * Tracks one session's pending requests for entries. A *want* asks for missing entries. A *borrow*
+ * asks again for stored ones, for example to repair them. Each log has at most one of each kind,
+ * the total is limited to `wantsMax`, and each request times out.
  */
 import { SparseMap } from "../bytes/sparse.ts";
 import type { ReplicaId } from "../id/id.ts";
 import { limits } from "../protocol/limits.ts";
 
-/** How long a question may stay open before digests are compared again. */
+/** The request timeout, after which digests are compared again. */
 const againAfterMs = 10_000;
-/** What is wrong time and again, its sender has, and not only passed on. */
+/**
+ * After this many invalid runs in a row, the sender must have stored them and not just forwarded
+ * them.
+ */
 const refusedMax = 3;
 
 export class Questions {
@@ -22,14 +25,14 @@ export class Questions {
     { readonly last: number; readonly askedAtMs: number }
   >();
 
-  /** Logs of which runs were refused since something of them came. */
+  /** For each log, the number of runs rejected since the last valid one. */
   readonly #refused = new SparseMap<ReplicaId, number>();
 
   get count(): number {
     return this.#wants.size + this.#borrows.size;
   }
 
-  /** The other party need not remember more of them. */
+  /** Whether another request stays within the peer's limit. */
   get mayAsk(): boolean {
     return this.count < limits.wantsMax;
   }
@@ -42,7 +45,10 @@ export class Questions {
     return this.#borrows.has(replica);
   }
 
-  /** False if the same or more is asked for already, or too much at once. */
+  /**
+   * Records a request. Returns false if one from the same or a later position is pending, or the
+   * limit is reached.
+   */
   want(replica: ReplicaId, first: number, nowMs: number): boolean {
     const asked = this.#wants.get(replica);
     if (asked !== undefined && asked.first >= first && nowMs < asked.askedAtMs + againAfterMs) {
@@ -53,7 +59,7 @@ export class Questions {
     return true;
   }
 
-  /** Counts a run that was wrong; true if too many were, one after the other. */
+  /** Counts an invalid run. Returns true if there were too many in a row. */
   isRefusedAgain(replica: ReplicaId): boolean {
     const times = (this.#refused.get(replica) ?? 0) + 1;
     this.#refused.set(replica, times);
@@ -64,14 +70,14 @@ export class Questions {
     this.#borrows.set(replica, { last, askedAtMs: nowMs });
   }
 
-  /** Entries up to `seq` have come. */
+  /** Called when entries up to `seq` have arrived. */
   came(replica: ReplicaId, seq: number): void {
     this.#refused.delete(replica);
     const asked = this.#wants.get(replica);
     if (asked !== undefined && seq >= asked.first) this.#wants.delete(replica);
   }
 
-  /** What was damaged can be read again up to `seq`. */
+  /** Called when corrupted entries up to `seq` have been repaired. */
   mended(replica: ReplicaId, seq: number): void {
     const asked = this.#borrows.get(replica);
     if (asked !== undefined && seq >= asked.last) this.#borrows.delete(replica);
@@ -87,7 +93,7 @@ export class Questions {
     return wake;
   }
 
-  /** Drops what was asked too long ago; how many of each kind. */
+  /** Removes the requests that timed out, and returns their number by kind. */
   expire(nowMs: number): { readonly wants: number; readonly borrows: number } {
     return { wants: expired(this.#wants, nowMs), borrows: expired(this.#borrows, nowMs) };
   }

@@ -24,7 +24,7 @@ export class RegisterIntake {
     return this.#puttingRegisters;
   }
 
-  /** The store holds a register that did not come through a session. */
+  /** Called when a register was committed locally, not through a session. */
   ownRegister(register: StoredRegister): void {
     if (!newerRegister(register, this.#exchange.holdings.register(register.replica, register.name)))
       return;
@@ -49,7 +49,8 @@ export class RegisterIntake {
       };
       return this.#exchange.inbox?.onRegister?.(session, { replica, name, number, ...copies });
     }
-    // Who may only read speaks for themselves at a relay, and fills nobody's room with made-up replicas.
+    // A relay accepts only a read-only member's own registers, so that it cannot fill the room with
+    // invented replicas.
     if (this.#options.forwards === "verified" && !session.mayBring(parts.replica)) return;
     if (!this.#isNewRegister(parts, session)) return;
     if (!isAddressed(parts) && !this.#exchange.isReplicaKey(parts.replica, publicKey)) {
@@ -57,7 +58,7 @@ export class RegisterIntake {
     }
     effects.start(verifyRegister(suite, tag, publicKey, bytes), (verdict) => {
       if (isRefusal(verdict)) {
-        // A relay forwards these before verifying them.
+        // A relay forwards addressed registers unverified, so an invalid one is not its fault.
         if (isAddressed(parts)) return;
         return session.connection.end(codeOfFault(verdict.fault), verdict.words);
       }
@@ -74,7 +75,7 @@ export class RegisterIntake {
     });
   }
 
-  /** Also tells `source` when it has sent the version that is held. */
+  /** Also notifies `source` if it sent the version that is already stored. */
   #isNewRegister(
     register: Pick<StoredRegister, "replica" | "name" | "number" | "bodyHash">,
     source: Session,
@@ -111,8 +112,8 @@ export class RegisterIntake {
       this.#options.store.putRegisters(batch.map(({ register }) => register)),
       (wereNew) => {
         this.#puttingRegisters = false;
-        // One that was not news to the store is there already, or a newer one is: another tab or
-        // relay has put it. Either way it is held, and may be news here.
+        // If the store did not report a register as new, another tab or relay already wrote it or a
+        // newer version. It is stored either way, and may still be new to this exchange.
         for (const [index, { register, source }] of batch.entries()) {
           if (this.#isNewRegister(register, source)) this.#registerHeld(register, source);
           else if (wereNew[index]) this.#options.host.onRegisterReadEarly?.(register);

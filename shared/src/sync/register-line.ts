@@ -1,29 +1,32 @@
 /**
- * The registers on their way to one party. Registers have no `stored` that would say how far the other
- * side has come, so after a while it is asked whether it has read what is out; until then registers
- * wait by name, and go in the version that is newest when their turn comes.
+ * Limits the rate at which registers are sent to one peer. Registers are not acknowledged, so after
+ * a fixed number of bytes this waits until the peer has read them. Meanwhile registers are queued
+ * by name, and the newest version of each is sent later.
  */
 import { SparseMap } from "../bytes/sparse.ts";
 import type { RegisterName, ReplicaId } from "../id/id.ts";
 import type { StoredRegister } from "../log/store.ts";
 import { limits } from "../protocol/limits.ts";
 
-/** So much is sent, and one register more, before the other side must have read it. */
+/** Sending pauses once this many bytes are unread. The last register may exceed the limit. */
 const bytesOutMax = limits.windowBytes / 4;
 
 export interface RegisterLineOptions {
   readonly send: (register: StoredRegister) => void;
   readonly newest: (replica: ReplicaId, name: RegisterName) => StoredRegister | undefined;
-  /** Calls back when the other side has read all that was sent; what is returned takes that back. */
+  /**
+   * Calls `done` when the peer has read everything sent so far. Returns a function that cancels the
+   * wait.
+   */
   readonly whenRead: (done: () => void) => () => void;
 }
 
 export class RegisterLine {
   readonly #options: RegisterLineOptions;
-  /** Sent since the other side was last known to have read everything. */
+  /** The bytes sent since the peer was last known to have read everything. */
   #bytesOut = 0;
   #forget = (): void => {};
-  /** Each once, whatever becomes of it. */
+  /** The queued registers. Each appears once, however often it changes. */
   readonly #due = new SparseMap<string, Pick<StoredRegister, "replica" | "name">>();
 
   constructor(options: RegisterLineOptions) {

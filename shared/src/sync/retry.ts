@@ -1,26 +1,27 @@
 /**
- * When to try a connection again: the one place that decides it. Exponential backoff with full
- * jitter (Brooker, "Exponential backoff and jitter", AWS 2015), a longer wait or none at all where
- * the other side said so, and a return to the beginning once a connection has lasted.
+ * Decides when to reconnect, for every kind of connection. It uses exponential backoff with full
+ * jitter (Brooker, "Exponential backoff and jitter", AWS 2015). The peer can ask for a longer delay
+ * or refuse permanently. The backoff resets after a stable connection.
  *
- *   idle ──connected──▶ up ──ended──▶ waiting ──due──▶ idle
- *                        └──ended for good──▶ refused (until `reset`)
+ *   ready ──connected──▶ up ──ended──▶ waiting ──due──▶ may connect
+ *                         └──ended permanently──▶ refused (until `reset`)
  */
 import type { Env } from "../env.ts";
 import { type Code, returnAfter } from "../protocol/codes.ts";
 import type { Ending } from "./connection.ts";
 
 /**
- * After a connection that had lasted: its relay has died or restarts, and behind a load balancer another
- * one is there already. Spread no wider, for a person notices; no narrower, for thousands lose it at once.
+ * The maximum delay after a stable connection ends. The relay has probably stopped, and a load
+ * balancer already has another. Users would notice a longer delay, and a shorter one would not
+ * spread out thousands of clients.
  */
 const returnDelayMsMax = 100;
 const firstDelayMsMax = 500;
 const delayMsMax = 30_000;
 const minuteMs = 60_000;
 /**
- * A connection that held so long was a good one: its end begins a new series. Short, since relays of a fleet
- * restart one after the other; who is let in and dropped at once, again and again, still backs off.
+ * A connection that lasts this long resets the backoff. It is short because the relays of a cluster
+ * restart in sequence. A client that is repeatedly dropped right after connecting still backs off.
  */
 const lastedMs = 1_500;
 
@@ -48,7 +49,7 @@ export class Retry {
     return this.#state;
   }
 
-  /** May a connection be opened now? */
+  /** Whether a connection may be opened now. */
   get due(): boolean {
     if (this.#state.kind === "ready") return true;
     return this.#state.kind === "waiting" && this.#env.clock.now() >= this.#state.untilMs;
@@ -76,7 +77,7 @@ export class Retry {
     this.#state = { kind: "waiting", untilMs, code, detail };
   }
 
-  /** Something changed (a person asks, the network is back, an update): try now. */
+  /** Allows an immediate retry, after a user request, a network change or an update. */
   reset(): void {
     if (this.#state.kind !== "up") this.#state = { kind: "ready" };
   }

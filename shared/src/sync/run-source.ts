@@ -1,58 +1,70 @@
 /**
- * Whoever hands runs of others' entries to an intake: mostly a session. It hears what became of each.
+ * The interface between the intake, which verifies and stores received runs, and their source,
+ * usually a session. The source is told the outcome of each run.
  */
 import type { ReplicaId } from "../id/id.ts";
 import type { Branch } from "../log/branch.ts";
 import type { Run } from "../log/entry.ts";
 
-/** A log begins after that entry: seq and hash, 0 and zeros for one that begins at 1. */
+/**
+ * The entry just before a log's first one. For a log that starts at 1, `seq` is 0 and the hash is
+ * zeros.
+ */
 export interface LogStart {
   readonly seq: number;
   readonly hash: Uint8Array;
 }
 
-/** Where a run came from: a session, or anything else that hands over entries. */
+/** A session, or anything else that supplies entries. */
 export interface RunSource {
   /**
-   * Whether this source has said that it holds the same entry as we at `seq` (0: trivially), and not
-   * since the run came: what was sent before may be of another branch.
-   * @param listings what `listingsOf` was when the run came.
+   * Whether the source had reported the same entry as ours at `seq` when the run arrived. Always
+   * true for 0. A run received before the latest report may be from another branch.
+   * @param listings the value of `listingsOf` when the run arrived.
    */
   agreesAt(replica: ReplicaId, seq: number, listings: number): boolean;
-  /** How often it has said what it holds of the log. */
+  /** How many times the source has reported its head of the log. */
   listingsOf(replica: ReplicaId): number;
   /**
-   * Whether it has proven the log's key, and holds the same entry as we at `seq` (0: trivially) as far as
-   * is known: a run that continues it is its author's.
+   * Whether the source has proven the log's key and is known to have our entry at `seq` (trivially
+   * so for 0). If so, a run that continues from there comes from its author.
    */
   vouchesFor(replica: ReplicaId, seq: number, listings: number): boolean;
-  /** The run was wrong beyond doubt; what is held ends at `heldTo`. */
+  /** The run is certainly invalid. The local log ends at `heldTo`. */
   runRefused(replica: ReplicaId, heldTo: number, detail: string): void;
-  /** The run does not continue what we hold, and neither side is to blame: look for a fork. */
+  /**
+   * The run does not continue the local log, but may be valid. The source should check for a fork.
+   */
   runDiverges(replica: ReplicaId, heldTo: number): void;
-  /** At `seq`, which we hold, the source has another entry; `theirHash` is that one's. */
+  /** The source has a different entry at `seq`, with the hash `theirHash`. */
   runForks(replica: ReplicaId, seq: number, theirHash: Uint8Array): void;
-  /** The run begins after `from`: entries `from`… are missing. */
+  /** There is a gap before the run, starting at entry `from`. */
   runMissing(replica: ReplicaId, from: number): void;
-  /** It goes on as a branch that is a log of its own here: nobody is to blame, and it is not taken. */
+  /**
+   * The run belongs to a branch that is stored here as a separate log. It is dropped without
+   * penalty.
+   */
   runOfBranch(replica: ReplicaId, branch: Branch): void;
-  /** Where a branch of which nothing is held here begins there. */
+  /** Where the source's copy starts, for a branch that is not stored here yet. */
   startOf(replica: ReplicaId): LogStart | undefined;
-  /** Nothing is wrong with it, and it is not taken. */
+  /** The run was dropped, although it is not invalid. */
   runIgnored(replica: ReplicaId, seq: number): void;
-  /** What is held up to `seq` cannot be read (truncated, damaged): it is held against nobody. */
+  /**
+   * The local entries up to `seq` are pruned or corrupted, so the run could not be compared. There
+   * is no penalty.
+   */
   runNotCompared(replica: ReplicaId, seq: number): void;
-  /** Everything up to `seq` is durable here, or was already. */
+  /** All entries up to `seq` are committed locally. */
   runHeld(replica: ReplicaId, seq: number): void;
-  /** The same of a run that was held here when it came. */
+  /** Like `runHeld`, for a run that was already stored when it arrived. */
   runRepeated(replica: ReplicaId, seq: number): void;
 }
 
-/** A run as it came. */
+/** A received run that is not verified yet. */
 export interface Arrival {
   readonly source: RunSource;
   readonly run: Run;
   readonly publicKey: Uint8Array;
-  /** What the source's `listingsOf` was. */
+  /** The source's `listingsOf` when the run arrived. */
   readonly listings: number;
 }

@@ -1,6 +1,6 @@
 /**
- * What a whisper says to its sealed, signed bytes and back (docs/protocol.md section 6). The nonce
- * counts under a key that belongs to one replica and one writer session.
+ * Encrypts, signs and decrypts ephemeral messages, or "whispers" (docs/protocol.md section 6). Each
+ * key belongs to one replica and one writer session, so the cipher's nonce can be a counter.
  */
 import { countedNonce } from "../crypto/counted-nonce.ts";
 import type { Keyring } from "../crypto/keyring.ts";
@@ -20,15 +20,15 @@ import {
 export const whisperPlainBytesMax = limits.whisperBytesMax - tagBytes;
 
 export interface WhisperDraft {
-  /** Undefined: everybody who is present. */
+  /** Undefined for a broadcast. */
   readonly to: ReplicaId | undefined;
   /** The writer session's nonce, 16 bytes. */
   readonly nonce: Uint8Array;
-  /** 1, 2, 3, …: never the same twice under a nonce. */
+  /** 1, 2, 3, … It must never repeat for the same `nonce`. */
   readonly counter: number;
-  /** `kind u8 ‖ rest`. */
+  /** The plaintext: `kind u8 ‖ rest`. */
   readonly plain: Uint8Array;
-  /** The current one, unless it is said otherwise. */
+  /** Defaults to the current epoch. */
   readonly epoch?: EpochId | undefined;
 }
 
@@ -52,8 +52,8 @@ export async function sealWhisper(
 }
 
 /**
- * What a verified whisper says. `unknown epoch`: nothing to be done, for it is not kept. `void`: its
- * tag is wrong.
+ * Decrypts a verified message. Returns `unknown epoch` if the key is missing; ephemeral messages
+ * are not stored for later. Returns `void` if authentication fails.
  */
 export async function openWhisper(
   keyring: Keyring,

@@ -1,7 +1,7 @@
 /**
- * What goes out in one session: runs as they come while the window is open, the rest from the store,
- * log after log in turn, one read at a time; and entries that the other party holds and cannot read
- * any more.
+ * Sends the entries of one session. New runs are sent directly while the flow-control window is
+ * open. The rest is read from the store, one read at a time, taking the logs in turn. It also
+ * resends entries that are corrupted on the peer.
  */
 import { SparseSet } from "../bytes/sparse.ts";
 import type { EpochId, ReplicaId } from "../id/id.ts";
@@ -13,12 +13,12 @@ import type { Cursor, Cursors } from "./cursors.ts";
 import { flowBytes, type Passage, runFlowBytesMax, Underway } from "./flow.ts";
 import type { Session, SessionOwner } from "./session.ts";
 
-/** A run that goes to one or to many: what all need to know of it is worked out once. */
+/** A run prepared for sending. Derived data is computed once and shared by all recipients. */
 export class Parcel {
   readonly run: Run;
   readonly publicKey: Uint8Array;
   readonly epoch: EpochId;
-  /** All that is kept until they confirm it. */
+  /** The only part that is retained until the peer acknowledges the run. */
   readonly passage: Passage;
   #frame: Uint8Array | undefined;
   #number: LogNumber | undefined;
@@ -32,7 +32,7 @@ export class Parcel {
     this.passage = { replica: run.replica, seq: lastSeq(run), bytes: flowBytes(run) };
   }
 
-  /** Parties that share log numbers get the same bytes: framed once (a relay's sockets). */
+  /** Encodes the frame. It is cached for peers that share log numbers, as a relay's sockets do. */
   frame(number: LogNumber): Uint8Array {
     if (this.#frame === undefined || this.#number !== number) {
       this.#number = number;
@@ -46,20 +46,22 @@ export interface SendingOptions {
   readonly session: Session;
   readonly owner: SessionOwner;
   readonly cursors: Cursors;
-  /** Which logs are pushed unasked. */
+  /** The logs that are pushed without a request. */
   readonly pushes: "all" | ReadonlySet<ReplicaId>;
 }
 
-/** Entries they hold and ask for again, because they cannot read them any more. */
+/**
+ * A range that the peer already has but requests again, for example because its copy is corrupted.
+ */
 interface Lent {
   readonly replica: ReplicaId;
   next: number;
   readonly last: number;
-  /** Sent so far. */
+  /** The bytes sent so far. */
   bytes: number;
 }
 
-/** What the store did not give is asked for again after so long. */
+/** The delay before a failed read is retried. */
 const readAgainMs = 5_000;
 
 export class Sending {
@@ -70,12 +72,12 @@ export class Sending {
   readonly #underway = new Underway();
   #reading = false;
   #closed = false;
-  /** Logs that the store did not give, and when to ask it again. */
+  /** The logs whose read failed. They are retried at `#readAgainAtMs`. */
   readonly #unread = new SparseSet<ReplicaId>();
   #readAgainAtMs = Number.POSITIVE_INFINITY;
-  /** Logs that may have something to send; pumped in turn, so that none starves. */
+  /** The logs that may have unsent entries. They take turns, so that none starves. */
   readonly #behind = new SparseSet<ReplicaId>();
-  /** What is damaged there; served before anything else, for it is short. */
+  /** The ranges to resend. They are short, so they go first. */
   #lent: Lent[] = [];
   #framesSent = 0;
 
@@ -86,12 +88,12 @@ export class Sending {
     this.#pushes = options.pushes;
   }
 
-  /** Sent beyond the last `stored`. */
+  /** The bytes sent but not yet acknowledged. */
   get underwayBytes(): number {
     return this.#underway.bytes;
   }
 
-  /** With entries. */
+  /** The number of entry frames sent. */
   get framesSent(): number {
     return this.#framesSent;
   }
@@ -124,7 +126,7 @@ export class Sending {
     const { run, passage } = parcel;
     const { replica, seq } = passage;
     if (!this.#session.isFollowing || !this.#pushesLog(replica, run.branch !== undefined)) return;
-    // Where a branch begins is told before it, and known once its first run is held.
+    // A branch's start must be announced first, and is known only once its first run is stored.
     if (run.branch !== undefined && this.#owner.holdings.head(replica) === undefined) return;
     const cursor = this.#cursors.of(replica);
     if (cursor.forked || seq <= cursor.sent) return;
@@ -143,7 +145,7 @@ export class Sending {
     if (isBehind) this.offerFromStore(replica);
   }
 
-  /** What they hold is known now, or known anew. */
+  /** Called after each comparison, when the peer's heads are known. */
   offerAll(): void {
     for (const replica of this.#owner.holdings.logs.keys()) {
       // A log that could not be read is retried by its timer.
@@ -152,9 +154,9 @@ export class Sending {
     this.pump();
   }
 
-  /** They hold it and cannot read it: what else is under way of the log stays as it is. */
+  /** Queues a range that the peer already has for resending, without rewinding the log's cursor. */
   lend(replica: ReplicaId, first: number, last: number): "lending" | "too many" {
-    // Who asks again waits for that answer alone.
+    // A new request replaces the previous one for the same log.
     this.#lent = this.#lent.filter((lent) => lent.replica !== replica);
     if (this.#lent.length >= limits.wantsMax) return "too many";
     this.#lent.push({ replica, next: first, last, bytes: 0 });
@@ -162,22 +164,23 @@ export class Sending {
     return "lending";
   }
 
-  /** Their own word on what they hold replaces what we believed, also where it is less. */
+  /** Replaces the assumed position with the one that the peer reported, even if that is lower. */
   theyHold(replica: ReplicaId, to: number, sent: number): void {
     const cursor = this.#cursors.of(replica);
     cursor.theirs = to;
     cursor.stored = Math.min(cursor.stored, to);
     cursor.sent = sent;
-    // What came is in their word; what was lost would never be confirmed, and is sent again.
+    // The report covers everything that arrived. Lost entries would never be acknowledged, and are
+    // sent again.
     this.landed(replica, Number.POSITIVE_INFINITY);
   }
 
-  /** Up to `seq` nothing of the log is under way any more. */
+  /** Releases the log's entries up to `seq` from the flow-control window. */
   landed(replica: ReplicaId, seq: number): void {
     this.#underway.end(replica, seq);
   }
 
-  /** Sends from the store what is behind, one log after the other, one read at a time. */
+  /** Sends pending entries from the store, one read at a time, taking the logs in turn. */
   pump(): void {
     if (this.#closed || !this.#session.isFollowing || this.#reading || !this.#windowOpen()) return;
     const lent = this.#lent[0];
@@ -186,10 +189,10 @@ export class Sending {
       this.#behind.delete(replica);
       const cursor = this.#cursors.of(replica);
       const { from, to, branch } = this.#owner.holdings.head(replica) ?? nothing;
-      // A branch begins anywhere before its own first entry.
+      // A stored branch can start anywhere before its fork point.
       if (branch !== undefined && from <= branch.seq) cursor.sent = Math.max(cursor.sent, from - 1);
       this.#skipSnapshotted(replica, cursor);
-      // What lies below where the log begins here they get from a snapshot.
+      // The peer must get entries before our first one from a snapshot.
       const isBehind = cursor.sent < to && cursor.sent + 1 >= from;
       if (cursor.forked || !this.#pushesLog(replica) || !isBehind) continue;
       const first = cursor.sent + 1;
@@ -203,7 +206,9 @@ export class Sending {
     }
   }
 
-  /** A snapshot can move the start of a log past the cursor, over entries that they already have. */
+  /**
+   * A snapshot can move the start of a log past the cursor, over entries that the peer already has.
+   */
   #skipSnapshotted(replica: ReplicaId, cursor: Cursor): void {
     if (cursor.forked || cursor.sent >= cursor.theirs) return;
     const { from } = this.#owner.holdings.head(replica) ?? nothing;
@@ -237,7 +242,7 @@ export class Sending {
     this.pump();
   }
 
-  /** One stored run at a time: it should end where the damage does. */
+  /** Resends one stored run at a time, so that it stops where the corrupted range ends. */
   #sendLent(lent: Lent): void {
     const { replica, next, last } = lent;
     const sent = (run: Run | undefined): void => {
@@ -252,10 +257,10 @@ export class Sending {
         lent.next = parcel.passage.seq + 1;
         lent.bytes += parcel.passage.bytes;
       }
-      // Nobody confirms entries of another branch than theirs, so nothing paces them: as much as a run may
-      // hold for each question.
+      // Entries from another branch are never acknowledged, so flow control does not apply. Limit
+      // each request to the size of one run instead.
       const isEnough = cursor.forked && lent.bytes >= limits.runBytesMax;
-      // What cannot be read here either, they ask of another.
+      // If the range is unreadable here too, the peer asks someone else.
       if (!isSent || isEnough || lent.next > last) {
         this.#lent = this.#lent.filter((each) => each !== lent);
       }
@@ -268,14 +273,14 @@ export class Sending {
   #send(cursor: Cursor, parcel: Parcel): void {
     const { run, passage, epoch, publicKey } = parcel;
     const { replica, seq } = passage;
-    // Where a branch begins may have to be told anew.
+    // A branch's start may have to be announced again.
     if (cursor.announced?.epoch !== epoch || run.branch !== undefined) {
       cursor.announced = this.#session.announce(replica, epoch, publicKey);
     }
     this.#framesSent++;
     cursor.sent = Math.max(cursor.sent, seq);
     cursor.sentMost = Math.max(cursor.sentMost, seq);
-    // Of another branch than theirs nothing is ever confirmed: they look at it and let it go.
+    // The peer never acknowledges entries from another branch. It only inspects them.
     if (!cursor.forked) this.#underway.begin(passage);
     this.#session.connection.sendEncoded(parcel.frame(cursor.announced));
   }
@@ -286,7 +291,7 @@ export class Sending {
     return (this.#cursors.known(replica)?.wantedTo ?? 0) > 0;
   }
 
-  /** A run that is being read now will be sent, whatever else is by then. */
+  /** Reserves room for the run that is being read, because it will be sent regardless. */
   #windowOpen(): boolean {
     const reservedBytes = this.#reading ? runFlowBytesMax : 0;
     return this.#underway.bytes + reservedBytes < limits.windowBytes;

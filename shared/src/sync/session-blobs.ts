@@ -82,7 +82,7 @@ export class SessionBlobs {
   }
 
   #onBlobAnswer(frame: Of<"lacking"> | Of<"kept"> | Of<"blob">): void {
-    // What is kept beyond the step must not be a view of the transport's buffer.
+    // The transport owns the frame's buffer, so retained bytes must be copied.
     const own = frame.type === "blob" ? { ...frame, bytes: frame.bytes.slice() } : frame;
     if (this.#madeLine?.answered(own) === true) return;
     this.#options.session.connection.end(codes.outOfTurn, "an answer to no question");

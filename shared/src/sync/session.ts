@@ -1,17 +1,18 @@
 /**
- * The sync conversation about one space with one other party: who holds what, what is under way,
- * what is missing. Symmetric but for one choice: a relay pushes every log, a device its own, and
- * others' when asked. Everything is idempotent, so whatever goes wrong, comparing again is safe.
+ * Syncs one space with one peer, tracking what each side has, what is in flight and what is
+ * missing. The protocol is symmetric, except that a relay pushes every log, while a device pushes
+ * its own and sends others on request. All operations are idempotent, so comparing again is a safe
+ * response to any failure.
  *
  *   open ──digests──▶ comparing ──heads known──▶ following ──leave / end──▶ closed
  *
  * Invariants:
- *  1. A log is pushed only from a seq the other party is known to hold (its heads, its `stored`,
- *     or what we sent before on this ordered connection).
- *  2. At most `windowBytes` of entries are under way beyond the last `stored`, in each direction;
- *     who exceeds it by far is cut off.
- *  3. At most one read of the store is under way per session.
- *  4. `stored` never names more than is durable here.
+ * 1. A log is pushed only from a position that the peer is known to have: from its heads, its
+ *    `stored` acknowledgement, or earlier sends on this ordered connection.
+ * 2. At most `windowBytes` of entries are unacknowledged in each direction. A peer that far exceeds
+ *    this is disconnected.
+ * 3. Each session has at most one store read in progress for sending.
+ * 4. `stored` acknowledges only committed entries.
  */
 import { SparseMap } from "../bytes/sparse.ts";
 import { equalBytes } from "../bytes/bytes.ts";
@@ -50,51 +51,63 @@ export type SpaceFrame = Exclude<
   { type: "hello" } | { type: "alias" }
 >;
 
-/** The party this session belongs to: a relay's room or a device's replica. */
+/** The local side that owns the session: a relay's room or a device's replica. */
 export interface SessionOwner {
   readonly holdings: Holdings;
   readonly effects: Effects;
   readonly inbox?: InboxEnd | undefined;
   isReplicaKey(replica: ReplicaId, publicKey: Uint8Array): boolean;
   publicKeyOf(replica: ReplicaId): Uint8Array | undefined;
-  /** What this party writes itself. */
+  /** Whether this side writes the log. */
   isOwn(replica: ReplicaId): boolean;
-  /** For the other party: what is read goes out. */
+  /** Reads entries in order to send them to the peer. */
   lend(replica: ReplicaId, first: number, bytesMax: number): Promise<Run | undefined>;
   hashes(replica: ReplicaId, first: number, last: number): Promise<readonly Uint8Array[]>;
   onRun(session: Session, publicKey: Uint8Array, run: Run): void;
-  /** Whether the run was asked for to see where their log leaves ours: then it is no news. */
+  /**
+   * Consumes the run and returns true if it was requested for a fork search. It is then not stored
+   * as new.
+   */
   looksForFork(session: Session, publicKey: Uint8Array, run: Run): boolean;
-  /** Whether the run may stand in for what is damaged here; it is tried then. */
+  /** Starts a repair and returns true if the run may replace corrupted local entries. */
   mendsWith(session: Session, publicKey: Uint8Array, run: Run): boolean;
-  /** Whether branches of that key's log are known. */
+  /** Whether any branches signed by this log's key are known. */
   hasForked(log: Pick<Run, "replica" | "branch">): boolean;
-  /** Which log a `branch` frame speaks of. */
+  /** Identifies the log that a `branch` frame describes. */
   branchOf(frame: Of<"branch">): { readonly replica: ReplicaId; readonly branch: Branch };
   onRegister(session: Session, publicKey: Uint8Array, register: Uint8Array): void;
   onWhisper(session: Session, publicKey: Uint8Array, whisper: Uint8Array): void;
-  /** The other party committed entries of `replica` up to `seq`. */
+  /** Called when the peer has committed the entries of `replica` up to `seq`. */
   onStored(session: Session, replica: ReplicaId, seq: number): void;
-  /** What the other party holds is known now, or known anew. */
+  /** Called after each comparison, when the peer's heads are known. */
   onCompared(session: Session): void;
-  /** The other party holds logs we lack and does not push: ask for them, if not asked elsewhere. */
+  /**
+   * Called when the peer lists entries that are missing here. The owner requests those that are not
+   * pushed or already requested elsewhere.
+   */
   onTheyHoldMore(session: Session, rows: readonly HeadRow[]): void;
-  /** What both hold was asked of the other party, to mend or to compare it, and did not come. */
+  /**
+   * Called when a request for entries that both sides have, for a repair or a fork search, times
+   * out.
+   */
   onNotLent(session: Session): void;
-  /** Entries that are missing here were asked of the other party, and did not come. */
+  /** Called when a request for missing entries times out. */
   onNotSent?(session: Session): void;
   /** Whether the store may already hold another branch under this own log's id. */
   isSplitting?(replica: ReplicaId): boolean;
-  /** Another entry stands at `seq` there. `theirHash` is theirs. */
+  /** Called when the peer has a different entry at `seq`, with the hash `theirHash`. */
   onFork(session: Session, replica: ReplicaId, seq: number, theirHash: Uint8Array): void;
-  /** What of theirs is listed, before it comes. `isComplete`: it was all, and all of it is known. */
+  /**
+   * Receives each page of the peer's lists, before the listed data arrives. `isComplete` marks the
+   * last page.
+   */
   onListed(session: Session, listed: Listed): void;
   /**
-   * Nobody is told what is held here, so that nobody begins to send what a snapshot may bring:
-   * `tellHeads` ends it.
+   * Whether our heads are withheld, so that peers do not start sending entries that a snapshot may
+   * cover. `tellHeads` ends this.
    */
   readonly holdsBack: boolean;
-  /** Answers what is asked about blobs. */
+  /** The blob store that serves the peer's blob requests. */
   readonly shelf: BlobShelf;
   onTruncate(session: Session, frame: Of<"truncate">): void;
   onInvite(session: Session, frame: Of<"invite"> | Of<"uninvite">): void;
@@ -107,39 +120,41 @@ export interface SessionOptions {
   readonly tag: SpaceTag;
   /** This side's number for the space. */
   readonly mySpace: number;
-  /** What the initiator proved; of the other party if we are the responder. */
+  /** The access mode that the initiator proved, whichever side that is. */
   readonly mode: Mode;
-  /** Replica keys the other party has proven. */
+  /** The replicas whose keys the peer has proven. */
   readonly proven: ReadonlySet<ReplicaId>;
-  /** Which logs are pushed unasked. */
+  /** The logs that are pushed without a request. */
   readonly pushes: "all" | ReadonlySet<ReplicaId>;
-  /** Whether the other party may bring entries: a relay's readers may not. */
+  /** Whether the peer may send entries. At a relay, read-only members may not. */
   readonly mayAppend: boolean;
   /**
-   * Asked each time. While it says no, nothing is asked of the other party, and entries that it brings are passed over
-   * without blame: it may not have heard yet that it may write no more.
+   * Checked on each use. While it returns false, nothing is requested from the peer and its entries
+   * are dropped. There is no penalty, because it may not know yet that it has lost write access.
    */
   readonly isHeeded?: () => boolean;
   readonly logNumbers: LogNumbers;
   readonly blobsAside?: BlobsAside;
-  /** Of a device: what came from elsewhere, and is not pushed, is told (news.ts). */
+  /**
+   * On a device, whether to announce data that came from other peers and is not pushed (news.ts).
+   */
   readonly tellsNews?: boolean;
 }
 
-/** What a session keeps for the other party, each within its limit. */
+/** The state that a session retains for its peer. Each quantity has a limit. */
 export interface Backlog {
-  /** Bytes of bodies sent beyond the last `stored`, and received and not confirmed. */
+  /** The unacknowledged bytes of entry bodies, in each direction. */
   readonly sentBytes: number;
   readonly receivedBytes: number;
-  /** Open questions. */
+  /** The number of pending requests. */
   readonly wants: number;
-  /** Logs spoken of. */
+  /** The number of logs that have a cursor. */
   readonly logs: number;
 }
 
 /** Receives the answers to requests for entries below a log's base. */
 interface LogReader {
-  /** Whether it asked for this run. */
+  /** Whether the reader requested this run. */
   takes?(run: Run): boolean;
   onHashes?(frame: Of<"hashes">): void;
   onClosed(): void;
@@ -155,7 +170,7 @@ export class Session implements RunSource, Suspect {
   #left: Pick<Ending, "code" | "retryAfterMs" | "detail"> | undefined;
   /** Set by the connection when the session is registered. */
   theirSpace = -1;
-  /** The other side's newest number of each log. */
+  /** The peer's latest number for each log. */
   readonly theirLogNumbers = new SparseMap<ReplicaId, number>();
 
   readonly #owner: SessionOwner;
@@ -203,7 +218,8 @@ export class Session implements RunSource, Suspect {
     this.#blobsAside = options.blobsAside;
   }
 
-  // What most sessions of a relay never speak of is made when it is needed: there are ten thousand
+  // These parts are created lazily, because a relay has ten thousand sessions and most never use
+  // them.
 
   get #blobs(): SessionBlobs {
     return (this.#madeBlobs ??= new SessionBlobs({
@@ -247,19 +263,20 @@ export class Session implements RunSource, Suspect {
     return this.#state === "closed";
   }
 
-  /** Why this side left, if it did. */
+  /** The reason why this side left, if it did. */
   get left(): Pick<Ending, "code" | "retryAfterMs" | "detail"> | undefined {
     return this.#left;
   }
 
-  /** What the other party holds is known. */
+  /** Whether the peer's heads are known. */
   get isFollowing(): boolean {
     return this.#state === "following";
   }
 
   /**
-   * Their registers were compared with ours, or are about to be: what is newer from now on is news to
-   * them. Long before it follows where the other party holds its heads back.
+   * Whether the peer's registers have been compared with ours, or are about to be, so that later
+   * changes must be sent. This can be true long before `isFollowing` if the peer withholds its
+   * heads.
    */
   get hearsRegisters(): boolean {
     return this.#comparison.hearsRegisters;
@@ -269,43 +286,49 @@ export class Session implements RunSource, Suspect {
     return this.connection.theirs?.party === "relay";
   }
 
-  /** Entries that it holds can come from there, to this party and to others. */
+  /** Whether the peer's entries are accepted, here and by others. */
   get isSource(): boolean {
     return this.#mayAppend && this.#isHeeded?.() !== false;
   }
 
-  /** What it has is safe without this party. No relay ever gets it from a reader's device. */
+  /**
+   * Whether data on the peer is safe without this side's copy. A read-only device does not count,
+   * because it cannot upload to a relay.
+   */
   get keeps(): boolean {
     return this.durable && this.isSource;
   }
 
-  /** The other party takes entries for sent that were passed over here. */
+  /** Whether entries were dropped here that the peer considers sent. */
   get hasPassedOver(): boolean {
     return this.#hasPassedOver;
   }
 
-  /** It takes runs whose heads were not checked before. */
+  /** Whether the peer accepts runs whose signatures have not been verified. */
   get checksHeads(): boolean {
     return this.connection.theyCan(capabilities.checksHeads);
   }
 
-  /** The other party's store survives its restart. */
+  /** Whether the peer's store survives a restart. */
   get durable(): boolean {
     return this.connection.theirs?.durable ?? false;
   }
 
-  /** Greatest seq of a log that the other party has committed, the very entries that are held here. */
+  /** The last sequence number up to which the peer has committed the same entries as ours. */
   storedTo(replica: ReplicaId): number {
     if (this.#owner.isSplitting?.(replica) === true) return 0;
     return this.#cursors.known(replica)?.stored ?? 0;
   }
 
-  /** Greatest seq of a log the other party is known to hold. */
+  /**
+   * The first sequence number of the peer's copy of a log; earlier entries are pruned. Defaults to
+   * 1 until the peer lists the log.
+   */
   holdsFrom(replica: ReplicaId): number {
     return this.#cursors.known(replica)?.theirFrom ?? 1;
   }
 
-  /** How far both are known to hold the same entries of a log. */
+  /** The last sequence number up to which both sides are known to have the same entries. */
   agreesTo(replica: ReplicaId): number {
     const { agreed = 0, came = 0 } = this.#cursors.known(replica) ?? {};
     return Math.max(agreed, came);
@@ -319,12 +342,12 @@ export class Session implements RunSource, Suspect {
     return this.#cursors.known(replica)?.theirs ?? 0;
   }
 
-  /** Entries from there are on their way into the store here. */
+  /** Whether entries from the peer are waiting to be committed. */
   get receiving(): boolean {
     return !this.#received.isEmpty;
   }
 
-  /** Everything we hold is known to be held there, and the reverse. */
+  /** Whether both sides are known to have the same entries. */
   get equal(): boolean {
     if (this.#state !== "following") return false;
     for (const [replica, head] of this.#owner.holdings.logs) {
@@ -336,18 +359,18 @@ export class Session implements RunSource, Suspect {
     return true;
   }
 
-  /** Entries the other party is known to hold that we do not. */
+  /** The number of entries that the peer is known to have and that are missing here. */
   get missing(): number {
     let count = 0;
     for (const [replica, cursor] of this.#cursors.entries) {
-      // What it has written itself and may not bring will come from nobody.
+      // If the peer may not send its own entries, they will never arrive.
       if (this.proven.has(replica) && !this.isSource) continue;
       count += Math.max(0, cursor.theirs - this.#owner.holdings.to(replica));
     }
     return count;
   }
 
-  /** Frames with entries that went either way since the session began. */
+  /** The number of entry frames exchanged in this session, in both directions. */
   get passed(): number {
     return this.#framesReceived + this.#sending.framesSent;
   }
@@ -365,44 +388,50 @@ export class Session implements RunSource, Suspect {
     this.compare();
   }
 
-  /** Says our digest: whoever sees a difference answers with lists. */
+  /** Starts a comparison by sending our digests. The peer replies with lists if its own differ. */
   compare(): void {
     if (this.isClosed) return;
     this.#lastEntryAtMs = this.connection.env.clock.now();
     this.#comparison.begin();
   }
 
-  /** What is held here may be said now. */
+  /** Sends the list of heads if it was withheld. */
   tellHeads(): void {
     if (!this.isClosed) this.#comparison.tellHeads();
   }
 
-  /** What was said to be held here is less than a snapshot has brought since. */
+  /** Resends our heads after a snapshot advanced the logs. */
   listAnew(): void {
     if (!this.isClosed) this.#comparison.listAnew();
   }
 
-  // What the owner tells
+  // Called by the owner
 
   /**
-   * A run is held here now, or about to be. Sent at once where it continues what the other party has and
-   * the window is open.
+   * Offers a run that is or will soon be stored. It is sent immediately if it continues the peer's
+   * log and the window is open.
    */
   offer(parcel: Parcel): void {
     this.#sending.offer(parcel);
   }
 
-  /** What of others is held here now, durably, and came from elsewhere. */
+  /** Called when entries from another peer were committed. */
   grew(replica: ReplicaId): void {
     if (!this.isClosed) this.#news?.grew(replica);
   }
 
-  /** By their list they hold more of these logs: whatever could not be asked for at once is later. */
+  /**
+   * Remembers that the peer listed entries that are missing here, so that they can be requested
+   * later.
+   */
   lacks(rows: readonly HeadRow[]): void {
     this.#news?.lacks(rows);
   }
 
-  /** They listed entries that no open request will bring. A device remembers those in `lacks`. */
+  /**
+   * Called when the peer listed entries that no pending request covers. A device tracks those
+   * through `lacks`.
+   */
   askLater(): void {
     if (this.#news === undefined) this.#comparison.beginLater();
   }
@@ -411,34 +440,38 @@ export class Session implements RunSource, Suspect {
     if (!this.isClosed) this.#news?.renewed(register);
   }
 
-  /** They sent the version of a register that is already held here. */
+  /** Called when the peer sends the version of a register that is already stored. */
   registerRepeated(register: StoredRegister): void {
     this.#news?.shares(register);
   }
 
-  /** The store refused a register of theirs. A comparison makes them send it again. */
+  /**
+   * Called when storing one of the peer's registers failed. A comparison makes the peer resend it.
+   */
   registerLost(): void {
     this.#comparison.beginLater();
   }
 
-  /** The holdings of a log grew in a way that is not at hand as a run. */
+  /** Called when a log grew and the new entries must be read from the store. */
   offerFromStore(replica: ReplicaId): void {
     this.#sending.offerFromStore(replica);
   }
 
-  /** The log is held up to there: most have been sent all of it before. */
+  /**
+   * Sends the log up to `to` from the store. Most peers already have it, which makes this a no-op.
+   */
   offerRest(replica: ReplicaId, to: number): void {
     this.#sending.offerRest(replica, to);
   }
 
-  /** More of a log can be read here. */
+  /** Called when more of a log has become readable, for example after a repair. */
   mended(replica: ReplicaId): void {
     if (this.isClosed) return;
     this.#comparison.grew(replica);
     this.#sending.offerFromStore(replica);
   }
 
-  /** Asks for entries that are missing here. One question per log at a time. */
+  /** Requests missing entries. At most one request per log is pending. */
   want(replica: ReplicaId, first: number, last: number): void {
     if (this.isClosed) return;
     if (!this.#questions.want(replica, first, this.connection.env.clock.now())) return;
@@ -449,19 +482,20 @@ export class Session implements RunSource, Suspect {
     this.connection.send({ type: "want", space: this.mySpace, replica, first, last, form });
   }
 
-  /** Another question may be put: the other party need not remember more of them. */
+  /** Whether another request may be sent without exceeding the peer's limit. */
   get mayWant(): boolean {
     return this.isSource && this.#questions.mayAsk;
   }
 
-  // Holder: what is damaged here is asked of them
+  // Holder: fetching replacements for corrupted entries from the peer
 
   mayLend(replica: ReplicaId, seq: number): boolean {
     return this.#state === "following" && this.mayWant && this.#theirTo(replica) >= seq;
   }
 
   lend(replica: ReplicaId, first: number, lastLacked: number): void {
-    // Of what both hold, and are known to: that tells it from entries that are new to us.
+    // Acknowledge first and request only entries that both sides are known to have. That is how the
+    // peer distinguishes a resend from a request for new entries.
     this.confirm();
     const last = Math.min(lastLacked, this.#theirTo(replica));
     this.#questions.borrow(replica, last, this.connection.env.clock.now());
@@ -476,7 +510,7 @@ export class Session implements RunSource, Suspect {
     return this.#questions.isBorrowed(replica);
   }
 
-  /** A run of theirs, which ends with `seq`, stands in for what is damaged. */
+  /** Called when the peer's run that ends at `seq` has replaced corrupted entries. */
   runMended(replica: ReplicaId, seq: number): void {
     this.#questions.mended(replica, seq);
   }
@@ -489,7 +523,10 @@ export class Session implements RunSource, Suspect {
     if (!this.isClosed) this.#registers.offer(register);
   }
 
-  /** Beside the session if there is a way; else a few at a time are on theirs, and the others wait. */
+  /**
+   * Uses the separate blob transport if there is one. Otherwise requests go through the session, a
+   * few at a time.
+   */
   async askForBlob(request: BlobRequest): Promise<BlobAnswer> {
     const answer = this.isClosed ? undefined : await this.#blobsAside?.(request);
     return answer ?? (this.isClosed ? { type: "unanswered" } : this.#blobs.ask(request));
@@ -508,7 +545,7 @@ export class Session implements RunSource, Suspect {
   closed(): void {
     if (this.isClosed) return;
     this.#state = "closed";
-    // Whoever still refers to it (numbers announced for it, receipts) keeps no more than its name.
+    // Announced log numbers and receipts may still refer to the session, so release its state.
     this.#cursors.clear();
     this.#sending.close();
     this.#received.clear();
@@ -527,7 +564,7 @@ export class Session implements RunSource, Suspect {
     if (now >= this.#received.dueAtMs) this.confirm();
   }
 
-  /** Sends what has been committed here since the last `stored`. */
+  /** Acknowledges the entries committed since the last `stored` frame. */
   confirm(): void {
     if (this.isClosed) return;
     const logs: { yourLog: number; seq: number }[] = [];
@@ -540,7 +577,7 @@ export class Session implements RunSource, Suspect {
     }
   }
 
-  // Time
+  // Timers
 
   get #compareAtMs(): number {
     return this.#lastEntryAtMs + (this.#forkRetries ? forkRetryMs : limits.antiEntropyMs);
@@ -568,7 +605,7 @@ export class Session implements RunSource, Suspect {
     const unanswered = this.#questions.expire(now);
     if (unanswered.borrows > 0) this.#owner.onNotLent(this);
     if (unanswered.wants > 0) this.#owner.onNotSent?.(this);
-    // An unanswered question, or long silence: compare anew rather than guess.
+    // After a timed-out request or a long idle period, compare again instead of guessing.
     const silent = now >= this.#compareAtMs;
     if (silent && this.#forkRetries) this.#forkRetries--;
     if (unanswered.wants > 0 || silent || now >= this.#comparison.dueAtMs) this.compare();
@@ -577,14 +614,14 @@ export class Session implements RunSource, Suspect {
     this.#owner.inbox?.tick?.(this, now);
   }
 
-  // What their lists and what goes out need of the session
+  // Used by comparison and sending
 
-  /** Another entry stands there in theirs, by their list. */
+  /** Called when the peer's list shows a different entry at `seq`. */
   forked(replica: ReplicaId, seq: number, theirHash: Uint8Array): void {
     this.#divergence.forked(replica, seq, theirHash);
   }
 
-  /** Whether the other party understands what that log is. */
+  /** Whether the peer supports this kind of log. Older peers do not support branches. */
   understands(replica: ReplicaId): boolean {
     return this.#branches.isHeard(this.#owner.holdings.head(replica));
   }
@@ -594,7 +631,7 @@ export class Session implements RunSource, Suspect {
     return this.connection.announce(this, replica, epoch, publicKey);
   }
 
-  // RunSource: what the intake tells
+  // RunSource: called by the intake
 
   agreesAt(replica: ReplicaId, seq: number, listings: number): boolean {
     const { agreed = 0 } = this.#cursors.known(replica) ?? {};
@@ -611,7 +648,8 @@ export class Session implements RunSource, Suspect {
   }
 
   runRefused(replica: ReplicaId, heldTo: number, detail: string): void {
-    // A relay passes on what it has not checked yet; by the answer it has, or has let go of it.
+    // A relay forwards unverified runs, so ask once more. By then it has verified or dropped the
+    // run.
     const isFinal = !this.withRelay || this.#questions.isRefusedAgain(replica);
     if (isFinal) this.connection.end(codes.entryRefused, detail);
     else this.runMissing(replica, heldTo + 1);
@@ -637,13 +675,13 @@ export class Session implements RunSource, Suspect {
   runNotCompared(replica: ReplicaId, seq: number): void {
     if (this.isClosed) return;
     this.#received.release(replica, seq);
-    // Where both are known to agree it was confirmed before, and is again: else it would count as
-    // under way there for ever.
+    // Acknowledge again where both sides are known to agree. Otherwise the run would stay in the
+    // peer's window forever.
     if (this.agreesTo(replica) >= seq) this.#confirmSoon(replica, seq);
     else this.#comparison.beginLater();
   }
 
-  /** It was asked for to be looked at, of what both hold: they wait for no more of it. */
+  /** Acknowledges a run that both sides have and that was requested only for inspection. */
   runLookedAt(replica: ReplicaId, seq: number): void {
     if (this.isClosed) return;
     this.#received.release(replica, seq);
@@ -652,7 +690,8 @@ export class Session implements RunSource, Suspect {
 
   runHeld(replica: ReplicaId, seq: number): void {
     if (this.isClosed) return;
-    // A copy of this profile wrote it, and no list of theirs will confirm it as stored.
+    // A copy of this profile wrote the entry, and none of the peer's lists will confirm it as
+    // stored.
     const isUnconfirmed =
       this.#owner.isOwn(replica) &&
       seq > Math.max(this.storedTo(replica), this.#comparison.listedTo(replica));
@@ -668,8 +707,8 @@ export class Session implements RunSource, Suspect {
   }
 
   /**
-   * What one has written may come back before it was sent here: a relay has it from another one. It is sent all
-   * the same, for only what was sent is confirmed as stored.
+   * Own entries can come back before they were sent in this session, if the relay got them from
+   * another relay. They are sent anyway, because only sent entries are acknowledged as stored.
    */
   runRepeated(replica: ReplicaId, seq: number): void {
     if (this.isClosed) return;
@@ -683,33 +722,37 @@ export class Session implements RunSource, Suspect {
 
   #confirmSoon(replica: ReplicaId, seq: number): void {
     const now = this.connection.env.clock.now();
-    // A relay needs a device's word only to open the window; an author waits for theirs.
+    // Acknowledgements to a relay can be delayed, because they only open its window. An author is
+    // waiting for theirs.
     this.#received.confirmSoon(replica, seq, now, this.withRelay);
   }
 
-  /** The store failed: what was received since the last commit is forgotten, and asked for anew. */
+  /** Called when the store fails. Uncommitted entries are discarded and must be fetched again. */
   forgetReceived(): void {
     for (const replica of this.#received.logs) {
       this.#cursors.of(replica).sent = this.#owner.holdings.to(replica);
     }
     this.#received.forget();
-    // They may now have the only copy of what was forwarded before the commit.
+    // The peer may now have the only copy of entries that were forwarded before the commit.
     for (const [replica, { sent }] of this.#cursors.entries) {
       if (sent > this.#owner.holdings.to(replica)) this.#comparison.beginLater();
     }
   }
 
-  /** Whose branch that is, by their word; undefined if they did not speak of it. */
+  /**
+   * The signer of a branch according to the peer, or undefined if the peer has not announced the
+   * branch.
+   */
   signerOf(replica: ReplicaId): ReplicaId | undefined {
     return this.#branches.theirs.get(replica)?.branch.signer;
   }
 
-  /** Of which logs they have said that they are branches. */
+  /** Yields the branches that the peer has announced. */
   *branches(): Generator<readonly [ReplicaId, Branch]> {
     for (const [replica, { branch }] of this.#branches.theirs) yield [replica, branch];
   }
 
-  /** Where a log of which nothing is held here begins there, with what stands before it. */
+  /** Where the peer's copy of a branch starts: the position and hash of the preceding entry. */
   startOf(replica: ReplicaId): LogStart | undefined {
     return this.#branches.theirs.get(replica)?.start;
   }
@@ -720,7 +763,7 @@ export class Session implements RunSource, Suspect {
     this.#divergence.isOfBranch(replica, branch);
   }
 
-  /** Both hold branches of it, as far as is known. */
+  /** Whether the two sides are known to have different branches of the log. */
   isForked(replica: ReplicaId): boolean {
     return this.#cursors.known(replica)?.forked === true;
   }
@@ -729,7 +772,7 @@ export class Session implements RunSource, Suspect {
     return [...this.#cursors.entries].filter(([, { forked }]) => forked).map(([log]) => log);
   }
 
-  /** More is held of the log now: if theirs has left ours before, they may be able to see it now. */
+  /** Called when the local log grows, which may let the peer detect an earlier fork. */
   reconsider(replica: ReplicaId): void {
     this.#comparison.grew(replica);
     if (this.isForked(replica)) this.#comparison.beginSoon();
@@ -740,7 +783,7 @@ export class Session implements RunSource, Suspect {
     this.#questions.came(replica, seq);
   }
 
-  /** The log is taken apart here: what both hold of it has to be listed anew. */
+  /** Called when the log is split locally. Both sides must list it again. */
   takenApart(replica: ReplicaId): void {
     if (this.isClosed) return;
     this.#forkRetries = forkRetriesMax;
@@ -751,7 +794,7 @@ export class Session implements RunSource, Suspect {
 
   // Frames
 
-  /** Whether they may say something in that replica's name, or pass on what it has said. */
+  /** Whether the peer may send or forward data of this replica. */
   mayBring(replica: ReplicaId): boolean {
     return this.#mayAppend || this.proven.has(replica);
   }
@@ -785,7 +828,8 @@ export class Session implements RunSource, Suspect {
     const isLookedAt = this.#owner.looksForFork(this, publicKey, run);
     if (isLookedAt || isRead) this.#questions.mended(replica, seq);
     if (cursor.forked || isLookedAt) {
-      // What both have in common may be damaged here, and be what shows where they part.
+      // The shared entries that reveal the fork point may be corrupted here, so use the run for
+      // repair.
       if (!isLookedAt && this.isLending(replica)) this.#owner.mendsWith(this, publicKey, run);
       return this.#received.release(replica, seq);
     }
@@ -796,11 +840,12 @@ export class Session implements RunSource, Suspect {
   onStored(replica: ReplicaId, seq: number): void {
     if (this.isClosed) return;
     const cursor = this.#cursors.of(replica);
-    // They may confirm what we have forgotten meanwhile: a relay whose store failed after forwarding.
+    // The peer may acknowledge entries that we no longer have, if this relay's store failed after
+    // forwarding.
     if (seq > Math.max(cursor.sentMost, this.#owner.holdings.to(replica))) {
       return this.connection.end(codes.outOfTurn, "stored names an entry that was never sent");
     }
-    // Said of what was sent before either side knew.
+    // This acknowledges entries that were sent before the fork was detected.
     if (cursor.forked) return this.#sending.landed(replica, seq);
     cursor.theirs = Math.max(cursor.theirs, seq);
     cursor.stored = Math.max(cursor.stored, seq);
@@ -859,7 +904,10 @@ export class Session implements RunSource, Suspect {
     }
   }
 
-  /** What they hold of all logs is known now, or known anew. */
+  /**
+   * Called after each comparison, when the peer's heads are known. Starts sending the entries that
+   * it lacks.
+   */
   follow(): void {
     this.#state = "following";
     this.#owner.onCompared(this);
@@ -870,15 +918,15 @@ export class Session implements RunSource, Suspect {
     const { replica, first, last, form } = frame;
     if (form === "hashes") return this.#divergence.tell(frame);
     const cursor = this.#cursors.of(replica);
-    // Who looks for a fork may have written on since their list came.
+    // A peer that is searching for a fork may have appended entries since it sent its list.
     const isSearch = cursor.forked && first === last && last <= this.#owner.holdings.to(replica);
     if (last <= cursor.theirs || isSearch) {
       if (this.#sending.lend(replica, first, last) === "lending") return;
       return this.#tooManyQuestions();
     }
-    // Of another branch than theirs they are told only what they hold as well.
+    // A peer on another branch is sent only positions that it also has.
     if (cursor.forked) return;
-    // They say they lack it, whatever we believed.
+    // The request shows that the peer lacks these entries, whatever the cursor says.
     const held = Math.max(0, first - 1);
     this.#sending.theyHold(replica, Math.min(cursor.theirs, held), held);
     cursor.wantedTo = Math.max(cursor.wantedTo, last);
@@ -895,5 +943,8 @@ const forkRetryMs = 10_000;
 const forkRetriesMax = 3;
 /** After these, the periodic comparison finds a party that can repair corrupted entries. */
 const refreshRounds = 2;
-/** Logs one session may speak of: those of a full space, those it never had, and a page of rows. */
+/**
+ * The limit on cursors per session. It allows for the logs of a full space, logs that the space
+ * never had, and one page of rows.
+ */
 const cursorsMax = 3 * limits.logsMax;
