@@ -1,23 +1,23 @@
 /**
- * The named levels of acknowledgement, derived: nobody ever acknowledges a message. An entry is
- * delivered to a device if that device's delivery clock or read mark covers it, to a member if it is
- * on any of their devices, and to everyone if on all of its audience. What is computed here is
- * computed for one entry when somebody looks at it, at a cost that grows with the audience's
- * devices and not with the channel.
+ * Derives a message's status (sent, delivered, read). Individual messages are never acknowledged.
+ * An entry is delivered to a device if the device's delivery clock or read mark covers it. It is
+ * delivered to a member if any of their devices has it. The status is computed on demand for one
+ * entry, at a cost that depends on the audience's devices and not on the channel's length.
  *
  * Invariants (tests cite the numbers):
- *  1. read ≤ delivered ≤ of, and read ≤ sharing ≤ of: a read mark is proof of delivery.
- *  2. More evidence never lowers anything; evidence is only ever added (`ledger.ts`).
- *  3. This device is no other party, and my other devices are nobody's receipt: they make a message
- *     *sent* and otherwise show in the details alone.
- *  4. Who does not tell what they read is not waited for, and who is known to have read it all the same
- *     (they told until then) counts.
+ * 1. read ≤ delivered ≤ of, and read ≤ sharing ≤ of. A read mark proves delivery.
+ * 2. More evidence never lowers a status, and evidence is only ever added (`ledger.ts`).
+ * 3. This device does not count as a recipient. The user's other devices make a message *sent*, and
+ *    otherwise appear only in the details.
+ * 4. "Read" does not wait for members who turned read receipts off. They still count if they had
+ *    reported reading the message.
  */
 import type { DocumentId, MemberId, ReplicaId } from "../id/id.ts";
 
 /**
- * `saving`: not even committed here yet. `waiting`: committed on this device only. `sent`: on another
- * durable party too. `delivered`: to everyone in the audience. `read`: by all of them who tell that, too.
+ * `saving`: not committed yet. `waiting`: committed on this device only. `sent`: also stored
+ * durably by a peer. `delivered`: received by the whole audience. `read`: also read by all who send
+ * read receipts.
  */
 export type Level = "saving" | "waiting" | "sent" | "delivered" | "read";
 
@@ -28,11 +28,11 @@ export const greaterLevel = (a: Level, b: Level): Level =>
 
 export interface Receipt {
   readonly level: Level;
-  /** Members of the audience, me not among them. */
+  /** `delivered`, `read` and `of` (the total) count audience members, excluding the user. */
   readonly delivered: number;
   readonly read: number;
   readonly of: number;
-  /** Those of them who tell what they have read. */
+  /** The number of audience members who send read receipts. */
   readonly sharing: number;
 }
 
@@ -41,18 +41,21 @@ export type Reach = "waiting" | "delivered" | "read";
 export interface DeviceInfo {
   readonly replica: ReplicaId;
   readonly reach: Reach;
-  /** By when this device knew, ms since 1970; a checkpoint, not the moment. */
+  /**
+   * The time by which this device knew, in ms since 1970. It is an upper bound, not the exact
+   * moment.
+   */
   readonly byMs: number | undefined;
 }
 
 export interface MemberInfo {
   readonly member: MemberId;
-  /** Of the best of their devices. */
+  /** The furthest state among the member's devices. */
   readonly reach: Reach;
-  /** The first of their devices that came so far. */
+  /** The earliest time at which one of the devices reached that state. */
   readonly byMs: number | undefined;
   readonly devices: readonly DeviceInfo[];
-  /** Whether they tell what they have read. */
+  /** Whether the member sends read receipts. */
   readonly sharesReads: boolean;
 }
 
@@ -63,41 +66,43 @@ export interface MessageInfo {
   readonly sentByMs: number | undefined;
 }
 
-/** An entry of mine, and whom it was written for. */
+/** Identifies one of the user's entries and its audience. */
 export interface Inquiry {
   readonly document: DocumentId;
-  /** A replica of mine; not this device's if another device of mine wrote it. */
+  /** The user's replica that wrote the entry, which may be another device. */
   readonly author: ReplicaId;
   readonly seq: number;
-  /** Committed on this device, strictly. */
+  /** Whether the entry is durably committed on this device. */
   readonly durable: boolean;
-  /** Members when it was written, in any order, me or not. */
+  /** The members at the time of writing, in any order. It may include the user. */
   readonly audience: readonly MemberId[];
 }
 
-/** Who is who, as of now. */
+/** The current members and their devices. */
 export interface Roster {
   readonly me: MemberId;
   /** This device. */
   readonly self: ReplicaId;
-  /** Whose log that is, or is a branch of (log/branch.ts). */
+  /** The replica that signs a log or branch (log/branch.ts). */
   signerOf(log: ReplicaId): ReplicaId;
   replicasOf(member: MemberId): readonly ReplicaId[];
-  /** Then nobody waits for them any more; what they got, they got. */
+  /** A member who has left counts only for the messages that they had already received. */
   hasLeft(member: MemberId): boolean;
-  /** Whether they tell others what they have read. */
+  /** Whether the member sends read receipts. */
   sharesReads(member: MemberId): boolean;
 }
 
-/** How far logs of mine have come elsewhere: the greatest seq ever known, 0 for none. */
+/**
+ * How far the user's logs have reached other peers. Each position is the greatest ever known, or 0.
+ */
 export interface Evidence {
-  /** On any party but the author's device, which said so in whatever way after its commit. */
+  /** The last entry that any peer other than the author's device has reported as committed. */
   storedTo(author: ReplicaId): number;
   storedByMs(author: ReplicaId, seq: number): number | undefined;
-  /** By the delivery clock of `replica`. */
+  /** According to the delivery clock of `replica`. */
   deliveredTo(replica: ReplicaId, author: ReplicaId): number;
   deliveredByMs(replica: ReplicaId, author: ReplicaId, seq: number): number | undefined;
-  /** By the read mark of `replica` for the document. */
+  /** According to the read mark of `replica` for the document. */
   readTo(document: DocumentId, replica: ReplicaId, author: ReplicaId): number;
   readByMs(
     document: DocumentId,
@@ -122,7 +127,7 @@ export function deriveReceipt(evidence: Evidence, roster: Roster, inquiry: Inqui
   const tells = (each: MemberId) => roster.sharesReads(each) && !roster.hasLeft(each);
   const sharing = audience.filter((each) => read.has(each) || tells(each)).length;
   const counts = { delivered: delivered.size, read: read.size, of: audience.length, sharing };
-  // What another device of mine wrote and this one holds is on two devices.
+  // An entry from another of the user's devices that is stored here is already on two devices.
   const isHere = inquiry.durable && roster.signerOf(inquiry.author) !== roster.self;
   const isStored = isHere || evidence.storedTo(inquiry.author) >= inquiry.seq;
   return { level: levelOf(inquiry, isStored, counts), ...counts };
@@ -158,7 +163,10 @@ export function deriveMessageInfo(
   };
 }
 
-/** The audience without me and who left before they had it, each once. */
+/**
+ * The distinct audience members, excluding the user and members who left before receiving the
+ * entry.
+ */
 const others = (evidence: Evidence, roster: Roster, inquiry: Inquiry): MemberId[] =>
   [...new Set(inquiry.audience)].filter((member) => {
     if (member === roster.me || !roster.hasLeft(member)) return member !== roster.me;
@@ -176,7 +184,7 @@ function reachOf(
 ): Reach {
   if (evidence.readTo(document, replica, author) >= seq) return "read";
   if (evidence.deliveredTo(replica, author) >= seq) return "delivered";
-  // Who wrote it has it, whatever their clock has told so far.
+  // The author's device has the entry, whatever its clock says so far.
   return durable && (replica === roster.self || replica === roster.signerOf(author))
     ? "delivered"
     : "waiting";
@@ -187,7 +195,7 @@ function levelOf(
   isStored: boolean,
   { delivered, read, of, sharing }: Pick<Receipt, "delivered" | "read" | "of" | "sharing">,
 ): Level {
-  // Nobody to deliver to is not "delivered to everyone".
+  // An empty audience does not count as "delivered to everyone".
   if (of > 0 && delivered === of) return read > 0 && read === sharing ? "read" : "delivered";
   if (isStored) return "sent";
   return durable ? "waiting" : "saving";

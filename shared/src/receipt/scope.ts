@@ -17,10 +17,10 @@ export interface BranchSpan {
   readonly last: number;
 }
 
-/** What the leader knows and tells the other tabs. */
+/** The state that the leader tab shares with the other tabs. */
 export interface ScopeFacts {
   readonly ownLog: ReplicaId;
-  /** Another party holds the own log up to here, compared by hash. */
+  /** How far a peer is confirmed, by hash, to have this device's log. */
   readonly matchedTo: number;
   readonly branches: readonly BranchSpan[];
 }
@@ -44,7 +44,9 @@ function qualifiedId(log: ReplicaId, branch: ReplicaId): ReplicaId {
 export class ReceiptScope {
   readonly #matched = new Map<ReplicaId, number>();
   readonly #branches = new Map<ReplicaId, BranchSpan>();
-  /** By log: the branches that somebody may have held under its id, with the qualified id for each. */
+  /**
+   * For each log, the branches that a peer may have stored under its id, with their qualified ids.
+   */
   readonly #rivals = new Map<ReplicaId, Map<ReplicaId, ReplicaId>>();
   readonly #logByRow = new Map<ReplicaId, ReplicaId>();
 

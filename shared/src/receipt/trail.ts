@@ -1,39 +1,47 @@
 /**
- * How far something has come, and by when this device knew: a staircase of checkpoints. Vectors
- * arrive now and then and tell nothing of the moments between, so a time is always a "by then".
+ * A trail records how far a log's receipts have advanced over time, as a list of checkpoints.
+ * Receipts arrive only occasionally, so each time is an upper bound.
  */
 export interface Checkpoint {
-  /** Everything up to this entry. */
+  /** The last covered entry. */
   readonly seq: number;
   /** This device's wall clock, ms since 1970. */
   readonly atMs: number;
 }
 
-/** Strictly ascending seqs; plain (structured clone). The last one says how far it has come. */
+/**
+ * Plain data, with strictly ascending sequence numbers. The last checkpoint is the current
+ * position.
+ */
 export type Trail = readonly Checkpoint[];
 
-/** Checkpoints kept of one trail. Receipts of long ago get coarser times, never wrong ones. */
+/**
+ * The limit on checkpoints per trail. Times of old receipts become coarser, but stay valid upper
+ * bounds.
+ */
 export const checkpointsMax = 16;
 
 export const reachedBy = (trail: Trail | undefined): number => trail?.at(-1)?.seq ?? 0;
 
-/** The trail with news of `seq`; the same trail when it is none. */
+/** Appends a checkpoint. Returns the same trail if `seq` is not new. */
 export function extendTrail(trail: Trail, seq: number, atMs: number): Trail {
   if (seq <= reachedBy(trail)) return trail;
   const extended = [...trail, { seq, atMs }];
   if (extended.length <= checkpointsMax) return extended;
-  // Every other one of the older half goes: for what lay under it, the next one is still true.
+  // Drop every other checkpoint of the older half. The next one is still a valid bound for its
+  // entries.
   const half = checkpointsMax / 2;
   return extended.filter((_, at) => at >= half || at % 2 === 1);
 }
 
 const hourMs = 3_600_000;
-/** A day, and what it takes to be sure that it is over. */
+/** A day, plus a margin to be sure that it has passed. */
 const hoursKept = 26;
 
 /**
- * The same for a trail that tells whether a day has passed since: the last checkpoint of each hour stays for
- * `hoursKept`, and the last one before those, however many come. At most 36 while the clock goes forward.
+ * Like `extendTrail`, for a trail that must show whether a day has passed. It retains the last
+ * checkpoint of each hour for `hoursKept`, and the last one before those. That is at most 36 unless
+ * the clock is set back.
  */
 export function extendDayTrail(trail: Trail, seq: number, atMs: number): Trail {
   if (seq <= reachedBy(trail)) return trail;
@@ -47,6 +55,6 @@ export function extendDayTrail(trail: Trail, seq: number, atMs: number): Trail {
   });
 }
 
-/** By when entry `seq` was known to be covered; undefined if it is not. */
+/** The time by which entry `seq` was known to be covered, or undefined if it is not covered. */
 export const knownByMs = (trail: Trail | undefined, seq: number): number | undefined =>
   trail?.find((checkpoint) => checkpoint.seq >= seq)?.atMs;

@@ -1,14 +1,15 @@
 /**
- * What makes somebody a member besides saying so: the founder signs with the space's first admin
- * key, whoever joins with the key of their invite (docs/protocol.md section 4.2, *genesis* and
- * *join*). The signature names member and replica, so it cannot be taken from one log into another.
+ * Signs and verifies a member's admission to a space. The founder signs with the space's first
+ * admin key, and a joining member with the invite's key (docs/protocol.md section 4.2, *genesis*
+ * and *join*). The signature covers the member and replica, so it cannot be copied into another
+ * log.
  */
 import { Writer } from "../bytes/writer.ts";
 import type { SigningKey, Suite } from "../crypto/suite.ts";
 import { bytesOfId, type MemberId, type ReplicaId, type SpaceTag } from "../id/id.ts";
 import type { VerifyingSuite } from "../log/suite.ts";
 
-/** How a member came in, as the label of the signature. */
+/** The signature's label, which says how the member was admitted. */
 export type AdmissionLabel = "skein/genesis" | "skein/join";
 
 export interface Admission {
@@ -17,7 +18,7 @@ export interface Admission {
   readonly replica: ReplicaId;
 }
 
-/** @param key of the space's first admin for *genesis*, of the invite for *join*. */
+/** @param key the space's first admin key for *genesis*, or the invite's key for *join*. */
 export const signAdmission = (
   suite: Suite,
   key: SigningKey,

@@ -1,6 +1,6 @@
 /**
- * What a person has asked, as it stands among the settings of their personal space (docs/protocol.md section 10.4):
- * each of their devices waits for the answer.
+ * Encodes a user's own request to join a space. It is stored in the settings of their personal
+ * space (docs/protocol.md section 10.4), so that any of their devices can wait for the reply.
  */
 import { fromHex, toHex } from "../bytes/bytes.ts";
 import { Malformed } from "../bytes/malformed.ts";
@@ -21,12 +21,15 @@ const format = 1;
 
 export interface Asked {
   /**
-   * `new`: no relay has the request yet. `closed`: nobody has answered, and the link leads nowhere any more, or it
-   * was too long ago.
+   * `new`: no relay has the request yet. `closed`: there was no reply, and the link is dead or the
+   * request has expired.
    */
   readonly state: "new" | "waiting" | "declined" | "closed";
   readonly atMs: number;
-  /** From which the asker's replica and the answer's secret follow, so that each of their devices can go on. */
+  /**
+   * The requester's replica key and the reply's secret derive from this, so that any of their
+   * devices can continue.
+   */
   readonly seed: Uint8Array;
   readonly token: InviteToken;
   readonly relay: string;

@@ -1,8 +1,9 @@
 /**
- * Links by which somebody asks to come in (docs/protocol.md section 10.4). Whoever uses one is given no key of the
- * space, but of its *anteroom*: a space of registers alone, where they leave a request that only members can read,
- * and where an owner leaves the answer. So neither has to be there when the other is, and relays see no more than
- * that there is a space in which somebody keeps a register.
+ * Encrypts join requests and their replies, for invite links that need approval (docs/protocol.md
+ * section 10.4). Such a link contains no key of the space. It opens an *anteroom*, a separate space
+ * with only registers. The requester leaves a request there that only members can read, and an
+ * owner leaves the reply. So the two need not be online together, and relays see only a space with
+ * some registers.
  */
 import { concatBytes } from "../bytes/bytes.ts";
 import { isMalformed, Malformed } from "../bytes/malformed.ts";
@@ -28,25 +29,25 @@ const labels = {
   answerSecret: "skein/asking-answer-secret/1",
 } as const;
 
-/** The register of who asks. */
+/** The name of the requester's register. */
 export const requestTopic = "request";
-/** The register of whoever answers them. */
+/** The name of the register that holds the reply to a requester. */
 export const answerTopic = (asker: ReplicaId): string => `answer/${asker}`;
 
 const format = 1;
 const nonceBytes = 12;
 const nothing = new Uint8Array(0);
 
-/** The space in which those who have the link and those who answer leave registers. */
+/** Derives the anteroom, where requesters and owners leave their registers. */
 export const anteroomOf = (suite: Suite, secret: Uint8Array): Promise<NewSpace> =>
   spaceOfSecret(suite, secret, labels.anteroom);
 
-// What members have of a link: a setting of their space
+// The members' secrets for a link, stored as a setting of their space
 
 export interface Desk {
-  /** Leads to the anteroom. */
+  /** The secret from which the anteroom is derived. */
   readonly secret: Uint8Array;
-  /** Opens requests: of an X25519 pair. */
+  /** The seed of the X25519 pair that decrypts requests. */
   readonly agreementSeed: Uint8Array;
 }
 
@@ -54,7 +55,7 @@ const deskPrefix = "asking/";
 
 export const deskKey = (invite: InviteId): string => deskPrefix + invite;
 
-/** Undefined for a setting that is about something else. */
+/** Returns undefined if the setting's key is not that of a link. */
 export const inviteOfDesk = (key: string): InviteId | undefined =>
   /^asking\/[0-9a-f]{64}$/.test(key) ? (key.slice(deskPrefix.length) as InviteId) : undefined;
 
@@ -76,21 +77,24 @@ export const decodeDesk = (bytes: Uint8Array): Desk | Malformed =>
 
 export interface AskingPlace {
   readonly anteroom: SpaceTag;
-  /** Of who asks, in the anteroom. */
+  /** The requester's replica in the anteroom. */
   readonly asker: ReplicaId;
 }
 
 export interface Request {
   readonly name: string;
-  /** Of the asker's device and replica there: who asks is who would come in. */
+  /**
+   * The certificates of the requester's device and anteroom replica, which identify who would be
+   * admitted.
+   */
   readonly introduction: Uint8Array;
-  /** Under it the answer is sealed, so only who could read the request can have written that. */
+  /** The reply is encrypted with this, so only someone who could read the request can write one. */
   readonly answerSecret: Uint8Array;
 }
 
 const requestBytesMax = 1_024;
 
-/** Undefined where the desk's key agrees with nobody. */
+/** Encrypts a request for the public key `desk`. Returns undefined if that key is invalid. */
 export async function sealRequest(
   suite: Suite,
   desk: Uint8Array,
@@ -108,14 +112,17 @@ export async function sealRequest(
   );
 }
 
-/** In place of a request that was taken back. */
+/** The value that replaces a cancelled request. */
 export const noRequest = Uint8Array.of(0);
 
 export interface OpenedRequest extends Omit<Request, "introduction"> {
   readonly introduction: Introduction;
 }
 
-/** @param bytes with a register's padding. Undefined for what is no request that somebody has signed. */
+/**
+ * Returns undefined unless this is a valid, signed request. @param bytes may include a register's
+ * padding.
+ */
 export async function openRequest(
   suite: Suite,
   desk: AgreementPair,
@@ -144,7 +151,7 @@ export async function openRequest(
   return isRefusal(introduction) ? undefined : { ...request, introduction };
 }
 
-// Answers
+// Replies
 
 export type RequestAnswer =
   | { readonly kind: "declined" }
@@ -167,7 +174,10 @@ export async function sealAnswer(
   return new Writer().u8(format).raw(nonce).bytes(sealed).finish();
 }
 
-/** @param bytes with a register's padding. Undefined for what nobody can have written who had read the request. */
+/**
+ * Returns undefined unless the reply is from someone who read the request. @param bytes may include
+ * a register's padding.
+ */
 export async function openAnswer(
   suite: Suite,
   place: AskingPlace,
@@ -193,6 +203,6 @@ export async function openAnswer(
 const aadOf = ({ anteroom, asker }: AskingPlace): Uint8Array<ArrayBuffer> =>
   concatBytes(bytesOfId(anteroom), bytesOfId(asker));
 
-/** Of who asks: their other devices know it, too. */
+/** Derives the reply's secret from the request's seed, which all the requester's devices have. */
 export const answerSecretOf = (suite: Suite, { seed }: Pick<Asked, "seed">): Promise<Uint8Array> =>
   suite.deriveBytes(seed, labels.answerSecret, nothing);

@@ -1,7 +1,8 @@
 /**
- * How every catalog begins (docs/protocol.md section 4.5): one change, the same bytes in every
- * space, so that a joiner can write before anything has come, and nobody's containers conflict. Its
- * maps are buckets, because the cost of a key in Automerge grows with the number of its neighbours.
+ * The first Automerge change of every catalog (docs/protocol.md section 4.5). Its bytes are the
+ * same in every space, so a new member can write before syncing, and the top-level maps never
+ * conflict. The maps are split into buckets, because the cost of an Automerge key grows with the
+ * size of its map.
  */
 import { fromHex } from "../bytes/bytes.ts";
 import type { Genesis } from "../crdt/engine/automerge-document.ts";
@@ -11,18 +12,18 @@ export const noteBuckets = 64;
 export const channelBuckets = 16;
 
 const genesisActor = "00".repeat(16);
-/** Objects are named by the operation that made them: the change counts them from 1. */
+/** An Automerge object's id is that of the operation that created it, counted from 1. */
 const objectMadeBy = (operation: number): string => `${operation}@${genesisActor}`;
 
 const notes = objectMadeBy(1);
 const channels = objectMadeBy(2 + noteBuckets);
-/** What is written of the general channel. */
+/** The map with the general channel's fields. */
 export const generalObject = objectMadeBy(3 + noteBuckets + channelBuckets);
 
 const bucketOf = (id: DocumentId, buckets: number): number =>
   Number.parseInt(id.slice(0, 2), 16) % buckets;
 
-/** The map that holds a note, which is a map of its fields. */
+/** The id of the bucket that contains a note. The note itself is a map of fields. */
 export const noteBucket = (id: DocumentId): string => objectMadeBy(2 + bucketOf(id, noteBuckets));
 
 export const channelBucket = (id: DocumentId): string =>
@@ -37,8 +38,8 @@ export const allChannelBuckets: readonly string[] = Array.from(
 );
 
 /**
- * Made once with `putObject` at time 0 by the actor of zeros: `notes` with the buckets `00` to `3f`,
- * `channels` with `00` to `0f`, and `general`. A test makes it again.
+ * Generated once with `putObject`, at time 0 and with an all-zero actor. It creates `notes` with
+ * the buckets `00` to `3f`, `channels` with `00` to `0f`, and `general`. A test regenerates it.
  */
 const genesisChange = fromHex(
   [

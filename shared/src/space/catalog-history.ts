@@ -1,6 +1,7 @@
 /**
- * What people did to the tree of notes, read off the catalog's own history: each change is one gesture. A gesture
- * is taken back as a new one, which puts back what stood there before, where nobody has changed it since.
+ * Lists and undoes user actions on the note tree, from the catalog's Automerge history. Each change
+ * is one action, or "gesture". Undo is a new change that restores the old values of the fields that
+ * nobody has changed since.
  */
 import type { Handle } from "../crdt/engine/automerge-document.ts";
 import type { DocumentId } from "../id/id.ts";
@@ -10,7 +11,7 @@ type Value = string | number | boolean | undefined;
 
 export interface ChangedField {
   readonly name: string;
-  /** Undefined for none. */
+  /** Undefined if the field was unset. */
   readonly before: Value;
   readonly after: Value;
 }
@@ -23,15 +24,15 @@ export interface ChangedNote {
 }
 
 export interface NoteGesture {
-  /** Of the change. */
+  /** The hash of the Automerge change. */
   readonly hash: string;
   readonly actor: string;
-  /** By the clock of who did it. */
+  /** By the author's clock. */
   readonly timeMs: number;
   readonly notes: readonly ChangedNote[];
 }
 
-/** Newest first; channels are left out. */
+/** Lists the actions on notes, newest first. Changes to channels are omitted. */
 export function noteGestures(
   handle: Handle,
   notes: readonly DocumentId[],
@@ -47,7 +48,10 @@ export function noteGestures(
   return gestures;
 }
 
-/** The fields that take it back, by note; of a note that it made, that it goes to the trash. */
+/**
+ * Returns the field values that undo a change, by note. A note that the change created is moved to
+ * the trash.
+ */
 export function takingBack(
   handle: Handle,
   notes: readonly DocumentId[],
@@ -59,7 +63,7 @@ export function takingBack(
       if (isNew) return [id, { trashed: true }] as const;
       const object = objectOf(handle, id) ?? "";
       const same = fields.filter(({ name, after }) => valueOf(handle, object, name) === after);
-      // A place is two fields, and half of it is none.
+      // A position consists of two fields, so restore both or neither.
       const isMoved = (name: string) => name === "parent" || name === "order";
       const isPlaceSame = fields.every((field) => !isMoved(field.name) || same.includes(field));
       const put = same.filter(({ name }) => isPlaceSame || !isMoved(name));

@@ -1,43 +1,46 @@
 /**
- * What people see of a space's catalog: its notes and channels as plain data. It is the read model
- * that is painted before the engine has loaded, so nothing here knows Automerge; what keeps it up to
- * date is in `catalog.ts`, which is loaded when the catalog changes or its history is asked for.
+ * The catalog's read model: a space's notes and channels as plain data. It is rendered before
+ * Automerge has loaded, so this file does not depend on it. `catalog.ts` updates the view, and is
+ * loaded only when the catalog changes or its history is needed.
  */
 import { expiryDaysMax } from "../crdt/op/expiry.ts";
 import { type DocumentId, idBytes, type MemberId, type ReplicaId } from "../id/id.ts";
 
-/** What a note is in the tree. Kinds of later versions are shown as pages. */
+/** Unknown kinds from later versions are shown as pages. */
 export type NoteKind = "page" | "folder";
 
-/** A note that editors outside the space can read and write as well, in the clear (docs/protocol.md 13). */
+/** A note that external editors can also read and write, unencrypted (docs/protocol.md 13). */
 export interface Published {
-  /** Of the relay's Yjs rooms: 128 random bits in hexadecimal. Who knows it is let in. */
+  /**
+   * The name of the Yjs room on the relay: 128 random bits in hexadecimal. Knowing it grants
+   * access.
+   */
   readonly room: string;
-  /** What the relay asks for, where it asks. */
+  /** The relay's access token, if it requires one. */
   readonly token: string | undefined;
-  /** The device that carries changes between the note and the room; undefined if nobody does. */
+  /** The device that syncs the note with the room, if any. */
   readonly by: ReplicaId | undefined;
 }
 
 export interface CatalogNote {
   readonly id: DocumentId;
   readonly kind: NoteKind;
-  /** May be empty, and is another person's text. */
+  /** Untrusted text, which may be empty. */
   readonly title: string;
   /** One emoji, by convention. */
   readonly icon: string | undefined;
-  /** As it was said; `NoteTree` resolves those that are missing or go round in a circle. */
+  /** The stored value. `NoteTree` resolves missing parents and cycles. */
   readonly parent: DocumentId | undefined;
-  /** Place among siblings, see `fractional-index.ts`; equal ones are ordered by id. */
+  /** The position among siblings (`fractional-index.ts`). Ties are ordered by id. */
   readonly order: string;
-  /** By the clock of who made it: for display only. */
+  /** By the creator's clock, for display only. */
   readonly createdMs: number;
   readonly createdBy: MemberId | undefined;
   readonly archived: boolean;
   readonly trashed: boolean;
-  /** New notes can be made from it. */
+  /** Whether new notes can be created from this one. */
   readonly template: boolean;
-  /** Without their `#`, ascending. */
+  /** Sorted, and without the leading `#`. */
   readonly tags: readonly string[];
   readonly published: Published | undefined;
 }
@@ -50,55 +53,55 @@ export interface CatalogChannel {
   readonly createdMs: number;
   readonly createdBy: MemberId | undefined;
   readonly archived: boolean;
-  /** Stands above the others, for everybody. */
+  /** Whether the channel is listed above the others for all members. */
   readonly pinned: boolean;
-  /** How long what is written from now on stays, as somebody has set it; undefined if nobody ever did. */
+  /** The retention period for new messages. Undefined if it was never set. */
   readonly stays: ChannelStays | undefined;
-  /** The first channel: every space has it from the start. */
+  /** Whether this is the default channel that every space starts with. */
   readonly general: boolean;
 }
 
 export interface ChannelStays {
-  /** 0: for ever. */
+  /** The retention period in days. 0 means forever. */
   readonly days: number;
   readonly setBy: MemberId;
-  /** By their clock: for display only. */
+  /** By the clock of the member who set it, for display only. */
   readonly setMs: number;
 }
 
 export interface CatalogView {
-  /** The engine's heads this is a view of, ascending. */
+  /** The Automerge heads that this view reflects, sorted. */
   readonly heads: readonly string[];
-  /** By order and then id, whatever their parents. */
+  /** Sorted by order and then id, regardless of parent. */
   readonly notes: readonly CatalogNote[];
   /** The general channel first, then by order and id. */
   readonly channels: readonly CatalogChannel[];
 }
 
-/** What is new in a view since the one before. */
+/** The notes and channels that changed since the previous view. */
 export interface CatalogChange {
   readonly notes: readonly DocumentId[];
   readonly channels: readonly DocumentId[];
 }
 
-/** Enough that nobody finds a room by trying. */
+/** Enough to make a room name unguessable. */
 export const yjsRoomBytes = 16;
 
-/** Titles, names, topics in UTF-8; a view cuts what is longer. */
+/** The limit on titles, names and topics, in UTF-8. The view truncates longer ones. */
 export const catalogTextBytesMax = 1_024;
 
 const generalName = "general";
 
-/** What a space's catalog shows before anybody has written in it. */
+/** The view of a catalog that has no changes yet. */
 export const emptyCatalogView = (general: DocumentId): CatalogView => ({
   heads: [],
   notes: [],
   channels: [generalChannel(general, undefined)],
 });
 
-// ── from the engine's fields to what they mean ─────────────────────────────────────────────────
+// Parsing the stored fields
 
-/** The fields of one map as the engine holds them: anything that a member could write. */
+/** The raw fields of one Automerge map. A member could have written anything there. */
 export type CatalogFields = Readonly<Record<string, unknown>>;
 
 export const noteOf = (id: DocumentId, fields: CatalogFields): CatalogNote => ({
@@ -116,14 +119,14 @@ export const noteOf = (id: DocumentId, fields: CatalogFields): CatalogNote => ({
   ...created(fields),
 });
 
-/** Each is a field of its own, so that of two who give a note tags at once both are heard. */
+/** Each tag is a separate field, so that concurrently added tags are all preserved. */
 export const tagField = (tag: string): string => `#${tag}`;
 
 function tagsOf(fields: CatalogFields): readonly string[] {
   const tags = Object.keys(fields).filter(
     (key) => key.startsWith("#") && fields[key] === true && tagOf(key) === key.slice(1),
   );
-  // Without a comparison by language, which devices may not share.
+  // Sort by code unit, because locale order can differ between devices.
   return tags.length === 0
     ? noTags
     : tags
@@ -134,13 +137,13 @@ function tagsOf(fields: CatalogFields): readonly string[] {
 
 const noTags: readonly string[] = [];
 
-/** More than these are not shown. */
+/** Further tags are not shown. */
 export const tagsMax = 64;
 const tagLettersMax = 64;
 
 /**
- * What somebody has written as a tag, in the one form that all agree on: "#Bees and Honey" is
- * `bees-and-honey`. Undefined if nothing is left of it.
+ * Normalizes a tag: "#Bees and Honey" becomes `bees-and-honey`. Returns undefined if nothing
+ * remains.
  */
 export function tagOf(text: string): string | undefined {
   const plain = text
@@ -176,7 +179,7 @@ export const channelOf = (id: DocumentId, fields: CatalogFields): CatalogChannel
   ...created(fields),
 });
 
-/** One field: of two who set it at once one counts, with all that they said. */
+/** Encodes the retention setting as one field, so that concurrent changes are never mixed. */
 export const staysField = ({ days, setBy, setMs }: ChannelStays): string =>
   `1 ${days} ${setBy} ${Math.floor(setMs)}`;
 
@@ -188,7 +191,7 @@ export function staysOf(value: unknown): ChannelStays | undefined {
   return setBy !== undefined && isMeant ? { days: Number(days), setBy, setMs } : undefined;
 }
 
-/** The general channel exists by derivation: what is written of it only renames it. */
+/** The general channel always exists, with a derived id. Stored fields only modify it. */
 export const generalChannel = (
   id: DocumentId,
   fields: CatalogFields | undefined,
@@ -215,7 +218,7 @@ function hexOf<Id extends string>(value: unknown, bytes: number): Id | undefined
   return isId ? (value as Id) : undefined;
 }
 
-/** At most `catalogTextBytesMax` of UTF-8, cut between characters. */
+/** Truncates text to `catalogTextBytesMax` of UTF-8, at a character boundary. */
 export function clipped(text: string): string {
   const bytes = new TextEncoder().encode(text);
   if (bytes.length <= catalogTextBytesMax) return text.toWellFormed();
@@ -224,7 +227,7 @@ export function clipped(text: string): string {
   return new TextDecoder().decode(bytes.subarray(0, end));
 }
 
-// ── order ─────────────────────────────────────────────────────────────────────────────
+// Ordering
 
 interface Ordered {
   readonly id: DocumentId;

@@ -1,12 +1,11 @@
 /**
- * A space's catalog: which notes and channels there are, as an Automerge document, because its
- * history is the space's history of structure. One gesture of a person is one change. Loaded only
- * when the catalog changes or its history is asked for; what is on the screen is `catalog-view.ts`.
+ * A space's catalog: the Automerge document that lists its notes and channels and records the
+ * history of that structure. Each user action is one change. This module is loaded only when the
+ * catalog changes or its history is needed; the UI renders `catalog-view.ts`.
  *
- * Concurrent gestures: the fields of a note or channel are registers of their own, so a new title
- * and a new place both take effect; of two titles given at once the one with the greater Lamport
- * time wins, then the greater actor, for everybody. Archiving and trashing are flags, not removals:
- * nothing that somebody else writes meanwhile is lost.
+ * Fields merge independently, so a concurrent rename and move both take effect. Of two concurrent
+ * titles, the greater Lamport time wins, and then the greater actor. Archiving and trashing only
+ * set flags, so concurrent edits are not lost.
  */
 import { decodeChange } from "@automerge/automerge/slim";
 import { Malformed } from "../bytes/malformed.ts";
@@ -59,14 +58,16 @@ import {
 import { isOrderKey, keyBetween } from "./fractional-index.ts";
 import { type NoteFlag, NoteTree } from "./note-tree.ts";
 
-/** A gesture as an operation to come: the host adds the distance to the writer session. */
+/**
+ * A local change that still has to be logged. The caller adds the distance to the writer session.
+ */
 export interface CatalogEdit<Actor extends WritingActor> {
   readonly actor: Actor;
-  /** An Automerge change. It is in the catalog already; it must reach the log, in order. */
+  /** An Automerge change that is already applied. Changes must be appended to the log in order. */
   readonly change: Uint8Array<ArrayBuffer>;
 }
 
-/** Where something goes: among the notes under `parent`, or among channels. */
+/** A position among sibling notes, or among channels. */
 export type Place = "first" | "last" | { readonly after: DocumentId };
 
 export interface NewNote {
@@ -80,12 +81,12 @@ export interface NewNote {
   readonly template?: boolean | undefined;
   readonly archived?: boolean | undefined;
   readonly trashed?: boolean | undefined;
-  /** If not now: of a note that was brought from elsewhere. */
+  /** Defaults to now. It is set for imported notes. */
   readonly createdMs?: number | undefined;
   readonly createdBy: MemberId;
 }
 
-/** What is not named stays as it is. */
+/** Tags in neither list are unchanged. */
 export interface TagChange {
   readonly add?: readonly string[];
   readonly remove?: readonly string[];
@@ -100,21 +101,21 @@ export interface NewChannel {
 
 export interface ChannelDescription {
   readonly name?: string;
-  /** Empty for none. */
+  /** An empty string removes the topic. */
   readonly topic?: string;
 }
 
 export interface CatalogOptions {
   /** The derived id of the general channel. */
   readonly general: DocumentId;
-  /** `Catalog.snapshot` of an earlier time, and the changes it does not cover, in order. */
+  /** An earlier `Catalog.snapshot`. `tail` lists the later changes, in order. */
   readonly snapshot?: Uint8Array | undefined;
   readonly tail?: readonly AuthoredChange[];
-  /** The view that was kept; where its heads are the document's, nothing is read anew. */
+  /** The cached view. It is reused if its heads match the document's. */
   readonly view?: CatalogView | undefined;
 }
 
-/** What became of changes from the log, and what looks different now. */
+/** The outcome of each applied change, and the items that changed in the view. */
 export interface CatalogApplied {
   readonly outcomes: readonly Applied[];
   readonly changed: CatalogChange;
@@ -143,35 +144,35 @@ export class Catalog<Actor extends WritingActor = WritingActor> {
     this.#document.takePatches();
   }
 
-  /** A new object whenever something looks different. */
+  /** A new object after every visible change. */
   get view(): CatalogView {
     return this.#view;
   }
 
-  /** Why the catalog can no longer be used; load it anew from its log. */
+  /** The error that made the catalog unusable, if any. Reload it from the log. */
   get damage(): string | undefined {
     return this.#document.damage;
   }
 
-  /** How many changes wait for their past: 0 among honest members. */
+  /** The number of changes with missing dependencies. It is 0 if all members are honest. */
   get waiting(): number {
     return this.#document.waiting;
   }
 
-  /** Lets the catalog be edited under the actors that `nextActor` answers. */
+  /** Enables editing, with the actors that `nextActor` returns. */
   write(nextActor: () => Actor): void {
     this.#document.write(nextActor);
   }
 
-  /** Changes from the log, own ones among them, in an order that respects causality. */
+  /** Applies changes from the log, including own ones, in causal order. */
   apply(changes: readonly AuthoredChange[]): CatalogApplied {
     const outcomes = this.#document.apply(changes);
     return { outcomes, changed: this.#refresh() };
   }
 
   /**
-   * The catalog as bytes for this device's storage, to be kept with the vector of the entries
-   * applied so far; undefined while a gesture made here has not come back from the log.
+   * Serializes the catalog for local storage. Store it with the vector of applied entries. Returns
+   * undefined while a local change has not come back from the log.
    */
   snapshot(): Uint8Array<ArrayBuffer> | undefined {
     const { damage, unlogged } = this.#document;
@@ -182,15 +183,15 @@ export class Catalog<Actor extends WritingActor = WritingActor> {
     this.#document.close();
   }
 
-  // ── gestures: each is one change, or undefined where it changes nothing ────────────────────
+  // User actions. Each returns one change, or undefined if nothing changed.
 
   createNote(note: NewNote, timeMs: number): CatalogEdit<Actor> | undefined {
     return this.createNotes([note], timeMs);
   }
 
   /**
-   * Many at once, as one change: each under one that is there or stands before it in the list. Those of
-   * one change must fit into it (`notesTogether`).
+   * Creates several notes in one change, which they must fit (`notesTogether`). Each parent must
+   * exist already or come earlier in the list.
    */
   createNotes(notes: readonly NewNote[], timeMs: number): CatalogEdit<Actor> | undefined {
     const made = new Set<DocumentId>();
@@ -228,7 +229,10 @@ export class Catalog<Actor extends WritingActor = WritingActor> {
     });
   }
 
-  /** Among those of whom it was said: the tree takes too long for each of thousands. */
+  /**
+   * Finds siblings by their stored parent, because building the tree for each of thousands of notes
+   * is too slow.
+   */
   #orderIn({ parent, place = "last" }: NewNote): string {
     const { notes } = this.#view;
     if (place === "last") {
@@ -261,7 +265,7 @@ export class Catalog<Actor extends WritingActor = WritingActor> {
     return this.#setNote(id, { template }, timeMs);
   }
 
-  /** `icon` undefined takes it away. */
+  /** An undefined `icon` removes it. */
   setNoteIcon(
     id: DocumentId,
     icon: string | undefined,
@@ -270,7 +274,10 @@ export class Catalog<Actor extends WritingActor = WritingActor> {
     return this.#setNote(id, { icon: icon === undefined ? undefined : clipped(icon) }, timeMs);
   }
 
-  /** Under `parent` (undefined: at the top), at `place` among its notes; never under itself. */
+  /**
+   * Moves a note to `place` under `parent`, or to the top level if that is undefined. It never
+   * moves a note under itself.
+   */
   moveNote(
     id: DocumentId,
     parent: DocumentId | undefined,
@@ -286,19 +293,25 @@ export class Catalog<Actor extends WritingActor = WritingActor> {
     return this.#flagNote(id, "archived", archived, timeMs);
   }
 
-  /** With all that is under it. */
+  /** This also affects the note's descendants. */
   trashNote(id: DocumentId, trashed: boolean, timeMs: number): CatalogEdit<Actor> | undefined {
     return this.#flagNote(id, "trashed", trashed, timeMs);
   }
 
-  /** Unlists notes. Only creating them again brings them back. At most one change's worth. */
+  /**
+   * Removes notes from the catalog. Only creating them again restores them. The ids must fit in one
+   * change.
+   */
   removeNotes(ids: readonly DocumentId[], timeMs: number): CatalogEdit<Actor> | undefined {
     return this.#edit(timeMs, (handle) => {
       for (const id of ids) if (this.#notes.has(id)) handle.delete(noteBucket(id), id);
     });
   }
 
-  /** What comes back from under a note that stays away is put beside that one, where it is seen. */
+  /**
+   * A note that is restored from under an archived or trashed ancestor is moved next to it, so that
+   * it is visible.
+   */
   #flagNote(
     id: DocumentId,
     flag: NoteFlag,
@@ -327,12 +340,16 @@ export class Catalog<Actor extends WritingActor = WritingActor> {
     const other = held && this.#objectOf(noteBucket(held), held);
     return this.#edit(timeMs, (handle) => {
       putFields(handle, object, { ...fields, parent, order });
-      // It stays where people see it.
+      // That note is shown at the top level because of a cycle. Store that, so that it does not
+      // move when the cycle is broken.
       if (other !== undefined) putFields(handle, other, { parent: undefined });
     });
   }
 
-  /** Opens it to other editors, hands that on to another device, or (undefined) ends it. */
+  /**
+   * Publishes a note to external editors, or changes the device that syncs it. Undefined
+   * unpublishes it.
+   */
   publishNote(
     id: DocumentId,
     published: Published | undefined,
@@ -358,7 +375,10 @@ export class Catalog<Actor extends WritingActor = WritingActor> {
     });
   }
 
-  /** What is left out stays as it is, so that of two people who describe one at once both are heard. */
+  /**
+   * Omitted fields are not written, so that concurrent changes to the name and topic both take
+   * effect.
+   */
   describeChannel(
     id: DocumentId,
     { name, topic }: ChannelDescription,
@@ -384,7 +404,7 @@ export class Catalog<Actor extends WritingActor = WritingActor> {
     return this.#setChannel(id, { order: this.#orderAt(this.#otherChannels(id), place) }, timeMs);
   }
 
-  /** The general channel stays. */
+  /** The general channel cannot be archived. */
   archiveChannel(
     id: DocumentId,
     archived: boolean,
@@ -419,7 +439,7 @@ export class Catalog<Actor extends WritingActor = WritingActor> {
     );
   }
 
-  /** What people did to the notes, newest first. */
+  /** Lists the user actions on notes, newest first. */
   history(countMax: number): readonly NoteGesture[] {
     return noteGestures(this.#document.handle, [...this.#notes.keys()], countMax);
   }
@@ -454,7 +474,7 @@ export class Catalog<Actor extends WritingActor = WritingActor> {
     return [...last.values()].sort(compareOrder);
   }
 
-  /** Takes back what one change did to notes, as far as it still stands as that left it. */
+  /** Undoes one change to notes, except for fields that have changed since. */
   takeBack(hash: string, timeMs: number): CatalogEdit<Actor> | undefined {
     const back = takingBack(this.#document.handle, [...this.#notes.keys()], hash);
     return this.#edit(timeMs, (handle) => {
@@ -494,7 +514,7 @@ export class Catalog<Actor extends WritingActor = WritingActor> {
     return { actor, change };
   }
 
-  // ── places ─────────────────────────────────────────────────────────────────────────────────
+  // Positions
 
   #tree(): NoteTree {
     return new NoteTree(this.#view.notes);
@@ -509,12 +529,13 @@ export class Catalog<Actor extends WritingActor = WritingActor> {
     const isAt = typeof place === "object" ? sound.findIndex(({ id }) => id === place.after) : -1;
     const at = place === "first" ? 0 : isAt === -1 ? sound.length : isAt + 1;
     const below = sound[at - 1]?.order;
-    // Neighbours that were put there at once may have equal keys: the next that differs is above.
+    // Concurrently inserted siblings may have equal keys, so the upper bound is the next different
+    // one.
     const above = sound.slice(at).find(({ order }) => below === undefined || order > below);
     return keyBetween(below, above?.order);
   }
 
-  // ── reading the engine ─────────────────────────────────────────────────────────────────────
+  // Reading the Automerge document
 
   #objectOf(bucket: string, id: DocumentId): string | undefined {
     const value = this.#document.handle.getWithType(bucket, id);
@@ -550,7 +571,7 @@ export class Catalog<Actor extends WritingActor = WritingActor> {
     return id !== this.#general && channelBucket(id) === bucket;
   }
 
-  /** Brings the view up to date with what the engine says has changed. */
+  /** Updates the view from Automerge's patches. */
   #refresh(): CatalogChange {
     const notes = new Set<DocumentId>();
     const channels = new Set<DocumentId>();
@@ -589,7 +610,7 @@ export class Catalog<Actor extends WritingActor = WritingActor> {
   ): readonly Item[] {
     if (changed.size === 0) return items;
     const renewed = [...items];
-    // A few are put in their places; many are sorted in together.
+    // Insert a few items individually. For many, sorting again is faster.
     const isFew = changed.size <= placedMax;
     for (const id of changed) {
       const before = byId.get(id);
@@ -605,7 +626,7 @@ export class Catalog<Actor extends WritingActor = WritingActor> {
 
 const placedMax = 64;
 
-/** As many of `notes` as go into one change, and with it into one entry; a list for each. */
+/** Splits `notes` into batches that each fit in one change, and so in one entry. */
 export function* notesTogether<Note extends Pick<NewNote, "title" | "icon" | "tags">>(
   notes: readonly Note[],
 ): Generator<readonly Note[]> {
@@ -634,19 +655,19 @@ export function* notesTogether<Note extends Pick<NewNote, "title" | "icon" | "ta
   if (together.length > 0) yield together;
 }
 
-/** In what the engine does at once, people should not notice it. */
+/** The limit on notes per batch, so that applying one causes no noticeable pause. */
 const togetherMax = 128;
-/** What a note of no words takes in a change, rounded up. */
+/** The size of a note without any text in a change, rounded up. */
 const noteBytes = 220;
 const noteOperations = 11;
 const tagBytes = 24;
-/** Of an entry's 64 KiB. */
+/** Leaves room within an entry's 64 KiB. */
 const togetherBytesMax = 56_000;
 
 const compareItems = (a: CatalogNote | CatalogChannel, b: CatalogNote | CatalogChannel): number =>
   "general" in a && "general" in b ? compareChannels(a, b) : compareOrder(a, b);
 
-/** Index of `item` in a sorted list, or of what it belongs before. */
+/** Returns the index of `item` in a sorted list, or its insertion point. */
 function placeOf<Item extends CatalogNote | CatalogChannel>(
   items: readonly Item[],
   item: Item,
@@ -661,7 +682,7 @@ function placeOf<Item extends CatalogNote | CatalogChannel>(
   return low;
 }
 
-/** Sets fields that differ; `undefined` and `false` are the absence of a field. */
+/** Writes the fields that differ. `undefined` and `false` delete a field. */
 function putFields(handle: Handle, object: string, fields: Written): void {
   for (const [key, value] of Object.entries(fields)) {
     const held = handle.getAll(object, key);
@@ -672,7 +693,7 @@ function putFields(handle: Handle, object: string, fields: Written): void {
   }
 }
 
-/** The first fields of an object that was just made: nothing can stand there yet. */
+/** Writes the fields of a new object, without checking for existing values. */
 function putNew(handle: Handle, object: string, fields: Written): void {
   for (const [key, value] of Object.entries(fields)) {
     if (value !== undefined && value !== false) putField(handle, object, key, value);
@@ -692,7 +713,7 @@ function putField(
 const isDocumentId = (key: unknown): key is DocumentId =>
   typeof key === "string" && documentIdForm.test(key);
 
-/** The records on a shelf, under what are document ids. */
+/** The records in a bucket whose keys are valid document ids. */
 const recordsIn = (shelf: Fields): (readonly [DocumentId, Fields])[] =>
   Object.entries(shelf).flatMap(([id, value]) =>
     isDocumentId(id) && isRecord(value) ? [[id, value] as const] : [],

@@ -1,7 +1,8 @@
 /**
- * Links that somebody may have kept who was removed: those that they made, and those by which they came. Whoever
- * holds one could come in by it as somebody new, and say that they had done so long ago. So an owner's device closes
- * them for good, and names everybody who has come by them.
+ * Finds the invite links that a removed member may still have: those they created or joined
+ * through. With one, they could rejoin under a new identity and backdate the join. So an owner's
+ * device closes those links permanently, and lists the members who legitimately joined through
+ * them.
  */
 import { compareStamps, type Stamp } from "../crdt/crdt.ts";
 import type { MemberId } from "../id/id.ts";
@@ -9,13 +10,15 @@ import type { InviteId, MembershipOperation } from "./membership-operation.ts";
 import type { Invite, Membership } from "./membership.ts";
 import { isRevokedLog, revokedDevices } from "./membership-revocation.ts";
 
-/** Both fit into one entry, with what else it says. */
+/** With these limits, both lists fit in one entry with its other operations. */
 const invitesMax = 400;
 const membersMax = 2_000;
 
 type History = Pick<Membership, "events" | "members" | "revoked" | "signers">;
 
-/** Links that a revoked device made or used, or that its member made or used before the revocation. */
+/**
+ * Whether a revoked device created or used the link, or its member did so before the revocation.
+ */
 export function isKnownToRevoked(membership: History, offer: Invite): boolean {
   return revokedDevices(membership).some(({ member, since }) => {
     const isKnown = (by: MemberId, stamp: Stamp): boolean =>
@@ -31,19 +34,22 @@ export function isKnownToRevoked(membership: History, offer: Invite): boolean {
   });
 }
 
-/** Whether a link is to lead nowhere any more: it is revoked, or somebody who was removed may have kept it. */
+/** Whether a link must stop working, because it is revoked or a removed member may have it. */
 export function isSpent(membership: History, offer: Invite): boolean {
   const { events, members } = membership;
   const { invite, by, revoked } = offer;
   const isRemoved = (member: MemberId) => members.get(member)?.removedBy !== undefined;
   if (revoked || isRemoved(by) || isKnownToRevoked(membership, offer)) return true;
-  // Whoever removed them may not have known that they came by it.
+  // The owner who removed them may not have known that they joined through this link.
   return events.some(
     (event) => event.kind === "joined" && event.invite === invite && isRemoved(event.member),
   );
 }
 
-/** Undefined where there is nothing to close; it may take several. */
+/**
+ * Returns the next `close` operation, or undefined if there is nothing to close. Several may be
+ * needed.
+ */
 export function closingFor(
   membership: History & Pick<Membership, "invites">,
 ): MembershipOperation | undefined {

@@ -1,4 +1,7 @@
-/** Which revoked devices an epoch's keys are safe from, according to its denials. */
+/**
+ * Determines which revoked devices lack an epoch's keys. A denial records that a key rotation
+ * deliberately left a device out.
+ */
 import type { DeviceId } from "../id/id.ts";
 import type { Denial } from "./epoch-operation.ts";
 import type { Epoch } from "./epochs.ts";

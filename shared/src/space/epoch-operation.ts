@@ -1,7 +1,8 @@
 /**
- * Operation *epoch* of the membership document (docs/protocol.md sections 4.2 and 9): an access certificate,
- * and the keys that go with it, sealed to each device that stays. A certificate may stand in several: where
- * they do not fit into one, and where somebody is given keys later.
+ * Encodes the membership operation *epoch* (docs/protocol.md sections 4.2 and 9). It contains an
+ * access certificate and grants, which are its keys encrypted for each remaining device. A
+ * certificate is repeated in several operations if the grants do not fit in one, or if a device
+ * gets the keys later.
  */
 import type { Malformed } from "../bytes/malformed.ts";
 import { decode, type Reader } from "../bytes/reader.ts";
@@ -23,7 +24,7 @@ export interface EpochOperation {
   readonly grants: readonly Grant[];
 }
 
-/** So many fit into an entry beside a removal, whatever their roles. */
+/** This many grants of any role fit in an entry together with a removal. */
 export const grantsPerEpochMax = 250;
 
 export const encodeEpoch = (
@@ -32,7 +33,7 @@ export const encodeEpoch = (
 ): Uint8Array<ArrayBuffer> =>
   new Writer().fixed(certificate, accessCertificateBytes).list(grants, writeGrant).finish();
 
-/** Its byte strings are copies. */
+/** The returned arrays are copies. */
 export const decodeEpoch = (payload: Uint8Array): EpochOperation | Malformed =>
   decode(payload, (reader) => ({
     certificate: reader.raw(accessCertificateBytes).slice(),
@@ -48,12 +49,14 @@ export const readGrant = (from: Reader): Grant => ({
   sealed: from.bytes(plainBytesMax).slice(),
 });
 
-/** What somebody was given says its length: nobody but they can look inside. */
+/** Infers a grant's role from its length, since only the recipient can decrypt it. */
 export function roleOfGrant({ sealed }: Pick<Grant, "sealed">): Role | undefined {
   return roleByLength.get(sealed.length);
 }
 
-/** Role, content key and one to three seeds, and the tag. */
+/**
+ * A grant consists of the role, the content key, one to three seeds, and the authentication tag.
+ */
 const roleByLength = new Map<number, Role>([
   [81, "reader"],
   [113, "editor"],

@@ -1,7 +1,7 @@
 /**
- * Who holds which keys of a space, from what its log says of them, and so whether it needs new ones: when
- * somebody who has gone holds the current ones, or holds more of them than their role has. Everybody comes to
- * the same answer; it is for an owner's device to act.
+ * Derives from the membership log which devices have which of a space's keys. The keys must be
+ * rotated if a former member has the current ones, or a member has more than their role allows.
+ * Every device reaches the same result, and an owner's device acts on it.
  */
 import { toHex } from "../bytes/bytes.ts";
 import { isMalformed } from "../bytes/malformed.ts";
@@ -21,23 +21,23 @@ import { membershipKinds, type SeenLog, understandMembership } from "./membershi
 import type { Membership } from "./membership.ts";
 import type { Recipient } from "./rotation.ts";
 
-/** An access certificate with all that the log has handed out of its keys. */
+/** An access certificate, with all grants of its keys in the log. */
 export interface Epoch {
   readonly certificate: Uint8Array;
-  /** In hexadecimal, also of the certificate before. */
+  /** The hashes of this certificate and the previous one, in hexadecimal. */
   readonly hash: string;
   readonly previous: string;
   readonly n: number;
-  /** What its content key is known by, in hexadecimal. */
+  /** Identifies the content key, in hexadecimal. */
   readonly salt: string;
-  /** When it was said first. */
+  /** The first operation that announced the certificate. */
   readonly since: Stamp;
-  /** What its maker says in that entry to have seen, if anything. */
+  /** The log positions that its creator had seen, if that entry lists any. */
   readonly seen?: readonly SeenLog[] | undefined;
   readonly grants: readonly Grant[];
-  /** Whoever says it has its keys, and mostly has made them. */
+  /** The replicas that announced it. They have its keys, and usually created them. */
   readonly authors: ReadonlySet<ReplicaId>;
-  /** The greatest role by which each device was given keys. */
+  /** The highest role for which each device was granted keys. */
   readonly held: ReadonlyMap<DeviceId, Role>;
   /** Unchecked, each with its author. Use `denialsIn`. */
   readonly denials?: readonly (Denial & { readonly by: ReplicaId })[];
@@ -47,14 +47,14 @@ export class Epochs {
   readonly #byHash = new Map<string, Epoch>();
   readonly #suite: VerifyingSuite;
   readonly #taken = new Set<string>();
-  /** The last `seen` of each log: keys follow it in their entry. */
+  /** The last `seen` operation of each log. An `epoch` in the same entry comes after it. */
   readonly #sights = new Map<ReplicaId, { readonly seq: number; readonly raw: RawOperation }>();
 
   constructor(suite: VerifyingSuite) {
     this.#suite = suite;
   }
 
-  /** By number, of equal ones the smaller hash first. */
+  /** Sorted by number and then by hash. */
   get all(): readonly Epoch[] {
     return [...this.#byHash.values()].toSorted((a, b) => a.n - b.n || (a.hash < b.hash ? -1 : 1));
   }
@@ -63,7 +63,7 @@ export class Epochs {
     return this.#byHash.get(hash);
   }
 
-  /** Any operation of the membership document; those of one entry in their order. */
+  /** Accepts any membership operation. Those of one entry must be passed in order. */
   hear(operation: Stamp & RawOperation): void {
     const { id, kind, payload } = operation;
     if (kind === membershipKinds.epoch) this.take(operation, payload);
@@ -71,7 +71,7 @@ export class Epochs {
       this.#sights.set(id.replica, { seq: id.seq, raw: { kind, payload } });
   }
 
-  /** An `epoch` of the log, any number of times. False if it says nothing, or nothing new. */
+  /** Records an `epoch` operation. Returns false if it is malformed or was already recorded. */
   take({ id, lamport }: Stamp, payload: Uint8Array): boolean {
     const name = `${id.replica}:${id.seq}:${id.index}`;
     const epoch = decodeEpoch(payload);
@@ -109,7 +109,10 @@ export class Epochs {
   }
 }
 
-/** Of certificates that came otherwise than by the log: as if their keys had been handed to everybody. */
+/**
+ * Builds epochs for certificates that are not in the log. Their keys are treated as known to
+ * everyone.
+ */
 export const untoldEpochs = (
   suite: VerifyingSuite,
   certificates: readonly Uint8Array[],
@@ -139,19 +142,20 @@ export const untoldEpochs = (
   });
 
 export interface Holding {
-  /** Who has gone and holds keys all the same. */
+  /** Former members who have the keys. */
   readonly gone: readonly MemberId[];
-  /** Who holds keys of a greater role than theirs. */
+  /** Members who have the keys of a higher role than their own. */
   readonly above: readonly MemberId[];
-  /** Whether any of these holds an owner's. */
+  /** Whether any of those members has owner keys. */
   readonly isOwners: boolean;
-  /** Devices whose member should hold keys, or more of them. */
+  /** Devices that lack some of the keys for their member's role. */
   readonly lacking: readonly Recipient[];
 }
 
 /**
- * @param epoch what the log says of a certificate; undefined where it says nothing, as of certificate 0.
- * Whoever has come in since has brought its keys along.
+ * Compares who has an epoch's keys with who should. Members who joined after it got its keys from
+ * their invite.
+ * @param epoch undefined if the log has nothing on the certificate, as for certificate 0.
  */
 export function holdingOf(membership: Membership, epoch: Epoch | undefined): Holding {
   const gone = new Set<MemberId>();
@@ -169,7 +173,7 @@ export function holdingOf(membership: Membership, epoch: Epoch | undefined): Hol
       (hasLeft ? gone : above).add(id);
       isOwners ||= held === "owner";
     };
-    // Who was named and never came in may have been handed keys.
+    // A member who was appointed but never joined may have been given keys.
     if (replicas.length === 0 && isSince(member.since)) judge(brought);
     judge(epoch?.held.get(id as string as DeviceId));
     // The revoked devices of current members are handled by denials.ts.
@@ -186,7 +190,10 @@ export function holdingOf(membership: Membership, epoch: Epoch | undefined): Hol
   return { gone: [...gone], above: [...above], isOwners, lacking };
 }
 
-/** Whose keys those had who came in by an invite; all others came with an owner's. */
+/**
+ * The role whose keys each member got from their invite. Members without one are assumed to have
+ * owner keys.
+ */
 function rolesOfJoining({ events }: Membership): ReadonlyMap<MemberId, Role> {
   const roles = new Map<MemberId, Role>();
   for (const event of events) if (event.kind === "joined") roles.set(event.member, event.role);
@@ -199,7 +206,7 @@ const isAtLeast = (held: Role | undefined, role: Role): boolean =>
 const greater = (a: Role | undefined, b: Role | undefined): Role | undefined =>
   b === undefined || isAtLeast(a, b) ? a : b;
 
-/** Devices of everybody who stays, each with what its member may do. */
+/** The devices of all current members, each with its member's role. */
 export const staying = ({ members }: Membership): readonly Recipient[] =>
   [...members.values()].flatMap(({ hasLeft, role, replicas }) =>
     hasLeft

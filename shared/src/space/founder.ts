@@ -1,8 +1,8 @@
 /**
- * Whose space it is. Every owner of the first days is given the admin key of certificate 0, by which a *genesis* is
- * signed: with it they could found the space once more, as somebody new who is more senior than everybody, also after
- * they were removed. So the salt of that certificate, and with it the space's address, names the founder
- * (docs/protocol.md section 3).
+ * Binds a space to its founder. Every early owner gets the admin key of certificate 0, which signs
+ * *genesis*. With it they could found the space again as a new, most senior member, even after
+ * their removal. To prevent that, the certificate's salt, and so the space's address, commits to
+ * the founder (docs/protocol.md section 3).
  */
 import { concatBytes, equalBytes } from "../bytes/bytes.ts";
 import { bytesOfId, type MemberId } from "../id/id.ts";
@@ -10,10 +10,12 @@ import type { VerifyingSuite } from "../log/suite.ts";
 import { accessSaltBytes, type AccessStatement } from "../protocol/access-certificate.ts";
 
 const label = "skein/founder/1";
-/** Tell such a salt from a random one, but for one in four billion. */
+/**
+ * The size of the prefix that marks such a salt. A random salt matches once in four billion times.
+ */
 const markBytes = 4;
 
-/** Of certificate 0. */
+/** The fields of certificate 0 that identify the founder. */
 export type Founding = Pick<AccessStatement, "adminKey" | "salt">;
 
 export const saltOfFounder = (
@@ -26,7 +28,10 @@ export const saltOfFounder = (
     suite.hash(label, adminKey, bytesOfId(founder)).subarray(0, accessSaltBytes - markBytes),
   );
 
-/** Spaces of earlier versions do not, nor those that follow from a secret. */
+/**
+ * Whether the salt commits to a founder. It does not in spaces from older versions or derived from
+ * a secret.
+ */
 export const namesFounder = (suite: VerifyingSuite, { adminKey, salt }: Founding): boolean =>
   equalBytes(salt.subarray(0, markBytes), markOf(suite, adminKey));
 

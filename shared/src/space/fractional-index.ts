@@ -1,22 +1,22 @@
 /**
- * Order keys between which there is always room (Figma, "Realtime editing of ordered sequences",
- * 2017; the scheme is that of David Greenspan's "Implementing fractional indexing"): compared as
- * strings, they sort as they were meant. A key is an integer and a fraction, both in base 62. The
- * integer's first letter says how long it is, so that ten thousand appended things have keys of four
- * letters; only what goes between two neighbours grows the fraction.
+ * Fractional indexing: order keys that sort as strings and always have room between them (Figma,
+ * "Realtime editing of ordered sequences", 2017; David Greenspan, "Implementing fractional
+ * indexing"). A key is an integer followed by a fraction, both in base 62. The integer's first
+ * character encodes its length, so ten thousand appended items have keys of four characters. Only
+ * insertion between neighbours lengthens the fraction.
  */
 const digits = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
 const zero = "0";
 const last = "z";
 
-/** The key of the first thing there is. */
+/** The key of the first item in an empty list. */
 const middleInteger = "a0";
-/** Only ever a bound: nothing may come before it, so it is no key. */
+/** A lower bound that is not a valid key, because nothing could be inserted before it. */
 const smallestInteger = `A${zero.repeat(26)}`;
 
 const keyForm = /^(?:[a-z][0-9A-Za-z]+|[A-Z][0-9A-Za-z]+)$/;
 
-/** Whether `key` is one that `keyBetween` understands: others wrote it. */
+/** Whether `keyBetween` accepts the key. Keys from other members are untrusted. */
 export function isOrderKey(key: string): boolean {
   if (!keyForm.test(key) || key === smallestInteger) return false;
   return key.length >= integerLength(key) && !(hasFraction(key) && key.endsWith(zero));
@@ -25,8 +25,8 @@ export function isOrderKey(key: string): boolean {
 const hasFraction = (key: string): boolean => key.length > integerLength(key);
 
 /**
- * A key after `below` and before `above`, either of which may be missing. Where there is no room,
- * because two keys are equal or the wrong way round, it is one just after `below`.
+ * Returns a key between `below` and `above`, either of which may be undefined. If they are equal or
+ * reversed, the key is just after `below`.
  */
 export function keyBetween(below: string | undefined, above: string | undefined): string {
   if (below === undefined) return above === undefined ? middleInteger : keyBefore(above);
@@ -50,7 +50,10 @@ function keyBefore(above: string): string {
 const keyAfter = (below: string): string =>
   incremented(integerOf(below)) ?? integerOf(below) + middle(fractionOf(below), undefined);
 
-/** `a` to `z` stand for 2 to 27 letters upwards, `Z` to `A` for 2 to 27 downwards. */
+/**
+ * `a` to `z` mean a length of 2 to 27 for ascending integers, and `Z` to `A` the same for
+ * descending ones.
+ */
 function integerLength(key: string): number {
   const head = key.charCodeAt(0);
   return head >= 0x61 ? head - 0x61 + 2 : 0x5a - head + 2;
@@ -59,7 +62,7 @@ function integerLength(key: string): number {
 const integerOf = (key: string): string => key.slice(0, integerLength(key));
 const fractionOf = (key: string): string => key.slice(integerLength(key));
 
-/** A fraction between two, of which the empty one is 0 and a missing one is 1. */
+/** Returns a fraction between two others. An empty `below` is 0, and an undefined `above` is 1. */
 function middle(below: string, above: string | undefined): string {
   let shared = 0;
   if (above !== undefined) {
@@ -75,7 +78,7 @@ function middle(below: string, above: string | undefined): string {
   return digits.charAt(low) + middle(below.slice(1), undefined);
 }
 
-/** The next integer; undefined behind the greatest. */
+/** Returns the next integer, or undefined after the greatest. */
 function incremented(integer: string): string | undefined {
   const letters = integer.slice(1).split("");
   for (let at = letters.length - 1; at >= 0; at--) {
@@ -93,7 +96,7 @@ function incremented(integer: string): string | undefined {
   return next + zero.repeat(integerLength(next) - 1);
 }
 
-/** The integer before; undefined before the smallest. */
+/** Returns the previous integer, or undefined before the smallest. */
 function decremented(integer: string): string | undefined {
   const letters = integer.slice(1).split("");
   for (let at = letters.length - 1; at >= 0; at--) {

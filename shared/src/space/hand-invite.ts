@@ -1,6 +1,7 @@
 /**
- * An invite that needs no relay (docs/protocol.md section 10): everything that a relay would keep, with the
- * offer of a direct connection, as text that people carry. Whoever has it has the space, so it is for one.
+ * Formats an invite that needs no relay (docs/protocol.md section 10). The text contains everything
+ * that a relay would store, plus an offer for a direct connection. It grants access to anyone who
+ * has it, so it is meant for one recipient.
  *
  *   "skeinjoin-" ‖ base64url(version u8 = 1 ‖ code 8 ‖ secret 16 ‖ preview bytes ‖ keys bytes ‖ offer)
  */
@@ -17,10 +18,10 @@ const lettersMax = 65_536;
 
 export interface HandInvite {
   readonly token: InviteToken;
-  /** Sealed as a relay keeps them (invite-bundle.ts). */
+  /** `preview` and `keys` are encrypted as for a relay (invite-bundle.ts). */
   readonly preview: Uint8Array;
   readonly keys: Uint8Array;
-  /** A code of sync/hand-code.ts, as bytes. */
+  /** The connection offer, in the binary format of sync/hand-code.ts. */
   readonly offer: Uint8Array;
 }
 
@@ -30,7 +31,7 @@ export function formatHandInvite({ token, preview, keys, offer }: HandInvite): s
   return prefix + toBase64Url(writer.bytes(preview).bytes(keys).raw(offer).finish());
 }
 
-/** `undefined`: there is none in the text. */
+/** Returns undefined if the text contains no invite. */
 export function parseHandInvite(
   text: string,
 ): HandInvite | "damaged" | "newer version" | undefined {

@@ -1,8 +1,8 @@
 /**
- * The keys of a conversation on their way to members of the space that it belongs to: like an invite, but
- * for chosen devices alone (docs/protocol.md section 10.1). It stands in a register of whoever hands them
- * over. All members of that space can see that there is one and for how many devices at most, and relays
- * not even that.
+ * Delivers a private conversation's keys to selected members of its parent space. It works like an
+ * invite that only the chosen devices can decrypt (docs/protocol.md section 10.1), and is stored in
+ * a register of the sender. Other members see only that it exists and an upper bound on the number
+ * of recipients. Relays see neither.
  */
 import { Malformed } from "../bytes/malformed.ts";
 import { decode } from "../bytes/reader.ts";
@@ -17,9 +17,9 @@ import { newInviteToken } from "./invite-link.ts";
 import { numberOfSpaceKind, type SpaceKind } from "./membership-operation.ts";
 
 export interface Handover {
-  /** For one device each, in no order, with some for nobody among them. */
+  /** One encrypted token per recipient device, mixed with decoys. */
   readonly boxes: readonly Box[];
-  /** An invite's sealed keys. */
+  /** The keys, encrypted as in an invite. */
   readonly keys: Uint8Array;
 }
 
@@ -28,7 +28,10 @@ interface Box {
   readonly sealed: Uint8Array;
 }
 
-/** Where it stands: nobody can pass off another's as their own. */
+/**
+ * The register's space and author. They are authenticated, so that nobody can present another's
+ * handover as their own.
+ */
 export interface HandoverPlace {
   readonly space: SpaceTag;
   readonly from: ReplicaId;
@@ -42,10 +45,10 @@ const secretBytes = 16;
 const ephemeralBytes = 32;
 const plainBytes = codeBytes + secretBytes + 1;
 const sealedBytes = plainBytes + 16;
-/** Devices to which one conversation is handed over at a time. */
+/** The limit on recipient devices per handover. */
 export const boxesMax = 512;
 const handoversMax = 256;
-/** What a register holds, with room for padding. */
+/** The capacity of a register, less room for padding. */
 const plainBytesMax = 56_000;
 
 export type ConversationKind = Extract<SpaceKind, "private" | "direct">;
@@ -55,7 +58,7 @@ export interface HandedOver {
   readonly keys: InviteKeys;
 }
 
-/** @param recipients agreement keys of devices, at most `boxesMax`. */
+/** @param recipients the devices' agreement keys, at most `boxesMax`. */
 export async function sealHandover(
   suite: Suite,
   random: Random,
@@ -72,10 +75,10 @@ export async function sealHandover(
   const boxes: Box[] = [];
   for (const recipient of recipients) {
     const box = await sealToKey(suite, recipient, plain, aadOf(place));
-    // A key that agrees with nobody is nobody's.
+    // Skip an invalid agreement key.
     if (box !== undefined) boxes.push(box);
   }
-  // How many there are tells as little as can be had cheaply.
+  // Pad with decoys to a power of two, which hides the exact number cheaply.
   while (boxes.length < boxesMax && !Number.isInteger(Math.log2(boxes.length || 3))) {
     const { publicKey: ephemeral } = await suite.newAgreementPair();
     boxes.push({ ephemeral, sealed: random.bytes(sealedBytes) });
@@ -84,7 +87,7 @@ export async function sealHandover(
   return { boxes, keys: await sealKeys(suite, random, token, keys) };
 }
 
-/** Undefined if it is for others, or damaged. */
+/** Returns undefined if the handover is for other devices or is corrupted. */
 export async function openHandover(
   suite: Suite,
   place: HandoverPlace,
@@ -104,7 +107,7 @@ export async function openHandover(
   return undefined;
 }
 
-/** Those that fit into a register: of the first of them as many as there is room for. */
+/** Encodes as many handovers as fit in a register, preferring earlier ones. */
 export function encodeHandovers(handovers: readonly Handover[]): Uint8Array<ArrayBuffer> {
   let room = plainBytesMax;
   const fitting = handovers.slice(0, handoversMax).filter((handover) => {
@@ -142,7 +145,7 @@ export const decodeHandovers = (bytes: Uint8Array): readonly Handover[] | Malfor
     return handovers;
   });
 
-/** A little more than it takes up. */
+/** An upper bound on the encoded size. */
 const sizeOf = ({ boxes, keys }: Handover): number =>
   boxes.length * (ephemeralBytes + sealedBytes) + keys.length + 8;
 

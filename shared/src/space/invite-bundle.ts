@@ -1,7 +1,8 @@
 /**
- * What a relay keeps of an invite (docs/protocol.md section 10): a preview, shown before somebody
- * joins, and the keys, fetched when they do. Both are sealed under the link's secret, which the
- * relay never sees; it finds them by the hash of the link's code.
+ * Encrypts the two parts of an invite that a relay stores (docs/protocol.md section 10): the
+ * preview, shown before joining, and the keys, fetched on joining. Both are encrypted with the
+ * link's secret, which the relay never sees. The relay looks them up by the hash of the link's
+ * code.
  */
 import { concatBytes, toHex } from "../bytes/bytes.ts";
 import { isMalformed, Malformed } from "../bytes/malformed.ts";
@@ -29,13 +30,16 @@ export const inviteLabels = {
 } as const;
 
 const format = 1;
-/** Of the preview of a link by which one asks: who does not know them must not take it for another. */
+/**
+ * The preview format for links that need approval. Older versions must not mistake them for
+ * ordinary invites.
+ */
 const askingFormat = 2;
 const nonceBytes = 12;
-/** What a relay takes holds so many of each, though not of both at once. */
+/** The relay's size limit allows for either maximum, but not both at once. */
 const certificatesMax = 32;
 const contentKeysMax = 128;
-/** Where to look for the space, best first. */
+/** The limit on relay addresses in an invite. */
 export const addressesMax = 8;
 export const addressBytesMax = 256;
 
@@ -43,40 +47,40 @@ export interface InvitePreview {
   readonly spaceName: string;
   readonly inviterName: string;
   readonly role: Role;
-  /** Undefined: never. */
+  /** Undefined if the invite never expires. */
   readonly expiresMs: number | undefined;
-  /** Of a link by which one asks to come in: where (asking.ts). */
+  /** For a link that needs approval, where to send the join request (asking.ts). */
   readonly asking?: AskingAt;
 }
 
 export interface AskingAt {
-  /** Leads to the anteroom. */
+  /** The secret of the anteroom, the space that holds join requests. */
   readonly secret: Uint8Array;
-  /** X25519 key of those who read requests. */
+  /** The X25519 public key for which requests are encrypted. */
   readonly desk: Uint8Array;
 }
 
 export interface InviteKeys {
-  /** Of the role that the invite gives. */
+  /** The access seeds for the invite's role. */
   readonly seeds: AccessSeeds;
   /** Access certificates, 214 bytes each, from certificate 0 to the newest. */
   readonly certificates: readonly Uint8Array[];
-  /** Content keys, `K_0` first, the one that is written under last, though it is `K_0` again. */
+  /** The content keys, with `K_0` first and the current one last, even if that repeats `K_0`. */
   readonly contentKeys: readonly Uint8Array[];
-  /** Of the invite's own pair, with which a joining member signs. */
+  /** The seed of the invite's key pair, with which a joining member signs. */
   readonly inviteSeed: Uint8Array;
   /** Relay addresses, best first. */
   readonly addresses: readonly string[];
 }
 
-/** How many different content keys these are: it grows with each that somebody is given. */
+/** The number of distinct content keys, which grows with each key that a device receives. */
 export const countOfKeys = ({ contentKeys }: Pick<InviteKeys, "contentKeys">): number =>
   new Set(contentKeys.map(toHex)).size;
 
-/** `damaged`: the link's secret does not fit, or the bundle is not what was put there. */
+/** `damaged`: the link's secret is wrong, or the bundle was altered. */
 export type BundleRefusal = "damaged" | "newer version";
 
-/** Rejects with `RangeError` for more than a relay takes. */
+/** Rejects with `RangeError` if the preview exceeds the relay's limit. */
 export async function sealPreview(
   suite: Suite,
   random: Random,
@@ -118,7 +122,7 @@ function readPreview(reader: Reader): InvitePreview {
   return { spaceName, inviterName, role, expiresMs: expiresMs === 0 ? undefined : expiresMs };
 }
 
-/** Rejects with `RangeError` for more than a relay takes. */
+/** Rejects with `RangeError` if the keys exceed the relay's limit. */
 export const sealKeys = async (
   suite: Suite,
   random: Random,
@@ -134,7 +138,10 @@ export const openKeys = (
 ): Promise<InviteKeys | BundleRefusal> =>
   open(suite, inviteLabels.keys, token, sealed, { [format]: readKeys });
 
-/** All that opens a space, as bytes that nobody else may see. Throws a `RangeError` for more than an invite holds. */
+/**
+ * Encodes all keys of a space as plaintext, which must stay secret. Throws a `RangeError` if they
+ * do not fit in an invite.
+ */
 export function encodeKeys(keys: InviteKeys): Uint8Array<ArrayBuffer> {
   const { seeds, certificates, contentKeys, addresses } = keys;
   assertCount("certificates", certificates.length, certificatesMax);
@@ -154,7 +161,7 @@ export function encodeKeys(keys: InviteKeys): Uint8Array<ArrayBuffer> {
     .finish();
 }
 
-/** Parts are views of `plain`. */
+/** The returned arrays are views of `plain`. */
 export const decodeKeys = (plain: Uint8Array): InviteKeys | BundleRefusal =>
   decodePlain(plain, { [format]: readKeys });
 

@@ -1,7 +1,7 @@
 /**
- * Invite links (docs/protocol.md section 10): `https://host/#/join/<code>.<secret>`. People paste
- * them out of mails and messengers, with words around them, wrapped, or cut short; what is wrong with
- * one is told apart, so that it can be said.
+ * Formats and parses invite links (docs/protocol.md section 10):
+ * `https://host/#/join/<code>.<secret>`. Pasted links may be surrounded by text, wrapped or
+ * truncated. The parser distinguishes these failures so that the UI can explain them.
  */
 import { base64UrlLength, fromBase64Url, toBase64Url } from "../bytes/base64url.ts";
 import { Malformed } from "../bytes/malformed.ts";
@@ -14,7 +14,10 @@ export const inviteCodeHashBytes = 16;
 
 const inviteCodeLabel = "skein/invite-code";
 
-/** What stands behind the last slash. The relay learns the code's hash, nobody the secret. */
+/**
+ * The part of the link after the last slash. The relay learns only the code's hash, and never the
+ * secret.
+ */
 export interface InviteToken {
   readonly code: Uint8Array;
   readonly secret: Uint8Array;
@@ -29,8 +32,8 @@ export interface InviteLink extends InviteToken {
 export interface LinkRefusal {
   readonly kind: "refusal";
   /**
-   * `not a link`: no trace of an invite. `incomplete`: it is one, but its end is missing. `damaged`:
-   * it is one, with letters that no invite has.
+   * `not a link`: the text contains no invite. `incomplete`: the invite is truncated. `damaged`: it
+   * has invalid characters or the wrong length.
    */
   readonly reason: "not a link" | "incomplete" | "damaged";
 }
@@ -40,31 +43,31 @@ export const newInviteToken = (random: Random): InviteToken => ({
   secret: random.bytes(inviteSecretBytes),
 });
 
-/** Under what a relay keeps the invite: `H("skein/invite-code", code)[:16]`. */
+/** The key under which a relay stores the invite: `H("skein/invite-code", code)[:16]`. */
 export const inviteCodeHash = (suite: VerifyingSuite, code: Uint8Array): Uint8Array<ArrayBuffer> =>
   suite.hash(inviteCodeLabel, code).slice(0, inviteCodeHashBytes);
 
-/** @param origin of the relay, without a slash at its end. */
+/** @param origin the relay's origin, without a trailing slash. */
 export const formatInviteLink = (origin: string, { code, secret }: InviteToken): string =>
   `${origin}/#/join/${toBase64Url(code)}.${toBase64Url(secret)}`;
 
 const codeLetters = base64UrlLength(inviteCodeBytes);
 const secretLetters = base64UrlLength(inviteSecretBytes);
 
-// Looked for in steps that each pass over the text once: people paste whole pages, and one pattern for
-// all of it would begin anew at every letter.
+// The search uses several linear passes. Users paste whole pages, and a single pattern would
+// restart at every character.
 
-/** What white space, brackets and quotation marks leave of a text. */
+/** Matches the text between white space, angle brackets and quotation marks. */
 const wordPattern = /[^\s<>"']+/g;
 const originPattern = /https?:\/\/[^/?]+/i;
 const joinPattern = /^\/join(?:\/(.*))?/i;
-/** A fragment alone; a token alone. */
+/** These match a bare fragment and a bare token. */
 const fragmentPattern = /^#?\/join(?:\/(\S*))?$/i;
 const tokenPattern = new RegExp(`^[\\w-]{${codeLetters}}\\.[\\w-]{${secretLetters}}$`);
-/** What sentences and markup leave at the end of a link. No letter of base64url is among it. */
+/** Punctuation that may follow a link. It includes no base64url character. */
 const trailing: ReadonlySet<string | undefined> = new Set(".,;:!?)]}>*\"'”’»…");
 
-/** Finds the invite in what somebody pasted. */
+/** Finds the invite in pasted text. */
 export function parseInviteLink(text: string): InviteLink | LinkRefusal {
   const pasted = text.trim().replaceAll(/%23(?=\/join)/gi, "#");
   for (const [word] of pasted.matchAll(wordPattern)) {
@@ -89,7 +92,7 @@ function readToken(written: string, origin: string | undefined): InviteLink | Li
   const letters = /^[\w-]*$/;
   if (more.length > 0 || !letters.test(codeText) || !letters.test(secretText)) return damaged;
   if (codeText.length > codeLetters || secretText.length > secretLetters) return damaged;
-  // Links are cut at their end: a short code with a secret behind it lost something else.
+  // Truncation removes the end, so a short code followed by a secret is another kind of damage.
   if (codeText.length < codeLetters && secretText !== "") return damaged;
   if (secretText.length < secretLetters) return { kind: "refusal", reason: "incomplete" };
   try {

@@ -1,6 +1,6 @@
 /**
- * What two devices say to each other while one is linked to the other's person: docs/protocol.md section 10.3.
- * `linking.ts` says in which order.
+ * Encodes the messages that link a new device to a user (docs/protocol.md section 10.3).
+ * `linking.ts` defines their order.
  */
 import { isMalformed, Malformed } from "../bytes/malformed.ts";
 import { decode } from "../bytes/reader.ts";
@@ -14,7 +14,7 @@ import { decodeKeys, encodeKeys, type InviteKeys } from "./invite-bundle.ts";
 const version = 1;
 export const linkingNonceBytes = 32;
 
-/** Why one side has ended it, as the other is told. */
+/** The reasons for aborting that one side can send to the other. */
 export const endings = [
   "stopped",
   "digits differ",
@@ -22,14 +22,14 @@ export const endings = [
   "somebody else",
   "forged",
   "expired",
-  /** Both devices have a person. */
+  /** Both devices already belong to a user. */
   "both known",
   "both new",
 ] as const;
 export type LinkingEnding = (typeof endings)[number];
 
 export type LinkingMessage =
-  /** There is a person here who can take a new device. */
+  /** Sent by an existing device that is ready to link a new one. */
   | { readonly kind: "ready" }
   | { readonly kind: "commit"; readonly commitment: Uint8Array }
   | { readonly kind: "answer"; readonly nonce: Uint8Array; readonly member: IdentityKeys }
@@ -65,7 +65,7 @@ export function encodeLinkingMessage(message: LinkingMessage): Uint8Array<ArrayB
   return writer.finish();
 }
 
-/** Parts are views of `bytes`. */
+/** The returned arrays are views of `bytes`. */
 export const decodeLinkingMessage = (bytes: Uint8Array): LinkingMessage | Malformed =>
   decode(bytes, (reader): LinkingMessage => {
     const read = reader.u8();
@@ -96,15 +96,15 @@ export const decodeLinkingMessage = (bytes: Uint8Array): LinkingMessage | Malfor
 const writeKeys = (writer: Writer, { signing, agreement }: IdentityKeys): Writer =>
   writer.fixed(signing, publicKeyBytes).fixed(agreement, publicKeyBytes);
 
-// What is handed over
+// The data that the new device receives
 
 export interface LinkingGrant {
   readonly deviceCertificate: Uint8Array;
-  /** Undefined for people whose identity is older than seeds. */
+  /** Undefined for identities that were created before seeds existed. */
   readonly seed: Uint8Array | undefined;
-  /** Of the person. */
+  /** The user's name. */
   readonly name: string;
-  /** Of their personal space, where those of all others stand. */
+  /** The keys of the user's personal space, which lists the keys of all their other spaces. */
   readonly personal: InviteKeys;
 }
 

@@ -1,7 +1,8 @@
 /**
- * Sixteen bytes that people carry from one of their devices to another, as a link, as a QR code of that, or as
- * twelve words (BIP 39, English): docs/protocol.md section 10.3. A member's seed is shown as words, too; the first
- * bit tells them apart, so that nobody's keys are taken for a place to meet.
+ * Formats and parses the 16-byte secret that a user transfers between devices to link them, as a
+ * link, a QR code or twelve English BIP 39 words (docs/protocol.md section 10.3). Recovery seeds
+ * are also shown as words. The first bit distinguishes the two, so that a seed is never used as a
+ * linking secret.
  */
 import { entropyToMnemonic, mnemonicToEntropy } from "@scure/bip39";
 import { wordlist } from "@scure/bip39/wordlists/english.js";
@@ -15,16 +16,16 @@ export type Carried =
   | {
       readonly kind: "linking";
       readonly secret: Uint8Array<ArrayBuffer>;
-      /** Where they meet; undefined for words. */
+      /** The relay where the devices meet. Undefined if the secret was entered as words. */
       readonly origin: string | undefined;
     }
-  /** A person's member keys. */
+  /** A recovery seed, from which the member's keys derive. */
   | { readonly kind: "recovery"; readonly seed: Uint8Array<ArrayBuffer> }
   | {
       readonly kind: "refusal";
-      /** `order`: each word exists, and together they do not fit. */
+      /** `order`: all words are valid, but the checksum fails. */
       readonly reason: "neither" | "damaged" | "count" | "word" | "order";
-      /** Of `word`: which is none. */
+      /** For the reason `word`, the unknown word. */
       readonly word?: string;
     };
 
@@ -38,7 +39,7 @@ export function newLinkingSecret(random: Random): Uint8Array<ArrayBuffer> {
 
 export const isLinkingSecret = ([begins = 0]: Uint8Array): boolean => (begins & first) !== 0;
 
-/** @param origin of the relay, without a slash at its end. */
+/** @param origin the relay's origin, without a trailing slash. */
 export const formatLinkingLink = (origin: string, secret: Uint8Array): string =>
   `${origin}/#/link/${toBase64Url(secret)}`;
 
@@ -47,7 +48,7 @@ export const wordsOf = (bytes: Uint8Array): string => entropyToMnemonic(bytes, w
 const linkPattern = new RegExp(`(https?://[^/?#\\s]+)[^\\s#]*(?:#|%23)/link/([\\w-]*)`, "i");
 const wordsMax = 1_000;
 
-/** What somebody has typed, pasted or opened. */
+/** Parses a typed, pasted or opened link or word list. */
 export function parseCarried(text: string): Carried {
   const link = linkPattern.exec(text.trim());
   if (link !== null) return ofLink(link[2] ?? "", link[1]?.toLowerCase());
@@ -67,7 +68,7 @@ export function parseCarried(text: string): Carried {
       ? { kind: "linking", secret: bytes, origin: undefined }
       : { kind: "recovery", seed: bytes };
   } catch {
-    // The words are known, and there are twelve: what is left is their check value.
+    // There are twelve known words, so only the checksum can have failed.
     return { kind: "refusal", reason: "order" };
   }
 }

@@ -1,15 +1,18 @@
 /**
- * How a new device becomes a person's own: docs/protocol.md section 10.3. Both sides have met by a secret that
- * somebody else may have seen, so they make sure of each other as in ZRTP (RFC 6189, section 4.4): the new one
- * binds itself to its keys before it hears the other's nonce, and both screens show the same six digits only
- * if nobody stands between. Whoever does has one try in a million, and is seen when it fails.
+ * The protocol that links a new device to a user (docs/protocol.md section 10.3). The devices meet
+ * through a secret that an attacker may have seen, so they authenticate as in ZRTP (RFC 6189,
+ * section 4.4). The new device commits to its keys before it sees the other's nonce, and both
+ * screens then show six digits. A man in the middle has a one-in-a-million chance that they match,
+ * and is exposed otherwise.
  *
- *   device with a person   ready ─────▶            answer ─────▶          (digits) grant ──▶
- *   new device                    ◀───── commit            ◀───── reveal  (digits)       ◀── done
+ *   existing device   ready ─────▶            answer ─────▶          (digits) grant ──▶
+ *   new device               ◀───── commit            ◀───── reveal  (digits)       ◀── done
  *
- * Messages get lost and come twice, so each side says its last one again until the next is heard. Invariants:
- *  1. Nothing is handed over before the person said on this device that the digits are the same.
- *  2. Whatever is said out of turn, by a third party or in a second version ends it, for good.
+ * Messages can be lost or duplicated, so each side repeats its last one until the next arrives.
+ * Invariants:
+ * 1. No secret is sent or stored until the user has confirmed the digits on this device.
+ * 2. A message that is out of order, from a third device, or different from an earlier copy aborts
+ *    the linking permanently.
  */
 import { equalBytes } from "../bytes/bytes.ts";
 import { isMalformed } from "../bytes/malformed.ts";
@@ -38,7 +41,7 @@ import {
 } from "./linking-message.ts";
 
 export const linkingLabels = {
-  /** Of the space in which they meet. */
+  /** Used to derive the temporary space in which the devices meet. */
   space: "skein/linking-space/1",
   commitment: "skein/linking-commitment/1",
   transcript: "skein/linking/1",
@@ -49,13 +52,13 @@ export const linkingLifeMs = 600_000;
 export type WhyEnded =
   | LinkingEnding
   | "newer version"
-  /** By the other side. */
+  /** The other device cancelled. */
   | "stopped there";
 
 export type LinkingState =
-  /** For the other device. */
+  /** Waiting for the other device. */
   | { readonly kind: "waiting" }
-  /** `agreed`: the person has said so here, and the other device is to say the same. */
+  /** `agreed`: the user has confirmed the digits here, and the other device is still to finish. */
   | { readonly kind: "comparing"; readonly digits: string; readonly agreed: boolean }
   | { readonly kind: "linked" }
   | { readonly kind: "ended"; readonly why: WhyEnded };
@@ -63,7 +66,7 @@ export type LinkingState =
 export interface LinkingOptions {
   readonly env: Env;
   readonly suite: Suite;
-  /** In which they meet. */
+  /** The temporary space in which the devices meet. */
   readonly space: SpaceTag;
   readonly onChanged: () => void;
 }
@@ -73,11 +76,11 @@ abstract class LinkingParty {
   protected partner: ReplicaId | undefined;
   #state: LinkingState = { kind: "waiting" };
   #saying: Uint8Array<ArrayBuffer> | undefined;
-  /** A message that comes once more is no news. There are three at most. */
+  /** The messages received so far, at most three. Duplicates are ignored. */
   readonly #heard: Uint8Array[] = [];
   readonly #untilMs: number;
   #turn: Promise<void> = Promise.resolve();
-  /** What was handed over is being kept: nobody can end it any more. */
+  /** True while the grant is being stored. The linking can then no longer be aborted. */
   protected isKeeping = false;
 
   constructor(options: LinkingOptions) {
@@ -89,18 +92,18 @@ abstract class LinkingParty {
     return this.#state;
   }
 
-  /** To be said again and again, to everybody there. */
+  /** The current message, which the caller must broadcast repeatedly. */
   get saying(): Uint8Array<ArrayBuffer> | undefined {
     return this.#saying;
   }
 
-  /** Handles one message after the other. */
+  /** Handles a received message. Messages are processed one at a time. */
   hear(from: ReplicaId, bytes: Uint8Array): Promise<void> {
     const copy = bytes.slice();
     return this.#inTurn(() => this.#hear(from, copy));
   }
 
-  /** The person has compared the digits. */
+  /** Called when the user has compared the digits. */
   compared(areSame: boolean): Promise<void> {
     return this.#inTurn(async () => {
       if (this.#state.kind !== "comparing" || this.#state.agreed) return;
@@ -110,7 +113,7 @@ abstract class LinkingParty {
     });
   }
 
-  /** Final. The other side is told, unless it has ended it. */
+  /** Aborts permanently, and notifies the other device unless it was the one that cancelled. */
   end(why: WhyEnded): void {
     const { kind } = this.#state;
     if (kind === "ended" || kind === "linked" || this.isKeeping) return;
@@ -121,7 +124,7 @@ abstract class LinkingParty {
     this.set({ kind: "ended", why });
   }
 
-  /** To be called now and then. */
+  /** Call periodically to enforce the timeout. */
   tick(): void {
     if (this.options.env.clock.now() >= this.#untilMs) this.end("expired");
   }
@@ -136,15 +139,18 @@ abstract class LinkingParty {
     this.options.onChanged();
   }
 
-  /** False for what comes out of turn. */
+  /** Handles a new message. Returns false if it is out of order or invalid. */
   protected abstract take(message: LinkingMessage, bytes: Uint8Array): Promise<boolean>;
-  /** The person says that the digits are the same. */
+  /** Called when the user confirms that the digits match. */
   protected abstract agree(): Promise<void>;
-  /** The other device is of the same sort. */
+  /**
+   * The message kind which shows that the other device has the same role, and the resulting reason
+   * to abort.
+   */
   protected abstract readonly twin: LinkingMessage["kind"];
   protected abstract readonly twinned: WhyEnded;
 
-  /** What both sides have seen of it, and nobody else can have. */
+  /** Hashes the exchanged messages. The result is equal only if both sides saw the same ones. */
   protected transcript(parts: readonly Uint8Array[]): Uint8Array<ArrayBuffer> {
     const { suite, space } = this.options;
     return suite.hash(linkingLabels.transcript, bytesOfId(space), ...parts);
@@ -169,7 +175,7 @@ abstract class LinkingParty {
     }
     if (this.#heard.some((before) => equalBytes(before, bytes))) return;
     this.#heard.push(bytes);
-    // That somebody is ready binds to nobody yet.
+    // `ready` does not select a partner yet.
     if (message.kind !== "ready") this.partner ??= from;
     if (!(await this.take(message, bytes))) this.end("forged");
   }
@@ -183,11 +189,11 @@ abstract class LinkingParty {
 
 export interface LinkingHostOptions extends LinkingOptions {
   readonly member: IdentityKeys;
-  /** Makes the device one of the person's. */
+  /** Certifies the new device and returns the data to send to it. */
   readonly grant: (device: IdentityKeys) => Promise<LinkingGrant>;
 }
 
-/** The device that has a person. */
+/** The side of the device that already belongs to the user. */
 export class LinkingHost extends LinkingParty {
   protected readonly twin = "ready";
   protected readonly twinned = "both known";
@@ -239,7 +245,7 @@ export class LinkingHost extends LinkingParty {
     const { keys, transcript } = this.#device;
     const plain = encodeLinkingGrant(await this.#grant(keys));
     const sealed = await sealToKey(this.options.suite, keys.agreement, plain, transcript);
-    // A key that agrees with nobody.
+    // The new device's agreement key is invalid.
     if (sealed === undefined) this.end("forged");
     else this.say({ kind: "grant", ...sealed });
   }
@@ -247,11 +253,11 @@ export class LinkingHost extends LinkingParty {
 
 export interface LinkingGuestOptions extends LinkingOptions {
   readonly device: Identity;
-  /** Keeps what was handed over. Resolves once it is on the disk. */
+  /** Stores the received grant, and resolves once it is durable. */
   readonly keep: (grant: LinkingGrant) => Promise<void>;
 }
 
-/** The device that is new. */
+/** The side of the new device. */
 export class LinkingGuest extends LinkingParty {
   protected readonly twin = "commit";
   protected readonly twinned = "both new";
@@ -308,7 +314,7 @@ export class LinkingGuest extends LinkingParty {
     return this.#finish();
   }
 
-  /** Both people, or one at both devices, have compared. */
+  /** Completes the linking once the digits were confirmed on both devices. */
   async #finish(): Promise<void> {
     const { state } = this;
     if (this.#granted === undefined || state.kind !== "comparing" || !state.agreed) return;
@@ -324,7 +330,10 @@ export class LinkingGuest extends LinkingParty {
     this.set({ kind: "linked" });
   }
 
-  /** The member whose keys went into the digits has signed for this very device. */
+  /**
+   * Checks that the grant certifies this device, and is signed by the member whose keys went into
+   * the digits.
+   */
   async #isMeant({ deviceCertificate, seed }: LinkingGrant): Promise<boolean> {
     const { suite } = this.options;
     const host = this.#host?.member;
@@ -348,7 +357,7 @@ const commitmentOf = (
 const isSame = (a: IdentityKeys, b: IdentityKeys): boolean =>
   equalBytes(a.signing, b.signing) && equalBytes(a.agreement, b.agreement);
 
-/** Of 2^48 values the last ones are a little rarer: by less than one in 2^28. */
+/** Reduces 48 bits to six digits. The modulo bias is less than one in 2^28. */
 function digitsOf(transcript: Uint8Array): string {
   let number = 0;
   for (const byte of transcript.subarray(0, 6)) number = number * 256 + byte;

@@ -1,4 +1,7 @@
-/** What is asked of members once the record is evaluated: how they are called, who was one when. */
+/**
+ * Queries on an evaluated membership: a member's display name, and who was a member at a given
+ * time.
+ */
 import { compareStamps, type Stamp } from "../crdt/crdt.ts";
 import type { MemberId, ReplicaId } from "../id/id.ts";
 import type { MembershipEvent } from "./membership-events.ts";
@@ -6,15 +9,15 @@ import type { Member, Membership } from "./membership.ts";
 
 /** The `profile` register of a replica: docs/protocol.md section 5. */
 export interface Profile {
-  /** The register's. */
+  /** The register's version. */
   readonly number: number;
   readonly name: string;
 }
 
 /**
- * How a member is called now: by the newest profile among their replicas, else as they were called
- * when they came in. Of equally numbered profiles the greater replica's, so that all agree. The
- * text is another person's: nothing in it is trusted but its length.
+ * Returns the name in the member's newest profile, or else the name with which they joined. On
+ * equal versions the greater replica id wins, so that all devices agree. The text is untrusted
+ * except for its length.
  */
 export function displayName(
   member: Member,
@@ -34,9 +37,9 @@ export function displayName(
 }
 
 /**
- * Whom something written at `stamp` was written for: everybody who was a member by then, its author
- * included, and those who have left since. In the order in which messages are shown, so that a newcomer is in the audience of what
- * stands below their coming.
+ * Returns the audience of an entry written at `stamp`: everyone who was a member then, including
+ * its author and those who have since left. Stamps compare in display order, so a new member is in
+ * the audience of the messages shown below their join.
  */
 export function membersAt({ members, events }: Membership, stamp: Stamp): MemberId[] {
   const wasThereByReturner = returnersAt(events, stamp);
@@ -48,7 +51,10 @@ export function membersAt({ members, events }: Membership, stamp: Stamp): Member
   return audience;
 }
 
-/** Whether those were there who have come back at some time: `since` tells of one of their stays only. */
+/**
+ * For members who left and returned, whether each was present at `stamp`. Their `since` covers only
+ * one period.
+ */
 function returnersAt(events: readonly MembershipEvent[], stamp: Stamp): Map<MemberId, boolean> {
   const [parted, returned, there] = [new Set<MemberId>(), new Set<MemberId>(), new Set<MemberId>()];
   for (const event of events) {
@@ -64,8 +70,8 @@ function returnersAt(events: readonly MembershipEvent[], stamp: Stamp): Map<Memb
 }
 
 /**
- * The register that says so has taken the place of the one that said when they came. Who has left counts only for
- * what they had by then (receipt.ts).
+ * A reader's departure overwrites the register that recorded their join time. Including them is
+ * harmless, because a former member counts only for messages that they had received (receipt.ts).
  */
 const hasLeftAsReader = ({ hasLeft, role, removedBy }: Member): boolean =>
   hasLeft && role === "reader" && removedBy === undefined;

@@ -1,16 +1,19 @@
-/** Turns membership facts into acts: who did each, and which role it takes. */
+/** Turns membership facts into acts, by adding each one's author and the role that it requires. */
 import type { Stamp } from "../crdt/crdt.ts";
 import { numberOfRole } from "../crypto/access-keys.ts";
 import type { MembershipClaim } from "./membership-fact.ts";
 import type { Act } from "./membership-judgement.ts";
 import type { Authorship, FactOf, SortedFacts } from "./membership-sorted.ts";
 
-/** Something that a member did, as a fact. */
+/** A fact with its author and required role. */
 export type Done<Kind extends MembershipClaim["kind"]> = FactOf<Kind> & Act;
 
 const { owner, editor } = numberOfRole;
 
-/** What members did that asks for a right; what somebody says of themselves is no such thing. */
+/**
+ * Collects the operations that require a role. Removals and role changes that target their own
+ * author are excluded.
+ */
 export function doneBy(
   { invited, revoked, removed, appointed, named, seen, closed, deviceRevoked, policy }: SortedFacts,
   authorOf: Authorship["authorOf"],

@@ -1,6 +1,7 @@
 /**
- * Each entry raises the Lamport bound. A ruling must be later than the operations it answers, so its
- * author first writes empty entries until the bound has passed any that were dated there.
+ * Raises the bound on Lamport times so that a ruling (a removal or role change) can be written. A
+ * ruling must be later than the operations that it overrides, which may be dated at the bound. Each
+ * entry raises the bound, so the author first writes empty entries.
  */
 import type { MembershipOperation } from "./membership-operation.ts";
 import type { Membership } from "./membership.ts";

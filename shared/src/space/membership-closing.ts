@@ -1,4 +1,7 @@
-/** Which links an owner's device closes, given ranks and the invite policy. */
+/**
+ * Chooses the invite links that an owner's device closes, given the owner ranks and the invite
+ * policy.
+ */
 import type { MemberId } from "../id/id.ts";
 import { closingFor } from "./closing.ts";
 import type { InviteId, MembershipOperation } from "./membership-operation.ts";
@@ -42,7 +45,10 @@ export function closingBy(
   );
 }
 
-/** Precedes a hand-over, so that the former primary owner's links make no more owners. */
+/**
+ * Closes all owner links before a hand-over, so that the former primary owner's links cannot create
+ * more owners.
+ */
 export const closingOfOwnerLinks = (membership: Membership): MembershipOperation | undefined =>
   closingOf(membership, ({ role }) => role === "owner");
 

@@ -1,6 +1,7 @@
 /**
- * From the facts of the membership record to what they say: the rules of `membership.ts`, carried out. Whose
- * word counts is settled in `membership-judgement.ts`.
+ * Computes the member list from the verified membership operations, by the rules in
+ * `membership.ts`. `membership-judgement.ts` decides which operations are valid. A ruling, named
+ * `words` in properties, is an owner's removal, role change, `close` or `policy`.
  */
 import { compareStamps, type Stamp } from "../crdt/crdt.ts";
 import { type LwwState, mergeLww } from "../crdt/lattice/last-write.ts";
@@ -38,9 +39,9 @@ import type { Invite, Member, Membership } from "./membership.ts";
 
 type Offer = Done<"invited">;
 
-/** One reason why somebody is a member. */
+/** One way in which a member was admitted. */
 interface Admission extends Reason {
-  /** A later one brings a newer name. */
+  /** The member's name in this admission. A later admission overrides it. */
   readonly name: string;
   readonly join?: Join;
 }
@@ -63,7 +64,10 @@ const { owner, editor } = numberOfRole;
 
 type AuthorOf = (log: ReplicaId) => MemberId | undefined;
 
-/** Time and memory grow with the number of facts. @param signers of logs that are branches. */
+/**
+ * Evaluates all facts from scratch, so time and memory grow with their number. @param signers the
+ * signer of each branch.
+ */
 export function evaluateMembership(
   facts: Iterable<MembershipFact>,
   signers: ReadonlyMap<ReplicaId, ReplicaId> = new Map(),
@@ -80,9 +84,10 @@ export function evaluateMembership(
 }
 
 /**
- * Whose a log is, and that its member has left, nobody but they say, and they can say it of their past at any time.
- * Where that may have happened (`isInDoubt`), the words about them that count even so tell what their past was.
- * @param sure those words.
+ * Runs one pass of the evaluation. Only a member states who owns their log and that they have left,
+ * and they can forge either in their past by forking. If that may have happened (`isInDoubt`), a
+ * second pass uses the first pass's valid rulings to establish the true history.
+ * @param sure the valid rulings from the first pass, or none.
  */
 function evaluate(
   written: SortedFacts,
@@ -131,7 +136,7 @@ function evaluate(
     leavings
       .get(act.by)
       ?.findLast((leaving) => isAfter(act, leaving, knows) && !cameFirst(act, leaving));
-  // In early spaces every owner can sign a genesis, which would make a new owner.
+  // In older spaces every owner can sign a genesis, which would create a new owner.
   const [first] = terms;
   const founded = sorted.founded.filter(
     ({ op, entry }) =>
@@ -256,7 +261,7 @@ function evaluate(
   return { membership, words, isInDoubt };
 }
 
-/** Whatever could make somebody a member, whether it counts or not. */
+/** Lists every possible admission, valid or not. */
 function admissionsOf(
   { founded, joined }: SortedFacts,
   { invited, appointed, closed }: DoneBy,
@@ -298,7 +303,7 @@ function restricted(admission: Admission, policy: InvitePolicy): Admission {
 
 interface Closing {
   readonly act: Done<"closed">;
-  /** Who had come through it by then. */
+  /** The members who had already joined through the invite, and who are exempt. */
   readonly members: ReadonlySet<MemberId>;
 }
 
@@ -317,7 +322,7 @@ function closingsOf(closed: readonly Done<"closed">[]): ReadonlyMap<InviteId, re
 
 type Revocations = ReadonlyMap<Offer, readonly Stamp[]>;
 
-/** What counts against each invite: revokes, and the removal of who published it. */
+/** Lists the operations that revoke each invite: `revoke`, and the removal of its author. */
 function revocationsOf(
   { invited, revoked, removed, appointed }: DoneBy,
   judgement: Judgement<Admission>,
@@ -326,7 +331,8 @@ function revocationsOf(
   const byInvite = Map.groupBy(revoked, ({ op }) => op.invite);
   const byMember = Map.groupBy(removed, ({ op }) => op.member);
   const words = [...removed, ...appointed].filter((word) => judgement.counts(word));
-  // Put into its author's past afterwards, where whoever came by the link would seem to have known it.
+  // Ignore a revoke that its author later inserted into their past, because joiners would appear to
+  // have known of it.
   const isForged = (act: Act) =>
     words.some((word) => word.op.member === act.by && sights.disowns(word, act));
   const revocations = new Map<Offer, readonly Stamp[]>();
@@ -345,7 +351,7 @@ function revocationsOf(
   return revocations;
 }
 
-/** Whether the joiner's own entry names a revoke, or a later entry of the log it stands in. */
+/** Whether the join's entry directly depends on a revoke, or on a later entry of the same log. */
 const isVoid = ({ offer, fact }: Join, revocations: Revocations): boolean =>
   (revocations.get(offer) ?? []).some(({ id }) =>
     fact.op.deps.some(({ replica, seq }) => replica === prefixOf(id.replica) && seq >= id.seq),
@@ -353,18 +359,21 @@ const isVoid = ({ offer, fact }: Join, revocations: Revocations): boolean =>
 
 type Leavings = ReadonlyMap<MemberId, readonly FactOf<"removed">[]>;
 
-/** When each member said that they leave, in order. */
+/** Each member's departures, in order. */
 const leavingsOf = (removed: readonly FactOf<"removed">[], authorOf: AuthorOf): Leavings =>
   Map.groupBy(
     removed.filter(({ id, op }) => authorOf(id.replica) === op.member),
     ({ op }) => op.member,
   );
 
-/** Whether who left did that afterwards: a leaving names how far their logs went, on all of their devices. */
+/**
+ * Whether an act came after its author's departure, which records the positions of all their logs.
+ */
 function isAfter(act: Stamp, leaving: FactOf<"removed">, knows: Case["knows"]): boolean {
-  // A register is written by who may only read, at whatever time they choose: it would take back all that they ever did.
+  // A reader can date a register freely, so a departure in one could invalidate everything that
+  // they ever did.
   if (isOfRegister(leaving) || knows(leaving, act)) return false;
-  // The first leavings named no logs.
+  // Departures written by early versions list no logs, so compare their stamps.
   return leaving.op.logs.length > 0 || compareStamps(leaving, act) < 0;
 }
 
@@ -383,7 +392,10 @@ function judgeInTerm(
   return judge({ ...given, reasons: [...given.reasons, reason] }, leavings);
 }
 
-/** A space is never without an owner: where all have left, the most senior of who was still there is one. */
+/**
+ * Ensures that the space has an owner. If all owners have left, the most senior member who was
+ * still present becomes one.
+ */
 function judge(given: Case<Admission>, leavings: Leavings): Judgement<Admission> {
   const judgement = new Judgement(given);
   const owners = judgement.members.filter((member) => judgement.rankOf(member) === owner);
@@ -400,7 +412,7 @@ function judge(given: Case<Admission>, leavings: Leavings): Judgement<Admission>
   const heir = judgement.bySeniority(numberOfRole.reader).find((member) => {
     const left = leftAt(member, judgement, leavings);
     const wasThere = left === undefined || compareStamps(left, said) > 0;
-    // Whom somebody has lowered since then is not one again.
+    // An heir who has been demoted since does not inherit again.
     const wasHeir = given.reasons.some(
       (reason) =>
         reason.act === "heir" && reason.member === member && !compareStamps(reason.said, said),
@@ -408,8 +420,9 @@ function judge(given: Case<Admission>, leavings: Leavings): Judgement<Admission>
     return wasThere && !wasHeir && judgement.rankOf(member) > 0;
   });
   if (heir === undefined) return judgement;
-  // What those who left have said of others is over, whenever they say that they left; and who was removed before has
-  // lowered the heir while there were other owners.
+  // Date the succession after all rulings by the departed owners, however they dated their
+  // departure. Valid rulings by owners who were removed earlier also precede it, since other owners
+  // existed then.
   const words = given.acts.filter(
     (act) => act.about !== undefined && (owners.includes(act.by) || judgement.counts(act)),
   );
@@ -418,7 +431,7 @@ function judge(given: Case<Admission>, leavings: Leavings): Judgement<Admission>
   return judge({ ...given, reasons: [...given.reasons, reason] }, leavings);
 }
 
-/** Undefined for who is still there, or was let in again. */
+/** Returns the member's last departure, or undefined if they never left or were readmitted. */
 function leftAt(
   member: MemberId,
   judgement: Judgement<Admission>,
@@ -445,7 +458,8 @@ function membersOf(
     const reasons = judgement.reasonsOf(id);
     const introduced = introductionsByMember.get(id) ?? [];
     const keys = introduced[0]?.op.introduction.member;
-    // Genesis and join stand behind an introduction, in one entry; facts may still come one by one.
+    // A genesis or join shares its entry with an introduction, but the facts may still arrive
+    // separately.
     if (keys === undefined && reasons.every(({ name }) => name !== "")) continue;
     const { join, since } = earliest(reasons);
     const word = newestOf(reasons)?.act;
@@ -466,7 +480,10 @@ function membersOf(
   return new Map([...members].sort(([, a], [, b]) => compareStamps(a.since, b.since)));
 }
 
-/** A register can be written anew at any time, and so counts only for who has said nothing in a log. */
+/**
+ * The name from the newest admission. A register can be rewritten at any time, so it counts only if
+ * no log has a name.
+ */
 function nameAtComing(admissions: readonly Admission[]): string {
   const named = admissions.filter(({ name }) => name !== "");
   return (newestOf(named.filter(({ said }) => !isOfRegister(said))) ?? newestOf(named))?.name ?? "";
@@ -475,7 +492,7 @@ function nameAtComing(admissions: readonly Admission[]): string {
 const newestOf = (admissions: readonly Admission[]): Admission | undefined =>
   admissions.toSorted((a, b) => compareStamps(a.said, b.said)).at(-1);
 
-/** One join can match two invites with one key: then the earlier of these. */
+/** If one join matches two invites with the same key, the earlier invite wins. */
 const earliest = (admissions: readonly Admission[]): Admission =>
   admissions.reduce((a, b) => {
     const order = compareStamps(a.since, b.since) || compareStamps(offered(a), offered(b));
@@ -489,7 +506,7 @@ function foundingOf(founded: readonly FactOf<"founded">[]): Membership["founding
   return first && { founder: first.member, spaceKind: first.spaceKind };
 }
 
-/** The last writer wins, among genesis and those owners who renamed it. */
+/** The last writer wins, among the genesis and owners' renames. */
 function spaceNameOf(named: readonly (FactOf<"founded"> | FactOf<"named">)[]): string | undefined {
   let register: LwwState<string>;
   for (const { op, id, lamport } of named) {
@@ -499,8 +516,9 @@ function spaceNameOf(named: readonly (FactOf<"founded"> | FactOf<"named">)[]): s
 }
 
 /**
- * How far logs count whose member may not write: as far as anybody else has seen them who may. Who may not any
- * more could have said long before that they see what is yet to come.
+ * Computes the last valid entry of each log whose member may not write. That is the furthest
+ * position that a current writer has seen. Former writers do not count, because they could have
+ * claimed in advance to see future entries.
  */
 function reachOf(
   memberByReplica: ReadonlyMap<ReplicaId, MemberId>,
@@ -514,7 +532,7 @@ function reachOf(
     revoked,
   }: Pick<Authorship, "signerOf"> & {
     readonly revoked: RevokedLogs;
-    /** It does not introduce itself. */
+    /** Whether the log lacks its own introduction. */
     readonly isSilent: (log: ReplicaId) => boolean;
   },
 ): ReadonlyMap<ReplicaId, number> {
@@ -522,13 +540,13 @@ function reachOf(
     member !== undefined && members.get(member)?.role !== "reader";
   const reach = new Map<ReplicaId, number>();
   for (const [log, member] of memberByReplica) {
-    // The entry in which somebody introduces themselves says nothing else.
+    // The introduction's entry always counts, because it has no other content.
     const introduced = introductions.get(log)?.id;
     const own = introduced?.replica === log ? introduced.seq : 0;
     if (isSilent(log) || !mayWrite(member)) reach.set(log, own);
     else if (revoked.has(log)) reach.set(log, 0);
   }
-  // What somebody has seen may stand in a branch by now.
+  // The entries that were seen may have moved to a branch since.
   const kin = Map.groupBy([...reach.keys(), ...strangers.keys()], signerOf);
   for (const { id, op, by } of sightings) {
     if (!mayWrite(by) || revoked.has(id.replica)) continue;
@@ -546,7 +564,7 @@ function lastOf(words: readonly Stamp[]): ReadonlyMap<ReplicaId, number> {
   return last;
 }
 
-/** Somebody's own first words. */
+/** Returns the `founded` or `joined` event for a member's own admission, if it is valid. */
 function comingOf(
   { member, rank, act, join, said, against }: Admission,
   judgement: Judgement<Admission>,
@@ -568,7 +586,8 @@ function invitesOf(
   const uses = Map.groupBy(judgement.reasons, ({ join }) => join?.offer);
   return offers.map((offer) => {
     const { invite, role, codeHash, expiresMs, uses: usesAllowed } = offer.op;
-    // Whose role changes says it twice: in their log, and in a register.
+    // Count replicas, because a member whose role changes joins twice: in their log and in a
+    // register.
     const usesMade = new Set(uses.get(offer)?.map(({ said }) => said.id.replica)).size;
     const closed = closings.has(invite);
     const revoked = closed || revocations.has(offer) || isBarred(offer);
@@ -583,8 +602,8 @@ function roleOfRank(rank: Rank): Role {
 }
 
 /**
- * A register is no entry that moves others' Lamport time: what they write next has the next one, and is for
- * whoever came in by then.
+ * Returns a stamp after all others with the same Lamport time. A register does not advance other
+ * devices' clocks, so their next entries have the next time, and those must include the new member.
  */
 const afterAllAt = ({ id, lamport }: Stamp): Stamp => ({
   id: { ...id, replica: replicaId(new Uint8Array(idBytes.replica).fill(0xff)) },

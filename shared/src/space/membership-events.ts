@@ -1,6 +1,6 @@
 /**
- * What has happened to the members of a space, for people who look after it: who came in through whom, who
- * was removed or made something else by whom, who left. Only what counted is told.
+ * An event in a space's membership history, for display: a join, role change, removal or departure.
+ * Only valid operations produce events.
  */
 import { compareStamps, type Stamp } from "../crdt/crdt.ts";
 import type { Role } from "../crypto/access-keys.ts";
@@ -8,7 +8,7 @@ import type { MemberId, ReplicaId } from "../id/id.ts";
 import type { InviteId } from "./membership-operation.ts";
 
 export type MembershipEvent = Stamp & {
-  /** Whom it is about. */
+  /** The affected member. */
   readonly member: MemberId;
 } & (
     | { readonly kind: "founded" }
@@ -16,17 +16,17 @@ export type MembershipEvent = Stamp & {
         readonly kind: "joined";
         readonly role: Role;
         readonly invite: InviteId;
-        /** Who published that invite. */
+        /** The author of the invite. */
         readonly by: MemberId;
       }
-    /** An owner let them in by name, also who had been removed. */
+    /** An owner admitted the member directly, or readmitted them after a removal. */
     | { readonly kind: "let in"; readonly role: Role; readonly by: MemberId }
     | { readonly kind: "given role"; readonly role: Role; readonly by: MemberId }
     | { readonly kind: "removed"; readonly by: MemberId }
     | { readonly kind: "left" }
   );
 
-/** In order. @param events those by which somebody was given a role all as `given role`. */
+/** Sorts the events and drops duplicate joins. A `given role` for a non-member becomes `let in`. */
 export function inOrder(events: readonly MembershipEvent[]): readonly MembershipEvent[] {
   const here = new Set<MemberId>();
   const joinedBy = new Set<ReplicaId>();
@@ -36,7 +36,7 @@ export function inOrder(events: readonly MembershipEvent[]): readonly Membership
     if (kind === "removed" || kind === "left") here.delete(member);
     else here.add(member);
     if (kind === "joined") {
-      // Whose role changes says it twice: in their log, and in a register.
+      // A member whose role changes joins twice: in their log and in a register.
       if (wasHere && joinedBy.has(event.id.replica)) return [];
       joinedBy.add(event.id.replica);
     }

@@ -1,8 +1,8 @@
 /**
- * What the membership record may believe: operations whose certificates and signatures were checked.
- * Checking is asynchronous and belongs to an entry as a whole, because a *genesis* or *join* speaks
- * for the member that the introduction before it proved. What follows from the facts, who is a
- * member and with which right, is `membership.ts`, which is pure.
+ * Turns membership operations into facts by verifying their certificates and signatures.
+ * Verification is asynchronous and works on a whole entry, because a *genesis* or *join* refers to
+ * the introduction before it. A separate, pure step derives members and roles from the facts
+ * (`membership.ts`).
  */
 import { toHex } from "../bytes/bytes.ts";
 import type { Delivered, RawOperation } from "../crdt/crdt.ts";
@@ -59,13 +59,15 @@ export type MembershipClaim =
       readonly member: MemberId;
       readonly name: string;
       readonly invite: InviteId;
-      /** What the entry itself names as its causal past: all that is asked about revocations. */
+      /**
+       * The entry's direct dependencies. Only these decide whether the joiner knew of a revocation.
+       */
       readonly deps: readonly PlainDependency[];
     }
   | { readonly kind: "removed"; readonly member: MemberId; readonly logs: readonly SeenLog[] }
   | { readonly kind: "appointed"; readonly member: MemberId; readonly role: Role }
   | { readonly kind: "named"; readonly spaceName: string }
-  /** How far its author had seen these logs, as a removal says of the logs of who is removed. */
+  /** How far the author had seen these logs, like the cut in a removal. */
   | { readonly kind: "seen"; readonly logs: readonly SeenLog[] }
   | {
       readonly kind: "closed";
@@ -83,22 +85,27 @@ export type MembershipClaim =
     };
 
 export type MembershipFact = Delivered<MembershipClaim> & {
-  /** By which a *witness* names its entry; undefined for what stands in none. */
+  /**
+   * The entry's hash prefix, as a *witness* lists it. Undefined if the fact is not from a log
+   * entry.
+   */
   readonly entry?: string;
 };
 
 /** A verified entry of the membership document. */
 export interface MembershipEntry {
   readonly replica: ReplicaId;
-  /** Whose key signs the log, where that is a branch: whom certificates name. */
+  /** For a branch, the replica that signs it and that its certificates name. */
   readonly signer?: ReplicaId;
-  /** 0 for what somebody who may only read says in a register. */
+  /** 0 for a read-only member's register. */
   readonly seq: number;
-  /** Undefined for a register, and for what somebody only claims to have written. */
+  /** Undefined for a register, and for an entry that its author only claims to have written. */
   readonly hash?: Uint8Array;
   readonly lamport: number;
   readonly deps: readonly PlainDependency[];
-  /** With their places in the entry; those of other kinds may be missing. Ascending. */
+  /**
+   * The operations with their indices in the entry, ascending. Those of other kinds may be omitted.
+   */
   readonly operations: readonly (RawOperation & { readonly index: number })[];
 }
 
@@ -109,7 +116,7 @@ export interface MembershipContext extends Founding {
   readonly soleMember?: MemberId | undefined;
 }
 
-/** Why an operation is no fact, for diagnostics. It does nothing, the same way for everybody. */
+/** A rejected operation, for diagnostics, with the reason in `words`. Every device ignores it. */
 export interface Unfounded {
   readonly replica: ReplicaId;
   readonly seq: number;
@@ -122,7 +129,9 @@ export interface MembershipVerdict {
   readonly unfounded: readonly Unfounded[];
 }
 
-/** Checks one entry. Its chain and head signature were verified: its replica did say this. */
+/**
+ * Verifies the operations of one entry. The caller must have verified its hash chain and signature.
+ */
 export async function verifyMembershipEntry(
   context: MembershipContext,
   entry: MembershipEntry,
@@ -158,7 +167,7 @@ const isPersonal = (claim: MembershipClaim, member: MemberId): boolean =>
     ? claim.member === member
     : ["introduced", "seen", "deviceRevoked"].includes(claim.kind);
 
-/** The claim, or what speaks against it. */
+/** Returns the verified claim, or the reason for rejecting the operation. */
 async function claimOf(
   context: MembershipContext,
   entry: MembershipEntry,
@@ -167,7 +176,7 @@ async function claimOf(
 ): Promise<MembershipClaim | string> {
   const { suite, space, adminKey } = context;
   const replica = entry.signer ?? entry.replica;
-  // The introduction stands in the log's first entry, so whoever is admitted by it stands there too.
+  // An admission needs the introduction, so it must be in the log's first entry too.
   const admits = async (label: AdmissionLabel, key: Uint8Array, signature: Uint8Array) => {
     if (introduction === undefined) return undefined;
     const member = introduction.memberId;

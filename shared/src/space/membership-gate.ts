@@ -1,7 +1,7 @@
 /**
- * The membership record of one space as a device keeps it up: entries of the membership document go
- * in as they are opened, before causal delivery, because delivery asks it whose entries to deliver.
- * Checking signatures is the only thing that waits; everything else happens at once.
+ * Maintains a space's membership on a device, and decides whose entries may be applied. Membership
+ * entries are added as soon as they are decrypted, before causal delivery, because delivery depends
+ * on the result. Only signature checks are asynchronous.
  */
 import { toHex } from "../bytes/bytes.ts";
 import type { Memo } from "../bytes/memo.ts";
@@ -23,32 +23,32 @@ import type { KeptTerm } from "./membership-terms.ts";
 import type { Membership } from "./membership.ts";
 import type { UnheardWord } from "./unheard-word.ts";
 
-/** An entry whose signature was verified and whose body was opened. */
+/** A verified and decrypted entry. */
 export interface ExaminedEntry {
   readonly replica: ReplicaId;
   readonly seq: number;
   readonly hash: Uint8Array;
-  /** Undefined for void and hollow entries. */
+  /** The plaintext. Undefined for void and erased entries. */
   readonly plain: Plain | undefined;
 }
 
-/** An operation of the membership document as a device has kept it. */
+/** A membership operation as the device stores it. */
 export interface KeptMembershipOperation extends Stamp {
   readonly kind: number;
   readonly payload: Uint8Array;
-  /** Of its entry. */
+  /** The hash of its entry. */
   readonly hash: Uint8Array;
   readonly deps: readonly { readonly replica: ReplicaId; readonly seq: number }[];
 }
 
-/** No log comes as far. */
+/** A sequence number beyond any real log. */
 const unseenSeq = 2 ** 52;
 const unheardClaims: ReadonlySet<MembershipClaim["kind"]> = new Set([
   "removed",
   "appointed",
   "seen",
 ]);
-/** Claims without ground that are remembered for diagnostics. */
+/** The number of rejected operations to remember for diagnostics. */
 const unfoundedMax = 100;
 
 export class MembershipGate {
@@ -63,31 +63,34 @@ export class MembershipGate {
     this.#document = knownDocument(context.suite, context.space, "membership");
   }
 
-  /** The same object until something new is known. */
+  /** Returns the same object until the membership changes. */
   get membership(): Membership {
     return this.#record.value;
   }
 
-  /** The latest operations that were not believed, oldest first. */
+  /** The most recently rejected operations, oldest first. */
   get unfounded(): readonly Unfounded[] {
     return this.#unfounded;
   }
 
-  /** Whether anything in its log counts. */
+  /** Whether any entry of the replica's log counts. */
   admitted(replica: ReplicaId): boolean {
     const { memberByReplica, reach } = this.membership;
     return memberByReplica.has(replica) && reach.get(replica) !== 0;
   }
 
-  /** So many entries have come out, of all logs. What is said at times beyond that is not heard yet. */
+  /**
+   * Reports the number of applied entries over all logs. It bounds the Lamport times of the
+   * operations that count.
+   */
   cameOut(entries: number): void {
     this.holds(entries);
     this.#record.hear(lamportHeardAfter(entries));
   }
 
   /**
-   * So many entries are stored, applied or not. Devices with the same entries can have applied
-   * different ones, so this count decides what is heard.
+   * Reports the number of stored entries, applied or not. Devices with the same entries may have
+   * applied different ones, so this count decides which operations count.
    */
   holds(entries: number): void {
     this.#storedCount = Math.max(this.#storedCount, entries);
@@ -95,8 +98,8 @@ export class MembershipGate {
   }
 
   /**
-   * Which entries may be applied: of who may write all; of others up to where their log counts. What somebody had
-   * applied who may write is applied by everybody, since what they wrote builds on it.
+   * Decides whether an entry may be applied. All entries of a writer may, and those of others up to
+   * their log's cut. An entry that a writer has built on is also applied by everyone.
    */
   passes({
     replica,
@@ -104,7 +107,8 @@ export class MembershipGate {
     plain,
   }: Pick<ExaminedEntry, "replica" | "seq"> & Partial<Pick<ExaminedEntry, "plain">>) {
     const { memberByReplica, reach, strangers } = this.membership;
-    // They may have been let in by who had no say any more, and were members to who did not know that yet.
+    // The author's admission may be invalid, but devices that did not know that yet treated them as
+    // a member.
     const isStrangers = strangers.has(replica);
     if (!isStrangers && !memberByReplica.has(replica)) return "held back";
     const to = reach.get(replica) ?? (isStrangers ? 0 : undefined);
@@ -118,14 +122,14 @@ export class MembershipGate {
     this.#record.keepTerms(terms);
   }
 
-  /** That log is a branch of the signer's: its entries are the same device's. */
+  /** Records that a log is a branch of `signer`, so that its entries count as that device's. */
   know(branch: ReplicaId, signer: ReplicaId): void {
     this.#record.branched(branch, signer);
   }
 
   /**
-   * Takes in what a replica says of its member in a register, for want of a log (rule 9): who they are,
-   * how they came in, and that they have left. Of several versions the one with the greatest number counts.
+   * Adds the register that a read-only member uses instead of a log (rule 10 in `membership.ts`),
+   * with their introduction, join and departure. The version with the greatest number wins.
    */
   async meet(replica: ReplicaId, number: number, plain: Plain): Promise<void> {
     if (plain.document !== this.#document) return;
@@ -142,7 +146,10 @@ export class MembershipGate {
     this.#note(unfounded);
   }
 
-  /** Takes in what opened entries say about members. Any entries, in any order, any number of times. */
+  /**
+   * Adds the membership operations of decrypted entries. Any entries may be passed, in any order
+   * and repeatedly.
+   */
   async examine(entries: readonly ExaminedEntry[]): Promise<void> {
     for (const { replica, seq, hash, plain } of entries) {
       if (plain?.document !== this.#document) continue;
@@ -153,10 +160,11 @@ export class MembershipGate {
   }
 
   /**
-   * The membership as it would be if that replica's log went on with these words. Nothing is taken in.
+   * Returns the membership as it would be if the replica's log continued with these rulings. It
+   * changes no state.
    *
-   * Where they stand is what their author says, and nothing vouches for it: so they count as coming after all that
-   * anybody has seen of the log. Among that, whoever removes the author would seem to have known them.
+   * Their claimed positions are unverified, so they are placed after every entry that anyone has
+   * seen. At an earlier position, a removal of their author would appear to have known of them.
    */
   async supposing(replica: ReplicaId, words: readonly UnheardWord[]): Promise<Membership> {
     const facts: MembershipFact[] = [];
@@ -171,9 +179,11 @@ export class MembershipGate {
   }
 
   /**
-   * Takes in what the device has kept of the membership document, as after a start.
-   * @param as `claimed` by a snapshot that may yet be refused: it takes the place of nothing.
-   * @param memo earlier verdicts. Only for stored operations, whose entry hash can be trusted.
+   * Loads stored membership operations, for example at startup.
+   * @param as `claimed` for operations from a snapshot that may still be rejected. They never
+   * replace known ones.
+   * @param memo cached verification results. Pass it only for stored operations, whose entry hash
+   * can be trusted.
    */
   async restore(
     kept: readonly KeptMembershipOperation[],
@@ -200,7 +210,8 @@ export class MembershipGate {
         memo?.get([place, signer, operations.length, toHex(first.hash)].join(), verify) ?? verify()
       );
     });
-    // All at once: a page that opens waits for it, and each signature is a way to another thread and back.
+    // Verify in parallel, because page load waits for this and each signature is a round trip to
+    // another thread.
     for (const verdict of await Promise.all(checking)) this.#apply(verdict, as);
   }
 

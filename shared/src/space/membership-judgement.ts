@@ -1,36 +1,39 @@
 /**
- * Whose word counts, once people can be removed and roles taken away: which acts of members have an
- * effect, and who may do what at the end of it. Nobody asks in which order anything arrived.
+ * Decides which membership operations are valid, given that members can be removed or demoted
+ * concurrently, and what each member's role is in the end. The result does not depend on arrival
+ * order.
  *
- * An *act* (an invite, a word about somebody's role or removal, a new name) names what its author had seen
- * (`knows`). It counts if its author held the role that it takes. A role is held for a *reason*: the
- * founding, an invite, an owner's word. A reason stands if it knows of every word that took the role away:
- * so removal beats what was said at the same time, and coming back must follow it. What somebody did before
- * they were removed, the removal knows of, and that stands; what they did without its knowledge does not. So
- * words about each other's authors can hang in the air: nothing decides between two owners who remove each
- * other. First everything is settled that does not depend on such a circle (the well-founded model: Van
- * Gelder, Ross and Schlipf, "The well-founded semantics for general logic programs", JACM 1991); of what is
- * left, the word of the most senior member counts, and that settles more, until nothing is open (seniority:
- * Kleppmann, "Making CRDTs Byzantine fault tolerant", PaPoC 2022, leaves it to the application; Matrix settles
- * its state in much the same way, by power).
+ * An *act* is an operation that requires a role, such as an invite or a rename. A *ruling* is an
+ * act that removes a member or changes their role. Each act records what its author had seen
+ * (`knows`), and is valid if the author had the required role. A role comes from a `Reason`: the
+ * founding, an invite or a ruling. A reason stands only if it had seen every ruling that took the
+ * role away. So a removal beats concurrent acts, and a readmission must follow it. A removed
+ * member's acts stay valid only if the removal had seen them.
  *
- * Who removes or lowers somebody is an owner afterwards, too, and nobody can lower themselves. So there is
- * always an owner, until all have left.
+ * Rulings can therefore form a cycle, as when two owners remove each other. Everything independent
+ * of cycles is settled first (the well-founded model: Van Gelder, Ross and Schlipf, "The
+ * well-founded semantics for general logic programs", JACM 1991). Then the most senior member's
+ * undecided ruling is accepted, and this repeats until nothing is open. Kleppmann, "Making CRDTs
+ * Byzantine fault tolerant", PaPoC 2022, leaves that choice to the application; Matrix resolves
+ * state similarly, by power level.
+ *
+ * Members cannot demote themselves, so the author of a ruling normally remains an owner.
+ * `membership-evaluation.ts` appoints an heir if no owner is left.
  */
 import { compareStamps, type Stamp } from "../crdt/crdt.ts";
 import { numberOfRole } from "../crypto/access-keys.ts";
 import type { MemberId } from "../id/id.ts";
 
-/** 0 for who is no member, else the number of the role. */
+/** The number of a role, or 0 for a non-member. */
 export type Rank = number;
 
 export interface Act extends Stamp {
   readonly by: MemberId;
-  /** What its author must be at least. */
+  /** The minimum role that the author needs. */
   readonly needs: Rank;
   /**
-   * Of an owner's word about another member: what they are from then on. Without a member it is about reasons
-   * (`Reason.against`).
+   * For a ruling, the target member and their new rank. Without a member, it invalidates specific
+   * admissions (`Reason.against`).
    */
   readonly about?: { readonly member: MemberId | undefined; readonly rank: Rank };
   /** In a ranked space, it lacks the primary owner's authority and cannot take an owner's role. */
@@ -45,25 +48,25 @@ export interface Reason {
   readonly member: MemberId;
   readonly rank: Rank;
   /**
-   * What it rests on. Nobody gave founders what they have, nor who becomes an owner because all owners have
-   * left (*heir*), which follows whatever was said before.
+   * The act that grants the role. A founder needs none, nor does an *heir*, who becomes an owner
+   * when all owners have left. An heir's role comes after all earlier rulings.
    */
   readonly act: Act | "founding" | "heir";
-  /** From when on. */
+  /** When the role takes effect. */
   readonly since: Stamp;
-  /** Of the genesis, join or role that it came with. */
+  /** The stamp of the genesis, join or role operation. */
   readonly said: Stamp;
-  /** Words that take away this reason alone. */
+  /** The rulings that invalidate only this admission. */
   readonly against?: readonly Act[];
 }
 
 export interface Case<Why extends Reason = Reason> {
-  /** In the order of stamps. */
+  /** Sorted by stamp. */
   readonly acts: readonly Act[];
   readonly reasons: readonly Why[];
-  /** Whether the author of `later` had seen `earlier`, as far as their own entry proves it. */
+  /** Whether the entry of `later` proves that its author had seen `earlier`. */
   readonly knows: (later: Stamp, earlier: Stamp) => boolean;
-  /** When the author of that act had last left before it, by their own word. */
+  /** The author's last voluntary departure before this act, if any. */
   readonly leftBefore: (act: Act) => Stamp | undefined;
 }
 
@@ -72,12 +75,12 @@ export class Judgement<Why extends Reason = Reason> {
   readonly #reasons: ReadonlyMap<MemberId, readonly Why[]>;
   readonly #words: ReadonlyMap<MemberId | undefined, readonly Act[]>;
   #owners: ReadonlyMap<MemberId, Seniority> | undefined;
-  /** Everything that would count if nobody had ever been removed or lowered. */
+  /** The acts that would be valid if no member had ever been removed or demoted. */
   readonly #believed: ReadonlySet<Act>;
   readonly #counting: ReadonlySet<Act>;
   /** Removals and role changes that spare the grants by which their author is an owner. */
   readonly #sparing = new Set<Act>();
-  /** What was asked for once, for thousands of members. */
+  /** Caches, since a space may have thousands of members. */
   readonly #ranks = new Map<MemberId, Rank>();
   readonly #standing = new Map<MemberId, readonly Why[]>();
 
@@ -100,7 +103,7 @@ export class Judgement<Why extends Reason = Reason> {
     return this.#counting.has(act);
   }
 
-  /** Whether the act's author had that role for it. */
+  /** Whether the act's author had this role for the act. */
   held(act: Act, rank: Rank): boolean {
     return this.#holds(act.by, rank, this.#counting, this.#counting, act);
   }
@@ -124,7 +127,7 @@ export class Judgement<Why extends Reason = Reason> {
     );
   }
 
-  /** The greatest role for which a reason stands. */
+  /** The highest role for which the member has a valid admission. */
   rankOf(member: MemberId): Rank {
     let known = this.#ranks.get(member);
     if (known === undefined) {
@@ -134,7 +137,10 @@ export class Judgement<Why extends Reason = Reason> {
     return known;
   }
 
-  /** Why somebody is a member: what stands, or of who is none any more all that would. */
+  /**
+   * Returns a member's valid admissions. For a former member, returns those that would be valid
+   * without removals.
+   */
   reasonsOf(member: MemberId): readonly Why[] {
     let known = this.#standing.get(member);
     if (known === undefined) {
@@ -147,7 +153,9 @@ export class Judgement<Why extends Reason = Reason> {
     return known;
   }
 
-  /** The last word that ended somebody's membership, or that of who had let them in. */
+  /**
+   * The last ruling that removed the member, or else the one that removed whoever admitted them.
+   */
   removalOf(member: MemberId): Act | undefined {
     const seen = new Set<MemberId>();
     for (let next: MemberId | undefined = member; next !== undefined && !seen.has(next);) {
@@ -168,17 +176,17 @@ export class Judgement<Why extends Reason = Reason> {
     return [...(this.#words.get(member) ?? []), ...against].sort(compareStamps);
   }
 
-  /** Everybody who is a member, or would be if nobody had ever been removed. */
+  /** All members, including those who would be members without removals. */
   get members(): readonly MemberId[] {
     return [...this.#reasons.keys()].filter((member) => this.reasonsOf(member).length > 0);
   }
 
-  /** All reasons that count or would. */
+  /** All admissions that are valid, or would be without removals. */
   get reasons(): readonly Why[] {
     return this.#case.reasons.filter((reason) => rests(reason, this.#believed));
   }
 
-  /** The same, the most senior first. @param rank who has been that for longest. */
+  /** Those of `members` who have or had at least `rank`, starting with the one who got it first. */
   bySeniority(rank: Rank): readonly MemberId[] {
     const ranks = this.#seniority(rank);
     return [...ranks.keys()].sort((a, b) => compareSeniority(ranks.get(a), ranks.get(b)));
@@ -189,7 +197,8 @@ export class Judgement<Why extends Reason = Reason> {
     const words = new Set(this.#case.acts.filter(({ about }) => about !== undefined));
     let order: readonly MemberId[] | undefined;
     for (;;) {
-      // What counts even if every word does, and what may count if only these do, come closer step by step.
+      // Alternate between a lower bound on the valid acts, which assumes that every ruling applies,
+      // and an upper bound, until they stop converging.
       let sure = this.#countingIf(words, settled);
       let possible = this.#countingIf(sure, settled);
       for (let before = -1; before < sure.size && sure.size < possible.size;) {
@@ -207,10 +216,10 @@ export class Judgement<Why extends Reason = Reason> {
     }
   }
 
-  /** The acts that count if of all words exactly those in `feared` take something away. */
+  /** Returns the acts that are valid if exactly the rulings in `feared` take effect. */
   #countingIf(feared: ReadonlySet<Act>, settled: ReadonlySet<Act> = new Set()): ReadonlySet<Act> {
     const counting = new Set(settled);
-    // Who gave a right mostly stands before who used it: one round more than that is rare.
+    // Iterate to a fixed point. A grant usually precedes its use, so extra passes are rare.
     for (let before = -1; counting.size > before;) {
       before = counting.size;
       for (const act of this.#case.acts) {
@@ -223,7 +232,7 @@ export class Judgement<Why extends Reason = Reason> {
     return counting;
   }
 
-  /** Whether somebody has that role, or had it for what they did. */
+  /** Whether a member has the role now or, if `act` is given, had it for that act. */
   #holds(
     member: MemberId,
     rank: Rank,
@@ -237,7 +246,7 @@ export class Judgement<Why extends Reason = Reason> {
     if (!reasons.some((reason) => stands(reason, rank))) return false;
     const left = act && this.#case.leftBefore(act);
     if (act === undefined || left === undefined) return true;
-    // Who comes back is again what they were; what they did until then stays without effect.
+    // A returning member regains their role, but their acts while absent stay invalid.
     return reasons.some(
       (reason) =>
         compareStamps(left, reason.said) < 0 && this.#isBackFor(act, reason) && stands(reason, 1),
@@ -253,7 +262,8 @@ export class Judgement<Why extends Reason = Reason> {
   ): boolean {
     if (reason.rank < rank || !rests(reason, counting)) return false;
     const { knows } = this.#case;
-    // What somebody once said of others without the right to does not come true when they get it.
+    // A ruling written without the required role does not become valid when its author gains the
+    // role later.
     if (act?.about !== undefined && !this.#isEarlier(reason.since, act)) return false;
     const survives = (word: Act) => {
       if ((word.about?.rank ?? 0) >= rank || !feared.has(word)) return true;
@@ -266,7 +276,10 @@ export class Judgement<Why extends Reason = Reason> {
     return words.every(survives) && (reason.against ?? []).every(survives);
   }
 
-  /** Who was let in again by another's word must know of it, or it would turn their words against who let them in. */
+  /**
+   * Whether the act follows the readmission. After a readmission by a ruling, the act must have
+   * seen it. Otherwise the ruling could validate earlier acts against its own author.
+   */
   #isBackFor(act: Act, { act: ground, said }: Reason): boolean {
     const isWord = typeof ground === "object" && ground.about !== undefined;
     return isWord ? this.#case.knows(act, said) : this.#isEarlier(said, act);
@@ -277,8 +290,9 @@ export class Judgement<Why extends Reason = Reason> {
   }
 
   /**
-   * Whether the word came after that act: its author says so, or is an owner by that very act. Who says that they
-   * have seen nothing does not take away the ground that they stand on.
+   * Whether the ruling came after the act: either it had seen the act, or its author is an owner
+   * through that act. So a ruling that claims to have seen nothing cannot invalidate the grant that
+   * it depends on.
    */
   #restsOn(word: Act, act: Act): boolean {
     if (this.#case.knows(word, act)) return true;
@@ -295,8 +309,8 @@ export class Judgement<Why extends Reason = Reason> {
   }
 
   /**
-   * Since when each has had that role, and never for longer than who gave it to them: nobody brings along somebody
-   * more senior by writing an earlier time.
+   * Computes since when each member has had the role. Nobody is senior to the member who granted
+   * it, so backdating a grant gains nothing.
    */
   #seniority(rank: Rank): ReadonlyMap<MemberId, Seniority> {
     const found = new Map<MemberId, Seniority>();
@@ -320,7 +334,7 @@ export class Judgement<Why extends Reason = Reason> {
 interface Seniority {
   readonly since: Stamp;
   readonly act: Reason["act"];
-  /** How many have let in one the other. */
+  /** The length of the chain of grants that leads to the member. */
   readonly steps: number;
 }
 

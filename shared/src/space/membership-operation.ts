@@ -1,9 +1,9 @@
 /**
- * The bytes of the membership record's operations: docs/protocol.md section 4.2, kinds `0x01` and
- * `0x10` to `0x1f`. An epoch (`0x14`) is only checked for its form and then parked: its bytes are
- * settled, what it does is for a later version.
+ * Encodes and decodes membership operations (docs/protocol.md section 4.2, kinds `0x01` and `0x10`
+ * to `0x1f`). An epoch (`0x14`) is only checked for its format and reported as parked; `epochs.ts`
+ * interprets it.
  *
- * Decoding says nothing about truth. Signatures, certificates and rights are the next steps' part
+ * Decoding verifies nothing. Signatures, certificates and roles are checked later
  * (`membership-fact.ts`, `membership.ts`).
  */
 import { fromHex, toHex } from "../bytes/bytes.ts";
@@ -49,9 +49,9 @@ export const membershipKinds = {
   ranked: 0x1f,
 } as const;
 
-/** Of an entry's hash. */
+/** The length of the hash prefix that identifies an entry. */
 export const witnessedBytes = 16;
-/** So many fit into an entry beside a removal and its keys. */
+/** This many hashes fit in an entry together with a removal and its keys. */
 export const witnessedMax = 512;
 /** Ids and hashes in a charter or policy. */
 export const listedMax = 3_000;
@@ -60,7 +60,7 @@ export const pinnedMax = 2_000;
 const revocationProofBytes = 2 * publicKeyBytes + idBytes.device + signatureBytes;
 
 declare const brand: unique symbol;
-/** The public key of an invite, 32 bytes in hexadecimal. Whoever holds the link holds the secret. */
+/** An invite's public key, 32 bytes in hexadecimal. Anyone with the link can get the secret key. */
 export type InviteId = string & { readonly [brand]: "InviteId" };
 
 export const inviteId = (publicKey: Uint8Array): InviteId => {
@@ -70,10 +70,10 @@ export const inviteId = (publicKey: Uint8Array): InviteId => {
   return toHex(publicKey) as InviteId;
 };
 
-/** `private` and `direct`: a conversation of some members of another space. */
+/** `private` and `direct` are conversations among some members of another space. */
 export type SpaceKind = "shared" | "personal" | "private" | "direct";
 
-/** Byte strings of decoded operations are views of the payload. */
+/** In a decoded operation, byte arrays are views of the payload. */
 export type MembershipOperation =
   /** Device certificate ‖ replica certificate. */
   | { readonly kind: "introduce"; readonly payload: Uint8Array }
@@ -89,33 +89,36 @@ export type MembershipOperation =
       readonly kind: "invite";
       readonly publicKey: Uint8Array;
       readonly role: Role;
-      /** Wall clock; undefined = never. */
+      /** Wall-clock time. Undefined if the invite never expires. */
       readonly expiresMs: number | undefined;
-      /** Undefined = as often as anybody likes. */
+      /** Undefined for unlimited uses. */
       readonly uses: number | undefined;
-      /** Under what the relay keeps the sealed bundle. */
+      /** The key under which the relay stores the encrypted invite. */
       readonly codeHash: Uint8Array;
     }
   | { readonly kind: "revoke"; readonly publicKey: Uint8Array }
   | {
       readonly kind: "join";
-      /** Of the invite. */
+      /** The invite's public key. */
       readonly publicKey: Uint8Array;
       readonly name: string;
       readonly signature: Uint8Array;
     }
-  /** `cut`: how far whoever removes somebody else had seen that member's logs. */
+  /** `cut` records how far the author had seen the removed member's logs. */
   | { readonly kind: "remove"; readonly member: MemberId; readonly cut: readonly SeenLog[] }
   | { readonly kind: "role"; readonly member: MemberId; readonly role: Role }
   | { readonly kind: "name"; readonly spaceName: string }
   | { readonly kind: "seen"; readonly logs: readonly SeenLog[] }
-  /** For good: of who comes through these invites nobody is a member by it but those whom it names. */
+  /** Closes invites permanently. Only the listed members keep their admission through them. */
   | {
       readonly kind: "close";
       readonly invites: readonly InviteId[];
       readonly members: readonly MemberId[];
     }
-  /** Which entries with acts of that member its author had seen: the beginnings of their hashes, in hexadecimal. */
+  /**
+   * Lists the member's privileged entries that the author had seen, as hash prefixes in
+   * hexadecimal.
+   */
   | { readonly kind: "witness"; readonly member: MemberId; readonly entries: readonly string[] }
   | {
       readonly kind: "revokeDevice";
@@ -144,7 +147,7 @@ export type MembershipOperation =
 
 /** Names a primary owner. */
 export interface Charter {
-  /** 1 upgrades an unranked space. Each hand-over counts on. */
+  /** 1 upgrades an unranked space. Each hand-over increments it. */
   readonly term: number;
   readonly primary: MemberId;
   /** Ascending. All owners for an upgrade, and the previous primary owner for a hand-over. */
@@ -153,13 +156,13 @@ export interface Charter {
   readonly entries: readonly string[];
 }
 
-/** Up to which entry somebody had applied a log. */
+/** The last entry of a log that the author had applied. */
 export interface SeenLog {
   readonly replica: ReplicaId;
   readonly seq: number;
 }
 
-/** Throws a `RangeError` for what no reader would take: check names first (`name.ts`). */
+/** Throws a `RangeError` for values that readers would reject. Validate names first (`name.ts`). */
 export function encodeMembershipOperation(operation: MembershipOperation): RawOperation {
   const writer = new Writer();
   switch (operation.kind) {
@@ -248,7 +251,7 @@ const writeHashes = (writer: Writer, hashes: readonly string[]): Writer =>
 const readHashes = (reader: Reader, countMax: number): string[] =>
   reader.list(countMax, (from) => toHex(from.raw(witnessedBytes)));
 
-/** What an operation of the membership document means to this version. */
+/** Decodes a membership operation. Unknown kinds are parked, and malformed ones are void. */
 export function understandMembership(raw: RawOperation): Understood<MembershipOperation> {
   const known = readersOfKind.get(raw.kind);
   if (known !== undefined) {
@@ -376,7 +379,7 @@ const readersOfKind = new Map<number, (reader: Reader) => MembershipOperation>([
   ],
 ]);
 
-/** Kinds whose form is settled and whose meaning is not. */
+/** The kinds whose format is checked here but that are interpreted elsewhere. */
 const checkersOfKind = new Map<number, (reader: Reader) => void>([
   [
     membershipKinds.epoch,

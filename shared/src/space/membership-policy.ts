@@ -1,4 +1,7 @@
-/** Restricting invites to owners. A restriction is a standing ruling against joins through editors' links. */
+/**
+ * Evaluates the policy that restricts inviting to owners. A restriction invalidates joins through
+ * editors' links, including links created later.
+ */
 import { numberOfRole } from "../crypto/access-keys.ts";
 import type { MemberId } from "../id/id.ts";
 import type { Done } from "./membership-acts.ts";

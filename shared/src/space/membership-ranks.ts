@@ -1,6 +1,7 @@
 /**
- * What ranks forbid. An act without the primary owner's authority is *subordinate*: it neither makes
- * nor unmakes an owner. Who is an owner therefore never depends on other owners' rulings.
+ * Applies owner ranks to membership operations. An act without the primary owner's authority is
+ * *subordinate*, and can neither create nor remove an owner. So ownership never depends on other
+ * owners' rulings.
  */
 import { numberOfRole } from "../crypto/access-keys.ts";
 import type { MemberId } from "../id/id.ts";

@@ -1,4 +1,7 @@
-/** The facts of the membership record that a device holds and hears. What they say is `membership-evaluation.ts`. */
+/**
+ * Stores the verified membership facts of a device, and caches their evaluation
+ * (`membership-evaluation.ts`).
+ */
 import type { OpBased, Stamp } from "../crdt/crdt.ts";
 import type { ReplicaId } from "../id/id.ts";
 import { lamportAfter, lamportHeardAfter } from "../log/plain.ts";
@@ -9,15 +12,15 @@ import type { KeptTerm } from "./membership-terms.ts";
 import type { Membership } from "./membership.ts";
 
 /**
- * The record as an operation-based CRDT. It asks less than the contract promises: facts may come
- * in any order and more than once.
+ * An operation-based CRDT. It does not need causal delivery: facts may arrive in any order and more
+ * than once.
  */
 export class MembershipRecord implements OpBased<MembershipClaim, Membership> {
   /** By log and seq, then by index. */
   readonly #entries = new Map<string, Map<number, MembershipFact>>();
-  /** In which log each entry stands, by its signer, seq and hash. */
+  /** The log that contains each entry, keyed by signer, seq and hash. */
   readonly #logs = new Map<string, ReplicaId>();
-  /** Said by registers: the newest version of each. */
+  /** The facts from the newest version of each read-only member's register. */
   readonly #readers = new Map<ReplicaId, { number: number; facts: readonly MembershipFact[] }>();
   readonly #signers = new Map<ReplicaId, ReplicaId>();
   #terms: readonly KeptTerm[] = [];
@@ -25,12 +28,12 @@ export class MembershipRecord implements OpBased<MembershipClaim, Membership> {
   #atBound: Membership | undefined;
   /** An entry just after this time can be applied at once. A later one could stall its log. */
   #answerableTo = lamportHeardAfter(0);
-  /** Up to which Lamport time facts are heard. */
+  /** Facts with a greater Lamport time are ignored for now. */
   #heardTo = lamportHeardAfter(0);
-  /** The earliest of those that are not. */
+  /** The smallest Lamport time among the ignored facts. */
   #unheardFrom = Number.POSITIVE_INFINITY;
 
-  /** The same object until a fact is added, or heard. */
+  /** Returns the same object until a fact is added or starts to count. */
   get value(): Membership {
     if (this.#evaluated === undefined) {
       const heard = this.#heardOf(this.#facts);
@@ -45,15 +48,15 @@ export class MembershipRecord implements OpBased<MembershipClaim, Membership> {
     return this.#atBound;
   }
 
-  /** What it would say if it held these facts, too. */
+  /** Evaluates the membership as if these facts were added, without storing them. */
   supposing(facts: readonly MembershipFact[]): Membership {
     const news = facts.filter(({ id }) => this.#entries.get(placeOf(id))?.has(id.index) !== true);
     return evaluateMembership(this.#heardOf([...this.#facts, ...news]), this.#signers, this.#terms);
   }
 
   /**
-   * Facts up to that time count, and not those that stand behind a later one in their log: somebody may have named a
-   * time after which there is none, where no word could follow theirs.
+   * Raises the Lamport bound. Facts beyond it are ignored, as is the rest of their log. Otherwise a
+   * member could use the maximum time, which no ruling could follow.
    */
   hear(lamport: number): void {
     this.#answerableTo = Math.max(this.#answerableTo, lamport);
@@ -62,7 +65,7 @@ export class MembershipRecord implements OpBased<MembershipClaim, Membership> {
 
   /** Like `hear`, for a time that this device's own entries cannot have yet. */
   hearAhead(lamport: number): void {
-    // Where everything is applied anew there are fewer entries for a while, and nobody is forgotten for it.
+    // Never lower the bound. The entry count drops temporarily while everything is reapplied.
     this.#heardTo = Math.max(this.#heardTo, lamport);
     if (this.#heardTo >= this.#unheardFrom) this.#evaluated = undefined;
   }
@@ -74,7 +77,7 @@ export class MembershipRecord implements OpBased<MembershipClaim, Membership> {
       const { id, lamport } = fact;
       if (lamport <= this.#heardTo) continue;
       this.#unheardFrom = Math.min(lamport, this.#unheardFrom);
-      // Nothing stands behind a register: one would take back a whole log.
+      // A register has no position in the log. With seq 0, it would hide the whole log.
       if (!isOfRegister(fact))
         ends.set(id.replica, Math.min(id.seq, ends.get(id.replica) ?? id.seq));
     }
@@ -88,7 +91,10 @@ export class MembershipRecord implements OpBased<MembershipClaim, Membership> {
     return [...[...this.#entries.values()].flatMap((facts) => [...facts.values()]), ...ofReaders];
   }
 
-  /** Once a log has been taken apart its entries come again in their branch, and others in their places. */
+  /**
+   * Adds a fact. After a log is split, its entries arrive again under the branch's id, and others
+   * take their positions.
+   */
   apply(fact: MembershipFact): void {
     const { id, entry } = fact;
     const known = this.#factsOf(id, entry);
@@ -106,7 +112,10 @@ export class MembershipRecord implements OpBased<MembershipClaim, Membership> {
     this.#evaluated = undefined;
   }
 
-  /** Whether another entry stands in its place, or its own in another log. */
+  /**
+   * Whether a different entry is stored at the fact's position, or its entry is stored in another
+   * log.
+   */
   contradicts(fact: MembershipFact): boolean {
     const { id, entry } = fact;
     if (this.#entries.has(placeOf(id))) return this.#factsOf(id, entry) === undefined;
@@ -117,14 +126,14 @@ export class MembershipRecord implements OpBased<MembershipClaim, Membership> {
     return `${this.signerOf(id.replica)}:${id.seq}:${entry}`;
   }
 
-  /** Undefined unless that very entry stands there. */
+  /** Returns undefined unless exactly this entry is stored at that position. */
   #factsOf(id: Stamp["id"], entry: string | undefined): Map<number, MembershipFact> | undefined {
     const facts = this.#entries.get(placeOf(id));
     const [first] = facts?.values() ?? [];
     return first?.entry === entry ? facts : undefined;
   }
 
-  /** What a register of that number says, with seq 0. */
+  /** Stores the facts from a register, which have seq 0, unless a newer version is known. */
   applyReader(replica: ReplicaId, number: number, facts: readonly MembershipFact[]): void {
     if ((this.#readers.get(replica)?.number ?? -1) >= number) return;
     this.#readers.set(replica, { number, facts });
@@ -141,7 +150,7 @@ export class MembershipRecord implements OpBased<MembershipClaim, Membership> {
     return this.#signers.get(log) ?? log;
   }
 
-  /** What stands in that log, a branch, is the signer's word (log/branch.ts). */
+  /** Attributes a branch's entries to its signer (log/branch.ts). */
   branched(branch: ReplicaId, signer: ReplicaId): void {
     if (this.#signers.has(branch)) return;
     this.#signers.set(branch, signer);

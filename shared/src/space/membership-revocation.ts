@@ -107,7 +107,7 @@ type Revoked = Pick<Membership, "revoked">;
 
 export const revokedDevices = ({ revoked = [] }: Revoked): readonly RevokedDevice[] => revoked;
 
-/** A revocation binds only its signer's devices, so the member is part of the question. */
+/** A revocation applies only to its signer's devices, so the member must match too. */
 export const isRevokedDevice = (membership: Revoked, member: MemberId, device: DeviceId): boolean =>
   revokedDevices(membership).some((each) => each.member === member && each.device === device);
 

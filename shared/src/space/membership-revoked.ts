@@ -20,7 +20,7 @@ interface Device {
 
 export class RevokedLogs {
   readonly #devices = new Map<string, Device>();
-  /** A replica has several only if it was introduced for several members. */
+  /** A replica has several devices only if it was introduced for several members. */
   readonly #bySigner = new Map<ReplicaId, readonly Device[]>();
   readonly #signerOf: (log: ReplicaId) => ReplicaId;
 
@@ -55,7 +55,10 @@ export class RevokedLogs {
     );
   }
 
-  /** Collects the lists of members' own devices. Anyone else could erase a member's past with one. */
+  /**
+   * Collects the lists of entries to keep from the member's own devices. Anyone else could use such
+   * a list to erase the member's history.
+   */
   #confirm(copies: readonly FactOf<"deviceRevoked">[]): void {
     const pending = new Set(copies);
     const accept = (isTrusted: (copy: MembershipFact, carrier?: Device) => boolean): boolean => {
@@ -70,7 +73,8 @@ export class RevokedLogs {
       }
       return trusted.length > 0;
     };
-    // The carrier may have been revoked since. Its copy then stands like its other operations.
+    // The device that wrote a copy may have been revoked since. The copy then counts only if its
+    // other operations do.
     for (let isNew = true; isNew;) {
       isNew =
         accept(

@@ -1,13 +1,16 @@
 /**
- * What an operation of the membership record says along with itself: how far its author had seen the logs on
- * which its meaning depends. By that alone everybody judges what came first (`membership-judgement.ts`).
+ * Adds causal context to a new membership operation: how far its author has seen the logs that
+ * affect it. All devices order operations by this alone (`membership-judgement.ts`).
  */
 import type { VersionVector } from "../clock/version-vector.ts";
 import type { MemberId, ReplicaId } from "../id/id.ts";
 import { type MembershipOperation, type SeenLog, witnessedMax } from "./membership-operation.ts";
 import type { Membership } from "./membership.ts";
 
-/** The operations of one entry that say it. @param applied what this device has applied. */
+/**
+ * Returns the operation with its `seen` and `witness` operations, for one entry. @param applied the
+ * log positions that this device has applied.
+ */
 export function withSight(
   operation: MembershipOperation,
   { words, memberByReplica, actEntries }: Membership,
@@ -27,7 +30,7 @@ export function withSight(
     return [{ ...operation, cut: listOf(theirs) }, ...sight(seen), ...witness];
   }
   if (operation.kind === "seen") {
-    // Of a log that waits, words are read beyond what is applied.
+    // In a blocked log, rulings are read beyond the applied position.
     for (const { replica, seq } of operation.logs) {
       seen.set(replica, Math.max(seq, seen.get(replica) ?? 0));
     }
@@ -43,7 +46,10 @@ export function withSight(
   return isJudged ? [operation, ...sight(new Map([...seen, ...theirs])), ...witness] : [operation];
 }
 
-/** None where they are too many: then the cut alone speaks, since what is left out would count no more. */
+/**
+ * Builds the `witness` operation. It is omitted if there are too many entries, because a partial
+ * list would invalidate the rest. The cut alone then applies.
+ */
 function witnessOf(
   member: MemberId,
   cut: ReadonlyMap<ReplicaId, number>,
@@ -65,8 +71,9 @@ const listOf = (logs: ReadonlyMap<ReplicaId, number>): SeenLog[] =>
 const byReplica = (a: SeenLog, b: SeenLog): number => (a.replica < b.replica ? -1 : 1);
 
 /**
- * What this device has applied beyond where logs count, because it did not know yet that their author was
- * removed, or let in by somebody without a say. It is not taken back; once said, everybody applies it.
+ * Returns the log positions that this device applied beyond their cut, before it learned that the
+ * author was removed or invalidly admitted. Entries are never undone, so the device publishes these
+ * positions and everyone applies them.
  */
 export function unsaidSight(
   { reach, strangers }: Pick<Membership, "reach" | "strangers">,

@@ -1,4 +1,4 @@
-/** The facts of the membership record by kind, who wrote them, and what their authors had seen. */
+/** Indexes membership facts by kind and author, and determines what each author had seen. */
 import { compareIds, compareStamps, type Delivered, keyOfId, type Stamp } from "../crdt/crdt.ts";
 import type { MemberId, ReplicaId } from "../id/id.ts";
 import type { MembershipClaim, MembershipFact } from "./membership-fact.ts";
@@ -11,7 +11,9 @@ export type FactOf<Kind extends MembershipClaim["kind"]> = Delivered<
 
 export type SortedFacts = { readonly [Kind in MembershipClaim["kind"]]: FactOf<Kind>[] };
 
-/** By kind and in the order of stamps, so that nothing that follows depends on the order of arrival. */
+/**
+ * Groups facts by kind and sorts them by stamp, so that later steps do not depend on arrival order.
+ */
 export function sortFacts(facts: Iterable<MembershipFact>): SortedFacts {
   return byKind(inTime(facts).sort(compareStamps));
 }
@@ -41,7 +43,7 @@ function byKind(facts: readonly MembershipFact[]): SortedFacts {
     policy: [],
   };
   for (const fact of facts) {
-    // Each list holds the kind that it is called after.
+    // Each list contains only the kind that it is named after.
     const list: MembershipFact[] = sorted[fact.op.kind];
     list.push(fact);
   }
@@ -49,8 +51,9 @@ function byKind(facts: readonly MembershipFact[]): SortedFacts {
 }
 
 /**
- * In a log time goes on: who dates something back has written it after their last word all the same. A register stands
- * at no place in it: who was made a reader writes one after all that they did.
+ * Makes Lamport times increase within each log, so that a backdated operation counts as following
+ * the previous one. Registers are exempt, because they have no position: a member demoted to reader
+ * writes one after all their entries.
  */
 function inTime(facts: Iterable<MembershipFact>): MembershipFact[] {
   const inLogs = [...facts].sort((a, b) => compareIds(a.id, b.id));
@@ -68,8 +71,8 @@ function inTime(facts: Iterable<MembershipFact>): MembershipFact[] {
 export type Introductions = ReadonlyMap<ReplicaId, FactOf<"introduced">>;
 
 /**
- * An introduction says whose log it stands in; a log has one.
- * @param isWitnessed decides where its author has signed several. The greater result wins.
+ * Chooses each log's introduction, which identifies its member.
+ * @param isWitnessed ranks several introductions of one log. The greater result wins.
  */
 export function introductionsOf(
   introduced: readonly FactOf<"introduced">[],
@@ -77,7 +80,7 @@ export function introductionsOf(
 ): Introductions {
   const introductions = new Map<ReplicaId, FactOf<"introduced">>();
   for (const fact of introduced) {
-    // It may stand in a branch of its log, if that forked at its first entry.
+    // The introduction may be in a branch, if the log forked at its first entry.
     const { replica } = fact.op.introduction;
     const known = introductions.get(replica);
     const isBetter = known && (isOfRegister(known) || isWitnessed(fact) > isWitnessed(known));
@@ -91,14 +94,14 @@ export const memberReplica = ({ op, ...since }: FactOf<"introduced">): MemberRep
   return { replica, device: deviceId, deviceKeys: device, since };
 };
 
-/** Said by somebody who may only read, for want of a log. */
+/** Whether the fact comes from a read-only member's register instead of a log. */
 export const isOfRegister = ({ id }: Stamp): boolean => id.seq === 0;
 
-/** An entry in which somebody said who they are, or did what takes a right. */
+/** An entry with an introduction or an operation that requires a role. */
 export interface ActEntry {
   readonly replica: ReplicaId;
   readonly seq: number;
-  /** By which a *witness* names it. */
+  /** The entry's hash prefix, as a *witness* lists it. */
   readonly entry: string;
   /** The targets of its `remove` operations, if it has any. */
   readonly removes?: readonly MemberId[];
@@ -119,7 +122,7 @@ const witnessedKinds = [
 const witnessedFactsOf = (sorted: SortedFacts): readonly MembershipFact[] =>
   witnessedKinds.flatMap((kind): readonly MembershipFact[] => sorted[kind]);
 
-/** Each once. */
+/** Lists each such entry once. */
 export function actEntriesOf(sorted: SortedFacts): readonly ActEntry[] {
   const entries = witnessedFactsOf(sorted).flatMap(({ id: { replica, seq }, entry }) =>
     entry === undefined ? [] : [{ replica, seq, entry }],
@@ -132,24 +135,25 @@ export function actEntriesOf(sorted: SortedFacts): readonly ActEntry[] {
 }
 
 export interface Authorship {
-  /** Whose key signs that log: it may be a branch. */
+  /** The replica that signs a log, which may be a branch. */
   readonly signerOf: (log: ReplicaId) => ReplicaId;
   readonly authorOf: (log: ReplicaId) => MemberId | undefined;
 }
 
 /**
- * What each entry's author had seen of other logs, as the entry itself says.
+ * Determines what each entry's author had seen of other logs, according to that entry.
  *
- * A log and a seq do not say which entry that was: its author can sign another one for the same place at any time,
- * and so decide which of the two keeps the log's id (log/branch.ts). So a seq goes for all branches, and a word about
- * somebody *witnesses* their acts by hash: what they put into their past afterwards is known to nobody.
+ * A log and a sequence number do not identify an entry. Its author can sign another for the same
+ * position, and choose which one keeps the log's id (log/branch.ts). So a sequence number applies
+ * to all branches, and a ruling also *witnesses* its target's entries by hash. Entries that the
+ * target inserts into their past later count as unseen.
  */
 export class Sights {
-  /** By entry, and by signer. */
+  /** The seen positions, by entry and then by signer. */
   readonly #seen = new Map<string, Map<ReplicaId, number>>();
-  /** By entry and member. */
+  /** The witnessed hashes, by entry and member. */
   readonly #witnessed = new Map<string, ReadonlySet<string | undefined>>();
-  /** Entries of the facts that are witnessed, by the ids of these. */
+  /** The entry hash of each fact that can be witnessed, by the fact's id. */
   readonly #entries: ReadonlyMap<string, string | undefined>;
   readonly #authorship: Authorship;
 
@@ -172,8 +176,9 @@ export class Sights {
   }
 
   /**
-   * Whether the author of `later` had seen `earlier`. They say so, and write a later time than all that they have
-   * seen: so nobody claims to have seen what is yet to come, or dates back what they do about it.
+   * Whether the author of `later` had seen `earlier`. The entry must list it and have a greater
+   * Lamport time. So an author can neither claim to have seen future entries nor backdate a
+   * response.
    */
   knows(later: Stamp, earlier: Stamp): boolean {
     if (later.id.replica === earlier.id.replica) return compareIds(earlier.id, later.id) < 0;
@@ -184,7 +189,7 @@ export class Sights {
     );
   }
 
-  /** Whether `later` had seen that log so far, and something else there. */
+  /** Whether `later` had seen that position of the log, but with a different entry. */
   disowns(later: Stamp, earlier: Stamp): boolean {
     return this.#names(later, earlier) && this.#leavesOut(later, earlier);
   }
@@ -204,7 +209,7 @@ export class Sights {
   }
 }
 
-/** Whether one of these words about its member witnesses an introduction. */
+/** Returns a test for whether one of these rulings witnesses an introduction of its target. */
 export function witnessedBy(
   sorted: SortedFacts,
   words: readonly Stamp[],

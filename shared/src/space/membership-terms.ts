@@ -1,4 +1,7 @@
-/** Who has been a space's primary owner: its founder or the owners' choice, then each successor. */
+/**
+ * Determines a space's primary owners over time: first its founder or the owners' choice, then each
+ * successor.
+ */
 import type { Stamp } from "../crdt/crdt.ts";
 import type { MemberId, ReplicaId } from "../id/id.ts";
 import type { MembershipFact } from "./membership-fact.ts";
@@ -12,9 +15,9 @@ export interface Term {
   readonly since: Stamp;
   /** Entries that keep the authority they had before this term. */
   readonly pinned: ReadonlySet<string | undefined>;
-  /** Who held or had held the top rank before, and could sign a rival charter. */
+  /** The members who had the top rank before, and could sign a rival charter. */
   readonly predecessors: readonly MemberId[];
-  /** Of its charter. Undefined for a founder's first term. */
+  /** The digest of its charter. Undefined for a founder's first term. */
   readonly digest?: string;
   /** The previous primary owner also named someone else. */
   readonly isContested?: boolean;

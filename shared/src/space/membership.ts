@@ -1,45 +1,42 @@
 /**
- * Who is in a space, with which right and through whom: the membership record, evaluated whole from
- * the set of its facts. The order in which facts arrive does not matter, and a fact that nobody had
- * the right to state has no effect, so all devices that hold the same entries agree (the approach of
- * Kleppmann, "Making CRDTs Byzantine fault tolerant", PaPoC 2022: judge operations by what they
- * are and name, never by when they came).
+ * The members of a space, their roles and how they joined. The result is computed from the whole
+ * set of verified operations. Arrival order does not matter and unauthorized operations have no
+ * effect, so devices with the same entries agree (Kleppmann, "Making CRDTs Byzantine fault
+ * tolerant", PaPoC 2022).
  *
  * The rules:
- *  1. A *genesis* signed with the admin key of access certificate 0 admits its member as an owner.
- *     Whoever holds that key is an owner by definition, so several such members are no conflict;
- *     the earliest of them (by stamp) counts as the founder and says what kind of space it is.
- *  2. An *invite* counts if its author's member may give that role: owners any, editors reader and
- *     editor, readers none. It is known by its public key; should two members publish the same key
- *     both count, each for itself, so that nobody can take over or weaken another's.
- *  3. A *join* signed with an invite's key admits its member with the invite's role. Who is admitted
- *     more than once has the greatest of the roles.
- *  4. A *revoke* counts against an invite by the same member, or if its author's member is an owner
- *     (judged as if nothing had been revoked, so that revocations cannot argue in a circle). A join
- *     is void if its own entry names the revoking log at or after the revoke: the joiner knew. A
- *     join that is concurrent with the revoke, or knew of it only through others, is admitted;
- *     keeping out strangers is the relay's part, which stops serving the bundle. Removing somebody
- *     revokes the invites that they have published. An owner can *close* invites for good: then a join through
- *     them counts only for members whom the closing names, whatever the joiner says that they knew.
- *  5. Expiry and number of uses are not judged here, for wall clocks are no evidence and uses can be
- *     concurrent: the relay counts, and over-use is shown and never undone.
- *  6. A replica belongs to the member whom its introduction names, whoever of that member's replicas
- *     was admitted.
- *  7. A *role* by an owner says what another member is from then on, also of somebody of whom nothing is
- *     known yet: from then on they are written for, and their devices need an introduction only. A *remove*
- *     by an owner ends it. Whose word counts, and which of several that were written at once, is told in
- *     `membership-judgement.ts`.
- *  8. Who removes themselves has *left*, unless they are admitted again after that. What they wrote
- *     stays, nothing is written for them any more, and what they say of others in the meantime has no effect.
- *     If no owner is left, the most senior of those who are still here is one.
- *  9. Entries of who may not write count up to a *cut*: how far those who removed or lowered them, and
- *     everybody else who may write, say that they had seen them (`reach`).
- * 10. Who may only read has no log. Their introduction and join stand in a register, of which the newest
- *     version counts, and admit them as readers, whatever the invite would give. Of a log that does not
- *     introduce itself nothing counts.
- * 11. Device revocations (`membership-revoked.ts`), owner ranks (`membership-ranks.ts`) and the invite
- *     policy (`membership-policy.ts`) narrow these rules. Only between rival charters does arrival
- *     matter (`membership-terms.ts`).
+ * 1. A *genesis* signed with the admin key of access certificate 0 admits its member as an owner.
+ *    Anyone with that key is an owner by definition, so several do not conflict. The earliest by
+ *    stamp is the founder and sets the kind of space.
+ * 2. An *invite* counts if its author may grant that role: owners any role, editors reader or
+ *    editor, readers none. It is identified by its public key. Invites that share a key count
+ *    separately, so nobody can take over or weaken another's.
+ * 3. A *join* signed with an invite's key admits its member with the invite's role. A member with
+ *    several admissions has the highest role.
+ * 4. A *revoke* counts if its author created the invite or is an owner. Ownership is judged without
+ *    revocations, to avoid circularity. A join is void if its entry directly depends on the revoke
+ *    or a later entry of that log. A concurrent join, or one that depends on the revoke only
+ *    indirectly, is admitted; the relay keeps strangers out by no longer serving the invite.
+ *    Removing a member revokes their invites. An owner can *close* invites permanently, which voids
+ *    all joins through them except those of the listed members.
+ * 5. Expiry and use limits are not evaluated here, because wall clocks prove nothing and uses can
+ *    be concurrent. The relay enforces them. Overuse is shown but never undone.
+ * 6. A replica belongs to the member that its introduction names, whichever of that member's
+ *    replicas was admitted.
+ * 7. An owner's *role* sets another member's role from then on. It can admit someone who is still
+ *    unknown, whose devices then need only an introduction. An owner's *remove* ends a membership.
+ *    `membership-judgement.ts` decides which of these rulings are valid, including concurrent ones.
+ * 8. A member who removes themselves has *left*, until they are admitted again. Their content
+ *    stays, they are not in the audience of new entries, and their rulings while absent have no
+ *    effect. If no owner remains, the most senior remaining member becomes one.
+ * 9. The entries of a member who may not write count up to a *cut* (`reach`): the furthest position
+ *    that any writer has reported seeing, including the owner who removed or demoted them.
+ * 10. A read-only member has no log. Their introduction and join are in a register, whose newest
+ *     version counts. It admits them as a reader, whatever the invite offers. A log without an
+ *     introduction does not count at all.
+ * 11. Device revocations (`membership-revoked.ts`), owner ranks (`membership-ranks.ts`) and the
+ *     invite policy (`membership-policy.ts`) narrow these rules. Arrival order matters only between
+ *     rival charters (`membership-terms.ts`).
  */
 import type { Stamp } from "../crdt/crdt.ts";
 import type { Role } from "../crypto/access-keys.ts";
@@ -55,32 +52,44 @@ export interface Membership {
   readonly founding: { readonly founder: MemberId; readonly spaceKind: SpaceKind } | undefined;
   readonly spaceName: string | undefined;
   readonly members: ReadonlyMap<MemberId, Member>;
-  /** Logs of members, also of who has left or was removed. */
+  /** The member of each log, including members who have left or were removed. */
   readonly memberByReplica: ReadonlyMap<ReplicaId, MemberId>;
   /**
-   * Of logs whose member may not write (any more), or that do not say whose they are: up to which entry they
-   * count, 0 for none. Of all other members' everything counts; a stranger's stands here once somebody says
-   * that they have applied some of it.
+   * The last entry that counts, or 0 for none, of each log whose member may not write or that has
+   * no introduction. Other members' logs count in full. A non-member's log appears once a writer
+   * reports having applied some of it.
    */
   readonly reach: ReadonlyMap<ReplicaId, number>;
-  /** The last entry of each log with a word that counts about somebody's role or removal: what whoever writes another has seen. */
+  /**
+   * The last entry with a ruling (a removal or role change) in each log. A new ruling lists these
+   * as seen.
+   */
   readonly words: ReadonlyMap<ReplicaId, number>;
   /**
-   * The greatest Lamport time of these, and of all by which somebody or a device of theirs came in: whoever names them, or is an owner by
-   * them, writes a later one, though their device may not have applied it yet.
+   * The greatest Lamport time of all rulings, admissions and introductions. An operation that
+   * refers to or depends on them must use a greater time, even if they are not applied yet.
    */
   readonly spokenAt: number;
-  /** Of members, whether they count or not: a word about somebody witnesses theirs. */
+  /**
+   * The members' entries with introductions or privileged operations, valid or not. A ruling
+   * witnesses those of its target.
+   */
   readonly actEntries: readonly ActEntry[];
-  /** Replicas whose introduction holds and whose member nobody has admitted (yet). */
+  /** Replicas with a valid introduction whose member has not been admitted. */
   readonly strangers: ReadonlyMap<ReplicaId, MemberId>;
-  /** Those that count, by stamp. */
+  /** The valid invites, sorted by stamp. */
   readonly invites: readonly Invite[];
-  /** Who is an owner or would be if nobody had ever been removed or lowered, the most senior first. */
+  /**
+   * The owners, most senior first, including those who would be owners without removals and
+   * demotions.
+   */
   readonly owners: readonly MemberId[];
-  /** What has happened to members, in order. */
+  /** The membership history, in order. */
   readonly events: readonly MembershipEvent[];
-  /** Who became an owner without being appointed, with the stamp of what left the space without one. */
+  /**
+   * The members who became owners by succession, each with the stamp of the operation that left the
+   * space without one.
+   */
   readonly heirs?: readonly (Stamp & { readonly member: MemberId })[];
   /** Query it through `membership-revocation.ts`. */
   readonly revoked?: readonly RevokedDevice[];
@@ -123,7 +132,7 @@ export interface RevokedDevice {
   readonly device: DeviceId;
   /** Empty if the device never introduced itself here as this member's. */
   readonly replicas: readonly MemberReplica[];
-  /** Where the revocation first appears. Whoever carried it chose the time. */
+  /** Where the revocation first appears. The device that wrote that copy chose the time. */
   readonly since: Stamp;
   readonly proof: Uint8Array;
   /** False while it is known only from a register or an unapplied entry. */
@@ -134,24 +143,24 @@ export interface RevokedDevice {
 
 export interface Member {
   readonly id: MemberId;
-  /** Undefined for who was admitted by name and has not come in yet. */
+  /** Undefined for a member whom an owner admitted directly and who has no device here yet. */
   readonly keys: IdentityKeys | undefined;
-  /** What they are now; of who was removed the least. */
+  /** The current role. A removed member has the lowest one. */
   readonly role: Role;
-  /** As given at genesis or when joining, or empty; a profile replaces it (`displayName`). */
+  /** The name from the genesis or join, or empty. A profile overrides it (`displayName`). */
   readonly name: string;
   /**
-   * From when on they count as members: no earlier than their join and the invite that let them in.
-   * What was written before was not written for them.
+   * When the membership began: no earlier than the join and its invite. The member is not in the
+   * audience of earlier entries.
    */
   readonly since: Stamp;
-  /** They are not here any more: by their own word, or removed. */
+  /** Whether the member has left or was removed. */
   readonly hasLeft: boolean;
-  /** Who removed them, as the last one who did. */
+  /** The owner who last removed the member. */
   readonly removedBy: MemberId | undefined;
-  /** Who admitted them by name, as the last one who did. */
+  /** The owner who last admitted the member directly, with a `role` operation. */
   readonly namedBy: MemberId | undefined;
-  /** Undefined for founders, and for who was admitted by name. */
+  /** The invite that the member used. Undefined for founders and directly admitted members. */
   readonly through: { readonly invite: InviteId; readonly by: MemberId } | undefined;
   /** By the stamp of their introduction. Excludes those of revoked devices. */
   readonly replicas: readonly MemberReplica[];
@@ -161,7 +170,7 @@ export interface MemberReplica {
   readonly replica: ReplicaId;
   readonly device: DeviceId;
   readonly deviceKeys: IdentityKeys;
-  /** Of the introduction: seq 1 of the replica's log. */
+  /** The stamp of the introduction, which is entry 1 of the replica's log. */
   readonly since: Stamp;
 }
 
@@ -171,12 +180,12 @@ export interface Invite extends Stamp {
   readonly role: Role;
   readonly codeHash: Uint8Array;
   readonly expiresMs: number | undefined;
-  /** Undefined: without limit. */
+  /** Undefined for unlimited uses. */
   readonly usesAllowed: number | undefined;
-  /** Joins admitted through it; may exceed what was allowed. */
+  /** The number of joins through the invite, which may exceed `usesAllowed`. */
   readonly usesMade: number;
   readonly revoked: boolean;
-  /** For good, whatever somebody says that they knew when they joined. */
+  /** Whether the invite is closed permanently, which also voids backdated joins. */
   readonly closed: boolean;
 }
 
@@ -190,11 +199,11 @@ export function invitableRole(membership: Membership, by: MemberId, role: Role):
   return role === "editor" && membership.onlyOwnersInvite !== true ? role : undefined;
 }
 
-/** Whether `by` may remove that member; leaving oneself is another thing. */
+/** Whether `by` may remove another member. This does not cover leaving. */
 export const mayRemove = (membership: Membership, by: MemberId, whom: MemberId): boolean =>
   mayGiveRole(membership, by, whom) && membership.members.get(whom)?.removedBy === undefined;
 
-/** Whether `by` may make that member something else. Who was removed comes back by this as well. */
+/** Whether `by` may change a member's role. A role change also readmits a removed member. */
 export function mayGiveRole(
   membership: Membership,
   by: MemberId,

@@ -1,10 +1,10 @@
-/** Names of members and spaces: 1 to 256 bytes of UTF-8. What is wrong with others, in one place. */
+/** Validates the names of members and spaces, which must be 1 to 256 bytes of UTF-8. */
 import { limits } from "../protocol/limits.ts";
 
-/** `empty`: nothing but white space. `not text`: half a surrogate pair, no such character. */
+/** `empty`: only white space. `not text`: the name contains a lone surrogate. */
 export type NameFault = "empty" | "too long" | "not text";
 
-/** What speaks against a name somebody typed; undefined if nothing. */
+/** Returns why a name is invalid, or undefined if it is valid. */
 export function nameFault(name: string): NameFault | undefined {
   if (name.trim() === "") return "empty";
   if (!name.isWellFormed()) return "not text";

@@ -1,6 +1,6 @@
 /**
- * Founding a space (docs/protocol.md sections 2 and 3): fresh keys, and access certificate 0, which
- * names them and whose hash is the space's address. Nothing but dice is needed, and nobody is asked.
+ * Creates a space (docs/protocol.md sections 2 and 3): new keys, and access certificate 0, which
+ * names them and whose hash is the space's address. It needs only randomness, and no network.
  */
 import type { OwnerSeeds } from "../crypto/access-keys.ts";
 import { seedBytes } from "../crypto/access-keys.ts";
@@ -28,18 +28,18 @@ export interface NewSpace {
   readonly contentKey: Uint8Array<ArrayBuffer>;
 }
 
-/** What a space is founded with: 32 random bytes each, and the salt's 16. */
+/** The secrets of a new space. The salt has 16 random bytes, and the others 32. */
 export interface FoundingSecrets {
   readonly salt: Uint8Array;
   readonly read: Uint8Array;
   readonly write: Uint8Array;
   readonly admin: Uint8Array;
   readonly contentKey: Uint8Array<ArrayBuffer>;
-  /** Is named in place of the salt. */
+  /** If set, the salt is replaced by a commitment to this member. */
   readonly founder?: MemberId | undefined;
 }
 
-/** @param founder nobody else can say that they have founded it (founder.ts). */
+/** @param founder if set, no other member can claim to have founded the space (founder.ts). */
 export const newSpace = (suite: Suite, random: Random, founder?: MemberId): Promise<NewSpace> =>
   foundSpace(suite, {
     founder,
@@ -51,7 +51,7 @@ export const newSpace = (suite: Suite, random: Random, founder?: MemberId): Prom
   });
 
 /**
- * The space that belongs to a secret: whoever has that founds the same one, with the same address and keys
+ * Derives a space from a secret. Everyone with the secret gets the same address and keys
  * (docs/protocol.md section 2.1).
  */
 export async function spaceOfSecret(

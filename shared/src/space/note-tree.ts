@@ -1,8 +1,7 @@
 /**
- * The notes of a space as the tree that people see. Stored is what was said of each note by itself: its
- * parent, its place, whether it is in the trash. The tree follows from that, the same for everybody, so that
- * whatever is done at once no note is lost and none is there twice
- * (docs/design/notes.md).
+ * Builds the displayed tree from a space's notes. Each note stores only its own parent, position
+ * and flags. The tree is derived deterministically, so concurrent moves never lose or duplicate a
+ * note (docs/design/notes.md).
  */
 import type { DocumentId } from "../id/id.ts";
 import type { CatalogNote } from "./catalog-view.ts";
@@ -11,15 +10,15 @@ import { getOrInsert } from "../bytes/maps.ts";
 export type NoteFlag = "archived" | "trashed";
 
 export class NoteTree {
-  /** As they were given. */
+  /** The notes that were passed to the constructor. */
   readonly notes: readonly CatalogNote[];
   readonly #notes: ReadonlyMap<DocumentId, CatalogNote>;
-  /** Of circles, each of which is opened there. */
+  /** One note from each parent cycle, which is shown at the top level to break the cycle. */
   readonly #tops: ReadonlySet<DocumentId>;
   readonly #children = new Map<DocumentId | undefined, CatalogNote[]>();
   readonly #flagged = { archived: new Set<DocumentId>(), trashed: new Set<DocumentId>() };
 
-  /** @param notes as `CatalogView` has them, in order. */
+  /** @param notes sorted as in `CatalogView`. */
   constructor(notes: readonly CatalogNote[]) {
     this.notes = notes;
     this.#notes = new Map(notes.map((note) => [note.id, note]));
@@ -30,7 +29,7 @@ export class NoteTree {
     }
     for (const flag of ["archived", "trashed"] as const) {
       const flagged = this.#flagged[flag];
-      // Without recursion: how deep a tree is, its authors decide.
+      // Avoid recursion, because members control the depth of the tree.
       const open = notes.filter((note) => note[flag]);
       for (const { id } of open) {
         if (flagged.has(id)) continue;
@@ -44,7 +43,9 @@ export class NoteTree {
     return this.#notes.get(id);
   }
 
-  /** Under which note it is shown; undefined at the top, where also those stand whose parent is missing. */
+  /**
+   * The displayed parent. Undefined for top-level notes, including those whose parent is missing.
+   */
   parentOf(id: DocumentId): DocumentId | undefined {
     const parent = this.#notes.get(id)?.parent;
     return parent === undefined || this.#tops.has(id) || !this.#notes.has(parent)
@@ -52,12 +53,12 @@ export class NoteTree {
       : parent;
   }
 
-  /** In order; undefined for those at the top. */
+  /** Returns the children in order. Pass undefined for the top level. */
   childrenOf(parent: DocumentId | undefined): readonly CatalogNote[] {
     return this.#children.get(parent) ?? [];
   }
 
-  /** By itself, or with a note above it. */
+  /** Whether the note or one of its ancestors has the flag. */
   is(flag: NoteFlag, id: DocumentId): boolean {
     return this.#flagged[flag].has(id);
   }
@@ -67,7 +68,7 @@ export class NoteTree {
     return !this.is("archived", id) && !this.is("trashed", id);
   }
 
-  /** Whether it is `above` or somewhere under it. */
+  /** Whether the note is `above` or one of its descendants. */
   isWithin(id: DocumentId, above: DocumentId): boolean {
     for (let at: DocumentId | undefined = id; at !== undefined; at = this.parentOf(at)) {
       if (at === above) return true;
@@ -75,14 +76,14 @@ export class NoteTree {
     return false;
   }
 
-  /** How many notes are above it. */
+  /** The number of the note's ancestors. */
   depthOf(id: DocumentId): number {
     let depth = 0;
     for (let at = this.parentOf(id); at !== undefined; at = this.parentOf(at)) depth++;
     return depth;
   }
 
-  /** The highest note above this one that was put there itself. */
+  /** The highest ancestor that has the flag set on itself. */
   highest(flag: NoteFlag, id: DocumentId): DocumentId | undefined {
     let found: DocumentId | undefined;
     for (let at = this.parentOf(id); at !== undefined; at = this.parentOf(at)) {
@@ -92,8 +93,8 @@ export class NoteTree {
   }
 
   /**
-   * The other note that stands at the top only because of a circle which this one is part of. It would fall
-   * under its own parent as soon as this one leaves.
+   * If this note is in a cycle, returns the other note that is shown at the top level to break it.
+   * That note would drop under its stored parent once this one is moved.
    */
   heldUpBy(id: DocumentId): DocumentId | undefined {
     let top = id;
@@ -103,15 +104,15 @@ export class NoteTree {
     return this.isWithin(said, id) ? top : undefined;
   }
 
-  /** Which note of a circle stands at the top: the smallest id, wherever one looks from. */
+  /** Chooses the note of a cycle to show at the top level: the one with the smallest id. */
   topOf(circle: readonly DocumentId[]): DocumentId {
     return circle.reduce((least, id) => (id < least ? id : least));
   }
 
-  /** Two people may put two notes under each other at once. */
+  /** Finds parent cycles, which arise when notes are moved under each other concurrently. */
   #circles(): DocumentId[][] {
     const circles: DocumentId[][] = [];
-    /** By which walk upwards each was passed. */
+    /** For each visited note, the start of the walk that reached it. */
     const passed = new Map<DocumentId, DocumentId>();
     for (const start of this.#notes.keys()) {
       let at = this.#notes.get(start);

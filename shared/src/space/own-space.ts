@@ -1,7 +1,7 @@
 /**
- * A space of a person as their devices keep it for each other, in the settings of the personal space
- * (docs/protocol.md section 10.2): with its keys, so that a device that comes later has them as well while no other
- * one is on.
+ * Encodes an item in a user's list of spaces, which their devices share through the settings of the
+ * personal space (docs/protocol.md section 10.2). It includes the space's keys, so that a new
+ * device gets them even while the others are offline.
  */
 import { isMalformed, Malformed } from "../bytes/malformed.ts";
 import { decode, type Reader } from "../bytes/reader.ts";
@@ -18,14 +18,14 @@ export type OwnSpace =
       readonly state: "in";
       readonly kind: Exclude<SpaceKind, "personal">;
       readonly name: string;
-      /** Since when this person is in it, by the clock of the device that came in first. */
+      /** When the user joined, by the clock of the first device that did. */
       readonly sinceMs: number;
-      /** Of a conversation: the space whose members have it. */
+      /** For a conversation, its parent space. */
       readonly within: SpaceTag | undefined;
-      /** `inviteSeed` says nothing here. */
+      /** `inviteSeed` is unused here. */
       readonly keys: InviteKeys;
     }
-  /** On all devices, for good. */
+  /** The user has left the space on all devices. */
   | { readonly state: "left" };
 
 const format = 1;
@@ -36,11 +36,11 @@ const none = new Uint8Array(idBytes.space);
 
 export const ownSpaceKey = (tag: SpaceTag): string => prefix + tag;
 
-/** Undefined for a setting that is about something else. */
+/** Returns undefined if the setting's key is not that of a space. */
 export const tagOfOwnSpace = (key: string): SpaceTag | undefined =>
   /^keys\/[0-9a-f]{32}$/.test(key) ? (key.slice(prefix.length) as SpaceTag) : undefined;
 
-/** Throws a `RangeError` for more keys than a setting holds. */
+/** Throws a `RangeError` if the keys do not fit in a setting. */
 export function encodeOwnSpace(space: OwnSpace): Uint8Array<ArrayBuffer> {
   const writer = new Writer().u8(format).u8(numberOfState[space.state]);
   if (space.state === "left") return writer.finish();
@@ -53,7 +53,7 @@ export function encodeOwnSpace(space: OwnSpace): Uint8Array<ArrayBuffer> {
     .finish();
 }
 
-/** Parts are views of `bytes`. */
+/** The returned arrays are views of `bytes`. */
 export const decodeOwnSpace = (bytes: Uint8Array): OwnSpace | Malformed =>
   decode(bytes, (reader) => {
     const read = reader.u8();
@@ -80,8 +80,9 @@ function readSpace(reader: Reader): OwnSpace {
 }
 
 /**
- * Whether one goes further than the other: by the newest access certificate, then by the role, then by the number
- * of content keys. Of two devices at most one has something to tell, so they never take turns for ever.
+ * Whether `one` has newer keys than `other`: by the newest access certificate, then the role, then
+ * the number of content keys. At most one of two devices is ahead, so they never overwrite each
+ * other forever.
  */
 export function isAhead(one: OwnKeys, other: OwnKeys): boolean {
   const steps = [

@@ -48,7 +48,7 @@ export class OwnerTerms {
     return membership.founding?.spaceKind === "shared" && this.hadOwnerRole(membership, stamp);
   }
 
-  /** The same in any kind of space. */
+  /** Like `isByOwner`, but for any kind of space. */
   hadOwnerRole(membership: Membership, stamp: Stamp): boolean {
     const id = membership.memberByReplica.get(this.#signerOf(stamp.id.replica));
     const member = id && membership.members.get(id);
