@@ -331,7 +331,7 @@ function explain(error: unknown, log: Log): ReturnType<RelayOptions["explain"]> 
   else log.error({ error }, "internal error in the store");
   // A database restart is brief. Clients back off by themselves if the failure repeats.
   const retryAfterMs = isExpected ? 1_000 : 5_000;
-  return { code: codes.unavailable, retryAfterMs, detail: "the relay's store is out of reach" };
+  return { code: codes.unavailable, retryAfterMs, detail: "the relay's store is unavailable" };
 }
 
 /**

@@ -145,7 +145,7 @@ describe("a database", () => {
     // One failure after the other, and then at once, without asking.
     await until(async () => {
       const error = await store.heads(spaceA).catch((thrown: unknown) => thrown);
-      return error instanceof Error && error.message.includes("out of reach");
+      return error instanceof Error && error.message.includes("the database is unavailable");
     });
     await expect(store.ping()).rejects.toMatchObject({ name: "StoreUnavailable" });
     await server.resume();

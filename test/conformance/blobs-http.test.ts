@@ -181,17 +181,17 @@ describe("who shows", () => {
     const { id } = testBlob(10);
     const untilMs = now + 1_800_000;
     const none = await client.request(id, { headers: { authorization: "" } });
-    expect(await words(none)).toEqual([401, expect.stringMatching(/pass is needed/)]);
+    expect(await words(none)).toEqual([401, expect.stringMatching(/access token is required/)]);
     expect(none.headers.get("www-authenticate")).toBe("Skein");
     const isTime = (response: Response) =>
       Math.abs(Date.parse(response.headers.get("date") ?? "") - now) < 3_600_000;
     const wrong = [
       [{ untilMs: now - 1 }, /expired/],
-      [{ untilMs: now + 2 * day }, /more than an hour/],
-      [{ untilMs, origin: "https://elsewhere.example" }, /opens nothing here/],
-      [{ untilMs, space: stranger.tag }, /opens nothing here/],
-      [{ untilMs, key: stranger.write.secret }, /opens nothing here/],
-      [{ untilMs, key: space.read.secret }, /opens nothing here/],
+      [{ untilMs: now + 2 * day }, /lasts over an hour/],
+      [{ untilMs, origin: "https://elsewhere.example" }, /access token is not valid/],
+      [{ untilMs, space: stranger.tag }, /access token is not valid/],
+      [{ untilMs, key: stranger.write.secret }, /access token is not valid/],
+      [{ untilMs, key: space.read.secret }, /access token is not valid/],
     ] as const;
     for (const [pass, why] of wrong) {
       await client.show(pass);
@@ -213,7 +213,10 @@ describe("who shows", () => {
     await client.put(kept);
     await client.show({ mode: "read" });
     expect(await client.get(kept.id)).toEqual(kept.bytes);
-    expect(await words(await client.put(brought))).toEqual([403, "Readers bring no blobs."]);
+    expect(await words(await client.put(brought))).toEqual([
+      403,
+      "Read-only members cannot upload files.",
+    ]);
     expect(await client.keep([kept.id, brought.id])).toEqual([brought.id]);
   });
 
@@ -265,8 +268,11 @@ describe("nothing is kept", () => {
     const { client } = await open();
     const [asked, other, large] = [testBlob(50), testBlob(50), testBlob(blobBytesMax + 1)];
     const wrong = await client.put({ id: asked.id, bytes: other.bytes });
-    expect(await words(wrong)).toEqual([409, "These bytes have another hash."]);
-    expect(await words(await client.put(large))).toEqual([413, "At most 262160 bytes at a time."]);
+    expect(await words(wrong)).toEqual([409, "The body does not match the blob id."]);
+    expect(await words(await client.put(large))).toEqual([
+      413,
+      "The body must not exceed 262160 bytes.",
+    ]);
     const ids = [asked.id, other.id, large.id];
     expect(await client.keep(ids)).toEqual(ids);
   });
@@ -307,7 +313,7 @@ describe("nothing is kept", () => {
     expect((await client.put(first)).status).toBe(204);
     expect(await words(await client.put(second))).toEqual([
       507,
-      "The space has used up its room at this relay.",
+      "The space has reached its storage quota on this relay.",
     ]);
     expect((await client.drop([first.id])).status).toBe(204);
     expect((await client.put(second)).status).toBe(204);
@@ -325,7 +331,7 @@ describe("an owner's order to let go of blobs", () => {
     await client.show();
     expect(await client.get(gone.id)).toBeUndefined();
     expect(await client.get(stays.id)).toEqual(stays.bytes);
-    expect(await words(await client.put(gone))).toEqual([410, "An owner has let go of that blob."]);
+    expect(await words(await client.put(gone))).toEqual([410, "An owner has deleted this blob."]);
     const { bytes } = gone;
     const number = device.numberOf(space);
     device.send({ type: "blob", space: number, request: 1, isAnswer: false, bytes });

@@ -16,6 +16,6 @@ export class QuotaExceeded extends Error {
   override readonly name = "QuotaExceeded";
 
   constructor() {
-    super("the space has used up its room at this relay");
+    super("the space has reached its storage quota on this relay");
   }
 }

@@ -123,7 +123,9 @@ async function attempt<T>(turns: Turns, work: () => Promise<T>): Promise<T> {
   try {
     return await turns.run(work);
   } catch (error) {
-    const why = codeOf(error) === "ENOSPC" ? "the disk is full" : "the disk refuses";
-    throw new StoreUnavailable("failed", `a blob's file: ${why}`, { cause: error });
+    const why = codeOf(error) === "ENOSPC" ? "the disk is full" : "a disk operation failed";
+    throw new StoreUnavailable("failed", `a blob file could not be accessed: ${why}`, {
+      cause: error,
+    });
   }
 }

@@ -102,7 +102,7 @@ export class LeasedBlobs {
     if (this.#closed) return Promise.reject(new StoreUnavailable("closed", "the store is closed"));
     const { waitingBytesMax: bytesMax = waitingBytesMax } = this.#options;
     if (this.#waitingBytes + bytes.length > bytesMax) {
-      const words = `${this.#waitingBytes} bytes of blobs wait for the disk`;
+      const words = `${this.#waitingBytes} bytes of blobs are waiting to be written`;
       return Promise.reject(new StoreUnavailable("busy", words));
     }
     this.#waitingBytes += bytes.length;

@@ -125,7 +125,7 @@ export function decodePublication(space: SpaceTag, bytes: Uint8Array): Publicati
         const bytes = reader.rest().slice();
         const parts = parseRegister(bytes);
         if (parts instanceof Malformed) throw parts;
-        if (parts.space !== space) throw new Malformed("a register of another space");
+        if (parts.space !== space) throw new Malformed("the register belongs to another space");
         const { replica, name, number, bodyHash } = parts;
         return {
           kind: "register",

@@ -124,7 +124,7 @@ export class RedisChannels implements ScriptRunner {
 
   /** One listener for a channel at a time. With `isAfterGap`, `missed` is called once it is subscribed. */
   subscribe(name: string, listener: Listener, { isAfterGap = false } = {}): Subscription {
-    if (this.#channels.has(name)) throw new Error("a channel has one listener");
+    if (this.#channels.has(name)) throw new Error("the channel already has a listener");
     const channel = new Channel(listener);
     if (this.#closing.signal.aborted) return { ready: Promise.resolve(), end: () => {} };
     this.#channels.set(name, channel);

@@ -91,7 +91,7 @@ export class RedisShards implements ScriptRunner {
 
   /** One listener for a channel at a time. */
   subscribe(name: string, listener: Listener): Subscription {
-    if (this.#routes.has(name)) throw new Error("a channel has one listener");
+    if (this.#routes.has(name)) throw new Error("the channel already has a listener");
     const slot = slotOf(name);
     const node = this.#owners[slot];
     const route: Route = { slot, listener, node, subscription: node?.subscribe(name, listener) };

@@ -114,7 +114,12 @@ export class BlobPages {
   async #admit(target: Target, request: IncomingMessage, response: ServerResponse): Promise<void> {
     const { origins, now, visitorOf, explain } = this.#options;
     const origin = origins.reachedAt(visitorOf(request), now());
-    if (origin === undefined) return answerText(response, 403, "This relay has another address.");
+    if (origin === undefined)
+      return answerText(
+        response,
+        403,
+        "This relay is not configured for this address. See SKEIN_ORIGIN.",
+      );
     try {
       const place = { origin, space: target.space };
       const admission = await this.#passes.admit(place, request.headers.authorization, now());
@@ -125,7 +130,7 @@ export class BlobPages {
         return answerText(response, 401, admission.words);
       }
       if (request.method === "PUT" && admission.mode !== "write") {
-        return answerText(response, 403, "Readers bring no blobs.");
+        return answerText(response, 403, "Read-only members cannot upload files.");
       }
       if (target.kind === "reclaim" && admission.mode !== "write") {
         return answerText(response, 403, "Read-only members cannot reclaim storage.");
@@ -169,7 +174,8 @@ export class BlobPages {
 
   async #get(space: SpaceTag, id: BlobId, response: ServerResponse): Promise<void> {
     const bytes = await this.#options.store.blob(space, id);
-    if (bytes === undefined) return answerText(response, 404, "That blob is not here.");
+    if (bytes === undefined)
+      return answerText(response, 404, "The blob is not stored on this relay.");
     return answerBytes(response, bytes);
   }
 
@@ -181,20 +187,21 @@ export class BlobPages {
   ): Promise<void> {
     const { suite, store } = this.#options;
     if (blobIdOf(suite, bytes) !== id) {
-      return answerText(response, 409, "These bytes have another hash.");
+      return answerText(response, 409, "The body does not match the blob id.");
     }
     switch (await store.putBlob(space, id, bytes, this.#leaseEndMs())) {
       case "kept":
         response.writeHead(204).end();
         return undefined;
       case "dropped":
-        return answerText(response, 410, "An owner has let go of that blob.");
+        return answerText(response, 410, "An owner has deleted this blob.");
     }
   }
 
   async #keepMany(space: SpaceTag, body: Uint8Array, response: ServerResponse): Promise<void> {
     const ids = decode(body, readBlobIds);
-    if (isMalformed(ids)) return answerText(response, 400, `No list of blobs: ${ids.message}.`);
+    if (isMalformed(ids))
+      return answerText(response, 400, `The body is not a valid list of blob ids: ${ids.message}.`);
     const lacking = await this.#keep(space, ids);
     return answerBytes(response, writeBlobIds(new Writer(), lacking).finish());
   }
@@ -203,7 +210,8 @@ export class BlobPages {
     const { suite, store } = this.#options;
     const certificate = await store.certificate(space);
     const newest = certificate && parseAccessCertificate(certificate.bytes);
-    if (newest === undefined || isMalformed(newest)) throw new Error("a pass without certificate");
+    if (newest === undefined || isMalformed(newest))
+      throw new Error("the space has no valid access certificate");
     const blobs = await verifyBlobDrop(suite, space, newest.adminKey, order);
     if (isRefusal(blobs)) {
       const isOthers = blobs.fault === "forged" || blobs.fault === "foreign";
@@ -239,7 +247,7 @@ const statusOfCode: ReadonlyMap<Code, number> = new Map([
 ]);
 
 const refuseTarget = (response: ServerResponse): void =>
-  answerText(response, 404, "No blob has such an address.");
+  answerText(response, 404, "This is not a valid blob URL.");
 
 function targetOf({ url = "" }: IncomingMessage): Target | undefined {
   const [, space, last] =
@@ -265,8 +273,8 @@ export async function readBody(
   // Node enforces Content-Length, so checking the header is enough.
   if (length === undefined || Number(length) > bytesMax) {
     await (length === undefined
-      ? refuseBody(request, response, 411, "State the length of the body.")
-      : refuseBody(request, response, 413, `At most ${bytesMax} bytes at a time.`));
+      ? refuseBody(request, response, 411, "The request needs a Content-Length header.")
+      : refuseBody(request, response, 413, `The body must not exceed ${bytesMax} bytes.`));
     return undefined;
   }
   const parts: Uint8Array[] = [];

@@ -123,7 +123,7 @@ export function requestHandler(
     pages.answer(request, response).catch((error: unknown) => {
       log.error({ error, request: id }, "a request failed");
       if (response.headersSent) response.destroy();
-      else answerText(response, 500, "Something went wrong here.");
+      else answerText(response, 500, "The relay had an internal error.");
     });
   };
 }
@@ -168,7 +168,7 @@ class Pages {
     for (const [name, value] of this.#headers(request, visitor)) response.setHeader(name, value);
     const url = request.url ?? "";
     if (url.length > this.#options.limits.urlLengthMax) {
-      return answerText(response, 414, "That address is too long.");
+      return answerText(response, 414, "The URL is too long.");
     }
     const path = url.split("?", 1)[0] ?? "";
     if (path === "/spaces") return this.#options.newSpaces.answer(request, response);
@@ -181,7 +181,7 @@ class Pages {
     }
     // No other route takes a body.
     if (request.headers["transfer-encoding"] !== undefined || hasBody(request)) {
-      return refuseBody(request, response, 413, "Nothing here takes a body.");
+      return refuseBody(request, response, 413, "This URL does not accept a request body.");
     }
     if (path === "/healthz") return this.#probe(request, response, async () => alive);
     if (path === "/readyz")
@@ -191,13 +191,13 @@ class Pages {
     if (path === "/sync") {
       this.#reports.missedUpgrade(request);
       response.setHeader("Upgrade", "websocket");
-      return answerText(response, 426, "This is where Skein's WebSocket is.");
+      return answerText(response, 426, "This URL accepts only WebSocket connections.");
     }
     if (path === "/stun") return this.#stun(request, response);
     if (path === "/yjs") return this.#yjs(request, response);
     if (path.startsWith("/yjs/")) {
       response.setHeader("Upgrade", "websocket");
-      return answerText(response, 426, "This is where a Yjs room's WebSocket is.");
+      return answerText(response, 426, "A Yjs room accepts only WebSocket connections.");
     }
     if (path.startsWith("/invites/")) return this.#invite(request, response, path, visitor);
     return this.#file(request, response, path);
@@ -259,7 +259,7 @@ class Pages {
 
     const refuse = (waitMs: number): void => {
       setRetryAfter(response, waitMs);
-      answerText(response, 429, "Too many at once. Try again in a minute.");
+      answerText(response, 429, "Too many requests. Try again in a minute.");
     };
     const retryAfterMs = await this.#invites.begin(address);
     if (retryAfterMs > 0) return refuse(retryAfterMs);
@@ -282,7 +282,7 @@ class Pages {
         return answerText(response, 404, "There is no such invite.");
       case "unavailable":
         setRetryAfter(response, 5_000);
-        return answerText(response, 503, "The store is out of reach. Try again.");
+        return answerText(response, 503, "The store is unavailable. Try again.");
     }
   }
 

@@ -55,7 +55,7 @@ export class NewSpaces {
     const isChain = Number.isInteger(count) && count >= 1 && count <= admittedChainMax;
     // An open relay still takes a chain, which may be too long for a hello.
     if (token === undefined && (!isChain || count === 1)) {
-      return answerText(response, 404, "New spaces need no token here.");
+      return answerText(response, 404, "This relay does not require a token for new spaces.");
     }
 
     const tries = isChain ? Math.ceil(count / certificatesPerTry) : 1;
@@ -64,7 +64,7 @@ export class NewSpaces {
       (await this.#tries.begin(address, tries)) || this.#tries.blockedMs(address);
     if (retryAfterMs > 0) {
       setRetryAfter(response, retryAfterMs);
-      return answerText(response, 429, "Too many at once. Try again in a minute.");
+      return answerText(response, 429, "Too many requests. Try again in a minute.");
     }
     const applicant = this.#applicant(request);
     // A long chain is costly to verify, so it is charged even to an authorized client.
@@ -72,7 +72,7 @@ export class NewSpaces {
     if (isCharged) this.#tries.charge(address, tries);
     if (applicant === undefined) {
       response.setHeader("WWW-Authenticate", "Bearer");
-      return answerText(response, 401, "That is not this relay's token.");
+      return answerText(response, 401, "The token is missing or incorrect.");
     }
     if (!isChain) {
       const words = `Send 1 to ${admittedChainMax} access certificates of ${accessCertificateBytes} bytes.`;
@@ -103,7 +103,7 @@ export class NewSpaces {
         return answerText(response, 403, "The operator has blocked this space.");
       this.#options.log.warn({ error }, "the store failed to create a space");
       setRetryAfter(response, 5_000);
-      return answerText(response, 503, "The store is out of reach. Try again.");
+      return answerText(response, 503, "The store is unavailable. Try again.");
     }
     response.writeHead(204).end();
     return undefined;

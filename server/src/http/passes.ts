@@ -42,18 +42,20 @@ export class Passes {
   /** @param header the raw `Authorization` header. */
   async admit(place: PassPlace, header: string | undefined, nowMs: number): Promise<Admission> {
     const text = /^Skein +(\S+)$/i.exec(header ?? "")?.[1];
-    if (text === undefined) return refused("A pass is needed: Authorization: Skein <pass>");
+    if (text === undefined)
+      return refused("An access token is required: Authorization: Skein <token>");
     const name = `${place.space} ${place.origin} ${text}`;
     const known = this.#good.get(name);
     if (known !== undefined && nowMs < known.untilMs) return known;
 
     const { suite, store } = this.#options;
     const pass = parseBlobPass(text);
-    if (isMalformed(pass)) return refused(`That is no pass: ${pass.message}.`);
+    if (isMalformed(pass)) return refused(`The access token is malformed: ${pass.message}.`);
     const certificate = await store.certificate(place.space);
     const newest = certificate && parseAccessCertificate(certificate.bytes);
     // Certificates are validated before they are stored, so this means corruption.
-    if (isMalformed(newest)) throw new Error(`the known access certificate: ${newest.message}`);
+    if (isMalformed(newest))
+      throw new Error(`the stored access certificate is corrupted: ${newest.message}`);
     const fault = await faultOfPass(suite, place, newest, pass, nowMs);
     if (fault !== undefined) return refused(wordsOf[fault]);
     const untilMs = Math.min(pass.untilMs, nowMs + rememberMs);
@@ -65,9 +67,9 @@ export class Passes {
 
 /** The messages do not reveal whether the space exists to a client without its keys. */
 const wordsOf: Readonly<Record<PassFault, string>> = {
-  suite: "The pass is of a suite that is not spoken here.",
-  time: "The pass has expired, or is for more than an hour: see Date for the time here.",
-  forged: "The pass opens nothing here: enter the space first, with its newest keys.",
+  suite: "The access token uses an unsupported cipher suite.",
+  time: "The access token has expired or lasts over an hour. The Date header has the relay's time.",
+  forged: "The access token is not valid. Connect to the space first, with its newest keys.",
 };
 
 const refused = (words: string): Admission => ({ kind: "refused", words });

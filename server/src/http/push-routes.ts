@@ -116,7 +116,8 @@ export class PushRoutes {
     // The service worker has no keys of the space: for an existing subscription its secret is enough.
     if (method === "POST" || method === "PUT") {
       const origin = origins.reachedAt(visitor, now());
-      if (origin === undefined) return [403, "This relay has another address."];
+      if (origin === undefined)
+        return [403, "This relay is not configured for this address. See SKEIN_ORIGIN."];
       const admission = await this.#passes.admit(
         { origin, space },
         request.headers.authorization,

@@ -52,7 +52,9 @@ export class Readiness {
     if (!hasAnswered) words.push(`the store has not answered for ${seconds(silentMs)}`);
     if (bus.health.state === "down") {
       const downMs = Math.max(0, Date.now() - bus.health.sinceMs);
-      words.push(`the bus has been down for ${seconds(downMs)}: news of other relays come later`);
+      words.push(
+        `the bus has been down for ${seconds(downMs)}: updates from other relays are delayed`,
+      );
     }
     if (isUnlimited) words.push("rate limits are off");
     return { isReady: true, words: words.join("\n") };

@@ -214,7 +214,11 @@ export class Sockets {
     const isHocuspocus = path === "/yjs";
     const isYjs = yjs !== undefined && (isHocuspocus || url.startsWith("/yjs/"));
     if (!isYjs && path !== "/sync") {
-      return { reason: "wrong_path", status: 404, words: "Not here." };
+      return {
+        reason: "wrong_path",
+        status: 404,
+        words: "There is no WebSocket endpoint at this path.",
+      };
     }
     // Yjs rooms accept any origin. Access depends on a token, which browsers never attach
     // automatically.
@@ -222,7 +226,7 @@ export class Sockets {
     if (sync !== undefined && "reason" in sync) return sync;
     const laterMs = limits.fullRetryMs * (1 + env.random.fraction());
     if (isDraining()) {
-      const words = "The relay restarts.";
+      const words = "The relay is restarting.";
       return { reason: "draining", status: 503, words, retryAfterMs: laterMs };
     }
     if (this.#open.size + this.#opening >= this.#options.sessionsMax) {
@@ -243,8 +247,8 @@ export class Sockets {
     }
     const reason = speak ?? "no_store";
     const words = {
-      no_store: "The store is out of reach. Try again.",
-      yjs_full: "Too much is open on this relay. Try again.",
+      no_store: "The store is unavailable. Try again.",
+      yjs_full: "Too many Yjs rooms are open on this relay. Try again.",
     }[reason];
     return { reason, status: 503, words, retryAfterMs: laterMs };
   }
@@ -254,12 +258,12 @@ export class Sockets {
     const now = env.clock.now();
     const origin = origins.reachedAt(visitor, now);
     if (origin === undefined) {
-      const words = "This relay does not know itself under that name.";
+      const words = "This relay is not configured for this address. See SKEIN_ORIGIN.";
       this.#warn("host");
       return { reason: "foreign_host", status: 403, words };
     }
     if (!origins.admits(request.headers.origin, now)) {
-      const words = "Pages of that origin may not connect.";
+      const words = "Pages from this origin may not connect.";
       this.#warn("origin");
       return { reason: "foreign_origin", status: 403, words };
     }

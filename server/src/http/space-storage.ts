@@ -58,7 +58,8 @@ export class SpaceStorage {
   async answerReclaim(space: SpaceTag, body: Uint8Array, response: ServerResponse): Promise<void> {
     const { store, limits, now } = this.#options;
     const request = parseJson(body);
-    if (!isReclaimRequest(request)) return answerText(response, 400, "Not a reclaim request.");
+    if (!isReclaimRequest(request))
+      return answerText(response, 400, "The body is not a valid reclaim request.");
     const nowMs = now();
     // A device whose clock is ahead has expired messages early, and has not renewed their files.
     if (Math.abs(nowMs - request.startedMs) > dayMs) {

@@ -47,7 +47,8 @@ export class CircuitBreaker {
   async run<T>(call: () => Promise<T>): Promise<T> {
     const { clock, isFailure } = this.#options;
     const isOver = this.#state.kind === "open" && clock.now() >= this.#state.untilMs;
-    if (!this.isClosed && !isOver) throw new CircuitOpen("it failed lately and rests");
+    if (!this.isClosed && !isOver)
+      throw new CircuitOpen("calls are paused after repeated failures");
     if (isOver) this.#state = { kind: "probing" };
     const isProbe = isOver;
     try {

@@ -44,7 +44,7 @@ export async function refuseBody(
 
 export function refuseMethod(response: ServerResponse, allowed: string): void {
   response.setHeader("Allow", allowed);
-  answerText(response, 405, `Only ${allowed} here.`);
+  answerText(response, 405, `This URL allows only ${allowed}.`);
 }
 
 /** The header takes whole seconds. */

@@ -20,7 +20,7 @@ export function answeredCrossOrigin(
 ): boolean {
   const { origin } = request.headers;
   if (!origins.admits(origin, nowMs)) {
-    answerText(response, 403, "Pages of that origin have no business here.");
+    answerText(response, 403, "Pages from this origin may not use this relay.");
     return true;
   }
   if (origin !== undefined) {

@@ -14,7 +14,8 @@ export function listen(server: Server, port: number, host: string): Promise<numb
     server.listen({ port, host, backlog }, () => {
       server.off("error", reject);
       const address = server.address();
-      if (address === null || typeof address === "string") reject(new Error("no TCP port"));
+      if (address === null || typeof address === "string")
+        reject(new Error("the server is not listening on a TCP port"));
       else resolve(address.port);
     });
   });

@@ -37,7 +37,7 @@ export function judgeRun<Log extends HeldLog>(
   if (run.first > to + 1) return { kind: "gap", to };
   if (log === undefined) {
     if (to === 0 && !equalBytes(run.previous, zeroHash)) {
-      throw new Error(`a run from seq ${run.first} with a hash before it, where nothing can be`);
+      throw new Error(`a run from seq ${run.first} has a previous hash, but starts its log`);
     }
   } else if (!continues(log, run, hashAt)) return { kind: "fork", log };
   else if (run.last <= to) return { kind: "held", log };

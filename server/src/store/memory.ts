@@ -510,7 +510,7 @@ export class MemoryRelayStore implements RelayStore {
     const held = { entries: 0, bytes: 0 };
     for (let next = head?.from ?? 1; next <= last;) {
       const run = await this.#logs.read(space, replica, next, Number.POSITIVE_INFINITY);
-      if (run === undefined) throw new Error(`${replica}:${next} is held and cannot be read`);
+      if (run === undefined) throw new Error(`${replica}:${next} is stored but cannot be read`);
       const entries = run.entries.slice(0, last - next + 1);
       held.entries += entries.length;
       held.bytes += bodyBytes({ entries });

@@ -12,7 +12,7 @@ export class SpaceTooFast extends Error {
   readonly retryAfterMs: number;
 
   constructor(retryAfterMs: number) {
-    super("too much is written into this space at once");
+    super("this space has exceeded its write rate limit");
     this.retryAfterMs = retryAfterMs;
   }
 }

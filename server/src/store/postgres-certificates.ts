@@ -23,7 +23,7 @@ export async function putCertificate(
 ): Promise<StoredCertificate> {
   await database.query(put, bytesOfId(space), n, bytes, hash, before ?? null);
   const held = await readCertificate(database, space);
-  if (held === undefined) throw new Error("a certificate that was put is not there");
+  if (held === undefined) throw new Error("the certificate is missing after it was stored");
   return held;
 }
 

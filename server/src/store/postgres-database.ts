@@ -144,7 +144,7 @@ export class Database {
       });
     } catch (error) {
       if (!(error instanceof CircuitOpen)) throw error;
-      throw new StoreUnavailable("failed", `the database is out of reach: ${error.message}`);
+      throw new StoreUnavailable("failed", `the database is unavailable: ${error.message}`);
     }
   }
 }

@@ -33,7 +33,7 @@ export async function putOrder(
 ): Promise<StoredOrder> {
   await database.query(put, bytesOfId(space), number, dueMs, bytes);
   const held = await readOrder(database, space);
-  if (held === undefined) throw new Error("an order that was put is not there");
+  if (held === undefined) throw new Error("the prune command is missing after it was stored");
   return held;
 }
 

@@ -133,7 +133,7 @@ export class Quotas {
   /** Counts a write. Returns false and counts nothing if it would exceed the quota. */
   grow(space: SpaceTag, by: Written): boolean {
     const quota = this.#bySpace.get(space);
-    if (quota === undefined) throw new Error("a space grows of which nobody expected it");
+    if (quota === undefined) throw new Error("grow was called for a space without expect");
     const { usage = none, grown } = quota;
     if (!mayGrow(this.#bounds, sum(usage, grown), by.bytes, by.registerBytes)) return false;
     quota.grown = sum(grown, by);

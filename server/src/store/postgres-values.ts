@@ -98,7 +98,7 @@ export function parserOf(type: number, format: string | undefined): (value: Uint
     case types.name:
       return textOf;
     default:
-      throw new Error(`a result of type ${type}, which nobody reads`);
+      throw new Error(`PostgreSQL result type ${type} is not supported`);
   }
 }
 

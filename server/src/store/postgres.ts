@@ -376,7 +376,7 @@ export class PostgresStore implements RelayStore {
       return Promise.reject(new StoreUnavailable("closed", "the store is closed"));
     }
     if (this.#waitingCalls >= this.#callsMax || this.#waitingBytes + bytes > this.#bytesMax) {
-      const words = `${this.#waitingCalls} calls wait for the database`;
+      const words = `${this.#waitingCalls} calls are waiting for the database`;
       return Promise.reject(new StoreUnavailable("busy", words));
     }
     this.#waitingCalls++;

@@ -43,7 +43,7 @@ export function putCertificate(
     hash,
   );
   const held = readCertificate(rows, space);
-  if (held === undefined) throw new Error("a certificate that was put is not there");
+  if (held === undefined) throw new Error("the certificate is missing after it was stored");
   return held;
 }
 

@@ -158,7 +158,7 @@ function dropFrom(rows: Rows, log: Log, first: number): void {
     log.id,
     first,
   );
-  if (row === undefined) throw new Error("a sum has a row");
+  if (row === undefined) throw new Error("an aggregate query returned no row");
   const entries = integer(row, "entries");
   const bytes = -entryCost(entries, integer(row, "body_bytes"));
   rows.run(`DELETE FROM runs WHERE log = ? AND first >= ?`, log.id, first);
@@ -176,7 +176,7 @@ function dropUpTo(rows: Rows, log: Log, seq: number): void {
     log.id,
     seq,
   );
-  if (row === undefined) throw new Error("a sum has a row");
+  if (row === undefined) throw new Error("an aggregate query returned no row");
   let entries = integer(row, "entries");
   let bytes = integer(row, "body_bytes");
   rows.run(`DELETE FROM runs WHERE log = ? AND last <= ?`, log.id, seq);

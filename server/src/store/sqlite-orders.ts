@@ -32,7 +32,7 @@ export function putOrder(
     bytes,
   );
   const held = readOrder(rows, space);
-  if (held === undefined) throw new Error("an order that was put is not there");
+  if (held === undefined) throw new Error("the prune command is missing after it was stored");
   return held;
 }
 

@@ -126,7 +126,7 @@ export class StoreThread {
 
   #send(verb: Call["verb"], bytes: number, call: (id: number) => Call): Promise<unknown> {
     if (this.#died !== undefined) {
-      const message = `the store is gone: ${this.#died.message}`;
+      const message = `the store's thread has stopped: ${this.#died.message}`;
       return Promise.reject(new StoreUnavailable("failed", message, { cause: this.#died }));
     }
     if (this.#closed !== undefined && verb !== "close") {
@@ -136,7 +136,7 @@ export class StoreThread {
       this.#waiting.size >= this.#callsMax || this.#waitingBytes + bytes > this.#bytesMax;
     if (full && verb !== "close") {
       return Promise.reject(
-        new StoreUnavailable("busy", `${this.#waiting.size} calls wait for the store`),
+        new StoreUnavailable("busy", `${this.#waiting.size} calls are waiting for the store`),
       );
     }
     const id = this.#nextId++;
@@ -182,7 +182,7 @@ export class StoreThread {
   #die(error: Error): void {
     this.#died = error;
     for (const { reject } of this.#waiting.values()) {
-      reject(new StoreUnavailable("failed", `the store is gone: ${error.message}`));
+      reject(new StoreUnavailable("failed", `the store's thread has stopped: ${error.message}`));
     }
     this.#waiting.clear();
     this.#waitingBytes = 0;

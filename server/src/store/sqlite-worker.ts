@@ -24,7 +24,7 @@ export type Message =
 /** The approximate batch size: large enough to share a commit, small enough to reply quickly. */
 const batchMax = 512;
 
-if (parentPort === null) throw new Error("sqlite-worker.ts runs as a worker");
+if (parentPort === null) throw new Error("sqlite-worker.ts must be run as a worker");
 const port = parentPort;
 const { folder, bounds } = workerData as WorkerData;
 const file = open();

@@ -78,7 +78,7 @@ export function compactRoom(
     id,
     snapshot.last,
   );
-  if (covered === undefined) throw new Error("a sum has always one row");
+  if (covered === undefined) throw new Error("an aggregate query returned no row");
   rows.run(`DELETE FROM yjs_updates WHERE room = ? AND number <= ?`, id, snapshot.last);
   rows.run(
     `INSERT INTO yjs_snapshots (room, last, bytes) VALUES (?, ?, ?)
@@ -94,6 +94,6 @@ export function compactRoom(
 
 export function totalOfRooms(rows: Rows): number {
   const total = rows.get(`SELECT coalesce(sum(bytes + ?), 0) AS bytes FROM yjs_rooms`, roomBytes);
-  if (total === undefined) throw new Error("a sum has always one row");
+  if (total === undefined) throw new Error("an aggregate query returned no row");
   return integer(total, "bytes");
 }

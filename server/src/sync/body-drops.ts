@@ -35,9 +35,9 @@ export async function dropBodies(
   if (head === undefined) return undefined;
   const certificate = drop.by === "owner" ? await store.certificate(space) : undefined;
   const owners = certificate && parseAccessCertificate(certificate.bytes);
-  if (isMalformed(owners)) return refused("foreign", "no such space");
+  if (isMalformed(owners)) return refused("foreign", "the relay does not know this space");
   const key = drop.by === "owner" ? owners?.adminKey : head.publicKey;
-  if (key === undefined) return refused("foreign", "no such space");
+  if (key === undefined) return refused("foreign", "the relay does not know this space");
   const refusal = await refusalOfBodyDrop(suite, space, key, bytes);
   if (refusal !== undefined) return refusal;
 

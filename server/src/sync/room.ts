@@ -285,14 +285,15 @@ export class Room implements ExchangeHost {
     const answer = (code: Code | 0, detail: string): void => {
       session.connection.send({ type: "done", request: frame.request, code, detail });
     };
-    if (session.mode !== "write") return answer(codes.forbidden, "readers let go of nothing");
+    if (session.mode !== "write")
+      return answer(codes.forbidden, "read-only members cannot send signed commands");
     const failed = (error: unknown): void => {
       const { code, detail } = explain(error);
       answer(code, detail);
     };
     if (frame.order[0] === bodyDropVersion) {
       if (this.#dropping.has(session)) {
-        return answer(codes.unavailable, "the order before it is not carried out yet");
+        return answer(codes.unavailable, "the previous command is still running");
       }
       this.#dropping.add(session);
       const dropped = dropBodies(
@@ -304,7 +305,7 @@ export class Room implements ExchangeHost {
       const done = (outcome: Refusal | "early" | undefined): void => {
         if (outcome === undefined) answer(0, "");
         else if (outcome === "early")
-          answer(codes.unavailable, "by this relay's clock not due yet");
+          answer(codes.unavailable, "the command is not due yet by this relay's clock");
         else answer(codeOfFault(outcome.fault), outcome.words);
       };
       return effects.start(dropped, done, failed);
@@ -359,7 +360,8 @@ export class Room implements ExchangeHost {
       const { code, detail } = explain(error);
       answer(code, detail);
     };
-    if (session.mode !== "write") return answer(codes.forbidden, "readers invite nobody");
+    if (session.mode !== "write")
+      return answer(codes.forbidden, "read-only members cannot manage invites");
     if (frame.type === "uninvite") {
       effects.start(store.revokeInvite(tag, frame.codeHash.slice()), () => answer(0, ""), failed);
       return;
@@ -552,5 +554,5 @@ const inviteRefusals: Readonly<
   kept: undefined,
   taken: { code: codes.forbidden, detail: "the invite's code is in use" },
   revoked: { code: codes.forbidden, detail: "the invite was revoked" },
-  full: { code: codes.quota, detail: "the space has as many invites as it may" },
+  full: { code: codes.quota, detail: "the space has reached its limit of invites" },
 };

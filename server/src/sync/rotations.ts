@@ -30,7 +30,8 @@ export async function takeRotation(
   const { certificates } = rotation;
   const first = parseAccessCertificate(certificates[0] ?? new Uint8Array());
   const known = await store.certificate(space);
-  if (isMalformed(first) || known === undefined) return refused("foreign", "no such space");
+  if (isMalformed(first) || known === undefined)
+    return refused("foreign", "the relay does not know this space");
   const judged = await checkCertificates(suite, space, certificates, known);
   if (judged.kind === "refused") return refused("foreign", judged.words);
   const { certificate, news } = judged;

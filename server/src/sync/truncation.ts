@@ -33,7 +33,8 @@ export async function takeOrder(
 ): Promise<readonly LogBase[] | Refusal> {
   const certificate = await store.certificate(space);
   const parsed = certificate && parseAccessCertificate(certificate.bytes);
-  if (parsed === undefined || isMalformed(parsed)) return refused("foreign", "no such space");
+  if (parsed === undefined || isMalformed(parsed))
+    return refused("foreign", "the relay does not know this space");
   const order = await verifyTruncation(suite, space, parsed.adminKey, bytes);
   if (isRefusal(order)) return order;
   const put = () => store.putOrder(space, { number: order.number, bytes, dueMs });

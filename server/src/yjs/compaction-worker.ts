@@ -5,7 +5,7 @@ import { compact, type Compacted, type CompactionInput } from "./compaction.ts";
 /** Messages to the main thread: "begun", then the result or an error. */
 export type CompactionMessage = "begun" | Compacted | Error;
 
-if (parentPort === null) throw new Error("compaction-worker.ts runs as a worker");
+if (parentPort === null) throw new Error("compaction-worker.ts must be run as a worker");
 const port = parentPort;
 const answer = (message: CompactionMessage): void => port.postMessage(message);
 

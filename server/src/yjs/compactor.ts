@@ -94,7 +94,7 @@ export class Compactor {
         deadline = setTimeout(settle, withinMs, late);
         return undefined;
       };
-      const onExit = (): void => settle(new Error("the thread ended"));
+      const onExit = (): void => settle(new Error("the compaction thread exited"));
       worker.on("message", hear).once("error", settle).once("exit", onExit);
       worker.postMessage(input);
     });

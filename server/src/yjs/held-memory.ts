@@ -50,7 +50,8 @@ export class HeldMemory {
       largest = holder;
       bytesMost = bytes;
     }
-    if (largest === undefined) throw new Error(`${this.#bytes} bytes that nobody holds`);
+    if (largest === undefined)
+      throw new Error(`${this.#bytes} bytes are counted but belong to no room`);
     this.release(largest);
     largest.giveUp();
   }

@@ -131,7 +131,7 @@ export const encodeDenied = (reason: string): Uint8Array<ArrayBuffer> =>
  * From version 3.1 on, y-websocket does not reconnect after a 44xx code, but does after any other.
  */
 export const closeCodes = {
-  /** The relay restarts. */
+  /** The relay is restarting. */
   restart: 1012,
   /** A rate limit, a slow reader or a store outage. The client should retry later. */
   tryAgainLater: 1013,

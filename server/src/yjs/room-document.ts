@@ -173,7 +173,7 @@ export class RoomDocument implements CacheHolder {
 
   get #tail(): MergedUpdates {
     const tail = this.#tails.at(-1);
-    if (tail === undefined) throw new Error("a document always has a tail");
+    if (tail === undefined) throw new Error("the document has no tail");
     return tail;
   }
 
