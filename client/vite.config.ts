@@ -1,6 +1,6 @@
 /**
- * The client's build. Everything is hashed and comes from the relay itself; nothing is inlined as a
- * `data:` address or as a script, which the content security policy would refuse.
+ * The client's build. All assets are content-hashed and served by the relay. Nothing is inlined as
+ * a `data:` URL or script, which the content security policy would block.
  */
 import { hash } from "node:crypto";
 import { readFileSync } from "node:fs";
@@ -21,8 +21,8 @@ const icon = (size: number, purpose: "any" | "maskable" = "any") => ({
 });
 
 /**
- * The app speaks English, so React Aria's few sentences in thirty other languages stay out of the first
- * load, and it need not find out which language the browser has: that took 45 ms before the first paint.
+ * The app is English only. This removes React Aria's thirty other locales from the first load,
+ * along with its locale detection, which costs 45 ms before the first paint.
  */
 function englishOnly(): Plugin {
   const locale = `const english = { locale: "en-GB", direction: "ltr" };
@@ -79,11 +79,11 @@ export default defineConfig({
   root: import.meta.dirname,
   define: { "import.meta.env.SKEIN_VERSION": JSON.stringify(manifest.version) },
   build: {
-    // The first versions with `light-dark()`, Ed25519 in the browser's own cryptography soon after.
+    // The first versions with `light-dark()`. Native Ed25519 followed soon after.
     target: ["chrome123", "firefox128", "safari17.5"],
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },
-    // For test/house/bundle.test.ts, which holds the first load to its budget.
+    // For test/house/bundle.test.ts, which checks the size of the first load.
     manifest: true,
     // The engines are larger than Vite's default and are loaded lazily.
     chunkSizeWarningLimit: 1_000,
@@ -91,28 +91,28 @@ export default defineConfig({
       output: {
         codeSplitting: {
           groups: [
-            // By itself, so that it stays in the cache when the app changes.
+            // A separate chunk, so that it stays cached when the app changes.
             { name: "react", test: /node_modules[\\/](?:react|react-dom|scheduler)[\\/]/ },
-            // What else the first paint waits for is one file: forty small ones take longer to come and to run.
-            // The entry stays outside, since the page names it.
+            // The rest of the first load is one file, which loads and runs faster than forty small
+            // ones. The entry stays separate, because the page refers to it.
             { name: "shell", tags: ["$initial"], test: /^(?!.*(?:index\.html|main\.tsx))/ },
-            // With how the text of a note lies in it.
+            // Yjs, with the modules that define a note's text structure.
             {
               name: "yjs",
               test: /node_modules[\\/](?:yjs|lib0|y-protocols)[\\/]|content[\\/]plain-text\.ts$|note[\\/](?:lines|comment-places)\.ts$/,
             },
-            // What notes are made of, with the editor's engine that it needs.
+            // The note schema, with the editor engine that it needs.
             {
               name: "note-kit",
               test: /(?:model[\\/]note|notes[\\/]editor)[\\/](?:attributes|emphasis|paste-slices|links|note-kit|quiet-binding|undo-selection|use-editor-state|choose-files|normalize-html|undo-selection|place)\.ts$/,
             },
-            // Comes with the first menu, dialog or tooltip, and for all of them.
+            // Loaded with the first menu, dialog or tooltip, and shared by all of them.
             {
               name: "aria",
               test: /node_modules[\\/](?:react-aria|react-stately|@internationalized)|client[\\/]src[\\/]ui[\\/](?:dialog|field|popovers|tips)\.tsx$/,
             },
-            // What else a first session asks for within seconds: a file for each errand, where a hundred small ones
-            // kept the network and the processor busy for longer than their code does.
+            // Code that a first session needs within seconds, in one file per task. The overhead of
+            // a hundred small files would exceed the cost of their code.
             { name: "first-minute", test: /app[\\/]first-minute\.tsx$/ },
             { name: "news", test: /unread[\\/](?:channel-news|far-messages)\.ts$/ },
             {
@@ -143,11 +143,11 @@ export default defineConfig({
     react(),
     classicFirstLoad(),
     VitePWA({
-      // Our own service worker, which gets the list of files to keep.
+      // A custom service worker, into which the list of files to cache is injected.
       strategies: "injectManifest",
       srcDir: "src/worker",
       filename: "service-worker.ts",
-      // By the app itself (src/features/common/updates.ts), through its Trusted Types policy.
+      // The app registers it (src/features/common/updates.ts), through its Trusted Types policy.
       injectRegister: false,
       manifest: {
         id: "/",
@@ -182,7 +182,7 @@ export default defineConfig({
         rollupFormat: "iife",
         manifestTransforms: [(entries) => ({ manifest: entries.map(withIntegrity) })],
         globPatterns: ["**/*.{html,js,css,svg,png,wasm,woff2}", "emoji/**/*.json"],
-        // The wasm is over a megabyte; the service worker keeps it when the page is idle.
+        // The WebAssembly is over a megabyte. The service worker caches it when the page is idle.
         maximumFileSizeToCacheInBytes: 8_000_000,
       },
       integration: {

@@ -1,7 +1,7 @@
 /**
- * Builds the client into client/dist, if what it is made from changed since the last time. The build
- * happens in a folder beside it that takes its place when complete: a build that is interrupted leaves
- * the old one whole, and a relay that is running never serves half of each.
+ * Builds the client into client/dist if its inputs have changed. It builds in a temporary folder
+ * and swaps that in when complete. So an interrupted build leaves the old one intact, and a running
+ * relay never serves a mix of both.
  */
 import { globSync } from "node:fs";
 import { rename, rm, stat } from "node:fs/promises";
@@ -20,11 +20,11 @@ const inputs = hashFiles([
 if (!isCurrent(dist, inputs)) await build();
 
 async function build(): Promise<void> {
-  // Standard error: a caller's standard output may be read by a program.
+  // Use standard error, because a program may be reading the caller's standard output.
   process.stderr.write("Building the client (once, and after it changes) …\n");
   await removeStale();
   const outDir = join(root, `client/.dist-${process.pid}`);
-  // React and Vite look at it, and a caller's may say something else.
+  // React and Vite read this, and the caller may have set another value.
   process.env["NODE_ENV"] = "production";
   const vite = await import("vite");
   try {
@@ -42,7 +42,7 @@ async function build(): Promise<void> {
   }
 }
 
-/** Another build may be doing the same; the last one stays. */
+/** Another build may be doing this concurrently. The last one wins. */
 async function replaceDist(outDir: string): Promise<void> {
   const old = `${outDir}-old`;
   for (let triesLeft = 5; ; triesLeft--) {
@@ -62,7 +62,7 @@ function ignoreMissing(error: NodeJS.ErrnoException): void {
   if (error.code !== "ENOENT") throw error;
 }
 
-/** Clears away what builds that were killed an hour ago or more have left. */
+/** Deletes the temporary folders of builds that were killed over an hour ago. */
 async function removeStale(): Promise<void> {
   for (const name of globSync("client/.dist-*", { cwd: root })) {
     const path = join(root, name);

@@ -1,12 +1,13 @@
 /**
- * Where Chromium is and how tests start it. An installed browser is preferred to Playwright's download.
+ * Finds Chromium and provides its launch options for tests. An installed browser is preferred to
+ * Playwright's download.
  */
 import { accessSync, constants } from "node:fs";
 import { createRequire } from "node:module";
 import { delimiter, join } from "node:path";
 import type { BrowserType } from "playwright";
 
-/** Quiet, without a sandbox (tests run as root in containers), without a word to the network. */
+/** No sandbox, because tests run as root in containers, and no background network traffic. */
 export const chromiumArgs: readonly string[] = [
   "--no-sandbox",
   "--disable-gpu",
@@ -30,7 +31,7 @@ const places = [
     ]),
 ];
 
-/** The path of a Chromium, `SKEIN_CHROMIUM` before all; undefined if there is none. */
+/** The path of Chromium, or undefined if there is none. `SKEIN_CHROMIUM` takes precedence. */
 export function findChromium(): string | undefined {
   const asked = process.env["SKEIN_CHROMIUM"];
   if (asked !== undefined && asked !== "") return asked;
@@ -42,7 +43,9 @@ function downloaded(): string | undefined {
   return [chromium.executablePath()].find(isExecutable);
 }
 
-/** Chromium without all that is around pages: it does the same tests with a third less work. */
+/**
+ * Finds Chromium without its browser interface, which runs the same tests with a third less work.
+ */
 export function findHeadlessShell(): string | undefined {
   return onPath(["chromium-headless-shell"]).find(isExecutable);
 }
@@ -54,7 +57,10 @@ export interface LaunchOptions {
   readonly handleSIGHUP: boolean;
 }
 
-/** As `findChromium`, but throws: Playwright would advise its own download, which is another browser to measure. */
+/**
+ * Like `findChromium`, but throws. Playwright's own error recommends its download, which would
+ * measure a different browser.
+ */
 export function requireChromium(): string {
   const found = findChromium();
   if (found !== undefined) return found;
@@ -63,10 +69,10 @@ export function requireChromium(): string {
   );
 }
 
-/** What Playwright's `launch` and vitest's browser provider take, for a browser as people have it. */
+/** Options for Playwright's `launch` and vitest's browser provider, using the full browser. */
 export const chromiumLaunchOptions = (): LaunchOptions => launchOptions(findChromium());
 
-/** The same for tests, which nobody looks at. */
+/** The same options for tests, preferring the headless shell. */
 export const headlessLaunchOptions = (): LaunchOptions =>
   launchOptions(process.env["SKEIN_CHROMIUM"] || (findHeadlessShell() ?? findChromium()));
 

@@ -1,7 +1,7 @@
 /**
- * Writes a brotli and a gzip copy beside every text-like file of a built client, so that the relay
- * serves bytes and never compresses. Brotli 9: 11 would take eight seconds for one wasm file and
- * save two percent.
+ * Writes brotli and gzip copies of every compressible file in a built client, so that the relay
+ * never compresses at run time. It uses brotli level 9: level 11 takes eight seconds for one wasm
+ * file and saves two percent.
  */
 import { copyFile, readdir, readFile, writeFile } from "node:fs/promises";
 import { extname, join, relative } from "node:path";
@@ -18,7 +18,7 @@ const compressible = new Set([
   ".wasm",
   ".webmanifest",
 ]);
-/** Below this a copy saves less than its headers cost. */
+/** For smaller files, compression saves less than its headers cost. */
 const fileBytesMin = 512;
 
 /** Files that are unchanged since the build in `previous` reuse its compressed copies. */

@@ -1,17 +1,21 @@
 /**
- * Where the system's Firefox is and how tests start it. Playwright drives it as people have it, by WebDriver BiDi,
- * which cannot do all that tests ask of Chromium (test/browser/firefox.config.ts).
+ * Finds the system's Firefox and provides its launch options for tests. Playwright drives the stock
+ * browser through WebDriver BiDi, which lacks some features that the Chromium tests use
+ * (test/browser/firefox.config.ts).
  */
 import { findProgram } from "../test/support/local-server.ts";
 
-/** The path of a Firefox, `SKEIN_FIREFOX` before all; undefined if there is none. */
+/** The path of Firefox, or undefined if there is none. `SKEIN_FIREFOX` takes precedence. */
 export const findFirefox = (): string | undefined =>
   process.env["SKEIN_FIREFOX"] || (findProgram("firefox-esr") ?? findProgram("firefox"));
 
-/** Fine, and it hovers. Without a screen Firefox says that there is none, and the app behaves as on a phone. */
+/**
+ * The flags for a fine pointer that can hover. Headless Firefox reports no pointer, so the app
+ * would act as on a phone.
+ */
 const mouse = 6;
 
-/** What Playwright's `launch` and vitest's browser provider take. */
+/** Options for Playwright's `launch` and vitest's browser provider. */
 export function firefoxLaunchOptions() {
   const executablePath = findFirefox();
   return {

@@ -1,4 +1,4 @@
-/** `pnpm format`: writes every file in the form that `npm test` asks for. */
+/** `pnpm format`: formats files in the style that `npm test` checks. */
 import { spawnSync } from "node:child_process";
 import { root, toolPath } from "./workspace.ts";
 

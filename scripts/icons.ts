@@ -1,6 +1,6 @@
 /**
- * Draws the PNG icons of the app from client/public/icon.svg, which is the one drawing there is. Run it by
- * hand after changing that: `node scripts/icons.ts`. The results are committed.
+ * Renders the app's PNG icons from client/public/icon.svg. After changing that file, run `node
+ * scripts/icons.ts` and commit the results.
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -9,7 +9,7 @@ import { chromiumLaunchOptions } from "./chromium.ts";
 
 const folder = join(import.meta.dirname, "../client/public");
 const drawing = readFileSync(join(folder, "icon.svg"), "utf8");
-/** Without rounded corners and with room around the mark: platforms cut their own shape out of it. */
+/** A variant with square corners and more padding, for platforms that apply their own mask. */
 const whole = drawing
   .replace('rx="14"', "")
   .replace("translate(6.4 6.4) scale(.8)", "translate(12.8 12.8) scale(.6)");

@@ -18,7 +18,9 @@ export function setUpDeviceTls(): void {
   subscribe("skein:socket:error", report);
 }
 
-/** Loading the roots delays the start, so a relay that uses no server of the operator's skips it. */
+/**
+ * Loading the roots delays the start, so skip it unless the relay connects to an external server.
+ */
 export function setUpRelayTls(): void {
   const server = /^(SKEIN_(DATABASE_URL|REDIS_URL|S3_ENDPOINT|PUSH_SERVICES)|HTTPS_PROXY)/i;
   if (Object.keys(process.env).some((name) => server.test(name))) trustSystemRoots();

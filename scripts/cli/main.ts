@@ -44,7 +44,9 @@ for (const [name, { summary, readsEnvFile, run }] of Object.entries(subcommands)
 
 await program.parseAsync(words, { from: "user" });
 
-/** Returns the arguments without the settings files. Of several, the last takes precedence. */
+/**
+ * Loads the settings files, of which the last takes precedence. Returns the remaining arguments.
+ */
 function applyEnvFiles(args: string[]): string[] {
   const options = {
     "env-file": { type: "string" },

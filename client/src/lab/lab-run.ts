@@ -1,35 +1,40 @@
-/** Lets a world go on in step with the screen: pause, one frame at a time, faster, slower. */
+/**
+ * Advances a simulation in step with animation frames, with pause, single-step and speed controls.
+ */
 import { Cell, derived } from "../platform/observable.ts";
 import { type LabState, LabView } from "./lab-state.ts";
 import { type LabPlatform, LabWorld } from "./lab-world.ts";
 import type { Action, Scenario } from "./scenario.ts";
 import { newSettled } from "./settled.ts";
 
-/** Of every turn of the screen the page keeps the rest for itself; a world that needs more runs slower. */
+/** The simulation's time budget per animation frame. A simulation that needs more runs slower. */
 const workMs = 10;
 /**
- * Where the screen is drawn more seldom than that, mostly since the machine does other things, the world gets
- * half of the time, up to so much: it would all but stand still.
+ * If frames are further apart than `lateMs`, usually on a busy machine, the simulation gets half of
+ * the time, up to `workMsMax`. Otherwise it would almost stop.
  */
 const lateMs = 50;
 const workMsMax = 100;
-/** So much is made up for that there was no time for; not all that a tab was away. */
+/** The most lag that is caught up, so that a long-hidden tab does not fast-forward. */
 const owedMsMax = 120;
-/** How often texts and numbers are drawn anew; more seldom where that takes more than this part of the time. */
+/**
+ * How often texts and numbers are redrawn. The interval grows if drawing takes more than
+ * `showShare` of the time.
+ */
 const showEveryMs = 120;
 const showShare = 0.2;
-/** Time passes in pieces, after each of which it is asked whether all are equal. */
+/** Time advances in slices of this length, with a convergence check after each. */
 const pieceMs = 16;
-/** How long somebody who steps waits for a frame that does not come. */
+/** How long a single step waits in simulated time for a frame to arrive. */
 const stepMsMax = 5_000;
 
 export class LabRun {
-  /** Undefined until it has begun. */
+  /** Undefined until the simulation has started. */
   readonly state = new Cell<LabState | undefined>(undefined);
   readonly hasBegun = derived([this.state], (state) => state !== undefined);
   readonly isPlaying = new Cell(true);
   readonly speed: Cell<number>;
-  /** Why it could not begin. */
+  /** The error that stopped the simulation or prevented its start. */
   readonly trouble = new Cell<Error | undefined>(undefined);
   #world: LabWorld | undefined;
   #view: LabView | undefined;
@@ -55,7 +60,7 @@ export class LabRun {
     );
   }
 
-  /** Of a run that has begun. */
+  /** The current state. Throws before the simulation has started. */
   get shown(): LabState {
     const state = this.state.get();
     if (state === undefined) throw new Error("there is nothing to show yet");
@@ -66,7 +71,7 @@ export class LabRun {
     return this.#world;
   }
 
-  /** What has happened, to be replayed by a link. */
+  /** The scenario including the user's actions so far, for a replay link. */
   get scenario(): Scenario | undefined {
     return this.#world && { ...this.#world.scenario, steps: this.#world.steps };
   }
@@ -75,17 +80,17 @@ export class LabRun {
     const world = this.#world;
     if (world === undefined) return;
     world.do(action);
-    // Where time stands still it is done all the same.
+    // While paused, advance just enough to perform the action.
     if (!this.isPlaying.get()) this.#pass(2);
   }
 
-  /** Until the next frame has arrived. */
+  /** Pauses, and advances until the next network frame arrives. */
   step(): void {
     this.isPlaying.set(false);
     this.#pass(stepMsMax, true);
   }
 
-  /** The screen is about to be drawn. */
+  /** Called on every animation frame. */
   turn(nowMs: number): void {
     const elapsedMs = nowMs - (this.#turnedAtMs ?? nowMs);
     this.#turnedAtMs = nowMs;
@@ -139,7 +144,7 @@ export class LabRun {
     if (this.#isClosed) return;
     const beganAtMs = performance.now();
     this.state.set(this.#view?.state());
-    // The browser has laid it out and painted it by its next turn.
+    // Layout and paint are done by the next turn of the event loop.
     void this.#nextTurn().then(() => {
       this.#showTakesMs = performance.now() - beganAtMs;
     });

@@ -1,6 +1,6 @@
 /**
- * What the lab shows of a world at a moment: plain data, compared and counted once for all views. What has not
- * changed since the last moment is the same object, and need not be drawn again.
+ * Computes the lab's view model: a snapshot of the simulation as plain data, shared by all views.
+ * Unchanged parts keep their identity, so that React can skip them.
  */
 import { seqOf, type VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
@@ -13,7 +13,7 @@ import type { Network } from "./line.ts";
 export interface ShownUnit {
   readonly text: string;
   readonly isBold: boolean;
-  /** Everybody shows it. */
+  /** Whether every device shows it. */
   readonly isCommon: boolean;
 }
 
@@ -24,7 +24,7 @@ export interface ShownLine {
   readonly units: readonly ShownUnit[];
 }
 
-/** Of a device or a relay, what is done to it. */
+/** The state common to devices and relays. */
 export interface PartyState {
   readonly party: number;
   readonly name: string;
@@ -37,18 +37,18 @@ export interface DeviceState extends PartyState {
   readonly aheadMs: number;
 }
 
-/** What a device holds. */
+/** The content that one device holds. */
 export interface ReplicaState {
   readonly lines: readonly ShownLine[];
-  /** The first letters of its state's hash. */
+  /** A prefix of its state's hash. */
   readonly hash: string;
-  /** Entries that somebody has, and this device has not applied. */
+  /** The number of entries that another device has applied and this one has not. */
   readonly lacks: number;
-  /** Own entries that exist only here. */
+  /** The number of its own entries that exist only on this device. */
   readonly waiting: number;
-  /** Whom it believes to be here, by their index; undefined where nobody tells. */
+  /** Whether it considers each device online, by index. Undefined if presence is not simulated. */
   readonly believesIn: readonly boolean[] | undefined;
-  /** How far it has each log, in the order of `LabState.logs`. */
+  /** Its position in each log, in the order of `LabState.logs`. */
   readonly has: readonly number[];
 }
 
@@ -57,31 +57,31 @@ export interface LineState {
   readonly parties: readonly [number, number];
   readonly isCut: boolean;
   readonly isConnected: boolean;
-  /** Its own, where somebody has set one. */
+  /** Overrides the default network settings, if set. */
   readonly network: Network | undefined;
 }
 
 export interface LabState {
   readonly atMs: number;
   readonly devices: readonly DeviceState[];
-  /** In the order of the devices. */
+  /** In the order of `devices`. */
   readonly replicas: readonly ReplicaState[];
   readonly relays: readonly PartyState[];
   readonly lines: readonly LineState[];
   readonly logs: readonly { readonly name: string; readonly most: number }[];
-  /** All show the same. */
+  /** Whether all devices have converged. */
   readonly isEqual: boolean;
-  /** How many different states there are. */
+  /** The number of distinct states. */
   readonly states: number;
-  /** From the last edit, or the last line that came back, until all were equal. */
+  /** The time to converge after the last edit or reconnection. */
   readonly tookMs: number | undefined;
   readonly frames: number;
   readonly bytes: number;
   readonly edits: number;
-  /** What would have to be sent if every entry went once over each line that it needs, and nothing else. */
+  /** The ideal cost: each entry sent once to each party, without overhead. */
   readonly least: { readonly frames: number; readonly bytes: number };
   readonly network: Network;
-  /** A minute, all of them together. */
+  /** Edits per minute, across all devices. */
   readonly writes: number;
   readonly hasBug: boolean;
 }
@@ -94,7 +94,7 @@ interface Read {
 
 const hashLetters = 6;
 
-/** Looks at one world again and again. */
+/** Takes successive snapshots of one simulation. */
 export class LabView {
   readonly #world: LabWorld;
   readonly #read = new Map<LabReplica, Read>();
@@ -105,7 +105,7 @@ export class LabView {
     this.#world = world;
   }
 
-  /** Whether all show the same, for whoever runs the world: cheap where nothing has changed, or much has. */
+  /** Whether all devices have converged. It compares version vectors first, and caches hashes. */
   get isEqual(): boolean {
     const [first, ...others] = this.#world.replicas.map(({ applied }) => applied);
     if (first !== undefined && !others.every((each) => sameVector(first, each))) return false;
@@ -113,7 +113,7 @@ export class LabView {
     return new Set(hashes).size === 1;
   }
 
-  /** Tells when all were equal first; asked after every piece of time. */
+  /** Records when the devices converge or diverge. Called after every time slice. */
   watch(): void {
     const { nowMs, stirredAtMs, ground } = this.#world;
     const { isEqual } = this;
@@ -211,7 +211,7 @@ export class LabView {
   }
 }
 
-/** How many show each unit. */
+/** Counts the devices that show each unit. */
 function holdersOf(reads: readonly Read[]): Map<string, number> {
   const holders = new Map<string, number>();
   for (const { lines } of reads) {
@@ -222,7 +222,7 @@ function holdersOf(reads: readonly Read[]): Map<string, number> {
   return holders;
 }
 
-/** Of each log that somebody has, whose it is. */
+/** The display name of each known log's author. */
 function logNames(replicas: readonly LabReplica[]): Map<string, string> {
   const names = new Map<string, string>();
   for (const { tab, name } of replicas) {
@@ -237,7 +237,7 @@ function logNames(replicas: readonly LabReplica[]): Map<string, string> {
   return names;
 }
 
-/** Each device but the author has to get it, and a relay, if there is one. */
+/** An entry must reach every device except its author, plus a relay if there is one. */
 function leastOf({ replicas, relays, written }: LabWorld): LabState["least"] {
   const lines = replicas.length - 1 + Math.min(1, relays.all.length);
   return { frames: lines * written.entries, bytes: lines * written.bytes };

@@ -1,6 +1,7 @@
 /**
- * A small data type in the lab that travels as whole states: in a register of each device, like delivery clocks
- * and read marks. Only the newest of each is kept and passed on; whoever gets one merges it into their own.
+ * Runs a state-based CRDT in the lab. Each device publishes its whole state in a register, as with
+ * delivery clocks and read marks. Only each register's newest version is stored and forwarded, and
+ * recipients merge it into their own state.
  */
 import { equalBytes, toHex } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
@@ -20,17 +21,17 @@ import type { StateValue } from "./states.ts";
 import { writerId } from "./writer-id.ts";
 
 const topic = "lab/value";
-/** What deletes may leave something behind: beyond this nobody changes it any more. */
+/** Deletions can leave tombstones, so the state may keep growing. Edits stop at this size. */
 const stateBytesMax = registerPlainBytesMax - 2_000;
 
 export class LabStates implements LabDocument {
-  /** The number of each device's register that is merged. */
+  /** The merged version of each device's register. */
   readonly versions = new Map<ReplicaId, number>();
   readonly #ports: DocumentPorts;
   readonly #value: StateValue;
   readonly #merged = new Map<ReplicaId, Uint8Array>();
   #changes = 0;
-  /** What others can know of it is less than what is here. */
+  /** Whether there are unpublished changes. */
   #isDue = false;
   #isPublishing = false;
 
@@ -56,7 +57,7 @@ export class LabStates implements LabDocument {
     this.#publish();
   }
 
-  /** What was merged once needs no order, and nothing has to be read anew. */
+  /** Merging is order-independent, so nothing needs to be reloaded. */
   reopen(): Promise<void> {
     return this.pull();
   }
@@ -79,7 +80,7 @@ export class LabStates implements LabDocument {
     if (before !== undefined && equalBytes(before, bodyHash)) return;
     const plain = await openRegister(tab.keyring, bytes);
     if (!(plain instanceof Uint8Array)) return;
-    // Zeros may follow.
+    // Ignore the zero padding.
     const state = decode(plain, (reader) => {
       const own = reader.bytes(registerPlainBytesMax);
       reader.rest();
@@ -88,7 +89,8 @@ export class LabStates implements LabDocument {
     if (isMalformed(state) || !this.#value.merge(state)) return;
     this.#merged.set(replica, bodyHash);
     this.versions.set(replica, Math.max(number, this.versions.get(replica) ?? 0));
-    // Ours, from a time that this device forgot, or by a copy of it: neither may take the other's place.
+    // This device's own register, from before a restore or from a copy. Republish the merged state,
+    // so that neither is lost.
     if (replica === tab.replicaId && !equalBytes(state, this.#value.bytes)) this.#isDue = true;
   }
 

@@ -1,4 +1,4 @@
-/** What each device of the lab shows, side by side, and how far each has every log. */
+/** The lab's per-device views: content side by side, presence, and positions in each log. */
 import { Fragment, memo, useState } from "react";
 import { counted } from "../model/text/list-words.ts";
 import { TextField } from "../ui/field.tsx";
@@ -60,7 +60,7 @@ const Line = memo(function Line({ line: { by, depth, units } }: { readonly line:
   );
 });
 
-/** Words that look alike are drawn together: a page of sixteen devices has a thousand. */
+/** Joins adjacent words of the same style, because sixteen devices show a thousand words. */
 function runsOf(units: readonly ShownUnit[]): readonly ShownUnit[] {
   const runs: ShownUnit[] = [];
   for (const unit of units) {
@@ -72,7 +72,7 @@ function runsOf(units: readonly ShownUnit[]): readonly ShownUnit[] {
   return runs;
 }
 
-/** Equal states have equal letters and the same colour. */
+/** Equal states have the same hash and colour. */
 export function StateHash({ hash }: { readonly hash: string }) {
   return (
     <code
@@ -141,7 +141,7 @@ function hintOf({ world }: LabRun): string {
   }
 }
 
-/** A row for what each device believes, a column for whom. */
+/** A presence matrix: each row shows which devices one device considers online. */
 export function LabBeliefs({ run }: { readonly run: LabRun }) {
   const devices = useShown(run, (state) => state.devices);
   const replicas = useShown(run, (state) => state.replicas);
@@ -176,7 +176,7 @@ export function LabBeliefs({ run }: { readonly run: LabRun }) {
   );
 }
 
-/** A row for each device, a column for each log: full where it has all that anybody has. */
+/** A matrix of devices by logs. A cell is filled if the device has all of that log. */
 export function LabVectors({ run }: { readonly run: LabRun }) {
   const devices = useShown(run, (state) => state.devices);
   const logs = useShown(run, (state) => state.logs);

@@ -1,6 +1,6 @@
 /**
- * The convergence lab: a space of several devices in one page, made of the code that ships. Cut lines,
- * freeze devices, write on both sides, and see all of them come to the same.
+ * The convergence lab: several simulated devices that run the production code in one page. Users
+ * cut connections, freeze devices, write on both sides and watch the devices converge.
  */
 import { useEffect, useState } from "react";
 import { ArrowLeft } from "lucide-react";
@@ -29,7 +29,7 @@ import "../ui/graph.css";
 import "./lab.css";
 
 export interface LabViewProps {
-  /** The fragment of the address: what it says is what runs. */
+  /** The URL fragment, which encodes the scenario to run. */
   readonly path: string;
   readonly go: (path: string) => void;
 }
@@ -99,7 +99,7 @@ function World({ run, scenario, preset, onBegin, onRestart }: RunningProps & { r
   const hasBegun = useObservable(run.hasBegun);
   const trouble = useObservable(run.trouble);
   const [chosen, setChosen] = useState<ReadonlySet<number>>(new Set());
-  /** Whose network is set alone, of the lines around who is chosen. */
+  /** The one connection of the selection that the network settings apply to, if any. */
   const [line, setLine] = useState<string>();
   if (trouble !== undefined) throw trouble;
   if (!hasBegun) return null;

@@ -1,6 +1,7 @@
 /**
- * A space in one page: devices that run the shipped core, the shipped relay, and the lines between them.
- * Time, dice and delays come from the scenario's seed, so that whatever happens happens again.
+ * The lab's simulation of one space: devices that run the production core, production relays, and
+ * the connections between them. Time, randomness and delays derive from the scenario's seed, so
+ * every run is reproducible.
  */
 import type { SigningKey } from "@skein/shared/crypto/suite.ts";
 import { RelayLink } from "@skein/shared/device/link.ts";
@@ -38,9 +39,9 @@ import { Trace } from "./trace.ts";
 const epochMs = 1_700_000_000_000;
 const hourMs = 3_600_000;
 const relaysOfFleet = 3;
-/** How long devices that lost each other take to find each other again. */
+/** The delay before disconnected peers reconnect. */
 const callAgainMs = 500;
-/** Until a device knows that nobody is there. */
+/** The delay before a connection to a stopped relay fails. */
 const refusedAfterMs = 50;
 const names =
   "Ana Ben Cleo Dora Emil Fay Gil Hana Ivo June Kim Leo Mia Noa Oda Pia Quim Ria Sam Tess Udo Vera Wim Xenia Yara Zoe Abel Bea Carl Dina Enno Flo".split(
@@ -48,7 +49,7 @@ const names =
   );
 
 export interface LabPlatform {
-  /** Resolves when every promise that can settle has. */
+  /** Resolves once the microtask queue has drained. */
   readonly settled: () => Promise<void>;
   readonly loadAutomerge: () => Promise<void>;
 }
@@ -77,30 +78,30 @@ export class LabWorld {
   readonly schedule: Schedule;
   readonly replicas: LabReplica[] = [];
   readonly lines: Line[] = [];
-  /** What went wrong that never should: shown, so that somebody tells. */
+  /** Unexpected errors. The view asks the user to report them. */
   readonly bugs: unknown[] = [];
   readonly ground: Ground;
-  /** All that is done to it, as a link keeps it: those of the scenario, and those since. */
+  /** The scenario's steps plus the user's actions, as a replay link stores them. */
   readonly steps: Step[];
   edits = 0;
-  /** When something happened last after which replicas may differ: an edit, or a line that is there again. */
+  /** The time of the last edit or reconnection, from which convergence is measured. */
   stirredAtMs = 0;
   writes: number;
   readonly #env: Env;
   readonly #dice: Prng;
-  /** What people think of and when, on whatever network. */
+  /** The random source for edits and their timing, independent of the network's. */
   readonly #people: Prng;
   readonly #suite: ReturnType<typeof toySuite>;
   readonly #retries = new Map<Line, Retry>();
-  /** None where devices speak to each other alone. */
+  /** Has no relays in peer-to-peer topologies. */
   readonly relays: LabRelays;
-  /** What was written so far, by itself. */
+  /** The payload written so far, without overhead. */
   readonly written = { entries: 0, bytes: 0 };
   readonly #writtenTo = new Map<ReplicaId, number>();
   readonly #backups = new Map<number, Profile>();
   #space!: NewSpace;
   #writeKey!: SigningKey;
-  /** Counts paces, so that only the newest goes on. */
+  /** Incremented when the edit rate changes, which cancels the previous edit loop. */
   #pace = 0;
 
   static async begin(scenario: Scenario, platform: LabPlatform): Promise<LabWorld> {
@@ -153,7 +154,7 @@ export class LabWorld {
     return this.schedule.nowMs;
   }
 
-  /** Somebody does this now, and a link will have it. */
+  /** Performs a user's action now, and records it for the replay link. */
   do(action: Action): void {
     const step = { ...action, atMs: Math.ceil(this.nowMs) };
     this.steps.push(step);
@@ -187,7 +188,7 @@ export class LabWorld {
       this.lines.push(new Line(this.ground, [0, replicas - 1]));
     }
     for (const line of this.lines) this.#connect(line);
-    // What they all begin with is there before anybody else writes.
+    // Create the initial content before other devices write.
     this.#write(0, undefined);
     this.#write(0, undefined);
     for (const step of steps) this.#plan(step);
@@ -225,9 +226,12 @@ export class LabWorld {
     return replica;
   }
 
-  // What somebody does to it
+  // Actions
 
-  /** Between two whole ms. Nothing else happens there, so that a replay has it at the same place. */
+  /**
+   * Schedules a step at a half millisecond. No other event falls there, so a replay keeps the
+   * order.
+   */
   #plan(step: Step): void {
     this.schedule.after(step.atMs + 0.5 - this.nowMs, () => this.#do(step));
   }
@@ -329,7 +333,7 @@ export class LabWorld {
     if (profile !== undefined) this.#backups.set(party, profile);
   }
 
-  /** Its disk has what the backup had, and nothing of what came since. */
+  /** Replaces the party's disk with its backup. */
   async #restore(party: number): Promise<void> {
     const replica = this.replicas[party];
     if (isRelay(party)) await this.relays.restore();
@@ -338,7 +342,7 @@ export class LabWorld {
       if (backup === undefined || replica === undefined) return;
       this.#stop(party);
       replica.document.close();
-      // It may be needed again.
+      // Copy the backup, because it may be restored again.
       const profile = { ...backup, disk: await copyOf(backup.disk) };
       await this.#add(party, replica.name, profile);
     }
@@ -399,9 +403,9 @@ export class LabWorld {
     next();
   }
 
-  // Who speaks to whom
+  // Connections
 
-  /** Without waiting: what kept it apart is over. */
+  /** Reconnects immediately, without backoff. */
   #callAnew(line: Line): void {
     if (line.parties.every(isRelay)) {
       for (const party of line.parties) this.relays.at(party)?.missed();
@@ -421,7 +425,7 @@ export class LabWorld {
     else this.#callPeer(line, one, two);
   }
 
-  /** As a load balancer does, who leads people to a relay that works. */
+  /** Like a load balancer, reroutes the connection to a running relay. */
   #leadToRelay(line: Line): void {
     const [device, party] = line.parties;
     if (this.relays.at(party)?.isOn === true) return;

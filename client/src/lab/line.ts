@@ -1,8 +1,8 @@
 /**
- * A way between two parties of the lab, and the network on it. What Skein speaks over (WebSockets, data
- * channels) is ordered and sends again what was lost: so loss makes frames late, and those behind them
- * with them, and only frames that take different ways overtake each other. Nor does it repeat anything: that
- * senders do, who cannot know what has arrived, and so they can be made to do it here.
+ * A simulated network connection between two parties in the lab. Skein's transports (WebSockets and
+ * data channels) are ordered and reliable. Packet loss therefore delays a frame and all behind it,
+ * and only frames on different connections are reordered. Duplicates come from senders that resend
+ * unacknowledged changes, which is simulated here too.
  */
 import type { Random } from "@skein/shared/env.ts";
 import { layouts } from "@skein/shared/protocol/frames.ts";
@@ -12,29 +12,29 @@ import type { Trace } from "./trace.ts";
 
 export interface Network {
   readonly latencyMs: number;
-  /** Added to the latency of each frame: up to so much. */
+  /** The maximum random delay added to each frame. */
   readonly jitterMs: number;
-  /** Of a hundred packets. */
+  /** The percentage of packets that are lost. */
   readonly lossPercent: number;
-  /** Of a hundred frames that bring changes, so many are sent twice. */
+  /** The percentage of frames with changes that are sent twice. */
   readonly twicePercent: number;
 }
 
-/** The first relay's place among the parties, and the others below it; devices are numbered from 0. */
+/** The first relay's party number. Further relays count down, and devices count up from 0. */
 export const relayParty = -1;
 export const isRelay = (party: number): boolean => party <= relayParty;
 
-/** A frame on its way, for the picture. */
+/** A frame in transit, for the connection map. */
 export interface Flight {
   readonly from: number;
   readonly to: number;
   readonly sentAtMs: number;
   readonly arrivesAtMs: number;
-  /** It brings changes; others say who has what. */
+  /** Whether it carries changes rather than sync metadata. */
   readonly hasChanges: boolean;
 }
 
-/** What stands at an end of a connection. */
+/** One endpoint of a connection. */
 export interface End {
   readonly actor: Actor;
   receive(frame: Uint8Array): void;
@@ -45,24 +45,24 @@ export interface Ground {
   readonly schedule: Schedule;
   readonly random: Random;
   readonly trace: Trace;
-  /** Of lines that have none of their own. */
+  /** The default settings, for connections without their own. */
   network: Network;
-  /** What frames are called that bring changes. */
+  /** The names of the frame types that carry changes. */
   readonly changing: ReadonlySet<string>;
-  /** Frames and bytes that were sent, since the beginning. */
+  /** The total frames and bytes sent. */
   readonly sent: { frames: number; bytes: number };
-  /** How many frames have come to their end. */
+  /** The number of frames delivered. */
   arrived: number;
 }
 
-/** What a frame is called, by its first byte. */
+/** Frame type names by first byte. */
 const frameNames: ReadonlyMap<number, string> = new Map(
   Object.entries(layouts).map(([name, { number }]) => [number, name]),
 );
 const packetBytes = 1_200;
-/** How long a sender waits at least for what was lost (RFC 6298 asks for a second; systems take less). */
+/** The minimum retransmission timeout. RFC 6298 recommends a second, but real systems use less. */
 const againMsMin = 200;
-/** What is lost again and again waits longer each time, up to so many times. */
+/** The most retransmissions of one packet. The timeout doubles each time. */
 const lossesMax = 6;
 
 type Side = 0 | 1;
@@ -70,7 +70,7 @@ type Side = 0 | 1;
 export class Line {
   parties: readonly [number, number];
   isCut = false;
-  /** Its own, where somebody has set one. */
+  /** Overrides the default network settings, if set. */
   network: Network | undefined;
   readonly flights = new Set<Flight>();
   readonly #ground: Ground;
@@ -89,7 +89,7 @@ export class Line {
     return this.#wire?.isOpen === true;
   }
 
-  /** A new connection, whose ends are put in by whoever makes it. */
+  /** Opens a new connection. The caller fills in its `ends`. */
   connect(): Wire {
     this.#wire?.cut();
     this.#wire = new Wire(this, this.#ground);
@@ -101,7 +101,7 @@ export class Line {
     this.drop();
   }
 
-  /** What is under way is lost, and whoever is connected over it notices. */
+  /** Drops the frames in transit and notifies both ends. */
   drop(): void {
     this.#wire?.cut();
     this.flights.clear();
@@ -111,7 +111,7 @@ export class Line {
     this.isCut = false;
   }
 
-  /** Drawn on its way; what is under way when the line is cut never arrives, nor what is sent on a cut one. */
+  /** Delivers a frame after `forMs`. It is lost if the connection is cut before it arrives. */
   carry(from: number, forMs: number, hasChanges: boolean, arrive: () => void): void {
     if (this.isCut) return;
     const { schedule } = this.#ground;
@@ -147,7 +147,7 @@ export class Wire {
     const hasChanges = changing.has(name);
     this.#send(from, frame, name, hasChanges);
     const { twicePercent } = this.#network;
-    // No dice where nobody asks for it: what a link replays stays what it was.
+    // Draw no random number when duplicates are off, so that existing replay links stay valid.
     if (!hasChanges || twicePercent === 0 || random.fraction() * 100 >= twicePercent) return;
     this.#send(from, frame, name, hasChanges);
   }
@@ -175,14 +175,14 @@ export class Wire {
     });
     this.#line.carry(parties[from], arrivesAtMs - nowMs, hasChanges, () => {
       const end = this.ends[to];
-      // Who is frozen reads it when they wake.
+      // A frozen party receives the frame when it wakes.
       end?.actor.now(() => {
         if (this.isOpen) end.receive(frame);
       });
     });
   }
 
-  /** What is under way is lost, and both ends notice. */
+  /** Drops the frames in transit and notifies both ends. */
   cut(): void {
     if (!this.isOpen) return;
     this.isOpen = false;
@@ -190,7 +190,7 @@ export class Wire {
     for (const end of this.ends) end?.actor.after(0, () => end.closed());
   }
 
-  /** One end has closed in order: what it had sent still arrives. */
+  /** Closes gracefully, after the frames in transit have arrived. */
   close(): void {
     const { schedule } = this.#ground;
     schedule.after(Math.max(...this.#arrivesAtMs) - schedule.nowMs + 1, () => this.cut());

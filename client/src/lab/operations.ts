@@ -1,6 +1,6 @@
 /**
- * Small data types that travel as operations, as somebody in the lab changes them: what they do, its bytes, and
- * how the value reads. `states.ts` has the same types as states.
+ * Adapts the operation-based CRDTs to the lab, with random edits, encodings and display formats.
+ * `states.ts` has the state-based counterparts.
  */
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { decode, type Reader } from "@skein/shared/bytes/reader.ts";
@@ -15,12 +15,12 @@ import type { Idea } from "./idea.ts";
 import type { OperationKind } from "./scenario.ts";
 import { inRows, inWords, type Shown } from "./shown-value.ts";
 
-/** A value that travels as operations. */
+/** An operation-based value in the lab. */
 export interface OperationValue {
   readonly shown: Shown;
-  /** What somebody does to it; undefined: nothing. It counts when it is applied. */
+  /** Encodes an edit without applying it. Returns undefined if there is nothing to do. */
   draft(idea: Idea): Uint8Array<ArrayBuffer> | undefined;
-  /** Nothing happens by what is no operation of this type. */
+  /** Malformed operations are ignored. */
   apply(stamp: Stamp, bytes: Uint8Array): void;
 }
 

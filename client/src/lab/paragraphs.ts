@@ -1,4 +1,4 @@
-/** Text in a note, paragraph by paragraph, for who writes without an editor. */
+/** Reads and writes a note's paragraphs without an editor. */
 import * as Y from "yjs";
 import { noteContent } from "@skein/shared/note/note-schema.ts";
 
@@ -9,7 +9,7 @@ export function paragraphsOf(doc: Y.Doc): Y.XmlText[] {
     .filter((node) => node instanceof Y.XmlText);
 }
 
-/** Below this text, or at the end. */
+/** Inserts a paragraph after `below`, or at the end. */
 export function addParagraph(doc: Y.Doc, words: string, below?: Y.XmlText): Y.XmlText {
   const content = noteContent(doc);
   const paragraph = new Y.XmlElement("paragraph");
@@ -25,7 +25,7 @@ export const textOf = (text: Y.XmlText): string =>
     .map(({ insert }) => insert)
     .join("");
 
-/** Its words, each as bold as its first letter. */
+/** Splits the text into words. A word is bold if its first character is. */
 export function boldnessOf(text: Y.XmlText): { readonly text: string; readonly isBold: boolean }[] {
   const letters = partsOf(text).flatMap(({ insert, attributes }) =>
     Array.from(insert, (letter) => ({ letter, isBold: attributes?.bold === true })),
@@ -44,6 +44,6 @@ export function boldnessOf(text: Y.XmlText): { readonly text: string; readonly i
   return words;
 }
 
-/** Yjs declares it as anything. */
+/** Yjs types the delta as `any`. */
 const partsOf = (text: Y.XmlText) =>
   text.toDelta() as readonly { insert: string; attributes?: { readonly bold?: boolean | null } }[];

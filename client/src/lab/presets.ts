@@ -1,10 +1,13 @@
-/** Scenarios to begin with. Each says what to look at, why it converges, and who found that out. */
+/**
+ * The lab's preset scenarios. Each says what to watch (`look`), why it converges, and which paper
+ * explains it.
+ */
 import { type Scenario, standard } from "./scenario.ts";
 
 export interface Preset {
   readonly name: string;
   readonly scenario: Scenario;
-  /** How much faster than life it runs at first. */
+  /** The initial speed, as a multiple of real time. */
   readonly speed: number;
   readonly look: string;
   readonly why: string;

@@ -1,4 +1,7 @@
-/** "Open 4 tabs": the app itself, several times, and who of them agrees. */
+/**
+ * The lab's "Open 4 tabs" section, which runs the real app in several tabs and shows whether they
+ * agree.
+ */
 import { useEffect, useState } from "react";
 import { Button } from "../ui/button.tsx";
 import { useObservable } from "../ui/observable.ts";

@@ -1,13 +1,14 @@
 /**
- * Two people who wrote one text at once, key by key: part of *friendsforever*, an editing trace by Joseph
- * Gentle and friends (https://github.com/josephg/editing-traces, CC BY 4.0).
+ * The keystrokes of two people who edited one text concurrently: part of *friendsforever*, an
+ * editing trace by Joseph Gentle and friends (https://github.com/josephg/editing-traces, CC BY
+ * 4.0).
  */
 import recording from "./two-people.json" with { type: "json" };
 
 export interface Hand {
-  /** Of what was there before, at whose end they begin. */
+  /** The line of the initial text at whose end this typist starts. */
   readonly line: number;
-  /** ⌫ takes back a letter, ↓ goes to the end of the next line. */
+  /** ⌫ deletes a character, and ↓ moves to the end of the next line. */
   readonly keys: readonly string[];
 }
 

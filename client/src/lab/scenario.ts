@@ -1,6 +1,6 @@
 /**
- * What happens in the lab, as plain data: who is there, on what network, what they write in, and what
- * somebody does to them and when. The same scenario always runs the same way, and fits in a link.
+ * A lab scenario as plain data: the devices, network, document type and timed actions. A scenario
+ * is deterministic, and this file encodes it as a link.
  */
 import type { Network } from "./line.ts";
 
@@ -8,7 +8,10 @@ export const topologies = ["relay", "relays", "mesh", "ring"] as const;
 export type Topology = (typeof topologies)[number];
 
 const spaceKinds = ["note", "rich", "recorded", "channel", "catalog"] as const;
-/** What a space has, and then the data types of docs/design/crdts.md: each as states, some as operations, too. */
+/**
+ * The document types of a space, then the CRDTs of docs/design/crdts.md. Those are state-based
+ * unless named `-operations`.
+ */
 export const documentKinds = [
   ...spaceKinds,
   ...["counter-operations", "counter", "set-operations", "set"],
@@ -25,32 +28,34 @@ export const isStateKind = (kind: DocumentKind): kind is StateKind =>
   !isOperationKind(kind) && !spaceKinds.some((each) => each === kind);
 
 export type Action =
-  /** Lines between these parties and those (undefined: everybody else). */
+  /**
+   * Cuts or restores the connections between `of` and `from`. `from` defaults to all other parties.
+   */
   | { readonly kind: "cut" | "heal"; readonly of: Parties; readonly from?: Parties }
   | { readonly kind: "freeze" | "wake"; readonly of: Parties }
-  /** Ends their processes, and begins them again with what is on their disks. */
+  /** Kills the parties' processes, or restarts them from their disks. */
   | { readonly kind: "stop" | "start"; readonly of: Parties }
-  /** Keeps what is on their disks now, and puts it in the place of what is there later. */
+  /** Backs up their disks, or replaces the disks with the backups. */
   | { readonly kind: "backup" | "restore"; readonly of: Parties }
-  /** Their clocks are wrong by so much, or slow where it is negative. */
+  /** Sets their clock offset. A negative offset is behind. */
   | { readonly kind: "clock"; readonly of: Parties; readonly aheadHours: number }
-  /** A device's profile is copied, and the copy goes online as well. */
+  /** Copies a device's profile and brings the copy online too. */
   | { readonly kind: "copy"; readonly of: number }
   | { readonly kind: "write"; readonly of: number; readonly text: string }
-  /** On all lines that have none of their own, on those around these parties, or between these and those. */
+  /** Changes the default network, the connections of `of`, or those between `of` and `from`. */
   | {
       readonly kind: "network";
       readonly network: Network;
       readonly of?: Parties;
       readonly from?: Parties;
     }
-  /** How often somebody writes by themselves: all of them together, a minute. */
+  /** Sets the automatic edits per minute, across all devices. */
   | { readonly kind: "pace"; readonly writes: number };
 
 type Parties = readonly number[];
 
 export type Step = Action & {
-  /** Whole ms since the beginning. */
+  /** Whole milliseconds since the start. */
   readonly atMs: number;
 };
 
@@ -60,9 +65,9 @@ export interface Scenario {
   readonly topology: Topology;
   readonly document: DocumentKind;
   readonly network: Network;
-  /** A minute, all of them together. */
+  /** Automatic edits per minute, across all devices. */
   readonly writes: number;
-  /** Devices tell each other who is here. */
+  /** Whether presence is simulated. */
   readonly isTalkative: boolean;
   readonly steps: readonly Step[];
 }
@@ -86,7 +91,10 @@ export const standard: Scenario = {
 
 export const labPath = "/lab";
 
-/** The address of a scenario, behind the `#`. Without a `?`, which the router would take for the page's own. */
+/**
+ * Encodes a scenario as a URL fragment. It has no `?`, which the router would treat as the page's
+ * query.
+ */
 export function pathOfScenario(scenario: Scenario): string {
   const { seed, replicas, topology, document, network, writes, isTalkative, steps } = scenario;
   const query = new URLSearchParams({
@@ -103,7 +111,7 @@ export function pathOfScenario(scenario: Scenario): string {
   return `${labPath}/${query.toString()}`;
 }
 
-/** Undefined for what is no scenario, or one of a later version. */
+/** Parses a URL fragment. Returns undefined if it is invalid or from a later version. */
 export function scenarioIn(path: string): Scenario | undefined {
   const query = new URLSearchParams(path.slice(labPath.length + 1));
   if (query.get("v") !== "1") return undefined;
@@ -136,7 +144,7 @@ function networkIn([latency, jitter, loss, twice = "0"]: readonly string[]): Net
   return { latencyMs, jitterMs, lossPercent, twicePercent };
 }
 
-/** `time kind what…`, with dots between. */
+/** Encodes a step as `time.kind.details…`. */
 function stepWords(step: Step): string {
   return [String(step.atMs), step.kind, ...detailsOf(step)].join(".");
 }
@@ -158,7 +166,7 @@ function detailsOf(step: Step): string[] {
     case "copy":
       return [String(step.of)];
     case "write":
-      // What separates steps and their parts stays out of the text.
+      // Also escape the separators of steps and their parts.
       return [
         String(step.of),
         encodeURIComponent(step.text).replaceAll(".", "%2E").replaceAll("!", "%21"),
@@ -237,7 +245,7 @@ function actionIn(
   }
 }
 
-/** The relay is `r`, and others `r2` and so on. */
+/** Relays are written as `r`, `r2` and so on. */
 const partyWords = (parties: Parties): string =>
   parties
     .map((party) => (party >= 0 ? String(party) : party === -1 ? "r" : `r${-party}`))

@@ -1,6 +1,6 @@
 /**
- * Resolves when every promise that can settle has: whatever gives the event loop a turn comes after all of
- * them. A timer would cost a hundred times as much, and a message to oneself twice.
+ * Returns a function that yields to the event loop, so it resolves after all pending microtasks. It
+ * prefers `scheduler.yield`: a message channel costs twice as much, and a timer a hundred times.
  */
 export function newSettled(): () => Promise<void> {
   if ("scheduler" in globalThis && "yield" in scheduler) return () => scheduler.yield();

@@ -1,4 +1,4 @@
-/** How a value of a small data type reads: in rows, of one or several texts each. */
+/** The display form of a small CRDT's value in the lab: rows of one or more strings. */
 import type { TextLine } from "./lab-document.ts";
 
 export type Shown = readonly (readonly string[])[];

@@ -1,11 +1,11 @@
-/** Where what the lab shows meets React. */
+/** Connects the lab's state to React. */
 import { useCallback, useSyncExternalStore } from "react";
 import type { LabRun } from "./lab-run.ts";
 import type { LabState } from "./lab-state.ts";
 
 /**
- * A part of what is shown, for whoever draws that part: they are asked again only when it is different.
- * @param pick takes something out of the state, and makes nothing new.
+ * Selects part of the lab's state. The component re-renders only when that part changes.
+ * @param pick must return an existing part of the state, not a new object.
  */
 export function useShown<T>(run: LabRun, pick: (state: LabState) => T): T {
   const subscribe = useCallback((listener: () => void) => run.state.subscribe(listener), [run]);

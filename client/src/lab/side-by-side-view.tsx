@@ -1,4 +1,7 @@
-/** What it costs to send operations, deltas or whole states, and to write in Yjs or Automerge: measured here. */
+/**
+ * The lab's benchmark table, which compares operations, deltas and whole states, and Yjs with
+ * Automerge.
+ */
 import { useState } from "react";
 import { loadAutomerge } from "../runtime/catalog/automerge-wasm.ts";
 import { Button } from "../ui/button.tsx";
@@ -12,7 +15,7 @@ export function SideBySideView() {
     setRows([]);
     await loadAutomerge();
     for (const compare of comparisons) {
-      // The page is drawn in between.
+      // Lets the page repaint between benchmarks.
       await new Promise((resolve) => setTimeout(resolve, 50));
       const row = compare();
       setRows((before) => [...before, row]);

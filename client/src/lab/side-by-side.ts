@@ -1,7 +1,6 @@
 /**
- * The same history in two ways, to see what each costs: values that travel as operations, as deltas and as
- * whole states; and text in Yjs and in Automerge. Bytes are what would be sent, without what an entry puts
- * around it.
+ * Benchmarks that replay one history in different ways: as operations, deltas and whole states, and
+ * as text in Yjs and Automerge. Byte counts are payload only, without the entry's overhead.
  */
 import * as A from "@automerge/automerge/slim";
 import * as Y from "yjs";
@@ -30,16 +29,16 @@ import { editList, listType } from "./states.ts";
 
 export interface Way {
   readonly name: string;
-  /** On average. */
+  /** The mean bytes per change. */
   readonly bytesEach: number;
-  /** For another replica to take in all changes, one by one. */
+  /** The time for another replica to apply all changes one by one. */
   readonly ms: number;
 }
 
 export interface SideBySide {
   readonly what: string;
   readonly ways: readonly Way[];
-  /** Whether all ways ended with the same value: they must. */
+  /** Whether all methods produced the same value. Anything else is a bug. */
   readonly isEqual: boolean;
 }
 
@@ -48,7 +47,7 @@ const authors = Array.from({ length: 3 }, (_, at) =>
   replicaId(Uint8Array.from({ length: 16 }, (__, byte) => (at * 89 + byte * 151 + 17) % 256)),
 );
 
-/** What the page has to give time for: one after the other, with a breath between. */
+/** The benchmarks as separate functions, so that the page can repaint between them. */
 export const comparisons: readonly (() => SideBySide)[] = [
   () => {
     const words = (value: number) => String(value);
@@ -111,7 +110,7 @@ export const comparisons: readonly (() => SideBySide)[] = [
         listType,
         (state, id, at) => editList(state, id, (list) => edit(list, at)),
         words,
-        // It merges in place.
+        // A `List` merges in place, without copying the state.
         () => new List<string>(),
       ),
     });
@@ -188,7 +187,7 @@ interface Edit {
   readonly inserts: string;
 }
 
-/** What the two of the recording typed, in turns, each key known to both before the next. */
+/** Interleaves the two typists' keystrokes, as if each key reached both before the next. */
 function recordedEdits(): { readonly edits: readonly Edit[]; readonly before: string } {
   const before = recordedBefore.join("\n");
   const carets = hands.map(({ line }) => recordedBefore.slice(0, line + 1).join("\n").length);
@@ -199,7 +198,7 @@ function recordedEdits(): { readonly edits: readonly Edit[]; readonly before: st
     for (const [author, own] of keys.entries()) {
       const key = own[turn];
       const at = carets[author] ?? 0;
-      // To write further down makes no difference here.
+      // Moving the caret down does not affect the measurement.
       if (key === undefined || key === "↓" || (key === "⌫" && at === 0)) continue;
       const edit =
         key === "⌫"

@@ -1,6 +1,6 @@
 /**
- * Every lattice of docs/design/crdts.md that has a value of its own, as somebody in the lab changes it: what they do to
- * it, and how it reads. What travels is the whole state.
+ * Adapts the state-based CRDTs of docs/design/crdts.md to the lab, with random edits and display
+ * formats. Replicas exchange whole states.
  */
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { keyOfId, type OpId } from "@skein/shared/crdt/crdt.ts";
@@ -22,14 +22,14 @@ import type { Idea } from "./idea.ts";
 import type { StateKind } from "./scenario.ts";
 import { inRows, inWords, type Shown } from "./shown-value.ts";
 
-/** A value that travels as states. */
+/** A state-based value in the lab. */
 export interface StateValue {
   readonly shown: Shown;
-  /** All of it, equal where values are. */
+  /** The canonical encoding of the whole state. */
   readonly bytes: Uint8Array<ArrayBuffer>;
-  /** Somebody changes it. Returns the bytes of what is new in it. */
+  /** Applies an edit. Returns the size of its delta in bytes. */
   change(by: OpId, idea: Idea): number;
-  /** Another's state. False for what is none. */
+  /** Merges a remote state. Returns false if it is malformed. */
   merge(bytes: Uint8Array): boolean;
 }
 
@@ -38,7 +38,7 @@ const atOnce = mvRegister(textValue);
 const settings = lwwMap(textValue);
 const tallies = orMap(embeddedCounter);
 
-/** A list is a state as well (op/list.ts). */
+/** The list also works as a state-based type (op/list.ts). */
 export const listType: StateType<ListState<string>, readonly string[]> = {
   bottom: { elements: [], deletedEarly: [] },
   merge: (one, two) => listOf(one, two).state,
@@ -135,7 +135,7 @@ export const newState: Readonly<Record<StateKind, () => StateValue>> = {
     ),
 };
 
-/** The delta of what somebody does to a list. */
+/** Returns the delta of an edit to a list. */
 export function editList(
   state: ListState<string>,
   id: OpId,

@@ -1,6 +1,7 @@
 /**
- * Real tabs of the app, driven by the lab: they write, reload, go offline, and the one that leads is closed.
- * What each shows they tell themselves (hand.ts); here it is seen who agrees.
+ * Drives real tabs of the app from the lab. They write, reload and go offline, and the leader tab
+ * is closed. Each tab reports its content (hand.ts), and this class collects the reports for
+ * comparison.
  */
 import type { Random } from "@skein/shared/env.ts";
 import { Cell } from "../platform/observable.ts";
@@ -10,11 +11,11 @@ import { labDevice, type TabDeed, type TabTalk, type TabWord, talkName } from ".
 export const crewTabs = 4;
 const deedEveryMs = 700;
 const offlineMs = 3_000;
-/** They begin when all are there, or after so long without whoever is not. */
+/** The run starts when all tabs are open, or after this timeout. */
 const openWithinMs = 90_000;
-/** How long they write; the tab that leads is closed in the middle. */
+/** The duration of the run. The leader tab is closed halfway through. */
 const workMs = 30_000;
-/** Who has said nothing for so long is loading, or gone. */
+/** A tab that has not reported for this long is considered loading, and after `goneMs` closed. */
 const silentMs = 3_000;
 const goneMs = 15_000;
 
@@ -25,18 +26,18 @@ export interface CrewTab extends TabWord {
 export interface CrewState {
   readonly tabs: readonly CrewTab[];
   readonly isWorking: boolean;
-  /** What the lab had them do last, newest first. */
+  /** The most recent commands, newest first. */
   readonly deeds: readonly string[];
-  /** How many the browser let the page open. */
+  /** The number of tabs that the browser allowed to open. */
   readonly opened: number;
-  /** The one that led, and was closed for that. */
+  /** The former leader tab, once it has been closed. */
   readonly closed: number | undefined;
 }
 
 export interface CrewPorts {
   readonly dice: Random;
   readonly now: () => number;
-  /** False if the browser has refused. */
+  /** Returns false if the browser blocked the pop-up. */
   readonly open: (address: string, name: string) => boolean;
 }
 
@@ -48,10 +49,13 @@ export class TabCrew {
   readonly #ports: CrewPorts;
   readonly #channel = new BroadcastChannel(talkName);
   readonly #heard = new Map<number, { readonly word: TabWord; readonly atMs: number }>();
-  /** Not for ever: a lab in another page gives its tabs the same numbers. */
+  /**
+   * Until when to repeat "close" to a tab. It expires, because a lab in another page uses the same
+   * tab numbers.
+   */
   readonly #closingUntilMs = new Map<number, number>();
   #openedAtMs = 0;
-  /** Undefined while they are opening. */
+  /** Undefined while the tabs are opening. */
   #beganAtMs: number | undefined;
   #timer: ReturnType<typeof setInterval> | undefined;
 
@@ -59,7 +63,7 @@ export class TabCrew {
     this.#ports = ports;
     this.#channel.addEventListener("message", ({ data }: MessageEvent<TabTalk>) => {
       if (data.kind !== "shows") return;
-      // It was loading when it was told.
+      // The tab was loading and missed the command to close.
       if (ports.now() < (this.#closingUntilMs.get(data.tab) ?? 0))
         return this.#tell(data.tab, "close", "");
       this.#heard.set(data.tab, { word: data, atMs: ports.now() });
@@ -105,7 +109,7 @@ export class TabCrew {
     this.#beganAtMs ??= now();
     const workedMs = now() - this.#beganAtMs;
     if (workedMs > workMs) {
-      // Where somebody has come back since, they are online by now.
+      // Bring back any tab that is still offline at the end.
       for (const { tab, isOffline } of here) if (isOffline) this.#tell(tab, "come online", "");
       this.#show({ isWorking: false });
       return;

@@ -1,12 +1,12 @@
-/** What the lab and the real tabs that it has opened say to each other, over a channel of this browser. */
+/** The BroadcastChannel messages between the lab and the real tabs that it opens. */
 
-/** Their device: a database and identity of its own, in this browser (`?replica=lab`). */
+/** The tabs' device, which has its own database and identity in this browser (`?replica=lab`). */
 export const labDevice = "lab";
 export const talkName = "skein-lab-tabs";
 
 export type TabDeed = "write" | "say" | "reload" | "go offline" | "come online" | "close";
 
-/** What a tab shows. */
+/** A tab's report of its current state. */
 export interface TabWord {
   readonly kind: "shows";
   readonly tab: number;

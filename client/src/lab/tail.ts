@@ -1,4 +1,7 @@
-/** What a device of the lab has applied to a document, read from its database as the app does it. */
+/**
+ * Reads the updates that a simulated device has applied to a document from its database, as the app
+ * does.
+ */
 import { ReadModels } from "@skein/shared/device/read-models.ts";
 import type { TailUpdate } from "@skein/shared/device/tail-rows.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
@@ -16,7 +19,10 @@ export class Tail {
     this.#document = document;
   }
 
-  /** Since the last time. Undefined where the device has applied everything anew since: see `all`. */
+  /**
+   * The updates since the last call. Undefined if the device has reapplied all entries since then:
+   * call `all`.
+   */
   async news(): Promise<readonly TailUpdate[] | undefined> {
     const { tag } = this.#ports.space;
     const after = await this.#models.updatesAfter(tag, this.#document, this.#upTo);
@@ -25,7 +31,7 @@ export class Tail {
     return after.updates;
   }
 
-  /** For a document that begins with nothing. Nobody makes snapshots here. */
+  /** All updates from the beginning. The lab makes no snapshots. */
   async all(): Promise<readonly TailUpdate[]> {
     const { updates, upTo } = await this.#models.document(this.#ports.space.tag, this.#document);
     this.#upTo = upTo;

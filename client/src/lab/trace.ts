@@ -1,9 +1,9 @@
-/** What has happened in a world of the lab, for who wants to look closer: one line for each, as JSON. */
+/** The event trace of a lab simulation, which can be exported as JSON Lines. */
 
 export type Traced =
   | {
       readonly atMs: number;
-      /** Which frame: docs/protocol.md, section 8. */
+      /** The frame type (docs/protocol.md, section 8). */
       readonly what: string;
       readonly from: number;
       readonly to: number;
@@ -14,7 +14,7 @@ export type Traced =
   | { readonly atMs: number; readonly what: "done"; readonly action: unknown }
   | { readonly atMs: number; readonly what: "equal" | "different" };
 
-/** The newest; some minutes of sixteen devices that write. */
+/** The number of recent events kept: a few minutes of sixteen active devices. */
 const keptMax = 100_000;
 
 export class Trace {

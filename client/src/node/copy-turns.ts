@@ -1,4 +1,7 @@
-/** Runs one space's turn queue over its relay connection, for copies of one device folder. */
+/**
+ * Makes copies of one device folder take turns writing to a space, since they share a log. It runs
+ * the turn queue over the relay connection, with ephemeral messages.
+ */
 import { equalBytes, toHex } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import {
@@ -17,12 +20,15 @@ import type { Session } from "@skein/shared/sync/session.ts";
 import type { CopyCoordinator } from "../runtime/core/copy-coordinator.ts";
 import type { SpaceCore } from "../runtime/core/space-core.ts";
 
-/** How long to listen for a copy that is writing already, by the evidence that there is one. */
+/**
+ * How long to listen for a copy that is already writing, by the strength of the evidence that one
+ * exists.
+ */
 const listenMs = { none: 0, possible: 250, connected: 2_000 } as const;
 /** A turn ends without the relay's acknowledgement after this long. */
 const unconfirmedMsMax = 10_000;
 const stepMs = 20;
-/** A longer gap between steps is a stall of this process, in which it could hear nobody. */
+/** A longer gap between steps means that this process stalled and could not receive messages. */
 const stepMsMax = 250;
 const unopenedMax = 4_096;
 
@@ -35,7 +41,7 @@ export class CopyTurns implements CopyCoordinator {
   readonly #replica: Replica;
   readonly #queue: TurnQueue;
   readonly #stopCounting: () => void;
-  /** The own log's length without what other copies have added since the start. */
+  /** The length of this device's log, excluding what other copies have added since the start. */
   #writtenTo: number;
   #evidence: keyof typeof listenMs = "none";
   #listeningSinceMs: number | undefined;
@@ -44,7 +50,7 @@ export class CopyTurns implements CopyCoordinator {
   #timer: NodeJS.Timeout | undefined;
   /** Cryptography is asynchronous, and the queue relies on the order of frames. */
   #received: Promise<void> = Promise.resolve();
-  /** Separate, so that a backlog of received whispers does not make this copy look dead. */
+  /** A separate chain, so that a backlog of received messages does not make this copy look dead. */
   #sent: Promise<void> = Promise.resolve();
   #steppedAtMs: number | undefined;
   #stalledMs = 0;
@@ -68,7 +74,9 @@ export class CopyTurns implements CopyCoordinator {
     return this.#relay !== undefined;
   }
 
-  /** Whether the relay has so many branches of this device's log that it does not take this one. */
+  /**
+   * Whether the relay rejects this branch because it has too many branches of this device's log.
+   */
   get isOverBranchLimit(): boolean {
     const relay = this.#relay;
     if (relay === undefined) return false;
@@ -105,7 +113,7 @@ export class CopyTurns implements CopyCoordinator {
     if (present.includes(this.#core.replica)) this.#evidence = "connected";
     else this.#evidence = present.length >= limits.presentMax ? "possible" : "none";
     this.#listeningSinceMs = undefined;
-    // Its round trip ended with the previous connection.
+    // The claim's round trip was lost with the previous connection, so join again.
     if (this.#queue.state.phase === "claiming") this.#queue.join(this.#now);
   }
 
@@ -184,7 +192,7 @@ export class CopyTurns implements CopyCoordinator {
     });
   }
 
-  /** Resolves once all whispers have been handed to the connection. */
+  /** Resolves once all pending messages have been handed to the connection. */
   flush(): Promise<void> {
     this.onOwnStored();
     return this.#sent;
@@ -209,7 +217,7 @@ export class CopyTurns implements CopyCoordinator {
     const appliedTo = this.#core.vector.get().get(log) ?? 0;
     // A note edit has to see what the previous copy wrote.
     if (this.#head > Math.max(this.#writtenTo, appliedTo)) return false;
-    // A fork has to heal first, if it can: earlier copies may have continued this branch.
+    // A fork has to be resolved first, if possible: earlier copies may have continued this branch.
     return relay.isForked(log) ? this.isOverBranchLimit : relay.holdsTo(log) <= this.#head;
   }
 

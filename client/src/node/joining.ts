@@ -1,6 +1,7 @@
 /**
- * Joins a space by a link, however long its relay is away. A peer is mostly started by a line that names the link
- * each time, so which links have done their work is remembered: by then they may have run out.
+ * Joins a space by an invite link, retrying until its relay is reachable. A headless peer is
+ * usually restarted with the same link, which may have expired by then, so used links are
+ * remembered.
  */
 import { createHash } from "node:crypto";
 import type { Kv } from "@skein/shared/device/kv.ts";
@@ -17,9 +18,9 @@ const tryAgainMsMax = 60_000;
 const key = "peer";
 
 interface PeerRecord {
-  /** SHA-256 of each, in hexadecimal. */
+  /** The SHA-256 of each link, in hexadecimal. */
   readonly usedLinks: readonly string[];
-  /** The space that a link led to, by the same hash. */
+  /** The space that each link led to, keyed by the same hash. */
   readonly spaces?: Readonly<Record<string, string>>;
 }
 
@@ -67,20 +68,20 @@ export async function joinedBy(
   return cores.length === 1 && (await links.has(link)) ? cores[0]?.tag : undefined;
 }
 
-/** The link is a secret; what is remembered of it opens nothing. */
+/** The link is a secret, so only its hash is stored. */
 const hashOf = (link: string): string => createHash("sha256").update(link.trim()).digest("hex");
 
 export interface JoiningOptions {
   readonly app: LiveApp;
   readonly link: string;
-  /** For who has none yet. */
+  /** The member's name, if this device has no identity yet. */
   readonly name: string;
   readonly say: (line: string) => void;
   readonly signal: AbortSignal;
   readonly onJoined?: (space: string) => Promise<void>;
 }
 
-/** What speaks against it for good; undefined once it is in, or was told to stop. */
+/** Returns the message of a permanent failure, or undefined once joined or aborted. */
 export async function join(options: JoiningOptions): Promise<string | undefined> {
   const { app, link, name, say, signal } = options;
   let said = "";

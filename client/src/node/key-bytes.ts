@@ -1,9 +1,9 @@
 /**
- * Keys as bytes that sort as the keys do (shared/device/key.ts), for databases that compare bytes: numbers
- * before strings before arrays, strings by UTF-16 code units, a prefix before the longer. The bytes stand in
- * files and never change.
+ * An order-preserving binary encoding of database keys (shared/device/key.ts), for databases that
+ * compare bytes. Numbers sort before strings and strings before arrays. Strings sort by UTF-16
+ * unit, and a prefix sorts first. The encoding is stored in files and must never change.
  *
- *   number  1 ‖ IEEE 754, big-endian; of negative ones all bits turned, of others the first
+ *   number  1 ‖ IEEE 754, big-endian; all bits inverted if negative, else only the sign bit
  *   string  2 ‖ code units in 1 to 3 bytes, none of which begins with 0 ‖ 0
  *   array   3 ‖ its numbers and strings ‖ 0
  */
@@ -17,7 +17,7 @@ const stringTag = 2;
 const arrayTag = 3;
 const end = 0;
 
-/** Code units from here on take two bytes, and three. */
+/** The first code units that take two bytes and three bytes. */
 const twoFrom = 0x7f;
 const threeFrom = twoFrom + 0x4000;
 
@@ -32,7 +32,7 @@ export function bytesOfKey(key: Key): Uint8Array<ArrayBuffer> {
   return Uint8Array.from(bytes);
 }
 
-/** Of what `bytesOfKey` has made. */
+/** The inverse of `bytesOfKey`. */
 export function keyOfBytes(bytes: Uint8Array): Key {
   let at = 0;
   const next = (): number => {
@@ -80,7 +80,7 @@ function writePart(bytes: number[], part: Part): void {
 
 function numberBytes(number: number): Uint8Array {
   const bytes = new Uint8Array(8);
-  // −0 and 0 are one key.
+  // −0 and 0 are the same key.
   new DataView(bytes.buffer).setFloat64(0, number === 0 ? 0 : number);
   if (number < 0) return bytes.map((byte) => byte ^ 0xff);
   bytes[0] = (bytes[0] ?? 0) ^ 0x80;

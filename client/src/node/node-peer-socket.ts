@@ -1,6 +1,7 @@
 /**
- * The data channel of peer-socket.ts in Node, on libdatachannel. It cannot give a channel another way: a second
- * offer is refused, and the mesh connects anew (peer-mesh.ts), which takes it a second or two.
+ * Implements the data channel of peer-socket.ts in Node, with libdatachannel. That library cannot
+ * restart ICE, so a second offer is refused and the mesh reconnects instead (peer-mesh.ts), which
+ * takes a second or two.
  */
 import type { PeerConnection } from "node-datachannel";
 import type { Candidate, Description } from "@skein/shared/protocol/signal.ts";
@@ -18,16 +19,16 @@ import {
 } from "../transport/session-description.ts";
 
 const lowWaterBytes = 65_536;
-/** Addresses of the machine itself are found at once; what takes longer is sent on its own. */
+/** Local addresses are found immediately. Slower candidates are signalled separately. */
 const gatherMs = 300;
 const gatherAllMs = 5_000;
-/** The other side is told that the channel closes, if it can be. */
+/** The time allowed for notifying the peer that the channel closes. */
 const partWithinMs = 1_000;
 const earlyMax = 32;
 
 type NewConnection = (servers: readonly string[]) => PeerConnection;
 
-/** Undefined where the library has nothing for this system. */
+/** Returns undefined if the library has no build for this system. */
 export async function nodePeerSockets(): Promise<NewPeerSocket | undefined> {
   try {
     const library = await import("node-datachannel");
@@ -50,11 +51,11 @@ function openPeerSocket(
   const connection = newConnection(servers);
   const channel = connection.createDataChannel("skein", { negotiated: true, id: 0 });
   channel.setBufferedAmountLowThreshold(lowWaterBytes);
-  /** Nothing is told any more; what the library still says is not heard. */
+  /** Once set, events from the library are ignored. */
   let isOver = false;
   let isDescribed = false;
   let hasTheirs = false;
-  /** Found there before their description was known here. */
+  /** Remote candidates that arrived before the remote description. */
   let early: Candidate[] = [];
   let onGathered = (): void => {};
 
@@ -75,7 +76,7 @@ function openPeerSocket(
   channel.onBufferedAmountLow(heard(() => events.onDrained()));
   channel.onMessage(
     heard((message) => {
-      // Text is nothing of ours: the empty message it becomes is an error there.
+      // Text is not part of the protocol. Pass on a single zero byte, which the receiver rejects.
       events.onMessage(typeof message === "string" ? new Uint8Array(1) : new Uint8Array(message));
     }),
   );
@@ -93,7 +94,7 @@ function openPeerSocket(
     }),
   );
 
-  /** What there is after a moment. */
+  /** The local description after a short wait for candidates. */
   const described = async (type: "offer" | "answer"): Promise<Description> => {
     connection.setLocalDescription(type);
     await new Promise<void>((done) => {
@@ -123,7 +124,7 @@ function openPeerSocket(
       try {
         connection.addRemoteCandidate(writeCandidate(each), "0");
       } catch {
-        // An address that the library does not take: there are others.
+        // Skip an address that the library rejects. Other candidates may work.
       }
     }
   };
@@ -145,7 +146,8 @@ function openPeerSocket(
       setTheirs("answer", answer);
     },
     add,
-    // The library lets go of a channel that has lost its way; the other device knocks in vain, and offers anew.
+    // The library closes a channel that loses its path, so there is nothing to retry. The peer
+    // makes a new offer.
     knock: () => {},
     get waitingBytes() {
       return isOver ? 0 : channel.bufferedAmount();

@@ -1,4 +1,7 @@
-/** What the runtime needs of a browser (runtime/compose/platform.ts), as Node has it: one tab that nobody looks at. */
+/**
+ * Implements the runtime's platform (runtime/compose/platform.ts) in Node. It behaves like a single
+ * hidden tab.
+ */
 import { readFile } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { initializeWasm } from "@automerge/automerge/slim";
@@ -15,12 +18,14 @@ export interface NodePlatformOptions {
   readonly kv: Kv;
   readonly relay: RelayOrigin;
   readonly newPeerSocket: NewPeerSocket | undefined;
-  /** It takes no part: it neither writes nor connects, whatever another process does in the same folder. */
+  /**
+   * Read-only mode. It neither writes nor connects, so it can share the folder with a running peer.
+   */
   readonly isReader: boolean;
 }
 
 export interface NodePlatform extends Platform {
-  /** Tells the runtime that this is the end, as a browser does when a tab is closed. */
+  /** Notifies the runtime of shutdown, as a browser does when a tab closes. */
   leave(): void;
 }
 
@@ -44,7 +49,7 @@ export function nodePlatform(options: NodePlatformOptions): NodePlatform {
       active: new Cell(false),
       onHide: listenIn(hiding),
       onLeave: listenIn(leaving),
-      // Nobody tells: connections break, and are made anew.
+      // Node has no network events. Connections fail and reconnect on their own.
       onNetwork: () => () => {},
     },
     openKv: async () => ({ kind: "open", kv }),
@@ -69,10 +74,10 @@ export function nodePlatform(options: NodePlatformOptions): NodePlatform {
   };
 }
 
-/** Node says "fetch failed", and why only in the cause. */
+/** Replaces Node's generic "fetch failed" with the message of its cause. */
 function explain(error: unknown): never {
   const cause = error instanceof Error ? error.cause : undefined;
-  // Of a host with several addresses, each of which has failed, there is a code and no message.
+  // If all addresses of a host fail, the cause has a code but no message.
   const code = cause instanceof Error && "code" in cause ? String(cause.code) : "";
   const words = cause instanceof Error ? cause.message || code : "";
   throw words === "" ? error : new TypeError(words, { cause });
@@ -80,14 +85,16 @@ function explain(error: unknown): never {
 
 let automerge: Promise<void> | undefined;
 
-/** Once for a process. */
+/** Loads Automerge's WebAssembly once per process. */
 export function loadAutomerge(): Promise<void> {
   const file = createRequire(import.meta.url).resolve("@automerge/automerge/automerge.wasm");
   automerge ??= readFile(file).then((bytes) => initializeWasm(bytes));
   return automerge;
 }
 
-/** Whoever leads writes: a reader waits for that for ever. */
+/**
+ * A lock manager that never grants a lock, so that a reader never becomes the leader, which writes.
+ */
 const lockedOut = {
   request: () => new Promise<never>(() => {}),
   query: async () => ({ held: [], pending: [] }),

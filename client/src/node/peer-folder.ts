@@ -1,6 +1,7 @@
 /**
- * The folder of a headless peer: one database with all that a device keeps, keys among it, for its owner's eyes
- * only. One process works in it at a time; any number may read beside that one.
+ * The data folder of a headless peer. It holds one database with all of the device's data,
+ * including keys, readable only by its owner. One process writes to it at a time, and any number
+ * may read concurrently.
  */
 import { chmodSync, existsSync, mkdirSync } from "node:fs";
 import { join } from "node:path";
@@ -9,7 +10,7 @@ import { type Kv, KvFailure } from "@skein/shared/device/kv.ts";
 import { deviceStores } from "@skein/shared/device/stores.ts";
 import { createTables, SqliteDisk } from "./sqlite-kv.ts";
 
-/** It cannot be used; the message says what to do. */
+/** The folder cannot be used. The message tells the user what to do. */
 export class FolderRefused extends Error {
   override readonly name = "FolderRefused";
 }
@@ -19,18 +20,19 @@ export class FolderInUse extends FolderRefused {}
 
 export interface PeerFolder {
   readonly kv: Kv;
-  /** Whatever would be written is refused. */
+  /** Whether writes are refused. */
   readonly isReader: boolean;
-  /** After everything that was begun. */
+  /** Waits for all queued transactions, then closes. */
   close(): Promise<void>;
 }
 
-/** "Skep", in the header of every database of ours: tells a foreign file. */
+/** "Skep", stored in the SQLite header to distinguish this database from another program's. */
 const applicationId = 0x53_6b_65_70;
 
 /**
- * The form of the rows: that of the app's own database (storage/schema.ts), whose steps up to here have only
- * added stores, and emptied that of search, which a peer does not use. A later one that changes rows has to be done here, too.
+ * The schema version, equal to that of the browser's database (storage/schema.ts). Its migrations
+ * so far only add stores or clear the search index, which a peer does not use. A migration that
+ * changes rows must be implemented here too.
  */
 export const rowsVersion = 14;
 /** Later versions have only emptied the search cache, so this one is read without an upgrade. */
@@ -46,7 +48,7 @@ export function openFolder(folder: string): PeerFolder {
   try {
     return explained(folder, () => {
       const database = new DatabaseSync(databaseIn(folder));
-      // The files beside it get the same permissions.
+      // SQLite's journal files inherit these permissions.
       chmodSync(databaseIn(folder), 0o600);
       assertKnown(database, folder);
       database.exec("PRAGMA journal_mode = WAL");
@@ -67,7 +69,9 @@ export function openFolder(folder: string): PeerFolder {
   }
 }
 
-/** Beside a peer that works in it, or without one. What would be written is refused, as after the end. */
+/**
+ * Opens the folder read-only, even while a peer runs in it. Writes fail as on a closed database.
+ */
 export function readFolder(folder: string): PeerFolder {
   if (!existsSync(databaseIn(folder))) {
     throw new FolderRefused(
@@ -77,7 +81,7 @@ export function readFolder(folder: string): PeerFolder {
   return explained(folder, () => {
     const database = new DatabaseSync(databaseIn(folder), { readOnly: true, timeout: 10_000 });
     assertKnown(database, folder);
-    // Who only reads adds no tables, and brings in nothing that waited there for this version.
+    // A reader cannot add tables or apply the entries that were parked for this version.
     if (Number(pragma(database, "user_version")) < readableVersionMin) {
       database.close();
       throw new FolderRefused(
@@ -95,7 +99,10 @@ export function readFolder(folder: string): PeerFolder {
   });
 }
 
-/** An open transaction on a file of its own: the system lets go of it when the process dies, however it dies. */
+/**
+ * The lock is an open transaction on a separate file. The system releases it however the process
+ * ends.
+ */
 function lockFolder(folder: string): DatabaseSync {
   const lock = new DatabaseSync(join(folder, "peer.lock"), { timeout: 0 });
   try {

@@ -1,7 +1,6 @@
 /**
- * The device's database in Node: `Kv` over one SQLite file, a table for each store. Transactions run one after
- * the other in the order they were asked for: each is over within moments, since nothing in it waits for
- * anything but this very file.
+ * The device's database in Node: `Kv` over one SQLite file, with a table per store. Transactions
+ * run one at a time in request order. Each is short, because it waits only for this file.
  */
 import type { DatabaseSync, StatementSync } from "node:sqlite";
 import {
@@ -24,7 +23,9 @@ export class SqliteDisk {
   #last: Promise<unknown> = Promise.resolve();
   #durability: Durability | undefined;
 
-  /** @param database open and in WAL mode, with a table for each of `stores` (`createTables`). */
+  /**
+   * @param database must be open, in WAL mode, and have a table for each store (`createTables`).
+   */
   constructor(database: DatabaseSync, stores: readonly string[]) {
     // On macOS, plain fsync leaves the data in the drive's cache.
     database.exec("PRAGMA fullfsync = ON");
@@ -36,7 +37,7 @@ export class SqliteDisk {
     return new Connection(this);
   }
 
-  /** After everything that was begun. */
+  /** Waits for all queued transactions, then closes the file. */
   async close(): Promise<void> {
     await this.#last;
     if (this.#database.isOpen) this.#database.close();
@@ -77,13 +78,13 @@ export class SqliteDisk {
       return value;
     } catch (error) {
       transaction.end();
-      // SQLite has taken it back by itself after some errors.
+      // After some errors SQLite has already rolled back.
       if (this.#database.isOpen && this.#database.isTransaction) this.#database.exec("ROLLBACK");
       throw failureOf(error);
     }
   }
 
-  /** Before a strict commit returns, the log of writes is on the disk, with all that was written before. */
+  /** A strict commit syncs the write-ahead log, including all earlier writes, before it returns. */
   #setDurability(durability: Durability): void {
     if (durability === this.#durability) return;
     this.#database.exec(`PRAGMA synchronous = ${durability === "strict" ? "FULL" : "NORMAL"}`);
@@ -121,7 +122,7 @@ class Connection implements Kv {
     return this.#disk.transact(durability, stores, body);
   }
 
-  /** What runs or waits is still done. */
+  /** Running and queued transactions still complete. */
   close(): void {
     this.#closed = true;
   }
@@ -181,7 +182,7 @@ class Transaction implements Writing {
   }
 }
 
-/** The statements of one store. */
+/** The prepared statements of one store. */
 class Table {
   readonly #get: StatementSync;
   readonly #up: StatementSync;
@@ -234,7 +235,7 @@ class Table {
 
 const full = 13;
 
-/** SQLite's errors as the port tells them; others are of whoever used it. */
+/** Converts SQLite errors to `KvFailure`. Other errors are the caller's and pass through. */
 function failureOf(error: unknown): unknown {
   if (!(error instanceof Error) || !("code" in error) || error.code !== "ERR_SQLITE_ERROR")
     return error;

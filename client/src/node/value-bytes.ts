@@ -1,7 +1,8 @@
 /**
- * Values as bytes, by V8's own structured clone, which reads whatever an older V8 has written (IndexedDB in
- * Chromium rests on it). Two things are ours: of a view only its own bytes are kept, and private keys are kept
- * as PKCS #8. A browser holds those where no page can read them; here the permissions of the file guard them.
+ * Serializes database values with V8's structured clone, which can read the output of older V8
+ * versions (Chromium's IndexedDB relies on that). There are two additions: a byte view stores only
+ * its own bytes, and private keys are stored as PKCS #8. Unlike in a browser, only file permissions
+ * protect those keys.
  */
 import { createPrivateKey, KeyObject, type webcrypto } from "node:crypto";
 import { Deserializer, Serializer } from "node:v8";
@@ -12,7 +13,7 @@ const keyTag = 2;
 
 type PrivateKey = webcrypto.CryptoKey;
 
-/** Its methods with an underscore are documented, and missing in the types. */
+/** A documented `Serializer` method that is missing from the type definitions. */
 interface HostObjects {
   _setTreatArrayBufferViewsAsHostObjects(treat: boolean): void;
 }
@@ -54,7 +55,7 @@ class ValueWriter extends Serializer {
 class ValueReader extends Deserializer {
   _readHostObject(): unknown {
     const tag = this.readUint32();
-    // A copy: what comes is a view of the whole row.
+    // Copy the bytes, because `readRawBytes` returns a view into the whole row.
     const bytes = new Uint8Array(this.readRawBytes(this.readUint32()));
     if (tag === bytesTag) return bytes;
     if (tag !== keyTag) throw new Error(`a stored value with a part of kind ${tag}`);
@@ -62,7 +63,7 @@ class ValueReader extends Deserializer {
   }
 }
 
-/** Throws for functions, symbols and other things that no database stores. */
+/** Throws for functions, symbols and other values that cannot be cloned. */
 export function bytesOfValue(value: unknown): Uint8Array {
   const writer = new ValueWriter();
   writer.writeHeader();
@@ -76,7 +77,7 @@ export function valueOfBytes(bytes: Uint8Array): unknown {
   return reader.readValue();
 }
 
-/** Usable, and to be written again. */
+/** The key is extractable, so that it can be stored again. */
 function restoreKey(pkcs8: Uint8Array): PrivateKey {
   const key = createPrivateKey({ key: Buffer.from(pkcs8), format: "der", type: "pkcs8" });
   return key.asymmetricKeyType === "ed25519"
@@ -84,7 +85,7 @@ function restoreKey(pkcs8: Uint8Array): PrivateKey {
     : key.toCryptoKey("X25519", true, ["deriveBits"]);
 }
 
-/** WebCrypto whose new key pairs can be written to a file. */
+/** A WebCrypto wrapper that generates extractable keys, so that they can be written to a file. */
 export function storableCrypto(): Crypto {
   const { subtle } = crypto;
   const storable = new Proxy(subtle, {

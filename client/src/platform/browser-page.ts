@@ -1,17 +1,20 @@
-/** The page port in a browser. */
+/**
+ * Implements the `Page` port with browser events: visibility, user activity, suspension and network
+ * state.
+ */
 import { Cell, Events } from "./observable.ts";
 import { hasLeft, isSuspended, watchLifecycle } from "./page-lifecycle.ts";
 import type { Page } from "./ports.ts";
 
-/** Without a touch for so long a person counts as away. */
+/** The user counts as away after this long without input. */
 const idleAfterMs = 3 * 60_000;
-/** Screen readers and dictation click and write without a pointer or keys. */
+/** Includes `click` and `input`, because screen readers and dictation use no pointer or keys. */
 const touches = ["pointerdown", "pointermove", "keydown", "wheel", "focus", "click", "input"];
 
 export interface BrowserPage extends Required<Page> {
   /** Aborted when the page enters the back/forward cache, after `suspended` has changed. */
   readonly left: AbortSignal;
-  /** The page is back from that cache, blank and without its database. */
+  /** Fires when the page returns from that cache. It is then blank and has no database. */
   readonly onRestored: Events<void>;
 }
 

@@ -1,4 +1,4 @@
-/** The storage port in a browser: quota, persistence and private windows. */
+/** Implements `StoragePort` in a browser: quota, persistence and private window detection. */
 import type { StoragePort } from "./ports.ts";
 
 /** @param storage undefined in WebKitGTK. */
@@ -15,9 +15,9 @@ export function browserStorage(storage: StorageManager | undefined): StoragePort
 }
 
 /**
- * No browser says it. Firefox and Safari refuse the origin's own file system in private windows;
- * older Chromium gives a private window less room than twice its heap may take. Current Chromium cannot be told
- * apart, so a `false` promises nothing.
+ * A heuristic, since no browser reports private mode. Firefox and Safari refuse the origin private
+ * file system there, and older Chromium grants a quota below twice the heap limit. Current Chromium
+ * is undetectable, so `false` guarantees nothing.
  */
 async function isPrivate(storage: StorageManager): Promise<boolean> {
   try {

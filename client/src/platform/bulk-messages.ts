@@ -1,7 +1,7 @@
 /**
- * What the page and its bulk worker say to each other: one message and one answer for a whole run,
- * its bytes in one buffer that changes hands. Cloning a thousand small objects instead would cost the
- * page as much as it saves.
+ * Messages between the page and the worker that verifies and decrypts entries in bulk. A whole run
+ * takes one request and one reply, each with its bytes in one transferred buffer. Cloning a
+ * thousand small objects would cost the page as much as the worker saves.
  */
 import { Reader } from "@skein/shared/bytes/reader.ts";
 import { varintLength, Writer } from "@skein/shared/bytes/writer.ts";
@@ -22,7 +22,7 @@ import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 interface Place {
   readonly id: number;
   readonly space: SpaceTag;
-  /** Whose key signs the log: all that headers and keys need to know of it. */
+  /** The log's signer, which is all that headers and key derivation need. */
   readonly replica: ReplicaId;
   readonly first: number;
 }
@@ -35,7 +35,7 @@ export type ToBulk =
       readonly kind: "open";
       readonly bytes: Uint8Array<ArrayBuffer>;
       readonly keys: readonly SealingKey[];
-      /** For each entry the place of its key; −1 for none. */
+      /** For each entry, the index of its key in `keys`, or −1 for none. */
       readonly keyOf: Int16Array<ArrayBuffer>;
     });
 
@@ -51,12 +51,12 @@ export type FromBulk =
   | {
       readonly kind: "opened";
       readonly id: number;
-      /** One after the other. */
+      /** The decrypted bodies, concatenated. */
       readonly bodies: Uint8Array<ArrayBuffer>;
-      /** Of each body; −1 where nothing was opened. */
+      /** The length of each body, or −1 if it was not decrypted. */
       readonly lengths: Int32Array<ArrayBuffer>;
     }
-  /** To be done on the page. */
+  /** The page must do this job itself. */
   | { readonly kind: "failed"; readonly id: number };
 
 export function packCheck(id: number, placed: PlacedRun, publicKey: Uint8Array): ToBulk {
@@ -94,7 +94,7 @@ export function unpackChecked(answer: FromBulk & { readonly kind: "checked" }): 
   const { hashes: bytes, isSigned } = answer;
   const hashes = hashesIn(bytes);
   const last = hashes.pop();
-  // A head is kept for long, and should not keep all the others.
+  // Copy the head's hash. It is long-lived, and a view would retain the whole buffer.
   if (last !== undefined) hashes.push(last.slice());
   return { hashes, isSigned };
 }

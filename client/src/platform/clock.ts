@@ -1,4 +1,4 @@
-/** This page's clock: of what runs in it, and of the times and countdowns that it shows. */
+/** The page's clock, used by both the runtime and the displayed times and countdowns. */
 import type { Clock } from "@skein/shared/env.ts";
 import { forwardClock } from "@skein/shared/forward-clock.ts";
 

@@ -1,12 +1,18 @@
-/** The observables behind `api/`: cells that are set, and values computed from other observables. */
+/**
+ * The observables behind the runtime's API: settable cells, derived values, events and a coalescing
+ * scheduler.
+ */
 
-/** A value that changes. `get` returns the same reference until it does; listeners get no value. */
+/**
+ * A changing value. `get` returns the same reference until it changes. Listeners receive no
+ * argument.
+ */
 export interface Observable<T> {
   get(): T;
   subscribe(listener: () => void): () => void;
 }
 
-/** A value that its owner sets. Setting the same value again tells nobody. */
+/** A settable value. Setting the same value again does not notify listeners. */
 export class Cell<T> implements Observable<T> {
   #value: T;
   readonly #listeners = new Set<() => void>();
@@ -26,7 +32,7 @@ export class Cell<T> implements Observable<T> {
   }
 
   subscribe(listener: () => void): () => void {
-    // A listener given twice is told twice: each subscription is one of its own.
+    // Wrap the listener, so that subscribing the same function twice gives two subscriptions.
     const own = () => listener();
     this.#listeners.add(own);
     return () => this.#listeners.delete(own);
@@ -38,11 +44,12 @@ type Values<Sources extends readonly Observable<unknown>[]> = {
 };
 
 /**
- * Computed when asked for and only while its sources have changed since; `isSame` keeps the old
- * reference where nothing that counts is different.
+ * A value computed lazily from `sources`, and cached until one of them changes. If `isSame` finds a
+ * new result equivalent, the old reference is kept.
  *
- * Its listeners are told when it has changed, and once. To pass on whatever a source says would tell them once for
- * every way from a cell to here, and those multiply: with forty conversations a tab stood still for half a minute.
+ * Listeners are notified once per actual change. Forwarding every source notification would notify
+ * them once per dependency path, and those multiply: with forty conversations that blocks a tab for
+ * half a minute.
  */
 export function derived<const Sources extends readonly Observable<unknown>[], T>(
   sources: Sources,
@@ -51,7 +58,10 @@ export function derived<const Sources extends readonly Observable<unknown>[], T>
 ): Observable<T> {
   let inputs: readonly unknown[] = [];
   let value: { readonly of: T } | undefined;
-  /** What listeners know of. Anybody may have asked, and had it computed, before a source tells. */
+  /**
+   * The value that listeners were last notified of. A `get` may recompute `value` before a source
+   * notifies.
+   */
   let told: typeof value;
   const changes = new Events<void>();
   let listeners = 0;
@@ -74,7 +84,7 @@ export function derived<const Sources extends readonly Observable<unknown>[], T>
       get();
       if (value === told) return;
     } catch {
-      // It is thrown at those who ask for the value, not at whoever has set a cell.
+      // The error is thrown to callers of `get`, not to the code that set a cell.
     }
     told = value;
     changes.emit();
@@ -98,7 +108,10 @@ export function derived<const Sources extends readonly Observable<unknown>[], T>
   };
 }
 
-/** The values of observables of which there are more or fewer as time goes by. `pick` is asked once for an item. */
+/**
+ * Maps a changing list to the current values of one observable per item. `pick` is called once per
+ * item.
+ */
 export function each<Item extends object, T>(
   list: Observable<readonly Item[]>,
   pick: (item: Item) => Observable<T>,
@@ -116,7 +129,7 @@ export function each<Item extends object, T>(
   };
 }
 
-/** The observable inside an observable, whichever that is at the moment. */
+/** Follows the inner observable that `pick` selects from the current value of `outer`. */
 export function nested<Outer, T>(
   outer: Observable<Outer>,
   pick: (value: Outer) => Observable<T | undefined> | undefined,
@@ -127,7 +140,7 @@ export function nested<Outer, T>(
       let inner = pick(outer.get())?.subscribe(listener);
       const undo = outer.subscribe(() => {
         const before = inner;
-        // First the new one: what both listen to is not let go of in between.
+        // Subscribe before unsubscribing, so that shared sources stay subscribed.
         inner = pick(outer.get())?.subscribe(listener);
         before?.();
         listener();
@@ -140,7 +153,7 @@ export function nested<Outer, T>(
   };
 }
 
-/** Resolves once it is so: now, or after a change. */
+/** Resolves as soon as the condition holds. It is checked now and after each change. */
 export function until(changing: Observable<unknown>, isSo: () => boolean): Promise<void> {
   return new Promise((done) => {
     const look = () => {
@@ -153,7 +166,7 @@ export function until(changing: Observable<unknown>, isSo: () => boolean): Promi
   });
 }
 
-/** Equality of plain values: objects, arrays, maps and primitives, by what is in them. */
+/** Deep equality of plain objects, arrays, maps and primitives. */
 export function sameValue(a: unknown, b: unknown): boolean {
   if (Object.is(a, b)) return true;
   if (typeof a !== "object" || typeof b !== "object" || a === null || b === null) return false;
@@ -173,7 +186,7 @@ export function sameValue(a: unknown, b: unknown): boolean {
 
 const field = (of: object, key: string): unknown => (of as Record<string, unknown>)[key];
 
-/** Something that happens, for whoever listens; nothing is kept for those who come later. */
+/** An event emitter. Past events are not replayed to new listeners. */
 export class Events<T> {
   readonly #listeners = new Set<(event: T) => void>();
 
@@ -188,7 +201,7 @@ export class Events<T> {
   }
 }
 
-/** Runs `task` once soon, however often it is asked for until then; in order, without recursion. */
+/** Coalesces calls of `ask` into one asynchronous run of `task`. */
 export class Soon {
   /** Called when a run is scheduled or starts. Its result is called when that phase ends. */
   onWork?: () => () => void;
@@ -198,7 +211,7 @@ export class Soon {
 
   constructor(
     task: () => void,
-    // Browsers refuse their own function as a method of something else.
+    // Browsers throw if `queueMicrotask` is called as a method of another object.
     schedule: (run: () => void) => void = (run) => queueMicrotask(run),
   ) {
     this.#task = task;

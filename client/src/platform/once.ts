@@ -1,13 +1,16 @@
-/** What is asked or offered once per device; without localStorage once per tab. */
+/**
+ * A flag for a prompt that is shown once per device, or once per tab if localStorage is
+ * unavailable.
+ */
 export function oncePerDevice(key: string) {
   let isDone = false;
   return {
-    /** By any tab. */
+    /** Whether any tab has set the flag. */
     isDone(): boolean {
       try {
         isDone ||= localStorage.getItem(key) !== null;
       } catch {
-        // This tab knows of its own.
+        // Fall back to this tab's own flag.
       }
       return isDone;
     },
@@ -16,7 +19,7 @@ export function oncePerDevice(key: string) {
       try {
         localStorage.setItem(key, "1");
       } catch {
-        // Likewise.
+        // The flag is then set for this tab only.
       }
     },
   };

@@ -1,6 +1,6 @@
 /**
- * Under which keys `localStorage` says where somebody was, by the ids of their spaces and notes. They go when the
- * device is erased, and those of a space with that.
+ * The `localStorage` keys that remember the user's position in the app. They hold space and note
+ * ids, so they are deleted when the device is erased or their space is removed.
  */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 

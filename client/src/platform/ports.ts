@@ -2,27 +2,27 @@
 import type { Observable } from "./observable.ts";
 import type { PushPort } from "./push-port.ts";
 
-/** As `localStorage` has them. */
+/** The subset of `localStorage` that the app uses. */
 export type Marks = Pick<Storage, "getItem" | "setItem" | "removeItem" | "key" | "length">;
 
-/** The page's life, as far as a person's eyes and the network go. */
+/** The page's visibility, lifecycle and network state. */
 export interface Page {
   readonly visible: Observable<boolean>;
-  /** Visible, in front, and somebody has touched it lately. */
+  /** Whether the page is visible and focused, and has had recent input. */
   readonly active: Observable<boolean>;
   /** Frozen or cached by the browser. It must release what other tabs need, without waiting for anything. */
   readonly suspended?: Observable<boolean>;
   /** Blanks the page until the result is called. */
   conceal?(): () => void;
-  /** Last call before the page is hidden or goes: what is not written yet is written now. */
+  /** Called just before the page is hidden or unloaded. Flush pending writes here. */
   onHide(listener: () => void): () => void;
-  /** The page goes for good; nothing asynchronous will be seen to its end. */
+  /** Called when the page unloads. Asynchronous work will not finish. */
   onLeave(listener: () => void): () => void;
   onNetwork(listener: (online: boolean) => void): () => void;
 }
 
 export interface StoragePort {
-  /** Whether the page runs in a private window, where what is stored dies with it; a best guess. */
+  /** A best guess whether this is a private window, whose storage is deleted when it closes. */
   isPrivate(): Promise<boolean>;
   estimate(): Promise<{
     readonly usedBytes: number | undefined;
@@ -32,17 +32,20 @@ export interface StoragePort {
   persist(): Promise<boolean>;
 }
 
-/** What the system shows of the app while nobody looks at it: notifications, and a number on its icon. */
+/** System notifications and the badge on the app's icon. */
 export interface NotificationPort {
   permission(): Promise<NotifyPermission>;
-  /** Lets the browser ask the person, which it does only after a click of theirs, and mostly only once. */
+  /**
+   * Shows the browser's permission prompt. That requires a user gesture, and usually works only
+   * once.
+   */
   ask(): Promise<NotifyPermission>;
-  /** Those that are still there. */
+  /** The notifications that are still displayed. */
   shown(): Promise<readonly SystemNotification[]>;
   /**
-   * Takes the place of one with the same tag.
-   * @param isNews whether it is to be heard as well.
-   * @param messages the new ones, which a push may have announced already.
+   * Shows a notification, replacing any with the same tag.
+   * @param isNews whether to play a sound.
+   * @param messages the new messages, which a push may have announced already.
    */
   show(
     notification: SystemNotification,
@@ -50,12 +53,12 @@ export interface NotificationPort {
     messages?: readonly string[],
   ): Promise<void>;
   close(tag: string): Promise<void>;
-  /** On the icon of the installed app; 0 takes it away. */
+  /** Sets the badge on the installed app's icon. 0 removes it. */
   badge(count: number): void;
   readonly push?: PushPort | undefined;
 }
 
-/** "missing": the browser has none, or none here. */
+/** "missing" means that notifications are unavailable in this browser or context. */
 export type NotifyPermission = "granted" | "denied" | "default" | "missing";
 
 export interface SystemNotification {
@@ -63,7 +66,7 @@ export interface SystemNotification {
   readonly tag: string;
   readonly title: string;
   readonly body: string;
-  /** Where a click leads: an address of the app, from its origin on. */
+  /** The app URL, without the origin, that a click opens. */
   readonly address: string;
   /** The last message it is about. */
   readonly newest: string;

@@ -1,6 +1,6 @@
 /**
- * A small database beside the device's own, for pages and the service worker. A passphrase does not seal it, so it
- * holds no text and no key of a space.
+ * A small database that pages share with the service worker, separate from the device's own. The
+ * passphrase does not encrypt it, so it holds no message text and no space keys.
  */
 import { type DBSchema, type IDBPDatabase, openDB } from "idb";
 import type { PushDevice } from "./push-port.ts";
@@ -27,8 +27,8 @@ export async function withPushDatabase<T>(
 }
 
 /**
- * Records that `by` announces these messages of the channel with this notification tag. Resolves with whoever
- * announced the last of them first, if anybody did.
+ * Records that `by` announces these messages of the channel with this notification tag. If the last
+ * of them was announced before, resolves with its first announcer.
  */
 export const claimMessages = (
   by: Announcer,

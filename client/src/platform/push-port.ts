@@ -7,7 +7,7 @@ export type PushDetail = "text" | "names" | "nothing";
 export interface PushKeys {
   /** Changes or ends the subscription at the relay. */
   readonly secret: string;
-  /** Of the key that opens previews, and nothing else. */
+  /** The seed of a key that only decrypts previews. */
   readonly seed: Uint8Array;
 }
 

@@ -34,7 +34,7 @@ export async function showNotification(
   { tag, title, body, address, newest, isDismissed = false }: NotificationContent,
   isNews: boolean,
 ): Promise<void> {
-  // Elsewhere, closing first would make a silent update pop up again.
+  // Do not close first in browsers that replace by tag: a silent update would pop up again.
   if (!replacesByTag()) await closeNotifications(registration, tag);
   const shownAtMs = Math.max(Date.now(), (closedThrough.get(tag) ?? 0) + 1);
   const data: StoredData = { address, newest, shownAtMs, isDismissed };

@@ -1,6 +1,6 @@
 /**
- * The one Trusted Types policy of the app (`trusted-types skein`). It lets through addresses of our own
- * scripts for workers and the service worker, and nothing else: no HTML is ever made from text here.
+ * The app's only Trusted Types policy (`trusted-types skein`). It allows same-origin script URLs
+ * for workers and the service worker, and nothing else. The app never creates HTML from strings.
  */
 
 interface Policy {
@@ -24,8 +24,8 @@ const policy: Policy = trustedTypes?.createPolicy("skein", { createScriptURL: ow
   createScriptURL: ownScript,
 };
 
-/** The address of a script from our own origin, in the form that `Worker` and `register` take. */
+/** Wraps a same-origin script URL for `Worker` and `register`. */
 export function scriptUrl(url: string): string {
-  // A TrustedScriptURL, which the DOM's types do not know yet; everything that takes one takes text.
+  // The result is a TrustedScriptURL. The DOM typings lack that type and expect a string.
   return policy.createScriptURL(url) as string;
 }

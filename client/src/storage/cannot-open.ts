@@ -1,6 +1,6 @@
 import type { Opening } from "./idb-kv.ts";
 
-/** Why there is nothing to show. */
+/** Thrown when the device's database cannot be opened. `kind` gives the reason. */
 export class CannotOpenDatabase extends Error {
   override readonly name = "CannotOpenDatabase";
   readonly kind: Exclude<Opening["kind"], "open">;

@@ -1,11 +1,11 @@
 /**
- * The device's database in the browser: `Kv` over IndexedDB. It says with every transaction how
- * durable it must be, tells quota from other failures, and makes way for a newer version of the app
- * at once, so that no tab is ever stuck behind another.
+ * The device's database in the browser: `Kv` over IndexedDB. It sets the durability of every write,
+ * distinguishes quota errors from other failures, and closes immediately when a newer app version
+ * upgrades, so that no tab blocks another.
  *
- * The trap of IndexedDB is that a transaction commits itself as soon as nothing is asked of it: a
- * body that awaits anything but the transaction's own reads finds it over. So does one whose promises go on
- * late, as all of a page's do in Firefox while it is inside `window.open`: see `Access.#read`.
+ * An IndexedDB transaction commits automatically when it has no pending requests. A body must
+ * therefore await nothing but the transaction's own reads. It also commits early if promise
+ * callbacks are delayed, as in Firefox during `window.open`: see `Access.#read`.
  */
 import { type IDBPDatabase, type IDBPTransaction, openDB, unwrap } from "idb";
 import { tightened } from "@skein/shared/device/copy.ts";
@@ -22,21 +22,21 @@ import {
 import type { OpenTransactions } from "./open-transactions.ts";
 import { type Migration, migrations } from "./schema.ts";
 
-/** Why an open database ended although nobody here closed it. */
+/** Why the database closed without this tab asking. */
 export type DatabaseEnd =
-  /** Another tab runs a newer version of the app and upgrades: this one must be reloaded. */
+  /** A newer app version in another tab is upgrading it. This tab must reload. */
   | "outdated"
-  /** The device's data is being erased, by another tab or on the person's demand. */
+  /** The device's data is being erased, by another tab or at the user's request. */
   | "erased"
-  /** The browser took the connection away: the disk failed, or the site's data was cleared. */
+  /** The browser closed the connection, because the disk failed or the site's data was cleared. */
   | "lost";
 
 export type Opening =
   | { readonly kind: "open"; readonly kv: Kv }
-  /** A newer version of the app has written it: this one must be reloaded. */
+  /** A newer app version has written the database. This tab must reload. */
   | { readonly kind: "outdated"; readonly detail: string }
   | { readonly kind: "full"; readonly detail: string }
-  /** A browser, or a private window, that lets nothing be stored, or a database that is broken. */
+  /** The browser or private window allows no storage, or the database is corrupted. */
   | { readonly kind: "unavailable"; readonly detail: string };
 
 export interface OpeningOptions {
@@ -44,21 +44,21 @@ export interface OpeningOptions {
   /** Called at most once. All transactions fail as `closed` from then on. */
   readonly onEnd: (end: DatabaseEnd) => void;
   /**
-   * Another tab holds an older version open and does not let go, since it is frozen or too old to
-   * know how. The opening goes on by itself when that tab is closed.
+   * Called when a frozen or outdated tab keeps an older version open. Opening continues when that
+   * tab closes.
    */
   readonly onBlocked: () => void;
   /** For a database that reopens (reopening-kv.ts): transactions wait until `reopened` resolves. */
   readonly onLost?: (reopened: Promise<void>) => void;
   /** Whether a reopened database is still this device's. If not, it ends as "erased" before anything is written. */
   readonly isIntact?: (kv: Kv) => Promise<boolean>;
-  /** Told of each transaction, so that a page that is being suspended can abort them. */
+  /** Tracks each transaction, so that a page that is being suspended can abort them. */
   readonly transactions?: OpenTransactions;
-  /** Other than the app's own only in tests. */
+  /** Overrides the app's migrations, for tests. */
   readonly migrations?: readonly Migration[];
 }
 
-/** `?replica=b` is a whole device of its own in the same browser. */
+/** With `?replica=b`, the same browser acts as a separate device with its own database. */
 export const databaseName = (replica: string | undefined): string =>
   replica === undefined ? "skein" : `skein-${replica}`;
 
@@ -81,7 +81,7 @@ export async function openIdbKv(options: OpeningOptions): Promise<Opening> {
           migrationFailure = error;
           transaction.abort();
         });
-        // That it was aborted is told by the opening, too.
+        // `openDB` reports the abort too.
         transaction.done.catch(() => undefined);
       },
       blocked: options.onBlocked,
@@ -102,7 +102,8 @@ async function migrate(
 ): Promise<void> {
   for (const step of steps) {
     const waiting = step.version > oldVersion ? step.migrate(database, transaction) : undefined;
-    // Not even for a moment otherwise: the upgrade might be committed meanwhile, with half of its stores.
+    // Await only when necessary. The upgrade could commit during any await, with half of its
+    // stores.
     if (waiting !== undefined) await waiting;
   }
 }
@@ -122,7 +123,10 @@ function refused(error: unknown): Opening {
 type Transaction = IDBPTransaction<unknown, string[], "readonly" | "readwrite">;
 type Objects = ReturnType<Transaction["objectStore"]>;
 
-/** Of IndexedDB 3, which not all browsers have: keys and values by one request, also backwards. */
+/**
+ * IndexedDB 3, which not all browsers have, reads keys and values in one request, in either
+ * direction.
+ */
 interface NewerObjects {
   getAllRecords?(options: {
     readonly query: IDBKeyRange;
@@ -132,7 +136,7 @@ interface NewerObjects {
 }
 
 const heldUp = "the browser has held up a transaction";
-/** A page that goes on has come out of what held it up: once is enough, unless it is held up anew. */
+/** Retries of a read whose callbacks the browser delayed. One is enough unless it happens again. */
 const readsAgainMax = 3;
 
 class IdbKv implements Kv {
@@ -166,7 +170,7 @@ class IdbKv implements Kv {
     return value;
   }
 
-  /** Transactions that were begun are still done. */
+  /** Transactions that have started still complete. */
   close(): void {
     this.#database.close();
   }
@@ -178,9 +182,9 @@ class IdbKv implements Kv {
 }
 
 /**
- * `begin` is called before anything is awaited: the order of calls is the order of effects. What was read is
- * true before the transaction is over, and only what was written needs to wait for that.
- * @param againMax how often it is begun anew where the browser has held it up.
+ * Runs `body` in a transaction. `begin` is called synchronously, so transactions take effect in
+ * call order. Reads are valid immediately, and only writers need to await `settled`.
+ * @param againMax how often to retry if the browser delayed the body's callbacks.
  */
 async function run<T>(
   begin: () => Transaction,
@@ -197,7 +201,7 @@ async function run<T>(
   const access = new Access(transaction);
   const settled = transaction.done.then(
     () => undefined,
-    // idb rejects with an `AbortError` before the transaction knows which request it failed of.
+    // idb rejects with a generic `AbortError`, so prefer the error of the failed request.
     (error: unknown) => failureOf(access.failure ?? error),
   );
   try {
@@ -205,7 +209,8 @@ async function run<T>(
     access.commit();
     return { value, settled };
   } catch (error) {
-    // A body that failed because its transaction had is not at fault. Aborting fails the rest.
+    // If the transaction failed first, report that cause instead. Read it before aborting, which
+    // fails all requests.
     const cause: unknown = access.failure ?? transaction.error;
     abort(transaction);
     await settled;
@@ -215,7 +220,7 @@ async function run<T>(
 }
 
 class Access implements Writing {
-  /** Why the first request that failed did. */
+  /** The error of the first failed request. */
   failure: unknown;
   readonly #transaction: Transaction;
 
@@ -232,9 +237,9 @@ class Access implements Writing {
     range: Range,
   ): Promise<readonly { readonly key: Key; readonly value: unknown }[]> {
     const bounds = boundsOf(range.from, range.before);
-    // As a count, 0 would mean all of them.
+    // IndexedDB treats a count of 0 as unlimited.
     if (bounds === undefined || range.limit === 0) return [];
-    // A count that is no 32-bit number throws.
+    // IndexedDB throws for a count above 32 bits.
     const count = range.limit === undefined ? undefined : Math.min(range.limit, 2 ** 32 - 1);
     const objects: Objects & NewerObjects = this.#transaction.objectStore(store);
     if (objects.getAllRecords !== undefined) {
@@ -273,32 +278,36 @@ class Access implements Writing {
     if (bounds !== undefined) this.#request(store, (objects) => objects.delete?.(bounds));
   }
 
-  /** Saves the round trip after which the transaction would find that nothing more is asked. */
+  /** Commits explicitly, which saves the round trip of an automatic commit. */
   commit(): void {
     try {
       this.#transaction.commit();
     } catch (error) {
-      // Without a request it has committed itself already.
+      // A transaction without requests has already committed.
       if (nameOf(error) !== "InvalidStateError") throw error;
     }
   }
 
-  /** What cannot even be asked (a wrong store, key or value) throws here: that is a bug. */
+  /**
+   * Issues a write without awaiting it. An invalid store, key or value is a bug and throws
+   * synchronously.
+   */
   #request(store: string, ask: (objects: Objects) => Promise<unknown> | undefined): void {
     const request = ask(this.#transaction.objectStore(store));
     if (request !== undefined) void this.#noting(request).catch(() => undefined);
   }
 
   /**
-   * Promises go on between two listeners of a request. Where they have not, the body cannot ask anything more in time,
-   * and what it has written so far would be committed without the rest.
+   * Awaits a read and detects delayed promise callbacks. They normally run between two listeners of
+   * a request. If they have not run by the second listener, the body cannot issue more requests in
+   * time, and a partial write would commit.
    */
   async #read<T>(request: Promise<T>): Promise<T> {
     let isHeard = false;
     const look = () => {
       if (isHeard) return;
       this.failure ??= heldUp;
-      // One that only reads may have asked all that it needs.
+      // A read-only transaction may already have issued all its requests.
       if (this.#transaction.mode === "readwrite") abort(this.#transaction);
     };
     unwrap(request).addEventListener("success", look, { once: true });
@@ -317,7 +326,7 @@ class Access implements Writing {
   }
 }
 
-/** Undefined where no key can be, which IndexedDB would refuse. */
+/** Returns undefined for an empty range, which IndexedDB would reject. */
 function boundsOf(from: Key, before: Key): IDBKeyRange | undefined {
   if (compareKeys(from, before) >= 0) return undefined;
   return IDBKeyRange.bound(from, before, false, true);
@@ -327,7 +336,7 @@ function abort(transaction: Transaction): void {
   try {
     transaction.abort();
   } catch {
-    // It is over already, by an error of its own.
+    // The transaction has already failed.
   }
 }
 

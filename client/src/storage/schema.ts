@@ -1,16 +1,16 @@
 /**
- * The schema of a device's IndexedDB database: which object stores there are, and how one version of
- * the app changes what an earlier one left. Every step ever shipped stays in the list, so that a
- * device that was away for years goes through them one by one.
+ * The schema of a device's IndexedDB database, as a list of migrations. Every released migration
+ * stays in the list, so that a device can upgrade after years offline.
  */
 import type { IDBPDatabase, IDBPTransaction } from "idb";
 
 export interface Migration {
-  /** The version this step leads to; the one before it in the list is where it starts. */
+  /** The version that this step upgrades to, from the previous step's version. */
   readonly version: number;
   /**
-   * Runs inside the upgrade's transaction and awaits nothing but that. What it throws leaves the
-   * database as it was. Better it awaits nothing at all: Firefox may commit the upgrade meanwhile (idb-kv.ts).
+   * Runs inside the upgrade transaction. If it throws, the database is unchanged. It may await only
+   * that transaction, and should not await at all, because Firefox may commit meanwhile
+   * (idb-kv.ts).
    */
   readonly migrate: (
     database: IDBPDatabase,
@@ -19,13 +19,15 @@ export interface Migration {
 }
 
 /**
- * Of a device with a passphrase rows are sealed (device/sealed-kv.ts), and nobody can read them here: steps make and
- * delete stores. What is to become of rows happens above, where they are open.
+ * The migrations in ascending order. All stores have out-of-line keys, and device/stores.ts
+ * describes their contents.
  *
- * Backups hold rows (backup/backup.ts), which every step until now has left as they were. One that changes them
- * has to change those of older backups, too.
+ * With a passphrase, rows are encrypted (device/sealed-kv.ts) and unreadable here. So steps only
+ * create, clear and delete stores, and rows are migrated in the layer that decrypts them.
  *
- * Ascending. All stores have out-of-line keys; what is in them is told in device/stores.ts. */
+ * Backups contain rows too (backup/backup.ts). No step has changed rows so far. One that does must
+ * also convert older backups.
+ */
 export const migrations: readonly Migration[] = [
   {
     version: 1,
@@ -34,26 +36,26 @@ export const migrations: readonly Migration[] = [
     },
   },
   {
-    // Snapshots. Heads get a `base`, which those of logs that begin at 1 do without.
+    // Snapshots. Heads gain a `base`, which is absent for logs that start at 1.
     version: 2,
     migrate(database) {
       for (const store of ["blobs", "checkpoints", "pending"]) database.createObjectStore(store);
     },
   },
   {
-    // Forks. Heads get a `branch`, which those of logs that are none do without.
+    // Forks. Heads gain a `branch`, which is absent for logs that have not forked.
     version: 3,
     migrate() {},
   },
   {
-    // Second copies of own entries.
+    // Spare copies of the device's own entries.
     version: 4,
     migrate(database) {
       database.createObjectStore("spares");
     },
   },
   {
-    // Messages that change. What was parked of it by then is brought in as after every update.
+    // Edits, reactions and pins. Any that were parked are applied, as after every upgrade.
     version: 5,
     migrate(database) {
       for (const store of ["amendments", "pins"]) database.createObjectStore(store);
@@ -69,46 +71,46 @@ export const migrations: readonly Migration[] = [
     },
   },
   {
-    // Messages that disappear.
+    // Disappearing messages.
     version: 7,
     migrate(database) {
       database.createObjectStore("expiries");
     },
   },
   {
-    // Drafts have files.
+    // Files in drafts.
     version: 8,
     migrate(database) {
       database.createObjectStore("draftFiles");
     },
   },
   {
-    // What notes said earlier. From here on rows may be sealed.
+    // Note history. From this version on, rows may be encrypted.
     version: 9,
     migrate(database) {
       database.createObjectStore("versions");
     },
   },
   {
-    // What search has made of messages and notes.
+    // The search index of messages and notes.
     version: 10,
     migrate(database) {
       database.createObjectStore("words");
     },
   },
   {
-    // Search makes other words of the same texts; the next one keeps them anew. A channel's newest pending segment
-    // says where it ends, which those of before do without.
+    // Tokenization changed, so the search index is rebuilt. A channel's newest pending segment now
+    // records where it ends, which older rows omit.
     version: 11,
     migrate: forgetWords,
   },
   {
-    // Search keeps vowel signs, and has words in parts as one, too.
+    // Search now keeps vowel signs, and also indexes multi-part words as a whole.
     version: 12,
     migrate: forgetWords,
   },
   {
-    // Answers are found from what they answer. The tab that leads makes the rows of earlier ones (`indexAnswers`).
+    // Replies indexed by parent message. The leader tab indexes existing ones (`indexAnswers`).
     version: 13,
     migrate(database) {
       database.createObjectStore("answers");
@@ -121,7 +123,7 @@ export const migrations: readonly Migration[] = [
   },
 ];
 
-/** Should it fail, the upgrade does. */
+/** Clears the search index. If that fails, the whole upgrade fails. */
 function forgetWords(...[, transaction]: Parameters<Migration["migrate"]>): void {
   transaction
     .objectStore("words")

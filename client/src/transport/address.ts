@@ -1,6 +1,6 @@
 /**
- * Addresses of relays. A relay is named by its origin with the scheme `http` or `https`, as access
- * proofs name it (docs/protocol.md section 7); sockets and invites hang below it.
+ * Builds the URLs of a relay. A relay is identified by its `http` or `https` origin, as in access
+ * proofs (docs/protocol.md section 7). Its socket and invite URLs are paths under that origin.
  */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 
@@ -8,7 +8,7 @@ declare const brand: unique symbol;
 /** `http://host[:port]` or `https://host[:port]`, as the WHATWG URL origin writes it. */
 export type RelayOrigin = string & { readonly [brand]: "RelayOrigin" };
 
-/** From any address below a relay, whatever its path; undefined if it is no such address. */
+/** The relay origin of any HTTP or WebSocket URL. Undefined for anything else. */
 export function relayOrigin(address: string): RelayOrigin | undefined {
   let url: URL;
   try {
@@ -18,7 +18,7 @@ export function relayOrigin(address: string): RelayOrigin | undefined {
   }
   const scheme = schemes.get(url.protocol);
   if (scheme === undefined || url.host === "") return undefined;
-  // The ports that the two schemes of a pair leave out are the same.
+  // `ws` and `http` have the same default port, as do `wss` and `https`.
   return `${scheme}//${url.host}` as RelayOrigin;
 }
 
@@ -30,9 +30,10 @@ const schemes = new Map([
 ]);
 
 /**
- * With a hint for load balancers, by which devices that share spaces meet at one relay of a fleet: two
- * bytes of the least tag among `shared` (min-wise hashing: the more two devices share, the likelier
- * that is the same one). Whoever reads a balancer's log learns one group of 65,536.
+ * The sync socket's URL, with a load balancer hint that sends devices with common spaces to the
+ * same relay of a cluster. The hint is two bytes of the smallest tag in `shared` (min-wise hashing:
+ * the more spaces two devices share, the likelier it matches). The balancer's log reveals only one
+ * of 65,536 groups.
  */
 export function socketAddress(origin: RelayOrigin, shared: readonly SpaceTag[]): string {
   const least = shared.toSorted()[0];
@@ -41,22 +42,26 @@ export function socketAddress(origin: RelayOrigin, shared: readonly SpaceTag[]):
 }
 
 /**
- * Of a connection beside one whose relay has fallen silent: a balancer that leads it to that relay again
- * should soon try another. Where spaces are shared is not said, for that would lead there for certain.
+ * The URL of a failover connection, opened in parallel when the current relay goes silent. It tells
+ * the balancer to give up quickly on an unresponsive relay. It has no `near` hint, which would
+ * select the same relay again.
  */
 export const besideAddress = (origin: RelayOrigin): string => `ws${origin.slice(4)}/sync?beside`;
 
-/** Below it are rooms for any Yjs editor; asked over HTTP, it says whether there are any. */
+/**
+ * The base URL of the relay's rooms for plain Yjs editors. Over HTTP it reports whether they are
+ * offered.
+ */
 export const roomServer = (origin: RelayOrigin): string => `ws${origin.slice(4)}/yjs`;
 export const roomOfferAddress = (origin: RelayOrigin): string => `${origin}/yjs`;
 
 export const inviteAddress = (origin: RelayOrigin, codeHash: string): string =>
   `${origin}/invites/${codeHash}`;
 
-/** Which servers help devices of different networks to find a direct way. */
+/** The URL that lists the STUN servers for direct connections across networks. */
 export const stunAddress = (origin: RelayOrigin): string => `${origin}/stun`;
 
 export const spacesAddress = (origin: RelayOrigin): string => `${origin}/spaces`;
 
-/** As people say it: without the scheme. */
+/** The display name: the origin without its scheme. */
 export const relayName = (origin: RelayOrigin): string => origin.replace(/^https?:\/\//, "");

@@ -1,21 +1,28 @@
 /**
- * The one timer of what lives by `wakeAtMs` and `tick`: connections, retries, replicas. Each says when
- * it wants to be called next; the alarm asks all of them after every call and every `look`.
+ * One shared timer for everything that implements `wakeAtMs` and `tick`: connections, retries and
+ * replicas. The alarm asks each for its next deadline after every round of ticks and every call of
+ * `look`.
  *
- * Browsers hold timers of hidden pages back by up to a minute, but not messages. So whoever hears
- * something (a frame, another tab) looks, and what is due by then is done without a timer.
+ * Browsers delay the timers of hidden pages by up to a minute, but not their messages. So code that
+ * receives a frame or a tab message calls `look`, which runs overdue work without a timer.
  */
 import type { Clock } from "@skein/shared/env.ts";
 
 export interface Sleeper {
-  /** In ms of the clock; `Infinity` for never. May lie in the past: then it is called soon. */
+  /**
+   * The next deadline by the clock, or `Infinity` for none. A past deadline means as soon as
+   * possible.
+   */
   wakeAtMs(): number;
   tick(): void;
 }
 
-/** Between two rounds without a timer: whoever is always due must not keep the page from all else. */
+/**
+ * The minimum interval between rounds run by `look`, so that an always-due sleeper cannot starve
+ * the page.
+ */
 const looksEveryMs = 200;
-/** A clock that jumps must not put a timer to sleep for years. */
+/** The longest timer, so that a clock jump cannot delay a tick for years. */
 const sleepMsMax = 30_000;
 
 export class Alarm {
@@ -36,11 +43,11 @@ export class Alarm {
     return () => this.#sleepers.delete(sleeper);
   }
 
-  /** Something happened after which somebody may want to be called at another time. */
+  /** Rechecks all deadlines. Call it after anything that may have changed one. */
   look(): void {
     if (this.#looking || this.#closed) return;
     this.#looking = true;
-    // After the step that is running: what it still does may set the time.
+    // Wait for the current step to finish, since it may still change a deadline.
     queueMicrotask(() => {
       this.#looking = false;
       const isPause = Math.abs(this.#clock.now() - this.#rangAtMs) < looksEveryMs;

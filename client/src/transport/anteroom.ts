@@ -1,6 +1,7 @@
 /**
- * A space in which there are only registers (shared/space/asking.ts), as one party of it: a tab that leads holds it
- * in memory for as long as it needs it, and the relay for whoever comes later.
+ * A client of an anteroom: a register-only space in which join requests wait
+ * (shared/space/asking.ts). The leader tab holds it in memory while it is needed, and the relay
+ * stores it for parties that connect later.
  */
 import { Keyring } from "@skein/shared/crypto/keyring.ts";
 import type { EntrySealer } from "@skein/shared/crypto/seal.ts";
@@ -23,9 +24,9 @@ export interface AnteroomOptions {
   readonly env: Env;
   readonly suite: Suite;
   readonly space: NewSpace;
-  /** Of this party there. */
+  /** This party's signing key in the anteroom. */
   readonly pair: SigningPair;
-  /** Somebody has left another register, or a relay was compared with. */
+  /** Called when a register arrives, or after a comparison with a relay. */
   readonly onChanged: () => void;
   readonly onBug: (error: unknown) => void;
 }
@@ -37,10 +38,12 @@ export class Anteroom {
   readonly #effects: Effects;
   readonly #exchange: Exchange;
   #isRead = false;
-  /** What a relay has said to hold, and whether it has said all. */
+  /**
+   * The register versions that a relay has listed. `#isListed` says whether the list is complete.
+   */
   readonly #listed = new Map<string, VersionRow>();
   #isListed = false;
-  /** Of others and of this party, the newest of each, by name and replica. */
+  /** The newest version of each register, including this party's, by replica and name. */
   readonly #registers = new Map<string, StoredRegister>();
 
   static async open(options: AnteroomOptions): Promise<Anteroom> {
@@ -78,7 +81,7 @@ export class Anteroom {
             kind === "versions"
               ? listed.isComplete
               : kind === "equal" && listed.what === "versions";
-          // What they lack goes out in this very moment.
+          // The registers that the relay lacks are being sent in this same step.
           if (kind !== "heads") queueMicrotask(() => this.#askWhetherRead(session));
           if (this.#isListed) onChanged();
         },
@@ -95,12 +98,12 @@ export class Anteroom {
     return this.#sealer.replica;
   }
 
-  /** A relay has got all that this party has left here. */
+  /** Whether a relay has received all of this party's registers. */
   get isRead(): boolean {
     return this.#isRead;
   }
 
-  /** Whether `read` has all that a relay held under that topic when it said what it holds. */
+  /** Whether `read` would return every register that the relay listed under this topic. */
   async hasAll(topic: string): Promise<boolean> {
     const name = await this.#sealer.keyring.registerName(topic);
     const isHere = (row: VersionRow) =>
@@ -110,7 +113,7 @@ export class Anteroom {
     );
   }
 
-  /** Only what a relay says from now on counts for `hasAll`. */
+  /** Makes `hasAll` depend only on listings received from now on. */
   forgetListed(): void {
     this.#listed.clear();
     this.#isListed = false;
@@ -125,7 +128,10 @@ export class Anteroom {
     });
   }
 
-  /** What each replica has left under that topic, opened, with its padding; `number` is when, by its author's clock. */
+  /**
+   * Each replica's decrypted, padded value under this topic. `number` is the time of writing by the
+   * author's clock.
+   */
   async read(
     topic: string,
   ): Promise<readonly { readonly from: ReplicaId; number: number; plain: Uint8Array }[]> {
@@ -141,8 +147,8 @@ export class Anteroom {
   }
 
   /**
-   * Goes to the relay at once, or when it is there.
-   * @param atMs newer than what this party has left there before, or the same once more.
+   * Writes a value. It is sent immediately, or when the relay connects.
+   * @param atMs must be newer than this party's previous write, or equal when repeating it.
    */
   async put(topic: string, plain: Uint8Array, atMs = this.#options.env.clock.now()): Promise<void> {
     const { env } = this.#options;

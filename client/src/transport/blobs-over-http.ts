@@ -1,8 +1,8 @@
 /**
- * Requests about a space's blobs beside its WebSocket (docs/protocol.md section 8.4), so that a snapshot
- * on its way holds up nothing that people write. Whatever is not answered with a plain yes goes as a
- * frame, as to a relay that is older, or behind a proxy that passes WebSockets and no more; for a
- * minute everything does.
+ * Transfers a space's blobs over HTTP (docs/protocol.md section 8.4), so that a large snapshot does
+ * not delay edits on the WebSocket. A request that does not succeed falls back to a WebSocket
+ * frame, and so do all requests for the next minute. That covers older relays and proxies that only
+ * pass WebSockets.
  */
 import { concatBytes } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
@@ -37,12 +37,12 @@ export interface BlobsOverHttpOptions {
   readonly access: Pick<SpaceAccess, "tag" | "mode" | "accessKey">;
 }
 
-/** As long as a relay gives a request. */
+/** The same as the relay's request timeout. */
 const answerWithinMs = 60_000;
 const restMs = 60_000;
-/** Half of what a relay allows: a clock that is off by less than the other half needs no correction. */
+/** An access token ("pass") lasts half the maximum. The other half allows for clock skew. */
 const passLifeMs = passLifeMsMax / 2;
-/** What is left of a pass when the next one is written. */
+/** A token is renewed when this much of its lifetime remains. */
 const passRestMs = passLifeMs / 6;
 
 export function blobsOverHttp(options: BlobsOverHttpOptions): BlobsAside {
@@ -55,7 +55,7 @@ export function blobsOverHttp(options: BlobsOverHttpOptions): BlobsAside {
       fetch(`${origin}/blobs/${access.tag}/${path}`, {
         ...init,
         headers: { authorization: await passes.current() },
-        // Nothing that would tell the relay more than it must know.
+        // Reveal no more to the relay than it needs.
         credentials: "omit",
         referrerPolicy: "no-referrer",
         cache: "no-store",
@@ -71,10 +71,10 @@ export function blobsOverHttp(options: BlobsOverHttpOptions): BlobsAside {
       const response = await send(await sentFor(options.suite, request));
       const answer = await answerIn(response, request);
       if (answer !== undefined) return answer;
-      // Not there yet, as it happens to a file: the session is asked whether the relay has said that.
+      // A file's blob may not be uploaded yet. Confirm that over the session, without pausing HTTP.
       if (request.type === "get" && response.status === 404) return undefined;
     } catch {
-      // No network, no such address, or a policy that forbids it: the session knows more.
+      // The network, address or content security policy failed. Fall back to the session.
     }
     restsUntilMs = env.clock.now() + restMs;
     return undefined;
@@ -104,7 +104,7 @@ async function sentFor(suite: Suite, request: BlobRequest): Promise<Sent> {
   }
 }
 
-/** Undefined unless it is a yes of the kind that was asked for. */
+/** Parses a response. Returns undefined unless it is the expected kind of success. */
 async function answerIn(response: Response, request: BlobRequest): Promise<BlobAnswer | undefined> {
   if (request.type === "blob") {
     return response.status === 204 ? { type: "kept", code: 0 } : undefined;
@@ -119,7 +119,7 @@ async function answerIn(response: Response, request: BlobRequest): Promise<BlobA
   return blobs === undefined || isMalformed(blobs) ? undefined : { type: "lacking", blobs };
 }
 
-/** A length that is stated says nothing of what comes out of a compressed answer. */
+/** Counts the bytes while reading, because Content-Length does not bound a compressed response. */
 async function readAtMost(response: Response, bytesMax: number): Promise<Uint8Array | undefined> {
   const reader = response.body?.getReader();
   const parts: Uint8Array[] = [];
@@ -139,14 +139,14 @@ export class Passes {
   readonly #options: Omit<BlobsOverHttpOptions, "fetch">;
   #pass = "";
   #untilMs = 0;
-  /** How far the relay's clock is ahead of ours. */
+  /** How far the relay's clock is ahead of this device's. */
   #aheadMs = 0;
 
   constructor(options: Omit<BlobsOverHttpOptions, "fetch">) {
     this.#options = options;
   }
 
-  /** As a header. */
+  /** A valid access token, as an Authorization header value. */
   async current(): Promise<string> {
     const { env, suite, origin, access } = this.#options;
     const nowMs = env.clock.now() + this.#aheadMs;
@@ -160,7 +160,9 @@ export class Passes {
     return this.#pass;
   }
 
-  /** True if the relay has another idea of the time than a refused pass was written by. */
+  /**
+   * Adopts the relay's time from a refusal. Returns true if the clock skew changed enough to retry.
+   */
   correct(response: Response): boolean {
     const theirsMs = Date.parse(response.headers.get("date") ?? "");
     const aheadMs = theirsMs - this.#options.env.clock.now();

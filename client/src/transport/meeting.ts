@@ -1,6 +1,6 @@
 /**
- * Two devices at a relay that share nothing but a secret: they meet in the space that follows from it, whisper,
- * and leave. Nothing is written there, whoever else comes.
+ * A rendezvous on a relay for two devices that share only a secret. They join the space derived
+ * from that secret and exchange ephemeral messages. Nothing is stored there, whoever else joins.
  */
 import { Keyring } from "@skein/shared/crypto/keyring.ts";
 import type { EntrySealer } from "@skein/shared/crypto/seal.ts";
@@ -28,7 +28,7 @@ export interface MeetingOptions {
   readonly fetch: Fetch;
   readonly relay: RelayOrigin;
   readonly space: NewSpace;
-  /** The bytes are the receiver's. */
+  /** Called with each decrypted message. The receiver owns the bytes. */
   readonly onHeard: (from: ReplicaId, plain: Uint8Array) => void;
   readonly onChanged: () => void;
   readonly onBug: (error: unknown) => void;
@@ -73,7 +73,7 @@ export class Meeting {
     this.#alarm = new Alarm(env.clock);
     this.#transport = new RelayTransport({
       ...{ env, suite, newSocket, fetch, onBug, durable: false, on: true },
-      // Where the balancer of a fleet may let them meet.
+      // Lets a cluster's load balancer send both devices to the same relay.
       sharedAt: () => [space.tag],
       host: {
         onChanged: () => {
@@ -91,7 +91,9 @@ export class Meeting {
     return this.#transport.stateOf(this.#options.space.tag);
   }
 
-  /** To everybody there. Lost where nobody is, or the connection is not. */
+  /**
+   * Sends a message to everyone present. It is lost if nobody is there or the connection is down.
+   */
   say(plain: Uint8Array): void {
     const session = this.#transport.session(this.#options.space.tag);
     if (session === undefined) return;

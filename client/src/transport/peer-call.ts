@@ -1,14 +1,14 @@
 /**
- * One connection to one device, from the first signal to its end: descriptions go out as signals, frames go
- * through the channel as a stream, and a `PeerLink` speaks on it once it is open.
+ * One WebRTC connection to one device, from the first signal to its end. Session descriptions are
+ * sent as signals. Once the data channel opens, a `PeerLink` sends its frames over it as a stream.
  *
  *   setting up ──open──▶ proving ──both proven──▶ linked ──ended──▶ over
- *                                      way lost ◀──▶ way found
+ *                                     path lost ◀──▶ path found
  *
  * Invariants:
- *  1. The certificate seen in the channel is the one that was signalled, in every round.
- *  2. What waits to be sent is bounded; whoever does not read it is let go of.
- *  3. After `over` nothing is signalled, sent or told.
+ * 1. In every round, the channel's certificate is the one that was signalled.
+ * 2. The send queue is bounded. A peer that does not read is disconnected.
+ * 3. After `over`, nothing is signalled, sent or reported.
  */
 import { equalBytes, toHex } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
@@ -27,16 +27,16 @@ import type { Session } from "@skein/shared/sync/session.ts";
 import type { NewPeerSocket, PeerSocket } from "./peer-socket.ts";
 
 export interface PeerCallHost {
-  /** How many frames that device may send. */
+  /** The rate limit for frames from that device. */
   framesOf(peer: ReplicaId): Allowance;
-  /** Whether a signal has a way to the other device that is not this one, and not cut as well. */
+  /** Whether signals can reach the peer by a working route other than this connection. */
   hasOtherWay(call: PeerCall): boolean;
-  /** To be whispered to the other device. */
+  /** Called with a signal to send to the peer as an ephemeral message. */
   onSignal(call: PeerCall, signal: Signal): void;
   onOpen(call: PeerCall, session: Session): void;
-  /** Final. */
+  /** The last callback. */
   onEnded(call: PeerCall, end: Ending): void;
-  /** Something happened after which it may want to be called at another time. */
+  /** Called when `wakeAtMs` may have changed. */
   onChanged(): void;
 }
 
@@ -46,11 +46,11 @@ export interface PeerCallOptions {
   readonly effects: Effects;
   readonly access: SpaceAccess;
   readonly standing: Standing | undefined;
-  /** Undefined while it is not known who answers: an offer that a person carries. */
+  /** Undefined for a manually exchanged offer, until its answer arrives. */
   readonly peer: ReplicaId | undefined;
   readonly attempt: Uint8Array;
   readonly hasOffered: boolean;
-  /** People carry the signals, and take their time. */
+  /** Whether users exchange the signals manually, which needs long timeouts. */
   readonly isByHand: boolean;
   readonly durable: boolean;
   readonly newSocket: NewPeerSocket;
@@ -58,21 +58,25 @@ export interface PeerCallOptions {
   readonly host: PeerCallHost;
 }
 
-/** From the first signal until both have proven themselves; to hear anything at all takes less. */
+/**
+ * The timeouts from the first signal until both sides are authenticated, and until the first reply.
+ */
 const setUpWithinMs = 20_000;
 const answerWithinMs = 8_000;
 const byHandWithinMs = 15 * 60_000;
-/** A way that is lost is looked for so long; the relay and others go on meanwhile. */
+/** How long to look for a new path after one is lost. Sync continues through other connections. */
 const findWithinMs = 20_000;
 const findAgainMs = 6_000;
-/** Where nobody can tell the other device of a new way, the old one is tried again and again. */
+/** How long to keep retrying the old path when no signal can reach the peer. */
 const waitWithinMs = 60_000;
 const lookAgainMs = 2_000;
-/** An offer of a new way that is not answered by then was lost. */
+/** An offer of a new path counts as lost after this long without an answer. */
 const offerStandsMs = 3_000;
-/** The channel is kept so full. */
+/** The data channel's buffer is filled up to this size. */
 const highWaterBytes = 262_144;
-/** More than all windows of a session together: nobody who reads leaves so much. */
+/**
+ * More than all of a session's flow control windows together, so only a stalled peer reaches it.
+ */
 const waitingBytesMax = 8 * 1024 * 1024;
 
 export class PeerCall {
@@ -89,7 +93,7 @@ export class PeerCall {
   #theirs: Uint8Array | undefined;
   #link: PeerLink | undefined;
   #lostAtMs: number | undefined;
-  /** Since when somebody can tell the other device of a new way. */
+  /** Since when signals have been able to reach the peer, while the path is lost. */
   #canTellSinceMs: number | undefined;
   #offeredAtMs = Number.NEGATIVE_INFINITY;
   #lookAtMs = Number.POSITIVE_INFINITY;
@@ -120,7 +124,7 @@ export class PeerCall {
     return this.#peer;
   }
 
-  /** The other device has said how it is to be reached. */
+  /** Whether the peer's session description has arrived. */
   get isAnswered(): boolean {
     return this.#theirs !== undefined;
   }
@@ -129,12 +133,15 @@ export class PeerCall {
     return this.#link?.session;
   }
 
-  /** Who may write has changed since, so that entries which would be taken now do not come by it. */
+  /**
+   * Whether write access has changed, so that this link would not carry entries that are now
+   * accepted.
+   */
   isOutdated({ mode, certificates, replica }: SpaceAccess): boolean {
     const { session } = this;
     if (session === undefined) return false;
     const { access } = this.#options;
-    // The other one may not know whose device this is, and go by its keys.
+    // The peer may not know this device's member, and then judges it by its outdated access keys.
     const isUnheard =
       certificates.length > access.certificates.length &&
       mode === "write" &&
@@ -142,7 +149,7 @@ export class PeerCall {
     return mode !== access.mode || isUnheard || (session.hasPassedOver && session.isSource);
   }
 
-  /** Signals of this attempt. */
+  /** Handles a signal of this connection attempt. */
   hear(from: ReplicaId, signal: Signal): void {
     if (this.#over) return;
     this.#peer ??= from;
@@ -176,7 +183,7 @@ export class PeerCall {
     );
   }
 
-  /** The way was lost, or this device has another network now: the channel is to get a new way. */
+  /** Negotiates a new path for the channel, after the old one was lost or the network changed. */
   renew(): void {
     if (this.#over || this.#link === undefined || !this.#options.host.hasOtherWay(this)) return;
     if (!this.#options.hasOffered) return this.#signal({ kind: "call", attempt: this.attempt });
@@ -218,7 +225,10 @@ export class PeerCall {
     return sinceMs === undefined ? this.#lostAtMs + waitWithinMs : sinceMs + findWithinMs;
   }
 
-  /** While the way is lost: somebody may be there by now who passes a signal on. */
+  /**
+   * Runs periodically while the path is lost. It retries the old path, and renegotiates if signals
+   * can reach the peer.
+   */
   #look(): void {
     const { env, host } = this.#options;
     const now = env.clock.now();
@@ -242,7 +252,7 @@ export class PeerCall {
     );
   }
 
-  /** A certificate that changes within an attempt is nobody's we spoke with. */
+  /** Pins the peer's certificate fingerprint. Ends the call if it changes within an attempt. */
   #knows({ fingerprint }: Description): boolean {
     this.#theirs ??= fingerprint;
     if (equalBytes(this.#theirs, fingerprint)) return true;
@@ -295,12 +305,12 @@ export class PeerCall {
   #send(frame: Uint8Array): void {
     this.#cutter.push(frame);
     if (this.#cutter.bytes > waitingBytesMax) {
-      // Not within the step that sends: it goes on with a connection that has ended.
+      // End it asynchronously, because the sending step would continue on a closed connection.
       queueMicrotask(() => this.end(codes.slowReader, "it does not read what it is sent"));
     }
     if (this.#flushing) return;
     this.#flushing = true;
-    // What one step sends shares messages.
+    // Frames sent in the same step are batched into shared messages.
     queueMicrotask(() => {
       this.#flushing = false;
       this.#flush();
@@ -315,7 +325,7 @@ export class PeerCall {
     }
   }
 
-  /** With a last word, if there is room for it. */
+  /** Sends the closing frame if the buffer has room, then closes the socket. */
   #part(): void {
     this.#flush();
     this.#socket.close();
@@ -327,7 +337,7 @@ export class PeerCall {
       this.#canTellSinceMs = undefined;
       this.#lookAtMs = Number.POSITIVE_INFINITY;
     }
-    // Until the answer was carried back nobody is there, and checks of it fail.
+    // In a manual exchange, connectivity checks fail until the answer has been entered.
     else if (this.#link !== undefined || !this.#options.isByHand) {
       this.#lostAtMs ??= this.#options.env.clock.now();
       this.#look();

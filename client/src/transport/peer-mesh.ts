@@ -1,15 +1,16 @@
 /**
- * With which devices of one space this one is connected directly. Up to eight devices: everybody with
- * everybody; beyond that a few by chance, and others in the place of who is lost. Of two devices the one with
- * the smaller replica id offers; the other one calls, if no offer comes.
+ * Chooses and maintains this device's direct connections in one space. Up to eight devices form a
+ * full mesh. With more, each picks a few at random and replaces those that it loses. The device
+ * with the smaller replica id sends the offer. If none arrives, the other one requests it with a
+ * "call" signal.
  *
  *   per device:  idle ──wanted──▶ call under way ──proven──▶ linked ──ended──▶ waiting ──due──▶ idle
  *
  * Invariants:
- *  1. Of each device there is at most one link and one call under way.
- *  2. A link is replaced only by one that has proven itself: no signal, however old, ends one that works.
- *  3. What one device does wrong ends its own calls, and keeps it out for a minute; it is kept in `dropped`
- *     with the reason.
+ * 1. Each peer has at most one link and one call under way.
+ * 2. A link is replaced only by an authenticated one, so a stale signal cannot end a working link.
+ * 3. A misbehaving peer ends only its own calls and is blocked for a minute. `dropped` records the
+ *    reason.
  */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import type { Suite } from "@skein/shared/crypto/suite.ts";
@@ -27,21 +28,24 @@ import type { Session } from "@skein/shared/sync/session.ts";
 import { PeerCall } from "./peer-call.ts";
 import type { NewPeerSocket } from "./peer-socket.ts";
 
-/** What the mesh needs of a space. */
+/** The mesh's view of a space. */
 export interface PeerSpace {
   access: SpaceAccess;
   readonly standing?: Standing;
-  /** Whether that device may be connected with: somebody unknown may become a member, who has gone is none. */
+  /**
+   * Whether that device may connect. An unknown device may, since it could be a new member's. A
+   * removed one may not.
+   */
   isWelcome?(replica: ReplicaId): boolean;
-  /** Whose device it is; undefined where it is not known, and then it is somebody else's than all others. */
+  /** The device's member. A device whose member is unknown counts as a separate member. */
   memberOf?(replica: ReplicaId): MemberId | undefined;
-  /** Replicas of other devices that are there now. */
+  /** The replicas of other devices that are online. */
   present(): readonly ReplicaId[];
-  /** Whether a relay is there to pass whispers on. */
+  /** Whether a relay is connected to forward ephemeral messages. */
   hasRelay(): boolean;
-  /** Seals it for that replica, and sends it over whatever there is. */
+  /** Encrypts a signal for that replica and sends it over any available connection. */
   whisper(to: ReplicaId, signal: Signal): void;
-  /** Connected directly. */
+  /** Called when a direct session opens. */
   onOpen(session: Session): void;
 }
 
@@ -52,10 +56,10 @@ export interface PeerMeshOptions {
   readonly space: PeerSpace;
   readonly durable: boolean;
   readonly newSocket: NewPeerSocket;
-  /** Addresses of ICE servers; mostly none. */
+  /** The URLs of ICE servers. Usually empty. */
   readonly servers: () => readonly string[];
   readonly onChanged: () => void;
-  /** Whether this device can do with one connection more, whatever space it is for. */
+  /** Whether the device-wide limit allows another connection. */
   readonly hasRoom?: () => boolean;
 }
 
@@ -66,28 +70,37 @@ export interface DroppedPeer {
   readonly detail: string;
 }
 
-/** So many others, and everybody is connected with everybody. */
+/** With up to this many other devices, the mesh is fully connected. */
 const allMax = 7;
 const neighboursWanted = 5;
-/** Who is asked by more says no. */
+/** Further connection requests are refused. */
 const neighboursMax = 12;
-/** Of one member's devices no more count as neighbours, so that nobody cuts others off by having many. */
+/**
+ * At most this many of one member's devices count as neighbours, so that nobody can isolate a peer
+ * with many devices.
+ */
 const countedOfMember = 2;
-/** The last places are for those who count. */
+/** The remaining slots are reserved for neighbours that count. */
 const uncountedMax = neighboursMax - (neighboursWanted - countedOfMember);
-/** The smaller id offers by itself, unless it does not know that we are here, or has enough others. */
+/**
+ * Wait this long for the smaller id's offer. It sends none if it does not know of this device or
+ * has enough peers.
+ */
 const callAfterMs = 1_000;
 const offeredWithinMs = 8_000;
-/** New connections with one device: each costs something to set up. */
+/** The minimum interval between connection attempts with one peer, since each is costly. */
 const betweenOffersMs = 500;
-/** In the place of one that is outdated; each time it takes twice as long. */
+/** The first delay between attempts to replace an outdated link. It doubles each time. */
 const betweenRenewalsMs = 2_000;
-/** Of each device: where it says that it can be reached, packets are sent, whoever is there. */
+/**
+ * Limits the ICE candidates accepted per peer, because packets are sent to any address that it
+ * names.
+ */
 const addresses = { atOnce: 64, perSecond: 1 };
 const droppedMax = 16;
-/** A neighbour that was silent for longer may be cut off as well. */
+/** A neighbour that has been silent for longer may be unreachable too. */
 const heardWithinMs = 5_000;
-/** Who did something wrong comes back no sooner, whatever it says: each connection costs something. */
+/** How long a misbehaving peer is blocked, whatever it sends. */
 const keptOutMs = 60_000;
 
 interface Neighbour {
@@ -96,11 +109,11 @@ interface Neighbour {
   readonly addresses: Allowance;
   readonly frames: Allowance;
   keptOutUntilMs: number;
-  /** Since when we want it, and have called it. */
+  /** When this device first wanted the connection, and when it asked for an offer. */
   wantedAtMs: number | undefined;
   calledAtMs: number | undefined;
   beganAtMs: number;
-  /** Tries to replace its link, and when the next one may be. */
+  /** The number of attempts to replace its link, and the earliest time of the next. */
   renewals: number;
   renewAtMs: number;
   call: PeerCall | undefined;
@@ -120,7 +133,7 @@ export class PeerMesh {
   readonly #options: PeerMeshOptions;
   readonly #self: ReplicaId;
   readonly #neighbours = new Map<ReplicaId, Neighbour>();
-  /** What people carry codes for: one at a time. */
+  /** The connection that is being set up with manually exchanged codes. There is at most one. */
   #byHand: PeerCall | undefined;
   #dropped: readonly DroppedPeer[] = [];
   #closed = false;
@@ -130,19 +143,19 @@ export class PeerMesh {
     this.#self = options.space.access.replica;
   }
 
-  /** Why others were let go of, newest last. */
+  /** Recently dropped peers and the reasons, newest last. */
   get dropped(): readonly DroppedPeer[] {
     return this.#dropped;
   }
 
-  /** Directly connected, by the device that each leads to. */
+  /** Yields each directly connected peer with its session. */
   *links(): Generator<readonly [ReplicaId, Session]> {
     for (const [replica, { link }] of this.#neighbours) {
       if (link?.session !== undefined) yield [replica, link.session];
     }
   }
 
-  /** Connections that there are, or are to be. */
+  /** The number of peers that are connected or connecting. */
   get size(): number {
     let count = 0;
     for (const { call, link } of this.#neighbours.values()) {
@@ -165,19 +178,19 @@ export class PeerMesh {
     this.#options.onChanged();
   }
 
-  /** An offer to whoever gets it, for a person to carry; it stands until the next one. */
+  /** Creates an offer for the user to pass to any device. It is valid until the next one. */
   offerByHand(): Promise<Signal> {
     return this.#carry(undefined, this.#newAttempt());
   }
 
-  /** The answer to an offer that a person brought. */
+  /** Answers an offer that the user entered. */
   answerByHand(from: ReplicaId, offer: Signal): Promise<Signal> {
     const answer = this.#carry(from, offer.attempt);
     this.#byHand?.hear(from, offer);
     return answer;
   }
 
-  /** An answer that a person brought. False if it belongs to no offer that stands. */
+  /** Accepts an answer that the user entered. Returns false if it matches no pending offer. */
   acceptByHand(from: ReplicaId, answer: Signal): boolean {
     const call = this.#byHand;
     if (call === undefined || !equalBytes(call.attempt, answer.attempt)) return false;
@@ -195,7 +208,7 @@ export class PeerMesh {
         isByHand: true,
         onSignal: (call, signal) => {
           if (signal.kind === "offer" || signal.kind === "answer") done(signal);
-          // Once it is open there is a way for whispers.
+          // Once the connection is open, signals can be sent as ephemeral messages.
           if (call.session !== undefined && call.peer !== undefined) {
             this.#options.space.whisper(call.peer, signal);
           }
@@ -205,7 +218,7 @@ export class PeerMesh {
     });
   }
 
-  /** Another network, or one again: ways that were are none any more, perhaps. */
+  /** Called when the network changes or returns, since existing paths may no longer work. */
   renew(): void {
     for (const neighbour of this.#neighbours.values()) {
       neighbour.keptOutUntilMs = Number.NEGATIVE_INFINITY;
@@ -225,7 +238,7 @@ export class PeerMesh {
       wakeAtMs = Math.min(wakeAtMs, callMs, link?.wakeAtMs() ?? Number.POSITIVE_INFINITY);
       if (wantedAtMs === undefined || call !== undefined || link !== undefined) continue;
       if (calledAtMs !== undefined) wakeAtMs = Math.min(wakeAtMs, calledAtMs + offeredWithinMs);
-      // It is looked at again when a connection ends.
+      // This is checked again when a connection ends.
       else if (!this.#hasRoom) continue;
       else if (retry.state.kind === "waiting") wakeAtMs = Math.min(wakeAtMs, retry.state.untilMs);
       else if (retry.due) wakeAtMs = Math.min(wakeAtMs, wantedAtMs + callAfterMs);
@@ -242,7 +255,10 @@ export class PeerMesh {
     this.look();
   }
 
-  /** Who is present may have changed: looks for neighbours, if there are too few. */
+  /**
+   * Re-evaluates the neighbours and connects to more if needed. Call it when presence may have
+   * changed.
+   */
   look(): void {
     if (this.#closed) return;
     const present = this.#options.space.present().filter((replica) => replica !== this.#self);
@@ -261,7 +277,8 @@ export class PeerMesh {
       neighbour.wantedAtMs = undefined;
       neighbour.calledAtMs = undefined;
       const isIdle = neighbour.call === undefined && neighbour.link === undefined;
-      // Who was sent away for good is remembered for as long as this device is on.
+      // Keep peers with a retry state, so that a permanent refusal lasts until this device
+      // restarts.
       if (isIdle && neighbour.retry.state.kind === "ready") this.#neighbours.delete(replica);
     }
     for (const replica of wanted) this.#want(this.#neighbour(replica), now);
@@ -278,7 +295,10 @@ export class PeerMesh {
     this.#neighbours.clear();
   }
 
-  /** Those we have or are getting, and others by chance in the place of who cannot be had. */
+  /**
+   * Picks the neighbours for a partial mesh: the current and pending ones, plus random
+   * replacements.
+   */
   #someOf(present: readonly ReplicaId[]): ReplicaId[] {
     const { random } = this.#options.env;
     const wanted = present.filter((replica) => {
@@ -293,7 +313,7 @@ export class PeerMesh {
     });
     while (this.#counted(wanted) < neighboursWanted) {
       const counting = others.filter((replica) => this.#counts(replica, wanted));
-      // Where one person has all devices there is nobody else.
+      // All remaining devices may belong to one member.
       const isEnough = counting.length === 0 && wanted.length >= neighboursWanted;
       const choice = counting.length > 0 ? counting : others;
       const next = choice[Math.floor(random.fraction() * choice.length)];
@@ -304,7 +324,10 @@ export class PeerMesh {
     return wanted;
   }
 
-  /** Whether it is a neighbour that counts, beside these. */
+  /**
+   * Whether `replica` counts as a neighbour, given how many devices in `beside` have the same
+   * member.
+   */
   #counts(replica: ReplicaId, beside: readonly ReplicaId[]): boolean {
     const { space } = this.#options;
     const member = space.memberOf?.(replica);
@@ -340,7 +363,7 @@ export class PeerMesh {
     return isDue ? renewAtMs : Number.POSITIVE_INFINITY;
   }
 
-  /** The old link stands until the new one does: it may be the only way for their signals. */
+  /** The old link stays until the new one is up, because it may be the only route for signals. */
   #replace(neighbour: Neighbour, now: number): void {
     const { replica } = neighbour;
     const attempt = this.#newAttempt();
@@ -353,14 +376,18 @@ export class PeerMesh {
     return this.#options.env.random.bytes(attemptBytes);
   }
 
-  /** The last of them counts: whoever offers anew has forgotten the one before. */
+  /**
+   * Handles an offer. The newest one wins, because a peer that offers again has abandoned the
+   * previous attempt.
+   */
   #answer(neighbour: Neighbour, offer: Extract<Signal, { round: number }>): void {
     const { replica } = neighbour;
     if (!this.#hasRoomFor(neighbour)) {
       return this.#options.space.whisper(replica, { kind: "refusal", attempt: offer.attempt });
     }
     if (offer.round > 0) {
-      // A new way for a connection that has ended here: another certificate in it would pass for a forgery.
+      // The offer renews a connection that has ended here. Answering with a new certificate would
+      // look like a forgery.
       if (neighbour.link !== undefined || neighbour.call !== undefined) return;
       return this.#options.space.whisper(replica, { kind: "call", attempt: this.#newAttempt() });
     }
@@ -368,7 +395,7 @@ export class PeerMesh {
   }
 
   #called(neighbour: Neighbour, { attempt }: Signal): void {
-    // It may have come back since, and has not heard of that offer.
+    // Replace an unanswered offer, because the peer may have reconnected and missed it.
     if (neighbour.call?.isAnswered === true) return;
     if (this.#hasRoomFor(neighbour)) this.#begin(neighbour, this.#newAttempt(), true);
     else this.#options.space.whisper(neighbour.replica, { kind: "refusal", attempt });
@@ -388,7 +415,7 @@ export class PeerMesh {
     return this.#options.hasRoom?.() !== false;
   }
 
-  /** False if it is too soon after the last one. */
+  /** Starts a connection attempt. Returns false if it is too soon after the last one. */
   #begin(neighbour: Neighbour, attempt: Uint8Array, hasOffered: boolean): boolean {
     const now = this.#options.env.clock.now();
     if (Math.abs(now - neighbour.beganAtMs) < betweenOffersMs) return false;
@@ -434,7 +461,10 @@ export class PeerMesh {
     });
   }
 
-  /** By a relay, or by somebody in common who can be heard: a cut mostly takes all ways at once. */
+  /**
+   * Whether a relay or a recently active neighbour can forward signals. An outage usually cuts all
+   * paths at once.
+   */
   #canTell(peer: ReplicaId): boolean {
     const { space, env } = this.#options;
     const sinceMs = env.clock.now() - heardWithinMs;
@@ -483,7 +513,7 @@ export class PeerMesh {
     if (neighbour.link === call) neighbour.link = undefined;
     if (neighbour.call === call) neighbour.call = undefined;
     if (this.#closed || !isCurrent) return;
-    // An attempt that failed beside a link that works is no reason to wait.
+    // Do not back off after a failed attempt while a link still works.
     if (neighbour.link === undefined) neighbour.retry.ended(end);
     this.#options.onChanged();
   }

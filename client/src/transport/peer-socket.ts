@@ -1,7 +1,6 @@
 /**
- * One data channel to another device, as little of WebRTC as it takes. Who offers and who answers is settled
- * before (peer-mesh.ts), so the two ends never offer at once. A later offer keeps the channel and looks for
- * a new way for it.
+ * A minimal WebRTC wrapper: one data channel to another device. peer-mesh.ts decides which side
+ * offers, so offers never collide. A later offer restarts ICE and keeps the channel.
  */
 import type { Candidate, Description } from "@skein/shared/protocol/signal.ts";
 import {
@@ -13,50 +12,50 @@ import {
 
 export interface PeerSocketEvents {
   onOpen(): void;
-  /** The bytes are the receiver's. */
+  /** The receiver owns the bytes. */
   onMessage(message: Uint8Array): void;
-  /** Room for more: fewer than `lowWaterBytes` wait. */
+  /** Called when fewer than `lowWaterBytes` are buffered. */
   onDrained(): void;
-  /** Found after the description was given. */
+  /** Called with ICE candidates that were found after the description was returned. */
   onCandidates(candidates: readonly Candidate[]): void;
-  /** `lost`: the way is gone, the channel may still be saved by another one. */
+  /** Reports the network path. After `lost`, a new path may still save the channel. */
   onWay(way: "found" | "lost"): void;
-  /** Final; not after `close`. */
+  /** The last callback. It is not called after `close`. */
   onClosed(reason: string): void;
 }
 
 export interface PeerSocket {
-  /** Also a later one, for a channel that has lost its way. */
+  /** Creates an offer. A repeated call restarts ICE, for a channel that has lost its path. */
   offer(): Promise<Description>;
   answer(offer: Description): Promise<Description>;
   accept(answer: Description): Promise<void>;
   add(candidates: readonly Candidate[]): void;
-  /** Tries the ways that are known once more, after they were lost, without a word to the other device. */
+  /** Retries the known remote candidates after the path was lost, without signalling. */
   knock(): void;
-  /** Handed over and not sent yet. */
+  /** The number of bytes that are buffered but not yet sent. */
   readonly waitingBytes: number;
   send(message: Uint8Array<ArrayBuffer>): void;
-  /** After what was sent; idempotent. */
+  /** Closes after sending buffered data. Idempotent. */
   close(): void;
 }
 
 export interface PeerSocketOptions {
-  /** As in `RTCIceServer.urls`; none is built in. */
+  /** As in `RTCIceServer.urls`. There are no default servers. */
   readonly servers: readonly string[];
-  /** A description has to say everything: nothing can be told after it. */
+  /** Whether a description must include all candidates, because none can be sent later. */
   readonly isWhole: boolean;
 }
 
 export type NewPeerSocket = (options: PeerSocketOptions, events: PeerSocketEvents) => PeerSocket;
 
 const lowWaterBytes = 65_536;
-/** Addresses of the machine itself are found at once; what takes longer is sent on its own. */
+/** Local addresses are found immediately. Slower candidates are signalled separately. */
 const gatherMs = 300;
 const gatherAllMs = 5_000;
-/** The other side is told that the channel closes, if it can be. */
+/** The time allowed for notifying the peer that the channel closes. */
 const partWithinMs = 1_000;
 
-/** Undefined where the browser has no WebRTC, or a policy has taken it away. */
+/** Returns undefined if the browser lacks WebRTC or a policy disables it. */
 export const peerSockets = (): NewPeerSocket | undefined =>
   typeof RTCPeerConnection === "function" ? openPeerSocket : undefined;
 
@@ -67,17 +66,17 @@ function openPeerSocket(
   const connection = new RTCPeerConnection({
     iceServers: servers.length === 0 ? [] : [{ urls: [...servers] }],
   });
-  // Agreed beforehand by both: nothing is announced in the channel.
+  // Both sides create the same channel, so no in-band negotiation is needed.
   const channel = connection.createDataChannel("skein", { negotiated: true, id: 0 });
   channel.binaryType = "arraybuffer";
   channel.bufferedAmountLowThreshold = lowWaterBytes;
   const quit = new AbortController();
   const { signal } = quit;
-  /** Not yet in a description. */
+  /** Local candidates found after the last description, which have yet to be reported. */
   let found: Candidate[] | undefined;
-  /** What was found there before their description was known here. */
+  /** Remote candidates that arrived before the remote description. */
   let early: Candidate[] = [];
-  /** Theirs, as far as they are known. */
+  /** The known remote candidates. */
   let known: Candidate[] = [];
   let generation = 0;
 
@@ -94,7 +93,7 @@ function openPeerSocket(
   channel.addEventListener(
     "message",
     ({ data }: MessageEvent<unknown>) => {
-      // Text is nothing of ours: the empty message it becomes is an error there.
+      // Text is not part of the protocol. Pass on a single zero byte, which the receiver rejects.
       events.onMessage(data instanceof ArrayBuffer ? new Uint8Array(data) : new Uint8Array(1));
     },
     { signal },
@@ -123,7 +122,7 @@ function openPeerSocket(
     { signal },
   );
 
-  /** What there is after a moment. */
+  /** The local description after a short wait for candidates. */
   const described = async (): Promise<Description> => {
     found = undefined;
     await connection.setLocalDescription();
@@ -147,7 +146,7 @@ function openPeerSocket(
   const offerWays = (candidates: readonly Candidate[], more: string): void => {
     for (const each of candidates) {
       const init = { candidate: writeCandidate(each) + more, sdpMid: "0" };
-      // Of a description that was replaced meanwhile, or an address this browser does not take.
+      // This fails if the description was replaced meanwhile, or the browser rejects the address.
       connection.addIceCandidate(init).catch(() => {});
     }
   };
@@ -164,8 +163,8 @@ function openPeerSocket(
     accept: (answer) => setRemote("answer", answer),
     add,
     knock() {
-      // Chromium asks no more at an address that fell silent, unless it is told of it as if it were new:
-      // `generation` is what it goes by (P2PTransportChannel::CreateConnection).
+      // Chromium stops probing a silent address unless it is added as a new candidate, which it
+      // detects by `generation` (P2PTransportChannel::CreateConnection).
       generation++;
       offerWays(known, ` generation ${generation}`);
     },

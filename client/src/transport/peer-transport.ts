@@ -1,4 +1,6 @@
-/** How a device reaches others directly: a mesh for each of its spaces, all on or all off. */
+/**
+ * A device's direct connections to other devices: one mesh per space, switched on and off together.
+ */
 import type { Suite } from "@skein/shared/crypto/suite.ts";
 import type { SpaceAccess } from "@skein/shared/device/link.ts";
 import type { Env } from "@skein/shared/env.ts";
@@ -10,13 +12,16 @@ import type { Sleeper } from "./alarm.ts";
 import { PeerMesh, type PeerSpace } from "./peer-mesh.ts";
 import type { NewPeerSocket } from "./peer-socket.ts";
 
-/** Browsers have some 500 connections for all. Those that others can bring about leave room for the rest. */
+/**
+ * The connection limit for spaces that others added this device to. A browser allows about 500 in
+ * total.
+ */
 export const unaskedMax = 100;
 
 export interface PeerTransportOptions {
   readonly env: Env;
   readonly suite: Suite;
-  /** Undefined where the browser has none. */
+  /** Undefined if the browser lacks WebRTC. */
   readonly newSocket: NewPeerSocket | undefined;
   readonly servers: () => readonly string[];
   readonly durable: boolean;
@@ -45,7 +50,10 @@ export class PeerTransport implements Sleeper {
     this.#open(space);
   }
 
-  /** Of connections that are made from now on; those that stand are made anew if it is another role's. */
+  /**
+   * Sets the access keys for future connections. Existing ones are replaced if the role has
+   * changed.
+   */
   renewAccess(access: SpaceAccess): void {
     const space = this.#spaces.get(access.tag);
     if (space === undefined) return;
@@ -59,7 +67,7 @@ export class PeerTransport implements Sleeper {
     this.#meshes.delete(tag);
   }
 
-  /** False while the person works offline, or through relays only. */
+  /** Off while the user works offline or through relays only. */
   setOn(on: boolean): void {
     if (this.#on === on || this.#closed) return;
     this.#on = on;
@@ -76,12 +84,12 @@ export class PeerTransport implements Sleeper {
     this.#meshes.get(tag)?.hear(from, signal);
   }
 
-  /** Another network, or a person who asks. */
+  /** Renews all paths, after a network change or at the user's request. */
   renew(): void {
     for (const mesh of this.#meshes.values()) mesh.renew();
   }
 
-  /** Who is present may have changed. */
+  /** Re-evaluates each mesh's neighbours. Call it when presence may have changed. */
   look(): void {
     for (const mesh of this.#meshes.values()) mesh.look();
   }
@@ -118,7 +126,7 @@ export class PeerTransport implements Sleeper {
     );
   }
 
-  /** Connections for spaces into which others have brought this device. */
+  /** The number of connections in spaces that others added this device to. */
   get #unasked(): number {
     let count = 0;
     for (const [tag, { size }] of this.#meshes) {

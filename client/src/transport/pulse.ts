@@ -1,51 +1,64 @@
 /**
- * Whether a relay still lives, heard from how it speaks: while somebody writes it gives beats (docs/protocol.md
- * 8.1), and who writes after a silence asks for an answer. One that is later than they usually are here, smoothed as TCP does
- * with round trips (RFC 6298), is reason to look for another relay *beside* this one. So a false alarm costs
- * a connection that is closed again, and they become rare by themselves. Pure: tells when, does nothing.
+ * A failure detector for a relay connection. While entries are being written, the relay sends
+ * heartbeats (docs/protocol.md 8.1). A device that writes after a silence sends a ping. If a
+ * heartbeat is unusually late, by a smoothed estimate like TCP's (RFC 6298), the device probes for
+ * another relay in parallel. A false alarm costs only a short-lived connection, and the timeout
+ * adapts. This class does no I/O: it only says when to probe.
  *
- *   calm ──entry──▶ listening ──too long a silence──▶ doubting: looks for others, rests, looks again …
- *                       ▲                                │
- *                       └────────────── heard ───────────┘
+ *   calm ──entry──▶ listening ──silent too long──▶ doubting: probes, backs off, probes again …
+ *                       ▲                              │
+ *                       └─────── frame received ───────┘
  */
 import type { Env } from "@skein/shared/env.ts";
 import { layouts } from "@skein/shared/protocol/frames.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 
-/** Shorter than a relay gives beats: the last entry may have been on its way for a while. */
+/**
+ * Shorter than the relay's heartbeat period, because the last entry may have spent time in transit.
+ */
 const listensMs = limits.beatsForMs - 300;
-/** However regular they are: any process pauses for so long, and nobody notices. */
+/** The minimum tolerance. Any process can pause this long without users noticing. */
 const lateMsMin = 30;
 /**
- * A line that has hiccuped will again, and each look in vain costs a longer rest, in which a relay may really
- * freeze. So there is patience for half as much again from then on, up to this.
+ * After a false alarm the tolerance becomes 1.5 times that delay, up to this limit. Delays tend to
+ * recur, and each false alarm lengthens the backoff, during which a real failure goes unnoticed.
  */
 const hiccupMsMax = 250;
-/** This device was busy or asleep itself: what has come meanwhile is read first. */
+/**
+ * A tick later than this means that this device was busy or asleep. It then reads pending frames
+ * first.
+ */
 const ownLateMsMax = 15;
 const rereadMs = 5;
-/** A relay that pauses is missed by all its people at once: many are spared a look if it is back by then. */
+/**
+ * Random jitter. All clients notice a relay's pause at once, and many need not probe if it recovers
+ * within this time.
+ */
 const spreadMs = 26;
 /**
- * One after the other: a balancer may lead to the same relay again, or to one that sleeps as well. Browsers
- * hold the next one back until the one before has opened or failed (RFC 6455, 4.1): ours tries others itself.
+ * Probes per round, because the balancer may pick the same relay or another stalled one. Browsers
+ * open them one at a time (RFC 6455, 4.1), so Skein's balancer configuration also tries other
+ * relays itself.
  */
 const looksMax = 3;
 const lookAgainMs = 100;
 /**
- * Between such rounds: twice as long after each, whoever answered. Were it short again for who has moved,
- * relays with too much to do could go on handing their people to each other.
+ * The backoff between rounds. It doubles after each, even if another relay answered. Otherwise
+ * overloaded relays could pass clients back and forth indefinitely.
  */
 const restMsMin = 3_100;
 const restMsMax = 300_000;
-/** After so long without a look the next one counts as the first. */
+/** The backoff resets after this long without a probe. */
 const forgetsMs = 2 * restMsMax;
-/** On a slow line there is silence for as long as so much takes, in either direction. */
+/**
+ * More than this many bytes in either direction can silence a slow connection, so detection is
+ * suspended.
+ */
 const longBytes = 16_384;
 
 type State =
   | { readonly kind: "calm" }
-  /** It gives beats until then. */
+  /** Heartbeats are expected until `untilMs`. */
   | { readonly kind: "listening"; readonly untilMs: number }
   | {
       readonly kind: "doubting";
@@ -59,21 +72,21 @@ const calm: State = { kind: "calm" };
 export class Pulse {
   readonly #env: Env;
   #state: State = calm;
-  /** A beat has come since people began to write: others follow. */
+  /** Whether a heartbeat has arrived since writing began, so that more are expected. */
   #isGiven = false;
-  /** Something was asked since the relay was heard last. */
+  /** Whether a ping was sent since the last received frame. */
   #isAsked = false;
   #silentSinceMs = 0;
-  /** What a first word of ours and the answer take at most. */
+  /** An upper bound for a round trip: the time that the connection took to open. */
   #openingMs = 0;
   #lateMs = 0;
   #deviationMs = lateMsMin / 4;
-  /** What looks in vain have taught, until the last one is forgotten. */
+  /** The extra tolerance learned from false alarms. It resets with the backoff. */
   #hiccupMs = 0;
   #restMs = restMsMin;
   #lookedAtMs = Number.NEGATIVE_INFINITY;
   #notBeforeMs = Number.NEGATIVE_INFINITY;
-  /** Of entries, on all connections; and how many of these bytes are known to have arrived. */
+  /** Entry bytes sent on all connections, and how many of them are known to have arrived. */
   #saidBytes = 0;
   #readBytes = 0;
 
@@ -81,7 +94,7 @@ export class Pulse {
     this.#env = env;
   }
 
-  /** There is a new connection, and it took so long to open. */
+  /** Called for a new connection, with the time that it took to open. */
   opened(openingMs: number): void {
     this.#openingMs = openingMs;
     this.#isGiven = false;
@@ -101,7 +114,8 @@ export class Pulse {
         this.#hiccupMs = Math.max(this.#hiccupMs, lateMs);
       }
       this.#state = { kind: "listening", untilMs: this.#state.untilMs };
-      // It lives, and its beats may be over: we count their time from when we heard an entry, perhaps late.
+      // The relay is alive, but its heartbeats may have ended, because the entry that started the
+      // period may have arrived late.
       this.#isGiven &&= isBeat(frame);
     }
     this.#isAsked = false;
@@ -115,7 +129,7 @@ export class Pulse {
     }
   }
 
-  /** If the relay is to be asked for an answer: what to call when it has read as far as this. */
+  /** Called for each sent frame. If a ping is needed, returns the callback for its reply. */
   said(frame: Uint8Array): (() => void) | undefined {
     if (!isOfEntries(frame)) return undefined;
     this.#saidBytes += frame.length;
@@ -124,7 +138,7 @@ export class Pulse {
     const isListening = this.#state.kind === "listening" && now <= this.#state.untilMs;
     this.#isGiven &&= isListening;
     const unreadBytes = this.#saidBytes - this.#readBytes;
-    // Beats do not tell how far it has read.
+    // Heartbeats do not acknowledge data, so ping when much is unacknowledged.
     const asks = !this.#isAsked && (!this.#isGiven || unreadBytes > longBytes / 2);
     if (asks) {
       this.#isAsked = true;
@@ -147,7 +161,7 @@ export class Pulse {
     return Math.max(beatAtMs + this.#patienceMs, this.#notBeforeMs);
   }
 
-  /** Whether it is time to look for another relay beside this one. */
+  /** Returns true when it is time to probe for another relay. */
   tick(): boolean {
     const now = this.#env.clock.now();
     const dueAtMs = this.wakeAtMs();
@@ -192,6 +206,6 @@ export class Pulse {
 const isOfEntries = ([type]: Uint8Array): boolean =>
   type === layouts.entry.number || type === layouts.entries.number;
 
-/** Said without having been asked for anything. */
+/** Whether the frame is a heartbeat: an unsolicited pong. */
 export const isBeat = (frame: Uint8Array): boolean =>
   frame.length === 2 && frame[0] === layouts.pong.number && frame[1] === 0;

@@ -30,13 +30,13 @@ export async function fetchConnectionReport(
   };
 }
 
-/** Whether a relay answers there that this device can sync through. */
+/** Whether this origin is a relay that this device can sync through. */
 export async function isUsableRelay(http: Http, relay: RelayOrigin): Promise<boolean> {
   const report = await fetchConnectionReport(http, relay);
   return typeof report !== "string" && report.problem === null;
 }
 
-/** In the order of `codeHashes`; undefined if the relay does not say. */
+/** Returns a report for each of `codeHashes`, or undefined if the relay gives no valid reply. */
 export async function fetchInviteReports(
   http: Http,
   relay: RelayOrigin,

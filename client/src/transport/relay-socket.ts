@@ -1,26 +1,26 @@
 /**
- * One WebSocket to a relay as a `Wire`: binary frames, one per message. It reports being open and
- * being over, each at most once, and gives up on a handshake that takes too long.
+ * Wraps a WebSocket to a relay as a `Wire`, with one binary frame per message. It reports opening
+ * and closing at most once each, and times out a slow handshake.
  */
 import type { Code } from "@skein/shared/protocol/codes.ts";
 import type { Wire } from "@skein/shared/sync/connection.ts";
 
 export interface SocketEvents {
   onOpen(wire: Wire): void;
-  /** The bytes are the receiver's. */
+  /** The receiver owns the bytes. */
   onFrame(frame: Uint8Array): void;
   /** @param code of the WebSocket close frame; 1006 if there was none. */
   onClosed(code: number, reason: string): void;
 }
 
-/** A handshake that got no answer: a host that drops packets answers nothing at all. */
+/** The handshake timeout. A host that drops packets never replies at all. */
 const openWithinMs = 10_000;
 
 const abnormal = 1006;
 
 /**
- * What is sent after the wire closed goes nowhere. Returns what ends it without a word, after a while
- * perhaps: nothing is told of it from then on.
+ * Opens the socket. Frames sent after it closes are dropped. Returns a function that stops all
+ * events immediately and closes the socket, optionally after a delay.
  */
 export function openRelaySocket(
   address: string,
@@ -31,7 +31,7 @@ export function openRelaySocket(
   try {
     socket = newSocket(address);
   } catch (error) {
-    // A content security policy or a malformed address: as final as a refused connection.
+    // A content security policy or malformed address is treated like a refused connection.
     queueMicrotask(() => events.onClosed(abnormal, String(error)));
     return () => {};
   }
@@ -55,7 +55,7 @@ export function openRelaySocket(
 
   const wire: Wire = {
     send(frame) {
-      // Between a close and its event a send would only warn.
+      // Sending on a closing socket would only log a warning.
       if (socket.readyState === socket.OPEN) socket.send(frame as Uint8Array<ArrayBuffer>);
     },
     close(code) {
@@ -67,7 +67,7 @@ export function openRelaySocket(
   socket.addEventListener(
     "open",
     () => {
-      // The `ws` package takes no notice of the signal.
+      // The `ws` package ignores the listener's abort signal.
       if (signal.aborted) return;
       clearTimeout(deadline);
       events.onOpen(wire);
@@ -77,7 +77,8 @@ export function openRelaySocket(
   socket.addEventListener(
     "message",
     ({ data }: MessageEvent<unknown>) => {
-      // Text is no frame of ours: the empty frame it becomes ends the connection with a code.
+      // Text is not part of the protocol. Pass on an empty frame, which ends the connection with an
+      // error code.
       events.onFrame(data instanceof ArrayBuffer ? new Uint8Array(data) : new Uint8Array(0));
     },
     { signal },

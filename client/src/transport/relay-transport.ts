@@ -1,17 +1,19 @@
 /**
- * How a device reaches relays: one socket for each relay in use, and another when that one is full; each
- * space at one of its relays, and at the next when that one fails. The only place that tries again
- * (sync/retry.ts says when).
+ * A device's connections to relays. It opens one socket per relay in use, and more when a socket is
+ * full. Each space uses one of its relays and fails over to the next. All reconnection happens
+ * here, on the schedule of sync/retry.ts.
  *
  *   per relay:  idle ──due──▶ opening ──open──▶ linked ──ended──▶ idle
  *
- * Behind one address there may be many relays: when the one we are linked to falls silent while somebody
- * writes (pulse.ts), others are tried beside it, and whoever answers first has us.
+ * One address may serve a cluster. If the connected relay goes silent while entries are being
+ * written (pulse.ts), failover connections are opened in parallel, and the first relay to respond
+ * is used.
  *
  * Invariants:
- *  1. A relay has a socket only while the transport is on and a space is at it that it has not refused.
- *  2. A space is at one relay at a time; it moves on only when that one failed or refused it.
- *  3. After `close` nothing is opened and nothing is told.
+ * 1. A relay has a socket only while the transport is on and the relay has a space that it has not
+ *    refused.
+ * 2. A space uses one relay at a time. It moves only when that relay fails or refuses it.
+ * 3. After `close`, nothing is opened or reported.
  */
 import type { Suite } from "@skein/shared/crypto/suite.ts";
 import {
@@ -34,7 +36,7 @@ import { blobsOverHttp, type Fetch } from "./blobs-over-http.ts";
 import { isBeat, Pulse } from "./pulse.ts";
 import { openRelaySocket } from "./relay-socket.ts";
 
-/** How a space's way to its relay stands, as runtime/api/sync.ts tells it. */
+/** The state of a space's relay connection, as runtime/api/sync.ts exposes it. */
 export type RelayState =
   | { readonly kind: "off" }
   | { readonly kind: "connecting"; readonly relay: string }
@@ -53,11 +55,11 @@ export type RelayState =
     };
 
 export interface RelayTransportHost {
-  /** A socket or a space changed its state. */
+  /** Called when the state of a socket or space changes. */
   onChanged(): void;
-  /** Replicas that were at the relay when we came. */
+  /** Called with the replicas that were already at the relay when the session opened. */
   onPresent(session: Session, present: readonly ReplicaId[]): void;
-  /** The space's keys are others now: what its relay has of them. */
+  /** Called with the relay's rotation record when the space's access keys have been rotated. */
   onRotation?(tag: SpaceTag, rotation: Uint8Array): void;
 }
 
@@ -66,10 +68,10 @@ export interface RelayTransportOptions {
   readonly suite: Suite;
   readonly newSocket: (address: string) => WebSocket;
   readonly fetch: Fetch;
-  /** Whether what this device stores survives: a private window's does not. */
+  /** Whether this device's storage is persistent. It is not in a private window. */
   readonly durable: boolean;
   readonly on: boolean;
-  /** Spaces at that relay which others are in, too: where the balancer of a fleet may let us meet. */
+  /** The spaces at that relay that other devices also use, for the load balancer hint. */
   readonly sharedAt?: (relay: RelayOrigin) => readonly SpaceTag[];
   readonly host: RelayTransportHost;
   readonly onBug: (error: unknown) => void;
@@ -81,22 +83,25 @@ type Phase =
   | {
       readonly kind: "linked";
       readonly link: RelayLink;
-      /** Ends connections that are being opened beside it. */
+      /** Cancels the failover connections that are being opened in parallel. */
       readonly beside: Quit[];
     };
 
 type Quit = (afterMs?: number) => void;
 
 /**
- * A balancer that counts connections would lead whoever comes next right to the relay that does not answer,
- * if those that hang there were taken away.
+ * How long losing failover connections stay open. If they closed at once, a least-connections
+ * balancer would send the next clients to the unresponsive relay.
  */
 const hangsMs = 2_000;
 
-/** How long `check` waits in silence for its answer, plus the time that connecting took. */
+/** How long `check` waits without any frame. The time that connecting took is added. */
 const checkMs = 3_000;
 
-/** At one relay, for 512 spaces each. A relay must not make a device open sockets without end. */
+/**
+ * Sockets per relay, with 512 spaces each. The limit stops a relay from making a device open
+ * sockets endlessly.
+ */
 const socketsMax = 16;
 
 interface Relay {
@@ -105,7 +110,7 @@ interface Relay {
   readonly pulse: Pulse;
   phase: Phase;
   openingMs: number;
-  /** The deadline of a `check` of that phase. */
+  /** The deadline of a `check` that started in this phase. */
   check?: { readonly phase: Phase; untilMs: number } | undefined;
 }
 
@@ -114,11 +119,11 @@ type Refusal = Extract<RetryState, { kind: "refused" }>;
 interface PlacedSpace {
   access: SpaceAccess;
   readonly relays: readonly RelayOrigin[];
-  /** Index of the relay it is at. */
+  /** The index of its current relay in `relays`. */
   at: number;
-  /** Index of its socket there. */
+  /** The index of its socket at that relay. */
   socket: number;
-  /** Relays that refused it for good. */
+  /** The relays that refused it permanently. */
   readonly refusedBy: Map<RelayOrigin, Refusal>;
 }
 
@@ -161,7 +166,7 @@ export class RelayTransport implements Sleeper {
     this.add(space.access, relays);
   }
 
-  /** Asks again for one space that was refused. */
+  /** Retries a space that was refused. */
   retry(tag: SpaceTag): void {
     const space = this.#spaces.get(tag);
     if (space === undefined || this.session(tag) !== undefined) return;
@@ -170,7 +175,7 @@ export class RelayTransport implements Sleeper {
     this.#place(space);
   }
 
-  /** Other keys open the space: relays that refused the ones before are asked again. */
+  /** Sets new access keys, and retries the relays that refused the old ones. */
   renew(access: SpaceAccess): void {
     const space = this.#spaces.get(access.tag);
     if (space === undefined) return;
@@ -187,7 +192,7 @@ export class RelayTransport implements Sleeper {
     this.#options.host.onChanged();
   }
 
-  /** The person's switch "Work offline". */
+  /** Backs the user's "Work offline" switch. */
   setOn(on: boolean): void {
     if (this.#on === on || this.#closed) return;
     this.#on = on;
@@ -199,7 +204,7 @@ export class RelayTransport implements Sleeper {
     this.#options.host.onChanged();
   }
 
-  /** Something changed: whoever waits or was refused tries again at once. */
+  /** Immediately retries all waiting and refused relays and spaces. */
   connectNow(): void {
     if (this.#closed) return;
     for (const relay of this.#relays.values()) relay.retry.reset();
@@ -231,15 +236,15 @@ export class RelayTransport implements Sleeper {
   }
 
   /**
-   * The system lost its network: sockets would hang for a minute. Relays on this very machine are
-   * reached again by the first retry.
+   * Drops all sockets when the system goes offline, since they would hang for a minute. Relays on
+   * this machine reconnect at the first retry.
    */
   networkLost(): void {
     for (const relay of this.#relays.values()) this.#drop(relay, codes.goingAway, "network lost");
     this.#decide();
   }
 
-  /** At which of its relays a space is. */
+  /** The relay that the space currently uses. */
   relayOf(tag: SpaceTag): RelayOrigin | undefined {
     const space = this.#spaces.get(tag);
     return space && this.#relayOf(space).origin;
@@ -256,7 +261,7 @@ export class RelayTransport implements Sleeper {
     return space && this.session(tag) && linkOf(this.#relayOf(space));
   }
 
-  /** Puts an invite at the space's relay, or takes it away. */
+  /** Sends a request to the space's relay, such as storing or revoking an invite. */
   request(tag: SpaceTag, request: RelayRequest): Promise<Answer> {
     const space = this.#spaces.get(tag);
     const link = space && linkOf(this.#relayOf(space));
@@ -273,7 +278,7 @@ export class RelayTransport implements Sleeper {
     const relay = this.#relayOf(space);
     const name = relayName(relay.origin);
     const refusal = space.refusedBy.get(relay.origin);
-    // It stays refused while it is asked for again, along with others.
+    // Keep reporting the refusal while a retry is in progress.
     if (refusal !== undefined) return stateOfRetry(refusal, name);
     if (relay.phase.kind === "opening") return { kind: "connecting", relay: name };
     if (relay.phase.kind === "idle") return stateOfRetry(relay.retry.state, name);
@@ -320,7 +325,7 @@ export class RelayTransport implements Sleeper {
     this.#spaces.clear();
   }
 
-  /** Opens what should be open and closes what nobody needs. */
+  /** Opens the sockets that are needed and closes the others. */
   #decide(): void {
     for (const relay of [...this.#relays.values()]) {
       const wanted = this.#on && !this.#closed && this.#isUsed(relay);
@@ -340,12 +345,13 @@ export class RelayTransport implements Sleeper {
   }
 
   #openBeside(relay: Relay, { link, beside }: Extract<Phase, { kind: "linked" }>): void {
-    // One that has only ended its beats sooner than we thought answers before another can.
+    // Ping the current relay too. If its heartbeats merely ended early, it replies before another
+    // relay can.
     if (beside.length === 0) link.connection.whenRead(() => {});
     beside.push(this.#dial(relay, besideAddress(relay.origin), () => {}));
   }
 
-  /** The first that opens is the connection to that relay from then on. */
+  /** Opens a socket. The first one to open becomes the relay's connection. */
   #dial(relay: Relay, address: string, onFailed: (code: number) => void): Quit {
     const { newSocket, host, env } = this.#options;
     const dialledAtMs = env.clock.now();
@@ -372,7 +378,7 @@ export class RelayTransport implements Sleeper {
         const quietFrames = link?.watches.quietFrames;
         link?.connection.receive(frame);
         const isQuiet = isBeat(frame) || link?.watches.quietFrames !== quietFrames;
-        // Most beats change nothing; the first one is when others begin to be missed.
+        // Most heartbeats change nothing, but the first one starts the failure detector's timer.
         if (!isQuiet || relay.pulse.wakeAtMs() < wakeAtMs) host.onChanged();
       },
       onClosed: (code, reason) => {
@@ -384,7 +390,8 @@ export class RelayTransport implements Sleeper {
   }
 
   #heard(relay: Relay, frame: Uint8Array): void {
-    // The answer may be queued behind this frame, but the frame may also predate the cut.
+    // Extend the deadline: the reply may be queued behind this frame, but the frame may also
+    // predate the cut.
     if (relay.check) relay.check.untilMs = this.#options.env.clock.now() + checkMs;
     relay.pulse.heard(frame);
     endBeside(relay);
@@ -455,7 +462,7 @@ export class RelayTransport implements Sleeper {
     this.#options.host.onChanged();
   }
 
-  /** To the next relay that has not refused the space, if there is another. */
+  /** Moves the space to the next relay that has not refused it, if any. */
   #moveOn(space: PlacedSpace): void {
     const { relays, refusedBy, access } = space;
     for (let step = 1; step < relays.length; step++) {
@@ -477,14 +484,14 @@ export class RelayTransport implements Sleeper {
     this.#options.host.onChanged();
   }
 
-  /** Ends what there is of a socket, without trying again. */
+  /** Closes the relay's socket or pending attempt, without reconnecting. */
   #drop(relay: Relay, code: Code, detail: string): void {
     const { phase } = relay;
     endBeside(relay);
     relay.phase = { kind: "idle" };
     if (phase.kind === "opening") phase.quit();
     if (phase.kind === "linked") phase.link.connection.end(code, detail);
-    // What a person or the system ended is no failure of the relay.
+    // Record a close that the user or the system caused. It is not a failure of the relay.
     if (phase.kind !== "idle" && !this.#closed)
       relay.retry.ended({ code, retryAfterMs: 0, detail });
   }
@@ -527,7 +534,7 @@ const checkDeadlineMs = ({ check, phase, openingMs }: Relay): number =>
 const linkOf = ({ phase }: Relay): RelayLink | undefined =>
   phase.kind === "linked" ? phase.link : undefined;
 
-/** It has answered after all, or there is nothing left to be beside of. */
+/** Cancels the failover attempts, because the relay responded or its connection ended. */
 function endBeside({ phase }: Relay): void {
   if (phase.kind === "linked") for (const quit of phase.beside.splice(0)) quit();
 }

@@ -1,6 +1,6 @@
 /**
- * Between the text in which browsers describe a WebRTC connection (SDP, RFC 8866) and the few facts that two
- * devices tell each other (shared/protocol/signal.ts). All else is the same for every pair of them.
+ * Converts between a browser's WebRTC session description (SDP, RFC 8866) and the few fields that
+ * devices signal (shared/protocol/signal.ts). The rest of the SDP is constant.
  */
 import { fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
 import {
@@ -13,7 +13,9 @@ import {
 const typeOf = { host: "host", srflx: "reflexive", relay: "relayed" } as const;
 const wordOf = { host: "host", reflexive: "srflx", relayed: "relay" } as const;
 
-/** What a browser says of its own end. Throws if it is not a data channel over DTLS with SHA-256. */
+/**
+ * Parses a local description. Throws unless it has ICE credentials and a SHA-256 DTLS fingerprint.
+ */
 export function readDescription(sdp: string): Description {
   const lines = sdp.split(/\r?\n/);
   const valueOf = (name: string): string => {
@@ -32,7 +34,7 @@ export function readDescription(sdp: string): Description {
   };
 }
 
-/** Undefined for what is not passed on: TCP, unknown kinds, and lines that are none. */
+/** Returns undefined for TCP candidates, unknown types and lines that are not candidates. */
 export function readCandidate(line: string): Candidate | undefined {
   const match =
     /^candidate:\S+ 1 (\S+) (\d+) (\S+) (\d+) typ (host|srflx|relay)\b/.exec(line) ?? undefined;
@@ -45,7 +47,7 @@ export function readCandidate(line: string): Candidate | undefined {
 }
 
 export function writeCandidate({ type, priority, address, port }: Candidate): string {
-  // Who it is reached through is nobody's business, and a browser asks for something there.
+  // Browsers require a related address. The real one is private, so use a placeholder.
   const related = type === "host" ? "" : " raddr 0.0.0.0 rport 9";
   const foundation = `${wordOf[type].length}${address.length}`;
   return `candidate:${foundation} 1 udp ${priority} ${address} ${port} typ ${wordOf[type]}${related}`;

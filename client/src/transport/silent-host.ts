@@ -1,4 +1,7 @@
-/** Of a space in which nothing is written: whoever meets there says what they want to hear of. */
+/**
+ * No-op exchange callbacks and storage for spaces without logs. Callers override the callbacks that
+ * they need.
+ */
 import type { ExchangeHost, SpaceStore } from "@skein/shared/sync/exchange.ts";
 
 const ignore = (): void => {};
@@ -10,7 +13,10 @@ export const silentHost: ExchangeHost = {
   ...{ onSessionClosed: ignore, onIdle: ignore, onStoreFailed: ignore, onWhisper: ignore },
 };
 
-/** @param keepsRegisters the exchange itself remembers them, as long as it lives. */
+/**
+ * A store that stores nothing. @param keepsRegisters accept registers, which the exchange then
+ * holds in memory.
+ */
 export const storeOfNothing = (keepsRegisters: boolean): SpaceStore => ({
   append: async (runs) => runs.map(() => ({ kind: "gap", to: 0 })),
   read: async () => undefined,

@@ -1,6 +1,6 @@
 /**
- * Says something to screen readers that stands elsewhere on the screen for everybody else. One polite
- * region for the whole app, empty again after a moment, so that nobody finds the words twice.
+ * Announces text to screen readers that sighted users see elsewhere. The app has one polite live
+ * region. It is cleared after a moment, so that the text is not found twice.
  */
 import { useEffect } from "react";
 import { Cell } from "../platform/observable.ts";
@@ -21,7 +21,7 @@ export function Announcer() {
     return () => clearTimeout(timer);
   }, [words]);
   return (
-    // React Aria leaves alone what is marked so when a dialog makes all else inert.
+    // React Aria skips elements with `data-live-announcer` when a dialog makes the page inert.
     <p className="visually-hidden" aria-live="polite" data-announcer data-live-announcer="true">
       {words}
     </p>

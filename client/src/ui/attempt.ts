@@ -1,4 +1,6 @@
-/** For what a view sets off and does not wait for: a failure is told, never swallowed. */
+/**
+ * For work that a view starts without awaiting. If it fails, the user sees the message `failed`.
+ */
 import { tell } from "./notices.tsx";
 
 export function attempt(work: Promise<unknown>, failed: string): void {

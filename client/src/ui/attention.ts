@@ -1,6 +1,7 @@
 /**
- * Whether the person is looking at the page: it is visible and in front, they have touched it lately, and nothing
- * lies on top. Only then may anything count as read: a window that was left open reads for nobody.
+ * Tracks whether the user is looking at the page: it is visible and focused, has had recent input,
+ * and no overlay covers it. Content is marked as read only then, so an unattended window marks
+ * nothing.
  */
 import { useEffect } from "react";
 import { Cell, type Observable } from "../platform/observable.ts";
@@ -10,10 +11,13 @@ let isActive = false;
 
 export const attention = new Cell(false);
 
-/** The same for what stands in a sheet, which itself lies on top. */
+/** Like `attention`, for content in a sheet, which is itself an overlay. */
 export const attentionInSheet = new Cell(false);
 
-/** As `attention`, touched or not: who watches others write is still in the note, and is sent their cursors. */
+/**
+ * Like `attention`, but without requiring input. A user who watches others type still receives
+ * their cursors.
+ */
 export const inFront = new Cell(false);
 
 function update(): void {
@@ -22,10 +26,13 @@ function update(): void {
   inFront.set(document.visibilityState === "visible" && document.hasFocus() && overlays === 0);
 }
 
-/** Not for something that lies on top: they are at another window, or at none. */
+/** Whether the user is away from this window. Overlays do not count. */
 export const isElsewhere = (): boolean => !isActive;
 
-/** Begins to watch; once, when the app starts. @param active that of the page, by which presence and notifications go too. */
+/**
+ * Starts tracking. Call it once at start-up. @param active the page's activity, which presence and
+ * notifications also use.
+ */
 export function watchAttention(active: Observable<boolean>): void {
   const look = () => {
     isActive = active.get();
@@ -37,7 +44,7 @@ export function watchAttention(active: Observable<boolean>): void {
   look();
 }
 
-/** For everything that covers content while it is open: dialogs, sheets, menus. */
+/** Registers an overlay (a dialog, sheet or menu) while the component is mounted. */
 export function useCovers(): void {
   useEffect(() => {
     overlays++;

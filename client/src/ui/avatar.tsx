@@ -1,4 +1,4 @@
-/** Two letters on a person's colour, with the shape of their presence where it matters. */
+/** A member's initials on their colour, with an optional presence indicator. */
 import { hueClass } from "./hue.ts";
 import { initials } from "./initials.ts";
 import { Shape } from "./shape.tsx";
@@ -12,7 +12,7 @@ export interface AvatarProps {
   readonly presence?: "online" | "away" | "offline";
 }
 
-/** Decoration: the name always stands beside it. */
+/** Hidden from screen readers, because the name is always shown next to it. */
 export function Avatar({ id, name, size = 32, presence }: AvatarProps) {
   return (
     <span

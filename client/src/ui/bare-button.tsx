@@ -1,6 +1,6 @@
 /**
- * A button without a look of its own. It is the browser's: hundreds stand on a screen, each message has one, and
- * React Aria's take ten times as long to draw. What a button lacks for a mouse `watchPointer` adds, for all at once.
+ * An unstyled native button. A screen can have hundreds, and React Aria's render ten times slower.
+ * `watchPointer` adds the missing mouse behaviour for all of them at once.
  */
 import { type ComponentProps, createContext, useContext } from "react";
 
@@ -10,19 +10,19 @@ export interface BareButtonProps extends Omit<
 > {
   readonly onPress?: (() => void) | undefined;
   readonly isDisabled?: boolean | undefined;
-  /** Led to by other keys than Tab. */
+  /** For buttons that are reached with keys other than Tab. */
   readonly excludeFromTabOrder?: boolean | undefined;
   readonly tip?: Tip | undefined;
 }
 
-/** A word or two about something that can be focused; never the only place where it stands. */
+/** A short tooltip for a focusable element. It must not be the only source of that information. */
 export interface Tip {
   readonly words: string;
-  /** Keys that do the same. */
+  /** The keyboard shortcut. */
   readonly keys?: string | undefined;
 }
 
-/** What the button within has to know, and do, so that something opens beside it (menu.tsx). */
+/** The props that make the enclosed button open a menu or popover (menu.tsx). */
 export const OpenerContext = createContext<ComponentProps<"button">>({});
 
 export function BareButton({
@@ -38,7 +38,8 @@ export function BareButton({
     <button
       type={type}
       disabled={isDisabled}
-      // Unless it is said, Safari passes a button by with Tab, and a click takes the focus to what is around it.
+      // Without an explicit tabIndex, Safari skips the button on Tab, and a click focuses its
+      // container.
       tabIndex={excludeFromTabOrder || isDisabled ? -1 : 0}
       data-tip={tip?.words}
       data-tip-keys={tip?.keys}

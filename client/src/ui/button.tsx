@@ -1,4 +1,4 @@
-/** Buttons: one primary at most on a screen, quiet ones for the rest, icons always with words. */
+/** Styled buttons. A screen has at most one primary button, and an icon always has a label. */
 import type { ReactNode } from "react";
 import { BareButton } from "./bare-button.tsx";
 import "./button.css";
@@ -10,7 +10,7 @@ export interface ButtonProps {
   readonly size?: "normal" | "small";
   readonly icon?: ReactNode;
   readonly isDisabled?: boolean;
-  /** Works already: stays where it is and does nothing more. */
+  /** The action is in progress. The button stays in place and ignores presses. */
   readonly isBusy?: boolean;
   readonly submits?: boolean;
   readonly wide?: boolean;
@@ -49,11 +49,11 @@ export function Button({
 }
 
 export interface IconButtonProps {
-  /** What it does; spoken, and shown as a tooltip. */
+  /** The accessible name, also shown as a tooltip. */
   readonly label: string;
   readonly children: ReactNode;
   readonly onPress?: () => void;
-  /** Keys that do the same, for the tooltip. */
+  /** The keyboard shortcut, for the tooltip. */
   readonly keys?: string;
   readonly isPressed?: boolean;
   readonly isDisabled?: boolean;

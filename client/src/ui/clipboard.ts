@@ -1,12 +1,13 @@
 import { tell } from "./notices.tsx";
 
 /**
- * Copies a text; false where the browser refuses (no permission, page not focused). Safari allows it only during
- * the click, so a text that has yet to be made is handed over as its promise. If that fails, this does.
+ * Copies text to the clipboard. Returns false if the browser refuses (no permission, or the page is
+ * not focused). Safari allows copying only during the click, so pass a promise for text that is not
+ * ready. If that promise rejects, so does this function.
  */
 export async function copyText(text: string | Promise<string>): Promise<boolean> {
   const type = "text/plain";
-  // Chromium takes nothing but blobs before 133.
+  // Before version 133, Chromium accepts only blobs.
   const made = typeof text === "string" ? text : text.then((words) => new Blob([words], { type }));
   try {
     if (typeof made === "string") await navigator.clipboard.writeText(made);

@@ -1,4 +1,4 @@
-/** Dialogs in the middle, sheets from the side. Nothing that the app needs to be painted first. */
+/** Centred dialogs and side sheets. The first paint does not need this module. */
 import { useEffect, type ReactNode } from "react";
 import { Dialog as AriaDialog, Heading, Modal, ModalOverlay } from "react-aria-components";
 import { X } from "lucide-react";
@@ -7,7 +7,10 @@ import { Covers } from "./covers.tsx";
 import { isInOverlay } from "./keys.ts";
 import "./dialog.css";
 
-/** Escape closes a dialog also when the focus is not in it yet, or was on something that has gone. */
+/**
+ * Closes the dialog on Escape even if the focus has not entered it yet, or was on a removed
+ * element.
+ */
 function useEscape(onClose: () => void): void {
   useEffect(() => {
     const press = ({ key, defaultPrevented }: KeyboardEvent) => {

@@ -1,6 +1,6 @@
 /**
- * Catches a view that broke, and keeps the rest of the app going. What a person wrote is safe: drafts and
- * edits are kept by the app below the views, keystroke by keystroke.
+ * An error boundary that keeps the rest of the app running when a view throws. No input is lost,
+ * because drafts and edits are stored outside the views on every keystroke.
  */
 import { Component, type ReactNode } from "react";
 import { Button } from "./button.tsx";
@@ -9,9 +9,9 @@ import { retryParts } from "./later.tsx";
 import "./failure.css";
 
 interface FailureProps {
-  /** What broke, as people call it: "This note". */
+  /** The view's name for users, such as "This note". */
   readonly what: string;
-  /** It lay on top of the app, and so does what is said instead, until it is closed. */
+  /** Set for an overlay. The error is then shown as an overlay too, with a Close button. */
   readonly onClose?: () => void;
   readonly children: ReactNode;
 }
@@ -63,7 +63,7 @@ export class Failure extends Component<FailureProps, FailureState> {
   }
 }
 
-/** A lazy part of the app that did not load, by the browsers' own words. */
+/** Detects a failed lazy import by the browsers' error messages. */
 function isMissingPart({ message }: Error): boolean {
   return /dynamically imported module|module script|Unable to preload/iu.test(message);
 }

@@ -1,4 +1,4 @@
-/** Fields with a visible label, a hint below and, when something is wrong, the reason in its place. */
+/** Form fields with a visible label and a hint. An error message replaces the hint. */
 import type { ReactNode, Ref } from "react";
 import {
   FieldError,
@@ -16,7 +16,7 @@ export interface TextFieldProps {
   readonly value: string;
   readonly onChange?: (value: string) => void;
   readonly hint?: ReactNode;
-  /** What is wrong, as a sentence; the field keeps what was typed. */
+  /** The error message, as a sentence. The field keeps its value. */
   readonly problem?: string | undefined;
   readonly placeholder?: string;
   readonly startsFocused?: boolean;
@@ -25,7 +25,7 @@ export interface TextFieldProps {
   readonly isReadOnly?: boolean;
   /** Follows the user's spell check setting. Other fields, and secret ones, are never checked. */
   readonly spellCheck?: boolean;
-  /** Nobody is to read it over a shoulder. */
+  /** Masks the input like a password. */
   readonly isSecret?: boolean;
   readonly inputRef?: Ref<HTMLInputElement>;
   readonly after?: ReactNode;
@@ -112,7 +112,7 @@ export interface ChoiceProps<T extends string> {
   readonly onChange: (value: T) => void;
 }
 
-/** One of a few short choices: a native select, which every platform makes reachable in its own way. */
+/** A native select for a few short options. Every platform makes it accessible in its own way. */
 export function Choice<T extends string>({ label, value, options, onChange }: ChoiceProps<T>) {
   return (
     <label className="field">

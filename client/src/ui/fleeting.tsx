@@ -1,9 +1,15 @@
-/** What is there only for a while, like "Try now", a bar or a notice. If it has the focus when it goes, that stays near. */
+/**
+ * Wraps temporary content, such as a "Try now" button or a notice. If it is removed while focused,
+ * the focus moves nearby.
+ */
 import { type ReactNode, type RefObject, useLayoutEffect, useRef } from "react";
 
 export interface FleetingProps {
   readonly children: ReactNode;
-  /** Stands before it, and gets the focus; else the message, panel or dialog around it does, or what had it before. */
+  /**
+   * An earlier element that receives the focus. Defaults to the enclosing focusable element, then
+   * the previously focused one.
+   */
   readonly heir?: RefObject<HTMLElement | null>;
 }
 
@@ -12,7 +18,7 @@ export function Fleeting({ children, heir }: FleetingProps) {
   const before = useRef<HTMLElement>(undefined);
   useLayoutEffect(() => {
     const [element, named] = [around.current, heir?.current];
-    // Called while it is still in the page. Afterwards nothing tells where the focus was.
+    // This cleanup runs before the element is removed, while its focus can still be detected.
     return () => {
       if (element?.contains(document.activeElement) !== true) return;
       const next = named ?? element.closest<HTMLElement>("[tabindex]") ?? before.current;

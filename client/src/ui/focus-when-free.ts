@@ -1,11 +1,11 @@
 /**
- * Leads the focus on from a menu or a dialog that is told to close. At that moment nothing else can take it: all
- * around is inert until React has drawn the change, and the place to go may not be drawn yet either. No event tells
- * when that is over, so the element is asked with every frame. React Aria gives the focus back to the button that
- * opened it only if nothing has it, so it does not matter which of the two comes first.
+ * Focuses an element after a menu or dialog closes. The page is inert until React commits that
+ * change, and the target may not be rendered yet. No event signals either, so this retries on every
+ * frame. React Aria restores the focus to the trigger only if nothing has it, so the order of the
+ * two does not matter.
  */
 
-/** What has not come by then is not coming, and must not take the focus at some later time. */
+/** Give up after this many frames, so that a late element cannot steal the focus. */
 const framesMax = 60;
 
 export function focusWhenFree(find: () => HTMLElement | null, frames = framesMax): void {

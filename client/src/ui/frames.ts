@@ -1,4 +1,4 @@
-/** Resolves when so many frames were drawn from now on; in a tab that nobody sees after a while. */
+/** Resolves after `count` frames have been painted, or after 500 ms in a hidden tab. */
 export function afterFrames(count: 1 | 2): Promise<void> {
   return new Promise((resolve) => {
     const drawn = () => setTimeout(resolve);

@@ -1,14 +1,15 @@
 import { type RefObject, useLayoutEffect } from "react";
 
 /**
- * Keeps a field as high as its text where the browser lacks `field-sizing: content`, which the field's style has to
- * say. Only there: to measure lays the page out twice more for every key.
+ * Resizes a textarea to fit its text in browsers without `field-sizing: content`. The field's CSS
+ * must set that property for other browsers. Measuring costs two extra layouts per keystroke, so it
+ * is only a fallback.
  */
 export function useGrowing(field: RefObject<HTMLTextAreaElement | null>, text: string): void {
   useLayoutEffect(() => {
     if (CSS.supports("field-sizing", "content")) return undefined;
     grow(field.current);
-    // By the next frame the app has changed to the frame that fits a turned phone.
+    // Wait a frame, so that the app has switched layouts after a phone is rotated.
     const again = () => requestAnimationFrame(() => grow(field.current));
     addEventListener("resize", again);
     return () => removeEventListener("resize", again);
@@ -18,7 +19,8 @@ export function useGrowing(field: RefObject<HTMLTextAreaElement | null>, text: s
 function grow(field: HTMLTextAreaElement | null): void {
   const box = field?.parentElement;
   if (!field || !box) return;
-  // Or a list above would be longer for that moment, and be left scrolled back by as much.
+  // Hold the container's height while measuring. Otherwise a list above would briefly grow and lose
+  // its scroll position.
   box.style.minHeight = `${box.offsetHeight}px`;
   field.style.height = "auto";
   const bordersPx = field.offsetHeight - field.clientHeight;

@@ -1,6 +1,6 @@
 /**
- * Whether this person's hours run to 12 or to 24. Only `Intl` knows, and takes 20 ms when a page first asks it.
- * So the answer is kept beside the language that it was given for, and looked up again when the page has time.
+ * Whether the user's locale has a 12-hour clock. The first `Intl` call takes 20 ms, so the result
+ * is cached in localStorage with its language, and refreshed after start-up.
  */
 
 const key = "skein.hours";
@@ -20,7 +20,7 @@ function look(): boolean {
   try {
     localStorage.setItem(key, `${navigator.language} ${hour12 ? 12 : 24}`);
   } catch {
-    // Without localStorage each page asks anew.
+    // Without localStorage, each page load detects it again.
   }
   return hour12;
 }
@@ -29,7 +29,7 @@ function kept(): boolean | undefined {
   try {
     const [language, hours] = localStorage.getItem(key)?.split(" ") ?? [];
     if (language !== navigator.language) return undefined;
-    // Some browsers follow the system here, whose settings may have changed.
+    // Some browsers follow the system setting, which may have changed.
     setTimeout(look, lookAgainAfterMs);
     return hours === "12";
   } catch {

@@ -1,4 +1,7 @@
-/** A person's colour: one of the twelve hues of theme.css, by the member's id, the same on every device. */
+/**
+ * Picks a member's colour from the twelve hues in theme.css. It depends only on their id, so all
+ * devices agree.
+ */
 
 const hues = 12;
 

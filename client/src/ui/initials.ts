@@ -1,10 +1,13 @@
-/** The two letters of an avatar. */
+/** Computes the initials for an avatar. */
 
-/** Latin letters that are one code point each, as most names have them: `Intl` takes 20 ms to begin with. */
+/** Matches plain Latin names, which can skip `Intl.Segmenter` and its 20 ms start-up. */
 const simple = /^[ -~\u00a0-\u024f]*$/;
 let graphemes: Intl.Segmenter | undefined;
 
-/** First letters of the first and last word, or the first two of a single one; "?" without any. */
+/**
+ * The first letters of the first and last word, or the first two of a single word. "?" if there are
+ * none.
+ */
 export function initials(name: string): string {
   const words = name
     .trim()

@@ -1,4 +1,4 @@
-/** What helps people around who go by keys, in the whole page. The first paint does without it. */
+/** Installs the page-wide keyboard navigation aids. The first paint does not need them. */
 import { isComposing } from "./keys.ts";
 import { watchLostFocus } from "./lost-focus.ts";
 import { watchRegions } from "./regions.ts";

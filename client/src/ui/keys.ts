@@ -1,11 +1,11 @@
-/** Keyboard shortcuts of the whole app: what they are called, and when they apply. */
+/** The app's keyboard shortcuts, and helpers for matching key events. */
 
 const isMac = /Mac|iPhone|iPad/u.test(navigator.userAgent);
 
 /** "Ctrl K" or "⌘ K". */
 export const mod = (key: string): string => (isMac ? `⌘ ${key}` : `Ctrl ${key}`);
 
-/** Whether a key goes into text, so that single letters must not be shortcuts there. */
+/** Whether the target is a text field, where single letters must not act as shortcuts. */
 export function isTyping(target: EventTarget | null): boolean {
   return (
     target instanceof HTMLElement &&
@@ -13,22 +13,28 @@ export function isTyping(target: EventTarget | null): boolean {
   );
 }
 
-/** In a dialog or a menu, which keep the focus for as long as they are open. */
+/** Whether the target is in a dialog or menu, which trap the focus while open. */
 export const isInOverlay = (target: EventTarget | null): boolean =>
   target instanceof Element && target.closest('[role="dialog"], [role="menu"]') !== null;
 
-/** The key is an input method's. Safari ends the composition first, and tells of that key by its code alone. */
+/**
+ * Whether the key belongs to an input method. Safari ends the composition first, and reveals it
+ * only through key code 229.
+ */
 export const isComposing = (event: KeyboardEvent): boolean =>
   // oxlint-disable-next-line typescript/no-deprecated -- nothing else says it (WebKit bug 165004)
   event.isComposing || event.keyCode === 229;
 
-/** In lower case. On a layout without Latin letters the one that the key has on others, as browsers do for theirs. */
+/**
+ * The key in lower case. On a non-Latin layout it returns the physical key's Latin letter, as
+ * browsers do for their shortcuts.
+ */
 export function letterOf({ key, code }: KeyboardEvent): string {
   const isOtherScript = /^[\p{L}--\p{sc=Latin}]$/v.test(key);
   return ((isOtherScript ? /^Key(.)$/u.exec(code)?.[1] : undefined) ?? key).toLowerCase();
 }
 
-/** What a Mac calls so is Backspace. */
+/** The Mac's Delete key reports Backspace. */
 export const isDelete = ({ key }: KeyboardEvent): boolean =>
   key === "Delete" || (isMac && key === "Backspace");
 
@@ -37,7 +43,7 @@ const hasCommand = ({ metaKey, ctrlKey }: KeyboardEvent): boolean =>
 
 export const hasMod = (event: KeyboardEvent): boolean => hasCommand(event) && !event.altKey;
 
-/** Not the key by which some keyboards write more characters, which reports both as well. */
+/** Excludes AltGr, which also reports Ctrl and Alt. */
 export const hasModAlt = (event: KeyboardEvent): boolean =>
   hasCommand(event) && event.altKey && !event.getModifierState("AltGraph");
 
@@ -45,14 +51,14 @@ export const isPlain = ({ shiftKey, altKey, ctrlKey, metaKey }: KeyboardEvent): 
   !shiftKey && !altKey && !ctrlKey && !metaKey;
 
 /**
- * In a field for a message or a comment. A keyboard on a screen has no Shift for Enter: there it breaks the line,
- * and the button sends.
+ * Whether the key sends a message or comment. On-screen keyboards have no Shift+Enter, so there
+ * Enter inserts a line break and a button sends.
  */
 export const isSending = (event: KeyboardEvent): boolean =>
   event.key === "Enter" &&
   (hasMod(event) || (isPlain(event) && !matchMedia("(pointer: coarse)").matches));
 
-/** All there are, for the list behind "?". */
+/** All shortcuts, for the help dialog that "?" opens. */
 export const shortcuts: readonly {
   readonly title: string;
   readonly rows: readonly (readonly [keys: string, what: string])[];

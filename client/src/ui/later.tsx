@@ -1,4 +1,4 @@
-/** Parts of the app that are loaded when they are first shown, and can be tried again where that failed. */
+/** Lazy loading for views and their data, with retry after a failure. */
 import {
   type ComponentType,
   lazy,
@@ -18,29 +18,31 @@ interface MeanwhileProps {
 }
 
 /**
- * In place of `Suspense`. By itself React shows what has come only 300 ms after the last fallback, lest pages
- * flicker; our parts come from the device's cache in a few, and somebody has just asked for them. What is drawn
- * for another reason it does not hold back.
+ * Use instead of `Suspense`. React delays loaded content until 300 ms after the last fallback, to
+ * avoid flicker, but these modules come from the cache within milliseconds. This component
+ * re-renders after each load, which bypasses the delay.
  */
 export function Meanwhile({ fallback, children }: MeanwhileProps) {
   useObservable(arrivals);
   return <Suspense fallback={fallback}>{children}</Suspense>;
 }
 
-/** React fails with the same error for good: each of these has its part begin anew. */
+/** React caches a rejected load forever. Each of these callbacks resets one failed load. */
 let failed: (() => void)[] = [];
 
-/** @param forget is called when it has failed and somebody wants to try again. */
+/**
+ * Re-renders every `Meanwhile` when the load finishes. @param forget resets a failed load on retry.
+ */
 function announced<T>(coming: Promise<T>, forget: () => void): Promise<T> {
   coming.then(
-    // React asks after us, and is to have heard first.
+    // Defer, so that React's own callback on the promise runs first.
     () => queueMicrotask(() => arrivals.set(arrivals.get() + 1)),
     () => failed.push(forget),
   );
   return coming;
 }
 
-/** A view, to stand below a `Meanwhile`. */
+/** A lazily loaded component. Render it inside a `Meanwhile`. */
 export function later<Props extends object>(
   load: () => Promise<ComponentType<Props>>,
 ): ComponentType<Props> {
@@ -53,7 +55,10 @@ export function later<Props extends object>(
   };
 }
 
-/** A hook for views below a `Meanwhile` that wait for something. It is asked for once of each owner. */
+/**
+ * Creates a hook that suspends until `load` resolves. It loads once per owner. Use it inside a
+ * `Meanwhile`.
+ */
 export function laterOf<Owner extends object, T>(
   load: (owner: Owner) => Promise<T>,
 ): (owner: Owner) => T {
@@ -65,11 +70,11 @@ export function laterOf<Owner extends object, T>(
   };
 }
 
-/** Whatever has not been loaded is loaded again when it is shown next. */
+/** Resets all failed loads, so that they are retried on the next render. */
 export function retryParts(): void {
   for (const retry of failed) retry();
   failed = [];
-  // Vite asks for a style sheet once only.
+  // Vite requests each style sheet only once.
   for (const link of document.querySelectorAll<HTMLLinkElement>('link[rel="stylesheet"]')) {
     if (link.sheet === null) link.replaceWith(link.cloneNode());
   }

@@ -1,30 +1,37 @@
 /**
- * What has the focus may go: a note into the trash, a list on a phone, the button of a dialog that has closed. The
- * browser then gives it to nobody; a screen reader falls silent, and Tab may begin at the top (WCAG 2.4.3). Views that
- * know where it should go see to that themselves (`Fleeting`). This is for all others: it goes to the nearest part of the page
- * that is still there. Never to a neighbour, on which the same key pressed twice would act as well.
- * It does not notice what goes while it is scrolled out of sight, nor a button that is disabled.
+ * Restores the focus when the focused element disappears, such as a trashed note or a closed
+ * dialog's button. Otherwise a screen reader goes silent and Tab may restart at the top (WCAG
+ * 2.4.3). Views that know a better target use `Fleeting`.
+ *
+ * The focus moves to the nearest remaining region, never to a sibling, which a repeated key press
+ * would act on too. Elements that are disabled, or removed while scrolled out of view, are not
+ * detected.
  */
 import { afterFrames } from "./frames.ts";
 import { isInOverlay } from "./keys.ts";
 
 const parts = 'main, section, [role="dialog"], [role="log"], [data-region]';
 
-/** Begins to watch; returns its own undo. */
+/** Starts watching. Returns a function that stops it. */
 export function watchLostFocus(): () => void {
-  /** Who points sees where they are, and a field that took the focus would open a phone's keyboard. */
+  /**
+   * Only keyboard users need this. For touch users, focusing a field would open the on-screen
+   * keyboard.
+   */
   let isByKeys = false;
-  /** What had it last, and the parts around that: once it has gone nothing tells where it stood. */
+  /** The last focused element and its enclosing regions, recorded while it is still in the page. */
   let inOverlay: readonly HTMLElement[] = [];
   let inPage: readonly HTMLElement[] = [];
 
   const rescue = (): void => {
     if (!isByKeys || document.activeElement !== document.body) return;
-    // Only out of sight: it was left on purpose, and would get the keys that are meant to scroll.
+    // The element was only scrolled out of view. It lost the focus on purpose, and would capture
+    // the scroll keys.
     if ((inOverlay[0] ?? inPage[0])?.getClientRects().length) return;
     [...inOverlay, ...inPage, ...document.querySelectorAll("main")].some(takesFocus);
   };
-  // No event tells that an element was taken out or hidden, and this costs nothing while people type.
+  // No event reports that an element was removed or hidden, and this observer costs nothing during
+  // typing.
   const observer = new IntersectionObserver((changes) => {
     if (changes.at(-1)?.isIntersecting === false) void afterFrames(2).then(rescue);
   });
@@ -50,19 +57,22 @@ export function watchLostFocus(): () => void {
   };
 }
 
-/** From the inside out. */
+/** The element and its enclosing regions, innermost first. */
 function withParts(element: HTMLElement): readonly HTMLElement[] {
   const around = element.parentElement?.closest<HTMLElement>(parts);
   return around ? [element, ...withParts(around)] : [element];
 }
 
-/** Not what is gone, hidden, or behind a dialog. A part can be focused for as long as it has the focus. */
+/**
+ * Tries to focus the element. It fails if that is removed, hidden or behind a dialog. A region gets
+ * a temporary tabindex until it loses the focus.
+ */
 export function takesFocus(element: HTMLElement): boolean {
   const isLent = element.matches(parts) && !element.hasAttribute("tabindex");
   if (isLent) element.tabIndex = -1;
   element.focus({ preventScroll: true });
   const giveBack = (): void => {
-    // Also the window may have lost it, and gets it back.
+    // Blur also fires when the window loses the focus. Keep the tabindex in that case.
     if (document.activeElement === element)
       element.addEventListener("blur", giveBack, { once: true });
     else element.removeAttribute("tabindex");

@@ -1,4 +1,7 @@
-/** The mark: a skein of yarn, one thread twisted over and under itself. The icons have the same drawing. */
+/**
+ * The logo: a skein of yarn, one thread twisted over and under itself. The app icons use the same
+ * drawing.
+ */
 export function Mark({ size = 32 }: { readonly size?: number }) {
   return (
     <svg className="mark" width={size} height={size} viewBox="0 0 64 64" aria-hidden="true">

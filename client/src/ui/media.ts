@@ -1,10 +1,10 @@
-/** The few facts of the screen that change what is built, not merely how it looks. */
+/** The media queries that decide which components render, and the browser's online state. */
 import { useSyncExternalStore } from "react";
 import type { Observable } from "../platform/observable.ts";
 
-/** One pane and bottom tabs. 640 px with letters of the usual size; larger ones need more. */
+/** One pane with bottom tabs. It is 640 px at the default font size, and scales with it. */
 const phone = "(width < 40em)";
-/** The right side lies over the content instead of beside it. */
+/** The right panel overlays the content instead of sitting beside it. */
 const narrow = "(width < 56.25em)";
 
 function useMedia(query: string): boolean {
@@ -21,7 +21,7 @@ function useMedia(query: string): boolean {
 export const usePhone = (): boolean => useMedia(phone);
 export const useNarrow = (): boolean => useMedia(narrow);
 
-/** What the browser says of the machine's network; it may be wrong when true. */
+/** `navigator.onLine` as an observable. It may be true without a working network. */
 export const online: Observable<boolean> = {
   get: () => navigator.onLine,
   subscribe(listener) {

@@ -1,6 +1,6 @@
 /**
- * Buttons that open something beside them. What opens is loaded after the app has been painted
- * (popovers.tsx), or when somebody is faster than that.
+ * Buttons that open a menu or panel. The popovers (popovers.tsx) load after the first paint, or on
+ * first use if that is sooner.
  */
 import { useRef, useState, type ReactNode, type RefObject } from "react";
 import { OpenerContext } from "./bare-button.tsx";
@@ -50,7 +50,7 @@ export interface PanelProps {
   readonly onOpenChange?: (isOpen: boolean) => void;
 }
 
-/** Something small beside what opened it: a picker, a list. */
+/** A small popover next to its button, such as a picker or list. */
 export function Panel({ children, onOpenChange, ...panel }: PanelProps) {
   return (
     <Opener
@@ -63,7 +63,10 @@ export function Panel({ children, onOpenChange, ...panel }: PanelProps) {
   );
 }
 
-/** It is open as long as it is rendered: while it faded away it would still take keys. */
+/**
+ * The props of a popover, which is open while rendered. It has no exit animation, during which it
+ * would still take keys.
+ */
 export interface Opened {
   readonly trigger: RefObject<HTMLButtonElement | null>;
   readonly onClose: () => void;

@@ -1,6 +1,6 @@
 /**
- * One short notice at a time, at the bottom: what was done, and how to undo it. Never the only place
- * where something is said that matters later.
+ * Toast notices, shown one at a time with an optional action such as Undo. They disappear, so
+ * information that matters later must also be shown elsewhere.
  */
 import { useEffect } from "react";
 import { X } from "lucide-react";
@@ -32,7 +32,7 @@ export function Notices() {
     return () => clearTimeout(timer);
   }, [notice]);
   return (
-    // React Aria leaves alone what is marked so when a dialog makes all else inert.
+    // React Aria skips elements with this attribute when a dialog makes the page inert.
     <output className="notices" data-react-aria-top-layer>
       {notice !== undefined && (
         <Fleeting key={notice.words}>

@@ -1,4 +1,4 @@
-/** Where plain observables meet React. */
+/** React hooks for observables and time. This one returns an observable's current value. */
 import { useCallback, useEffect, useRef, useState, useSyncExternalStore } from "react";
 import { clock } from "../platform/clock.ts";
 import { type Observable, sameValue } from "../platform/observable.ts";
@@ -12,7 +12,10 @@ export function useObservable<T>(observable: Observable<T>): T {
   return useSyncExternalStore(subscribe, get, get);
 }
 
-/** The part of it that is shown: whatever else changes draws nothing anew. */
+/**
+ * Selects part of an observable. The component re-renders only when that part changes by deep
+ * equality.
+ */
 export function useShown<T, U>(observable: Observable<T>, select: (value: T) => U): U {
   const last = useRef<{ readonly value: U }>(undefined);
   const subscribe = useCallback(
@@ -30,18 +33,18 @@ export function useShown<T, U>(observable: Observable<T>, select: (value: T) => 
 
 const never: Observable<undefined> = { get: () => undefined, subscribe: () => () => {} };
 
-/** The same for what may not be there yet. */
+/** `useObservable` for an observable that may not exist yet. */
 export function useMaybeObservable<T>(observable: Observable<T> | undefined): T | undefined {
   return useObservable<T | undefined>(observable ?? never);
 }
 
-/** The time, renewed as often as asked while the component is on the screen. */
+/** The current time, updated every `everyMs` while the component is mounted. */
 export function useNow(everyMs: number): number {
   const [nowMs, setNowMs] = useState(() => clock.now());
   useEffect(() => {
     const renew = () => setNowMs(clock.now());
     const timer = setInterval(renew, everyMs);
-    // Timers stand still while a device sleeps, and yesterday would be "Today" for who opens the lid.
+    // Timers stop while a device sleeps, so yesterday would still read "Today" after waking.
     document.addEventListener("visibilitychange", renew);
     return () => {
       clearInterval(timer);
@@ -51,7 +54,10 @@ export function useNow(everyMs: number): number {
   return nowMs;
 }
 
-/** True once the component has been there for a while: what shows then is no flash. */
+/**
+ * Becomes true after the component has been mounted for `afterMs`. Use it to avoid flashing a
+ * loading state.
+ */
 export function useLate(afterMs = 300): boolean {
   const [late, setLate] = useState(false);
   useEffect(() => {

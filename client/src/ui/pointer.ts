@@ -1,7 +1,7 @@
 /**
- * What browsers do not tell buttons and links, or not all of them alike, for all of them at once:
- * `data-hovered` while a mouse is on one, for CSS's `:hover` stays where a finger has tapped; and the focus goes to
- * a link or a plain button that is clicked, which Safari leaves out, so that it can come back there when a dialog closes.
+ * Normalizes pointer behaviour for all buttons and links. It sets `data-hovered` for a mouse only,
+ * because `:hover` sticks after a tap. It also focuses a clicked button or link, which Safari does
+ * not, so that the focus can return there when a dialog closes.
  */
 import { isInOverlay } from "./keys.ts";
 
@@ -9,16 +9,19 @@ const pressable = "button:enabled, a[href]";
 const movesFocus = /^(?:Tab|F6|Arrow\w+|Home|End)$/u;
 let isPointing = false;
 
-/** Whether it was a pointer that led to where the focus is. `:focus-visible` forgets that with the first key. */
+/**
+ * Whether a pointer caused the last focus change. `:focus-visible` forgets that at the first key
+ * press.
+ */
 export const isLedByPointer = (): boolean => isPointing;
 
-/** Begins to watch; once, when the app starts. */
+/** Starts watching. Call it once at start-up. */
 export function watchPointer(): void {
   addEventListener("pointerdown", () => (isPointing = true), { capture: true });
   addEventListener(
     "keydown",
     ({ key, target }) => {
-      // A menu gives the focus back to where it was; what is chosen in Find leads elsewhere.
+      // A menu returns the focus to where it was, but choosing a result in Find moves it elsewhere.
       const isFound = key === "Enter" && target instanceof Element && target.role === "combobox";
       if (isFound || (movesFocus.test(key) && !isInOverlay(target))) isPointing = false;
     },
@@ -39,7 +42,7 @@ export function watchPointer(): void {
     "click",
     ({ target }) => {
       const button = target instanceof Element ? target.closest<HTMLElement>(pressable) : null;
-      // Elsewhere it has it already, or is not to have it.
+      // Otherwise the button already has the focus, or another element kept it on purpose.
       if (document.activeElement === document.body) button?.focus({ preventScroll: true });
     },
     { capture: true },

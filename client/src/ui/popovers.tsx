@@ -1,4 +1,4 @@
-/** What opens beside a button, loaded when it is first wanted: a menu, or a panel with anything in it. */
+/** The lazily loaded popovers of menu.tsx: a menu, and a panel with arbitrary content. */
 import type { ComponentProps } from "react";
 import { Dialog as AriaDialog, Menu as AriaMenu, MenuItem, Popover } from "react-aria-components";
 import { Covers } from "./covers.tsx";
@@ -6,8 +6,9 @@ import type { MenuProps, Opened, PanelProps } from "./menu.tsx";
 import "./popovers.css";
 
 /**
- * React Aria takes a key on a plain button for a screen reader's click, and gives the focus only when every transition
- * in the page has ended: never, if one's element is taken out meanwhile. No key would then reach what has opened.
+ * Focuses the popover. React Aria mistakes a key press on a native button for a screen reader's
+ * click, and delays the focus until all transitions have ended. That never happens if a
+ * transitioning element is removed, and the popover would get no keys.
  */
 function takeFocus(popover: HTMLElement | null): void {
   if (popover === null) return;

@@ -1,11 +1,14 @@
-/** A QR code as one SVG path: no image, no HTML made from text. */
+/** Draws a QR code as one SVG path, without images or HTML strings. */
 import { useMemo } from "react";
 import encodeQR from "qr";
 
-/** Light modules around the code, without which scanners do not find it. */
+/** The quiet zone in modules, which scanners need to find the code. */
 const quiet = 3;
 
-/** So many letters and more are read from a screen more easily with fewer modules than with more repair. */
+/**
+ * From this length on, a smaller code scans better from a screen than one with more error
+ * correction.
+ */
 const longText = 400;
 
 export function QrCode({ text, label }: { readonly text: string; readonly label: string }) {

@@ -10,7 +10,7 @@ export function watchRareSheets(): void {
 function loadWhen(query: string, load: () => Promise<unknown>): void {
   const media = matchMedia(query);
   const look = () => {
-    // Without it the app is as before, and the next page tries again.
+    // The app works without it, and the next page load retries.
     if (media.matches) load().catch(() => {});
   };
   media.addEventListener("change", look);

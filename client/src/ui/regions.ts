@@ -1,13 +1,13 @@
 /**
- * F6 leads through the regions of the page, Shift+F6 back: every element with `data-region`, in the
- * order of the document. A region gets back the focus where it was left.
+ * F6 and Shift+F6 cycle the focus through the elements with `data-region`, in document order. Each
+ * region restores its last focused element.
  */
 
 const lastFocus = new WeakMap<Element, HTMLElement>();
 const focusable =
   'a[href], button:not([disabled]), input:not([disabled]), textarea:not([disabled]), select:not([disabled]), [tabindex]:not([tabindex="-1"]), [contenteditable="true"]';
 
-/** Begins to listen; returns its own undo. */
+/** Starts listening. Returns a function that stops it. */
 export function watchRegions(): () => void {
   const remember = () => {
     const target = document.activeElement;

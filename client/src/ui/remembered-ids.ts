@@ -24,10 +24,10 @@ export class RememberedIds {
     if (this.#ids.get().has(id) === isIn) return;
     this.#ids.set(changed(this.#ids.get()));
     try {
-      // Another tab may have changed others since this one has read them.
+      // Reread the stored set, because another tab may have changed other ids.
       localStorage.setItem(this.#key, [...changed(this.#stored())].join(" "));
     } catch {
-      // Full, or forbidden.
+      // Storage is full or blocked.
     }
   }
 

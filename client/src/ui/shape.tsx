@@ -1,7 +1,7 @@
 /**
- * The quiet vocabulary of status: clock, tick, double tick, dot, ring and their kin. Each differs in
- * shape before it differs in colour, so that all can be told apart in greyscale. Words always stand
- * beside them or in the label of what holds them.
+ * Status icons: clock, tick, double tick, dot, ring and others. They differ in shape, not just
+ * colour, so they are distinguishable in greyscale. Each is accompanied by text or by a label on
+ * its container.
  */
 import "./shape.css";
 

@@ -1,6 +1,6 @@
 /**
- * Light, dark, or as the system has it. The choice is a setting of the person; this device keeps a copy
- * where public/theme.js finds it before anything is painted.
+ * The light, dark or system theme. The choice is a user setting. A copy in localStorage lets
+ * public/theme.js apply it before the first paint.
  */
 
 export type Theme = "system" | "light" | "dark";
@@ -16,10 +16,10 @@ export function showTheme(theme: Theme): void {
   if (theme === "system") delete root.dataset["theme"];
   else root.dataset["theme"] = theme;
   try {
-    // The name must be the one in public/theme.js.
+    // The key must match the one in public/theme.js.
     if (theme === "system") localStorage.removeItem("skein.theme");
     else localStorage.setItem("skein.theme", theme);
   } catch {
-    // Without localStorage the first paint follows the system, and nothing else is lost.
+    // Without localStorage, the first paint just follows the system.
   }
 }

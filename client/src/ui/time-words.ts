@@ -1,8 +1,9 @@
 /**
- * Times as people say them. Words are English like the rest of the app; only whether hours run to 12
- * or to 24 follows the person's own settings. All functions take the moment "now" and never ask for it.
+ * Formats times for display, in English like the rest of the app. Only the 12- or 24-hour clock
+ * follows the user's locale. The current time is always a parameter.
  *
- * Nothing here asks `Intl`, which takes 20 ms when a page first does: more than drawing a screenful of messages.
+ * `Intl` is avoided, because its first call takes 20 ms: longer than rendering a screen of
+ * messages.
  */
 import { hoursRunTo12 } from "./hours.ts";
 
@@ -17,37 +18,37 @@ const minuteMs = 60 * secondMs;
 const hourMs = 60 * minuteMs;
 const dayMs = 24 * hourMs;
 
-/** Whether two moments lie on one day where this device is. */
+/** Whether two times are on the same local day. */
 export function sameDay(aMs: number, bMs: number): boolean {
   return dayOf(aMs) === dayOf(bMs);
 }
 
-/** By the calendar: a day may have 23 hours, or 25. */
+/** Uses the calendar, because a day may have 23 or 25 hours. */
 function isYesterday(atMs: number, nowMs: number): boolean {
   const now = new Date(nowMs);
   return sameDay(atMs, now.setDate(now.getDate() - 1));
 }
 
-/** A number for each day; a list asks this of all its messages whenever one comes. */
+/** A cheap day number. A message list computes it for all messages whenever one arrives. */
 function dayOf(atMs: number): number {
   const at = new Date(atMs);
   return (at.getFullYear() * 12 + at.getMonth()) * 31 + at.getDate();
 }
 
-/** "2026-12-23": the day where this device is, as date fields have it. */
+/** The local day as "2026-12-23", the format of date inputs. */
 export function isoDay(atMs: number): string {
   const at = new Date(atMs);
   return `${at.getFullYear()}-${twoDigits(at.getMonth() + 1)}-${twoDigits(at.getDate())}`;
 }
 
-/** Undefined for what is no day. */
+/** Local midnight of an ISO date. Undefined if the date is invalid. */
 export function beginningOfDay(isoDate: string): number | undefined {
-  // Without a time it would be midnight in Greenwich.
+  // A date without a time would be parsed as UTC.
   const atMs = Date.parse(`${isoDate}T00:00`);
   return Number.isNaN(atMs) ? undefined : atMs;
 }
 
-/** "14:05", or "2:05 PM" where people say so. */
+/** "14:05", or "2:05 PM" with a 12-hour clock. */
 export function clockTime(atMs: number): string {
   const at = new Date(atMs);
   const [hours, minutes] = [at.getHours(), twoDigits(at.getMinutes())];
@@ -68,12 +69,12 @@ export function dayWords(atMs: number, nowMs: number): string {
   return year === new Date(nowMs).getFullYear() ? `${weekday} ${day}` : `${day} ${year}`;
 }
 
-/** A moment in full, for tooltips and lists: "Today, 14:05". */
+/** The day and time, for tooltips and lists: "Today, 14:05". */
 export function momentWords(atMs: number, nowMs: number): string {
   return `${dayWords(atMs, nowMs)}, ${clockTime(atMs)}`;
 }
 
-/** A checkpoint: by when something was known. "by 14:05", "by Monday, 14:05". */
+/** An upper bound for when something happened: "by 14:05", "by Monday, 14:05". */
 export function byWords(atMs: number, nowMs: number): string {
   return sameDay(atMs, nowMs)
     ? `by ${clockTime(atMs)}`
@@ -83,13 +84,13 @@ export function byWords(atMs: number, nowMs: number): string {
 /** How long ago: "just now", "2 min ago", "3 h ago", "yesterday", "4 days ago", "3 Mar", "3 Mar 2024". */
 export function agoWords(atMs: number, nowMs: number): string {
   const agoMs = nowMs - atMs;
-  // By somebody's clock that is far ahead.
+  // The time came from a clock that is far ahead.
   if (agoMs < -dayMs) return dateWords(atMs, nowMs);
   if (agoMs < minuteMs) return "just now";
   if (agoMs < hourMs) return `${Math.floor(agoMs / minuteMs)} min ago`;
   if (agoMs < dayMs) return `${Math.floor(agoMs / hourMs)} h ago`;
   if (isYesterday(atMs, nowMs)) return "yesterday";
-  // By the calendar, where some have 23 or 25 hours.
+  // Count calendar days, some of which have 23 or 25 hours.
   const days = Math.round((midnightMs(nowMs) - midnightMs(atMs)) / dayMs);
   if (days < 7) return `${Math.max(2, days)} days ago`;
   return dateWords(atMs, nowMs);
@@ -111,7 +112,7 @@ export function untilWords(atMs: number, nowMs: number): string {
   return `${Math.round(leftMs / hourMs)}\u00A0h`;
 }
 
-/** "in 6 days", "in 3 h", or "expired": for invites. */
+/** An invite's expiry: "expires in 6 days", "expires in 3 h", "expired" or "never expires". */
 export function expiryWords(atMs: number | undefined, nowMs: number): string {
   if (atMs === undefined) return "never expires";
   if (atMs <= nowMs) return "expired";

@@ -1,16 +1,16 @@
 /**
- * The words of a button that show when a mouse rests on it or the keyboard leads there: `data-tip` (bare-button.tsx).
- * One tooltip for the whole app: each that waits beside its button makes every screen slower to draw.
+ * Shows a button's `data-tip` (bare-button.tsx) on hover or keyboard focus. The app has a single
+ * tooltip, because one per button would slow down every screen.
  */
 import { useEffect, useMemo, useReducer, useState } from "react";
 import { Tooltip, TooltipTriggerStateContext } from "react-aria-components";
 import "./tips.css";
 
 const opensAfterMs = 500;
-/** Long enough to go on to the tooltip itself, or to the next button. */
+/** Long enough to move the pointer to the tooltip or the next button. */
 const closesAfterMs = 80;
 
-/** `followTips` alone opens and closes. */
+/** A fixed state for React Aria, since only `followTips` opens and closes the tooltip. */
 const opened = { isOpen: true, shouldSkipAnimation: false, open() {}, close() {} };
 
 export function Tips() {
@@ -18,7 +18,7 @@ export function Tips() {
   const trigger = useMemo(() => ({ current: button ?? null }), [button]);
   const [, renew] = useReducer((count: number) => count + 1, 0);
   useEffect(() => followTips(setButton), []);
-  // How far a message has come may change while somebody reads it.
+  // The text may change while it is shown, as with a message's delivery status.
   useEffect(() => {
     if (button === undefined) return undefined;
     const changes = new MutationObserver(renew);
@@ -37,7 +37,9 @@ export function Tips() {
   );
 }
 
-/** Tells of which button the words are to stand there. Returns its own undo. */
+/**
+ * Calls `show` with the button whose tooltip should be visible. Returns a function that stops it.
+ */
 function followTips(show: (button: HTMLElement | undefined) => void): () => void {
   const over = new AbortController();
   const options = { signal: over.signal, capture: true };
@@ -55,7 +57,7 @@ function followTips(show: (button: HTMLElement | undefined) => void): () => void
     clearTimeout(timer);
     timer = setTimeout(set, shown === undefined ? afterMs : closesAfterMs, to);
   };
-  /** Until somebody comes anew. */
+  /** Hides the tooltip until the pointer or focus moves to another button. */
   const close = () => {
     clearTimeout(timer);
     if (shown !== undefined) set(undefined);
@@ -86,7 +88,7 @@ function followTips(show: (button: HTMLElement | undefined) => void): () => void
     "keydown",
     (event) => {
       isLedByKeys = /^(?:Tab|F6|Arrow.*)$/.test(event.key);
-      // Only the words go, and not what they stand in.
+      // Escape closes only the tooltip, not the dialog around it.
       if (event.key === "Escape" && shown !== undefined) event.stopPropagation();
       close();
     },

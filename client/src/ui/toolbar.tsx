@@ -1,6 +1,6 @@
 /**
- * Buttons in a row that are one stop of the Tab key: the arrow keys lead from one to the next, and who comes back
- * is where they left (the ARIA pattern for toolbars).
+ * An ARIA toolbar: a row of buttons that form one Tab stop. Arrow keys move between them, and the
+ * focus returns to the last one used.
  */
 import { type ReactNode, useRef } from "react";
 
@@ -16,16 +16,16 @@ export function Toolbar({ label, className, children }: ToolbarProps) {
     <div
       role="toolbar"
       aria-label={label}
-      // That it appears is no news, also within a log.
+      // Do not announce the toolbar when it appears, even inside a live log.
       aria-live="off"
       className={className}
       onKeyDownCapture={(event) => {
         const { key, currentTarget, target } = event;
-        // What is open beside a button stands elsewhere in the page.
+        // Ignore events from popovers, which are rendered elsewhere in the page.
         if (!(target instanceof HTMLElement) || !currentTarget.contains(target)) return;
         const buttons = [...currentTarget.querySelectorAll<HTMLElement>("button:enabled")];
         if (key === "Tab") {
-          // The browser goes on from the end.
+          // Focus the outermost button, so that the browser's Tab leaves the toolbar.
           left.current = target;
           return buttons.at(event.shiftKey ? 0 : -1)?.focus();
         }

@@ -1,6 +1,6 @@
 /**
- * Opens something asynchronous for as long as a component shows it, and closes it again: notes and
- * channels. A slow opening that is overtaken by another is closed when it arrives.
+ * A hook that opens an asynchronous resource, such as a note or channel, while a component is
+ * mounted. A resource that finishes opening after it is no longer needed is closed immediately.
  */
 import { useEffect, useRef, useState } from "react";
 
@@ -12,8 +12,8 @@ export type Opening<T> =
 const opening = { kind: "opening" } as const;
 
 /**
- * `open` must be stable: it opens anew whenever it changes.
- * @param ahead gives what is open already, once.
+ * `open` must be stable, because the resource is reopened whenever it changes.
+ * @param ahead called once, for a resource that is already open.
  */
 export function useOpen<T>(
   open: () => Promise<T>,
