@@ -29,14 +29,14 @@ export const base64UrlLength = (length: number): number => Math.ceil((length * 4
 
 /** Throws `Malformed` for an invalid character, an impossible length or nonzero unused bits. */
 export function fromBase64Url(text: string): Uint8Array<ArrayBuffer> {
-  if (text.length % 4 === 1) throw new Malformed("base64url of an impossible length");
+  if (text.length % 4 === 1) throw new Malformed("the base64url text has an impossible length");
   const bytes = new Uint8Array(Math.floor((text.length * 3) / 4));
   let at = 0;
   let held = 0;
   let bits = 0;
   for (let index = 0; index < text.length; index++) {
     const value = valueByCode.get(text.charCodeAt(index));
-    if (value === undefined) throw new Malformed("a letter that is not base64url");
+    if (value === undefined) throw new Malformed("a character is not valid base64url");
     held = (held << 6) | value;
     bits += 6;
     if (bits >= 8) {
@@ -45,6 +45,6 @@ export function fromBase64Url(text: string): Uint8Array<ArrayBuffer> {
       held &= (1 << bits) - 1;
     }
   }
-  if (held !== 0) throw new Malformed("base64url with unused bits set");
+  if (held !== 0) throw new Malformed("the base64url text has unused bits set");
   return bytes;
 }

@@ -52,13 +52,13 @@ for (let value = 0; value < 16; value++) valueOfDigit[value.toString(16).charCod
 
 /** Decodes lowercase hexadecimal. Throws `Malformed` for anything else. */
 export function fromHex(text: string): Uint8Array<ArrayBuffer> {
-  if (text.length % 2 !== 0) throw new Malformed("not hexadecimal");
+  if (text.length % 2 !== 0) throw new Malformed("the text is not hexadecimal");
   const bytes = new Uint8Array(text.length / 2);
   // A table is ten times faster than parsing slices, and every entry header has three ids.
   for (let index = 0; index < bytes.length; index++) {
     const high = valueOfDigit[text.charCodeAt(2 * index)] ?? 0xff;
     const low = valueOfDigit[text.charCodeAt(2 * index + 1)] ?? 0xff;
-    if ((high | low) > 0xf) throw new Malformed("not hexadecimal");
+    if ((high | low) > 0xf) throw new Malformed("the text is not hexadecimal");
     bytes[index] = (high << 4) | low;
   }
   return bytes;

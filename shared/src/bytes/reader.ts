@@ -30,7 +30,7 @@ export class Reader {
 
   flag(): boolean {
     const flag = this.u8();
-    if (flag > 1) throw new Malformed(`a flag of ${flag}`);
+    if (flag > 1) throw new Malformed(`a flag is ${flag}, not 0 or 1`);
     return flag === 1;
   }
 

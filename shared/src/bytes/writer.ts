@@ -75,7 +75,8 @@ export class Writer {
 
   /** Writes a fixed-width field. A different length is a bug, and throws. */
   fixed(bytes: Uint8Array, width: number): this {
-    if (bytes.length !== width) throw new RangeError(`${bytes.length} bytes, not ${width}`);
+    if (bytes.length !== width)
+      throw new RangeError(`the field has ${bytes.length} bytes, not ${width}`);
     return this.raw(bytes);
   }
 
@@ -155,12 +156,12 @@ export function varintLength(value: number): number {
 
 function assertWidth(value: number, end: number): void {
   if (!Number.isInteger(value) || value < 0 || value >= end) {
-    throw new RangeError(`not a number below ${end}: ${value}`);
+    throw new RangeError(`${value} is not an unsigned integer below ${end}`);
   }
 }
 
 function assertCount(value: number): void {
   if (!Number.isSafeInteger(value) || value < 0) {
-    throw new RangeError(`not a count that fits the wire: ${value}`);
+    throw new RangeError(`${value} is not an unsigned safe integer`);
   }
 }

@@ -113,6 +113,7 @@ class Places<Item> {
 
 function itemAt<Item>(items: readonly Item[], index: number): Item {
   const item = items[index];
-  if (item === undefined) throw new Error(`a bulk row without item ${index} of ${items.length}`);
+  if (item === undefined)
+    throw new Error(`a packed row of ${items.length} items lacks item ${index}`);
   return item;
 }

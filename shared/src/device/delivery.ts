@@ -148,7 +148,7 @@ export class Delivery {
   add(entry: OpenedEntry): void {
     this.know(entry.replica, entry.branch);
     if (entry.seq !== this.nextSeq(entry.replica)) {
-      throw new Error(`entry ${entry.seq} where ${this.nextSeq(entry.replica)} comes next`);
+      throw new Error(`expected entry ${this.nextSeq(entry.replica)}, but got ${entry.seq}`);
     }
     const queue = this.#queues.get(entry.replica);
     if (queue === undefined) this.#queues.set(entry.replica, [entry]);

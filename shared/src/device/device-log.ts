@@ -338,14 +338,14 @@ class GrowingLog {
     if (run.first > to + 1) return { kind: "gap", to };
     if (this.#head === undefined) {
       if (to === 0 && !equalBytes(run.previous, zeroHash)) {
-        throw new Error(`a run from seq ${run.first} with a hash before it, where nothing can be`);
+        throw new Error(`a log's first run, from seq ${run.first}, has a nonzero previous hash`);
       }
     } else if (!(await this.#continuedBy(run, this.#head))) {
       return { kind: "fork", head: headOf(this.#replica, this.#head) };
     }
     const news = lastSeq(run) > to;
     if (news) this.#add(run, to);
-    if (this.#head === undefined) throw new Error("a run without entries");
+    if (this.#head === undefined) throw new Error("the run has no entries");
     return { kind: "held", head: headOf(this.#replica, this.#head), news };
   }
 
@@ -359,7 +359,7 @@ class GrowingLog {
   async #continuedBy(run: VerifiedRun, head: HeadRow): Promise<boolean> {
     const common = Math.min(head.to, lastSeq(run));
     const theirs = common < run.first ? run.previous : run.hashes[common - run.first];
-    if (theirs === undefined) throw new Error(`a run without the hash of seq ${common}`);
+    if (theirs === undefined) throw new Error(`the run lacks the hash of seq ${common}`);
     // Entries below the base cannot be compared, and are not needed.
     if (common < head.from - 1) return true;
     return equalBytes(theirs, await this.#hashAt(common, head));
@@ -379,7 +379,7 @@ class GrowingLog {
     const entries = run.entries.slice(first - run.first);
     const last = lastSeq(run);
     const hash = run.hashes[run.hashes.length - 1];
-    if (hash === undefined) throw new Error("a run without hashes");
+    if (hash === undefined) throw new Error("the run has no hashes");
     const group = packRun({ first, entries, signature: run.signature });
     const head = this.#head;
     const tail = this.#tail;

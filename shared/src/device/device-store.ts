@@ -107,7 +107,7 @@ export class KvDeviceStore extends DeviceLog implements DeviceStore {
     named: ReadonlyMap<ReplicaId, number>,
   ): Promise<OwnAppend> {
     const [first] = runs;
-    if (first === undefined) throw new Error("no own entries");
+    if (first === undefined) throw new Error("appendOwn was called without entries");
     const { replica } = first;
     const scope = [...appendingStores, stores.spares, stores.writers];
     let attempted: LogHead | undefined;
@@ -238,7 +238,8 @@ export class KvDeviceStore extends DeviceLog implements DeviceStore {
     const prepared = prepare(this.#suite, installation);
     if (isMalformed(prepared)) return "refused";
     const { manifest } = installation;
-    if (manifest.space !== space) throw new Error(`a manifest of ${manifest.space} for ${space}`);
+    if (manifest.space !== space)
+      throw new Error(`the manifest is for space ${manifest.space}, not ${space}`);
     const scope = [
       ...[stores.applied, stores.heads, stores.segments, stores.spares, stores.writers],
       ...installedStores,
@@ -345,20 +346,22 @@ function assertStep(
   after: AppliedState,
 ): void {
   if (after.version <= before.version) {
-    throw new Error(`applied version ${after.version} after ${before.version}`);
+    throw new Error(`applied version ${after.version} must exceed ${before.version}`);
   }
   const vector = new Map(before.vector);
   for (const { replica, seq, deps, branch } of entries) {
     const applied = vector.get(replica) ?? (branch === undefined ? 0 : branch.seq - 1);
-    if (seq !== applied + 1) throw new Error(`${replica}:${seq} after ${replica}:${applied}`);
+    if (seq !== applied + 1) throw new Error(`${replica}:${seq} cannot follow ${applied}`);
     for (const dep of deps) {
       if (covers(vector, dep.replica, dep.seq)) continue;
-      throw new Error(`${replica}:${seq} before ${dep.replica}:${dep.seq}, which it depends on`);
+      throw new Error(
+        `${replica}:${seq} depends on ${dep.replica}:${dep.seq}, which is not applied`,
+      );
     }
     vector.set(replica, seq);
   }
   const isExact =
     after.vector.size === vector.size &&
     [...vector].every(([replica, seq]) => after.vector.get(replica) === seq);
-  if (!isExact) throw new Error("the vector after an application is not its entries'");
+  if (!isExact) throw new Error("the new vector does not match the applied entries");
 }

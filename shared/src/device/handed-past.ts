@@ -77,12 +77,14 @@ export function decodePasts(bytes: Uint8Array): readonly HandedPast[] | Malforme
     let left = pastLettersMax;
     const spend = (letters: number): void => {
       left -= letters;
-      if (left < 0) throw new Malformed("more than notes may have said", "size");
+      if (left < 0) throw new Malformed("the note history is too large", "size");
     };
     return reader.list(notesMax, (from) => readPast(from, spend));
   });
   if (isMalformed(pasts)) return pasts;
-  return equalBytes(encodePasts(pasts), bytes) ? pasts : new Malformed("not in its only form");
+  return equalBytes(encodePasts(pasts), bytes)
+    ? pasts
+    : new Malformed("the encoding is not canonical");
 }
 
 function writePast(writer: Writer, { note, versions, moved }: HandedPast): void {
@@ -163,7 +165,7 @@ function readPast(reader: Reader, spend: (letters: number) => void): HandedPast 
 
 function itemAt<Item>(items: readonly Item[], at: number): Item {
   const item = items[at];
-  if (item === undefined) throw new Malformed(`nothing is at ${at}`);
+  if (item === undefined) throw new Malformed(`index ${at} is out of range`);
   return item;
 }
 
@@ -205,5 +207,5 @@ export const decodePastIndex = (bytes: Uint8Array): readonly PastPack[] | Malfor
 
 function readFormat(reader: Reader): void {
   const read = reader.u8();
-  if (read !== format) throw new Malformed(`a past of format ${read}`, "version");
+  if (read !== format) throw new Malformed(`history format ${read} is unknown`, "version");
 }

@@ -28,7 +28,7 @@ function compareParts(a: number | string, b: number | string): number {
 /** Throws for what IndexedDB refuses as a key. */
 export function assertKey(key: Key): void {
   for (const part of typeof key === "object" ? key : [key]) {
-    if (Number.isNaN(part)) throw new TypeError("NaN is no key");
+    if (Number.isNaN(part)) throw new TypeError("NaN is not a valid key");
   }
 }
 

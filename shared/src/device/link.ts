@@ -409,7 +409,7 @@ export class RelayLink implements ConnectionHost {
     const { suite, origin } = this.#options;
     const { access } = space;
     const responderNonce = this.connection.theirs?.nonce;
-    if (responderNonce === undefined) throw new Error("a hello follows greet");
+    if (responderNonce === undefined) throw new Error("a hello cannot precede the greeting");
     const transcript: Transcript = {
       origin,
       responderNonce,

@@ -99,6 +99,6 @@ async function hashKnownBefore(log: LogRows, seq: number): Promise<Uint8Array | 
 /** The hash of the entry before `seq`, according to the run. */
 function hashBefore(run: VerifiedRun, seq: number): Uint8Array {
   const hash = seq === run.first ? run.previous : run.hashes[seq - run.first - 1];
-  if (hash === undefined) throw new Error(`a run without the hash before seq ${seq}`);
+  if (hash === undefined) throw new Error(`the run lacks the hash before seq ${seq}`);
   return hash;
 }

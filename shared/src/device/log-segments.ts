@@ -103,7 +103,7 @@ export function segmentAfter(
       ? joined(suite, segment, group, last)
       : newSegment(suite, previous, group, last);
   }
-  if (segment === undefined) throw new Error("a segment without runs");
+  if (segment === undefined) throw new Error("the segment has no runs");
   return segment;
 }
 

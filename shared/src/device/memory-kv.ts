@@ -48,8 +48,7 @@ export class MemoryDisk {
    * `kept`. Connections stay open, so a simulated crash must close its own.
    */
   cutPower(kept: number): void {
-    if (!this.#losesPower)
-      throw new Error("made without losesPower: nothing was kept to take back");
+    if (!this.#losesPower) throw new Error("cutPower requires the losesPower option");
     for (const transaction of this.#live.splice(0)) transaction.kill();
     for (const undo of this.#unsynced.splice(kept).reverse()) takeBack(undo);
   }

@@ -59,7 +59,7 @@ export async function openEntries(
     const seq = first + index;
     const [entry, hash, openedAt] = [entries[index], run.hashes[index], openedAts[index]];
     if (entry === undefined || hash === undefined || openedAt === undefined) {
-      throw new Error("a hash for every entry");
+      throw new Error("an entry of the run has no hash");
     }
     if (result === "unknown epoch") return { opened, unknownEpoch: entry.epoch };
     const plain = typeof result === "string" ? undefined : result;

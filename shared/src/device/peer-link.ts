@@ -253,7 +253,7 @@ export class PeerLink implements ConnectionHost {
   #transcript(prover: "ours" | "theirs"): Transcript {
     const { access, channel } = this.#options;
     const theirs = this.connection.theirs?.nonce;
-    if (theirs === undefined) throw new Error("a proof follows greet");
+    if (theirs === undefined) throw new Error("a proof cannot precede the greeting");
     const ours = this.connection.nonce;
     return {
       origin: channel,
@@ -288,7 +288,7 @@ function meetingOf(
 ): KnownCertificate {
   const known = ours.map((bytes) => {
     const certificate = parseAccessCertificate(bytes);
-    if (isMalformed(certificate)) throw new Error("a certificate of ours that cannot be read");
+    if (isMalformed(certificate)) throw new Error("a stored access certificate is malformed");
     return { n: certificate.n, bytes, hash: certificateHash(suite, certificate) };
   });
   const names = theirs.flatMap((bytes) => {
@@ -299,7 +299,7 @@ function meetingOf(
   });
   const common = known.findLast(({ hash }) => names.some((name) => equalBytes(name, hash)));
   const newest = common ?? known.at(-1);
-  if (newest === undefined) throw new Error("a space without a certificate");
+  if (newest === undefined) throw new Error("the space has no access certificate");
   return newest;
 }
 

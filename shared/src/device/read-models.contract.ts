@@ -505,7 +505,7 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
         expect(state.updates.map(({ payload }) => textOfUpdate(payload))).toEqual(["four"]);
         await expect(
           store.replaceTail(space, epoch, documents.note, utf8("ahead"), 5),
-        ).rejects.toThrow(/up to 5 of a tail up to 4/);
+        ).rejects.toThrow(/snapshot 5 is beyond the last update 4/);
       });
 
       test("forgets updates that name no writer session, or break their form", async () => {

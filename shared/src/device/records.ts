@@ -15,7 +15,7 @@ export interface RecordForm<Value> {
 const firstForm: RecordForm<never> = {
   form: 1,
   upgrade: () => {
-    throw new Error("a record of a form before the first");
+    throw new Error("the record's format version is below 1");
   },
 };
 
@@ -85,7 +85,7 @@ export class Records<RecordKey extends Key, Value> {
     const { form, value } = stored as Row;
     if (form > this.#form.form) {
       throw new NewerRecord(
-        `a record of form ${form}, where ${this.#form.form} is the newest known`,
+        `a record has format ${form}, but this version reads only up to ${this.#form.form}; reload the app`,
       );
     }
     return form === this.#form.form ? (value as Value) : this.#form.upgrade(value, form);

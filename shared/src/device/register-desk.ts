@@ -481,7 +481,7 @@ export class RegisterDesk {
 
   #merge(topic: RegisterTopic, vector: VersionVector): void {
     const desk = this.#desk(topic);
-    if (!isVector(desk.value)) throw new Error(`a vector for the register ${topic.kind}`);
+    if (!isVector(desk.value)) throw new Error(`the ${topic.kind} register does not hold a vector`);
     const merged = mergeVectors(desk.value, vector);
     if (merged === desk.value) return;
     desk.value = merged;

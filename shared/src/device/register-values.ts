@@ -75,7 +75,7 @@ export const decodeSharing = (bytes: Uint8Array): Sharing | Malformed =>
   decode(bytes, (reader) => {
     readFormat(reader);
     const shares = reader.u8();
-    if (shares > 1) throw new Malformed(`receipts are neither on nor off but ${shares}`);
+    if (shares > 1) throw new Malformed(`the receipts flag is ${shares}, not 0 or 1`);
     const since = reader.varint();
     readPadding(reader);
     return { shares: shares === 1, since };
@@ -104,9 +104,10 @@ export function encodeHandedOn({ index, atMs }: HandedOn): Uint8Array<ArrayBuffe
 export const decodeHandedOn = (bytes: Uint8Array): HandedOn | Malformed =>
   decode(bytes, (reader) => {
     const read = reader.u8();
-    if (read !== 1 && read !== 2) throw new Malformed(`a past of format ${read}`, "version");
+    if (read !== 1 && read !== 2)
+      throw new Malformed(`history format ${read} is unknown`, "version");
     const isThere = reader.u8();
-    if (isThere > 1) throw new Malformed(`${isThere} where 0 or 1 must stand`);
+    if (isThere > 1) throw new Malformed(`a flag is ${isThere}, not 0 or 1`);
     const index = isThere === 1 ? readObjectRef(reader) : undefined;
     const atMs = read === 2 ? { atMs: reader.varint() } : {};
     readPadding(reader);
@@ -148,9 +149,9 @@ export const decodeItems = (bytes: Uint8Array): readonly Uint8Array[] | Malforme
 
 function readFormat(reader: Reader): void {
   const read = reader.u8();
-  if (read !== format) throw new Malformed(`register value of format ${read}`, "version");
+  if (read !== format) throw new Malformed(`register format ${read} is unknown`, "version");
 }
 
 function readPadding(reader: Reader): void {
-  if (reader.rest().some((byte) => byte !== 0)) throw new Malformed("something after the end");
+  if (reader.rest().some((byte) => byte !== 0)) throw new Malformed("the padding is not zero");
 }

@@ -59,7 +59,7 @@ it("a row that was moved or changed is not read", async () => {
   await kv.write(["a"], "strict", async (tx) => tx.put("a", "mine", "ten"));
   await raw.write(["a"], "strict", async (tx) => tx.put("a", "yours", await tx.get("a", "mine")));
   await expect(kv.read(["a"], (tx) => tx.get("a", "yours"))).rejects.toThrow(
-    "a sealed row of a is not what was written",
+    "an encrypted row of a is corrupted",
   );
   expect(await kv.read(["a"], (tx) => tx.get("a", "mine"))).toBe("ten");
 });
@@ -92,5 +92,5 @@ it("a spoilt second copy of an entry ends what is read of them; one under an unk
   await change({ bytes: random.bytes(10) });
   expect((await store.readSpares(space, ana, 1, 2))?.entries).toHaveLength(1);
   await change({ sealed: 3 });
-  await expect(store.readSpares(space, ana, 1, 2)).rejects.toThrow("sealed under key 3");
+  await expect(store.readSpares(space, ana, 1, 2)).rejects.toThrow("encrypted with unknown key 3");
 });

@@ -80,7 +80,7 @@ export class RowSeal {
       const cipher = xchacha20poly1305(secret, bytes.subarray(0, nonceBytes), place);
       plain = cipher.decrypt(bytes.subarray(nonceBytes));
     } catch (cause) {
-      throw new SpoiltRow(`a sealed row of ${store} is not what was written`, { cause });
+      throw new SpoiltRow(`an encrypted row of ${store} is corrupted`, { cause });
     }
     return readValue(new Reader(plain), nestingMax, handles);
   }
@@ -92,7 +92,7 @@ export class RowSeal {
 
   #keyAt(number: number): Uint8Array {
     const key = this.#keys[number - 1];
-    if (key === undefined) throw new Error(`a row that is sealed under key ${number}`);
+    if (key === undefined) throw new Error(`a row is encrypted with unknown key ${number}`);
     return key;
   }
 }

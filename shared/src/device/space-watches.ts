@@ -160,7 +160,7 @@ export class SpaceWatches {
     const { connection, suite, origin } = this.#options;
     const { tag, certificates } = watch;
     const responderNonce = connection.theirs?.nonce;
-    if (responderNonce === undefined) throw new Error("a hello follows greet");
+    if (responderNonce === undefined) throw new Error("a hello cannot precede the greeting");
     const transcript = { origin, responderNonce, initiatorNonce: connection.nonce, space: tag };
     const message = accessProofMessage(transcript, "write");
     return {

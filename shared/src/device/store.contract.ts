@@ -414,7 +414,7 @@ export function deviceStoreContract(name: string, open: () => Promise<KvUnderTes
       test("is not left: an entry before its log's previous one is a bug", async () => {
         const { entries } = story();
         const wrong = entries.filter(({ replica, seq }) => replica !== ben || seq > 1);
-        expect(await refusal(wrong, advanced(nothingApplied, wrong))).toMatch(/:2 after .*:0/);
+        expect(await refusal(wrong, advanced(nothingApplied, wrong))).toMatch(/:2 cannot follow 0/);
       });
 
       test("is not left: an entry before one it depends on is a bug", async () => {
@@ -422,17 +422,21 @@ export function deviceStoreContract(name: string, open: () => Promise<KvUnderTes
         const question = told.write(ana, documents.channel, [post("?")]);
         const answer = told.write(ben, documents.channel, [post("!")], [ana]);
         const wrong = [answer, question];
-        expect(await refusal(wrong, advanced(nothingApplied, wrong))).toMatch(/it depends on/);
+        expect(await refusal(wrong, advanced(nothingApplied, wrong))).toMatch(
+          /depends on .*, which is not applied/,
+        );
       });
 
       test("has a vector that is exactly its entries'", async () => {
         const { entries } = story();
         const after = advanced(nothingApplied, entries);
         const more = [...entries, new TestSpace().write(replica(9), undefined, [])];
-        expect(await refusal(entries, advanced(nothingApplied, more))).toMatch(/not its entries'/);
+        expect(await refusal(entries, advanced(nothingApplied, more))).toMatch(
+          /does not match the applied entries/,
+        );
         const fewer = advanced(nothingApplied, entries.slice(0, -1));
-        expect(await refusal(entries, fewer)).toMatch(/not its entries'/);
-        expect(await refusal(entries, { ...after, version: 0 })).toMatch(/version 0 after 0/);
+        expect(await refusal(entries, fewer)).toMatch(/does not match the applied entries/);
+        expect(await refusal(entries, { ...after, version: 0 })).toMatch(/version 0 must exceed 0/);
       });
     });
   });

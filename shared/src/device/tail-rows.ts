@@ -128,7 +128,7 @@ export async function replaceTail(
   upTo: number,
 ): Promise<boolean> {
   const row = await documentRow(tx, space, document);
-  if (upTo > row.last) throw new Error(`a snapshot up to ${upTo} of a tail up to ${row.last}`);
+  if (upTo > row.last) throw new Error(`snapshot ${upTo} is beyond the last update ${row.last}`);
   if (upTo <= row.snapshot || (await isEnginePending(tx, space, document))) return false;
   const before = await snapshotOf(tx, space, document);
   const vector = new Map<ReplicaId, number>(before?.vector);

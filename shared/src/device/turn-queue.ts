@@ -31,7 +31,7 @@ export const encodeTurn = ({ phase, ticket }: TurnState): Uint8Array<ArrayBuffer
 export const decodeTurn = (bytes: Uint8Array): TurnState | Malformed =>
   decode(bytes, (reader) => {
     const phase = reader.u8() === whisperKind ? phases[reader.u8()] : undefined;
-    if (phase === undefined) throw new Malformed("not a turn");
+    if (phase === undefined) throw new Malformed("the message is not a turn state");
     return { phase, ticket: reader.varint() };
   });
 

@@ -57,10 +57,10 @@ export function writeValue(to: Writer, value: unknown, handles?: unknown[]): voi
       else if (value instanceof Set) writeAll(to.u8(tags.set), [...value], handles);
       else if (isPlain(value)) writeAll(to.u8(tags.object), Object.entries(value).flat(), handles);
       else if (handles !== undefined) to.u8(tags.handle).varint(handles.push(value) - 1);
-      else throw new TypeError(`a ${value.constructor.name} does not go into a backup`);
+      else throw new TypeError(`a ${value.constructor.name} cannot be stored in a backup`);
       return;
     default:
-      throw new TypeError(`a ${typeof value} does not go into a backup`);
+      throw new TypeError(`a ${typeof value} cannot be stored in a backup`);
   }
 }
 
@@ -85,7 +85,7 @@ export function readValue(
   nesting = nestingMax,
   handles: readonly unknown[] = [],
 ): unknown {
-  if (nesting === 0) throw new Malformed("a value nested too deeply");
+  if (nesting === 0) throw new Malformed("a value is nested too deeply");
   const tag = from.u8();
   const readAll = (): unknown[] => {
     const count = from.listLength(bytesMax);
@@ -114,7 +114,7 @@ export function readValue(
     }
     case tags.handle: {
       const at = from.varint();
-      if (at >= handles.length) throw new Malformed("a handle that is not there");
+      if (at >= handles.length) throw new Malformed("a key handle is missing");
       return handles[at];
     }
     case tags.bytes:
@@ -128,11 +128,11 @@ export function readValue(
     case tags.object:
       return Object.fromEntries(pairs(readAll()).map(([key, value]) => [String(key), value]));
     default:
-      throw new Malformed(`a value of kind ${tag}`);
+      throw new Malformed(`value tag ${tag} is unknown`);
   }
 }
 
 function pairs(items: readonly unknown[]): [unknown, unknown][] {
-  if (items.length % 2 !== 0) throw new Malformed("a key without a value");
+  if (items.length % 2 !== 0) throw new Malformed("a key has no value");
   return Array.from({ length: items.length / 2 }, (_, at) => [items[2 * at], items[2 * at + 1]]);
 }

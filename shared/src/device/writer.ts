@@ -252,7 +252,7 @@ export class Writer {
     const place = { replica: this.#log, ...ifBranch(base.head?.branch) };
     const runs = entries.map(({ run }) => ({ ...run, ...place }));
     const last = entries.at(-1);
-    if (last === undefined) throw new Error("nothing waits");
+    if (last === undefined) throw new Error("the write queue is empty");
     const named = entries.reduce((before, each) => this.#namedAfter(before, each), base.named);
     const outcome = await store.appendOwn(sealer.space, base, runs, last.lamport, named);
     if (outcome.kind === "branched") {
@@ -388,7 +388,7 @@ export class Writer {
     });
     const { entry, hash, signature } = await sealing.catch((cause: unknown) => {
       if (!(cause instanceof RangeError)) throw cause;
-      throw new NotBuilt("operations fit no entry", { cause });
+      throw new NotBuilt("the operations do not fit in an entry", { cause });
     });
     if (session === this.#session) this.#sealedTo = Math.max(this.#sealedTo, seq);
     const run = {

@@ -78,7 +78,7 @@ export const parseBodyDrop = (bytes: Uint8Array): BodyDrop | Malformed =>
     if (version !== bodyDropVersion) throw new Malformed(`order version ${version}`, "version");
     const [suite, space] = [readSuiteId(reader), spaceTag(reader.raw(idBytes.space))];
     const [log, by] = [replicaId(reader.raw(idBytes.replica)), reader.u8()];
-    if (by > 1) throw new Malformed(`an order by ${by}`);
+    if (by > 1) throw new Malformed(`signer type ${by} is unknown`);
     const dueMs = reader.u64();
     let seq = 0;
     const entries = reader.list(bodyDropEntriesMax, (entry) => {
@@ -87,7 +87,7 @@ export const parseBodyDrop = (bytes: Uint8Array): BodyDrop | Malformed =>
       if (since === 0 || !Number.isSafeInteger(seq)) throw new Malformed("entries out of order");
       return { seq, hash: entry.raw(hashBytes) };
     });
-    if (entries.length === 0) throw new Malformed("an order about nothing");
+    if (entries.length === 0) throw new Malformed("the order lists no entries");
     const signature = reader.raw(signatureBytes);
     return { suite, space, log, by: by === 0 ? "author" : "owner", dueMs, entries, signature };
   });

@@ -36,7 +36,7 @@ class XorDigest {
   }
 
   #flip(hash: Uint8Array): void {
-    if (hash.length < digestBytes) throw new RangeError(`a hash of ${hash.length} bytes`);
+    if (hash.length < digestBytes) throw new RangeError(`a ${hash.length}-byte hash is too short`);
     const sum = this.#sum;
     for (let index = 0; index < digestBytes; index++) {
       sum[index] = (sum[index] ?? 0) ^ (hash[index] ?? 0);

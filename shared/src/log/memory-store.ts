@@ -162,7 +162,7 @@ function append(logs: Map<ReplicaId, Log>, run: VerifiedRun): Appended {
     return { kind: "fork", head: headOf(run.replica, log) };
   }
   if (log === undefined && to === 0 && !equalBytes(run.previous, zeroHash)) {
-    throw new Error(`a run from seq ${run.first} with a hash before it, where nothing can be`);
+    throw new Error(`a log's first run, from seq ${run.first}, has a nonzero previous hash`);
   }
   const held = log ?? emptyLog(run.publicKey, to + 1, run.previous, run.branch);
   logs.set(run.replica, held);

@@ -19,7 +19,7 @@ export function paddedLength(length: number, lengthMax: number): number {
 
 /** Pads `bytes` with zeros. The format must encode its own length. */
 export function padded(bytes: Uint8Array, lengthMax: number): Uint8Array<ArrayBuffer> {
-  if (bytes.length > lengthMax) throw new RangeError(`${bytes.length} bytes, above ${lengthMax}`);
+  if (bytes.length > lengthMax) throw new RangeError(`${bytes.length} bytes exceed ${lengthMax}`);
   const result = new Uint8Array(paddedLength(bytes.length, lengthMax));
   result.set(bytes);
   return result;

@@ -81,7 +81,7 @@ export function encodePlain(plain: Plain, seq: number): Uint8Array<ArrayBuffer> 
     .varint(lamport - seq)
     .raw(bytesOfId(document));
   for (const { kind, payload } of operations) {
-    if (kind < 1) throw new RangeError(`an operation of kind ${kind}`);
+    if (kind < 1) throw new RangeError(`operation kind ${kind} is invalid`);
     writer.varint(kind).bytes(payload);
   }
   const { length } = writer;
@@ -102,7 +102,7 @@ export const decodePlain = (bytes: Uint8Array, seq: number): Plain | Malformed =
 function readDependency(reader: Reader): PlainDependency {
   const replica = replicaPrefix(reader.raw(idBytes.prefix));
   const seq = reader.varint();
-  if (seq === 0) throw new Malformed("depends on an entry 0");
+  if (seq === 0) throw new Malformed("a dependency has seq 0");
   return { replica, seq };
 }
 
@@ -111,18 +111,18 @@ function readOperations(reader: Reader): RawOperation[] {
   while (reader.remaining > 0) {
     const kind = reader.varint();
     if (kind === 0) {
-      if (reader.rest().some((byte) => byte !== 0)) throw new Malformed("something after the end");
+      if (reader.rest().some((byte) => byte !== 0)) throw new Malformed("the padding is not zero");
       break;
     }
     if (operations.length === operationsMax) throw new Malformed("too many operations", "size");
     operations.push({ kind, payload: reader.bytes(plainBytesMax) });
   }
-  if (operations.length === 0) throw new Malformed("no operation");
+  if (operations.length === 0) throw new Malformed("the entry has no operations");
   return operations;
 }
 
 function assertCount(what: string, count: number, least: number, most: number): void {
   if (count < least || count > most) {
-    throw new RangeError(`${count} ${what}, where ${least} to ${most} are allowed`);
+    throw new RangeError(`expected ${least} to ${most} ${what}, but got ${count}`);
   }
 }

@@ -101,7 +101,7 @@ export function parseRegister(bytes: Uint8Array): RegisterParts | Malformed {
     const bodyLength = reader.u32();
     const bodyHash = reader.raw(hashBytes);
     const signature = reader.raw(signatureBytes);
-    if (bodyLength !== reader.remaining) throw new Malformed("register body of another length");
+    if (bodyLength !== reader.remaining) throw new Malformed("the body has the wrong length");
     return { ...fields, bodyHash, signature, body: reader.rest() };
   });
 }

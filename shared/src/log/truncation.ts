@@ -50,7 +50,7 @@ export interface Truncation extends TruncationStatement {
 /** The bytes that are signed. */
 export function truncationStatement(statement: TruncationStatement): Uint8Array<ArrayBuffer> {
   const { suite, space, number, snapshot, rows } = statement;
-  if (rows.length > rowsMax) throw new RangeError(`an order about ${rows.length} logs`);
+  if (rows.length > rowsMax) throw new RangeError(`an order cannot list ${rows.length} logs`);
   const isBranched = rows.some(({ branch }) => branch !== undefined);
   return new Writer(64 + rows.length * 72)
     .u8(isBranched ? versions.branched : versions.plain)
@@ -91,19 +91,21 @@ export const parseTruncation = (bytes: Uint8Array): Truncation | Malformed =>
         const seq = row.varint();
         if (seq === 0) throw new Malformed("seq 0");
         // The log starts at seq + 1, which must be a safe integer or no store could read it back.
-        if (seq === Number.MAX_SAFE_INTEGER) throw new Malformed("no seq after the last");
+        if (seq === Number.MAX_SAFE_INTEGER) throw new Malformed("a base's seq is too high");
         const base = { publicKey, seq, hash: row.raw(hashBytes) };
         const kind = version === versions.plain ? 0 : row.u8();
-        if (kind > 1) throw new Malformed(`a branch of kind ${kind}`);
+        if (kind > 1) throw new Malformed(`a branch flag is ${kind}, not 0 or 1`);
         if (kind === 0) return base;
         const first = row.varint();
-        if (first === 0 || first > seq) throw new Malformed(`a branch from ${first} on, of ${seq}`);
+        if (first === 0 || first > seq)
+          throw new Malformed(`branch start ${first} is outside 1..${seq}`);
         return { ...base, branch: { seq: first, hash: row.raw(hashBytes) } };
       }),
       signature: reader.raw(signatureBytes),
     };
     const isBranched = order.rows.some((row) => "branch" in row);
-    if (isBranched !== (version === versions.branched)) throw new Malformed("of another version");
+    if (isBranched !== (version === versions.branched))
+      throw new Malformed("the version does not match the rows");
     return order;
   });
 

@@ -238,7 +238,7 @@ describe("a state in bytes is refused with", () => {
       "a flag that is neither",
       countsByText,
       "01" + "01" + ana + "01" + "0161" + "01" + "00" + "01" + "00" + "02" + "05",
-      "a flag of 2",
+      "a flag is 2, not 0 or 1",
     ],
     [
       "a replica twice",

@@ -540,7 +540,7 @@ class Step {
         open: async (segment) => this.#read(decodeMessages(await this.#open(segment))),
         make: async (piece) => {
           const [first] = piece;
-          if (first === undefined) throw new Error("a segment without messages");
+          if (first === undefined) throw new Error("a segment has no messages");
           const stored = await this.#seal(document, encodeMessages(piece));
           return { first: orderKey(first), count: piece.length, ...stored };
         },

@@ -109,12 +109,12 @@ export const decodeOperations = (
     const operations = reader.list(operationsMax, (from) => {
       const stamp = stamps.read();
       const kind = from.varint();
-      if (kind === 0) throw new Malformed("an operation of kind 0");
+      if (kind === 0) throw new Malformed("an operation has kind 0");
       const payload = from.bytes(plainBytesMax);
       const hash = from.raw(hashBytes);
       const named = from.list(dependenciesMax, readNamed);
       if (new Set(named.map(({ prefix, seq }) => `${prefix}:${seq}`)).size < named.length) {
-        throw new Malformed("names a dependency twice");
+        throw new Malformed("a dependency is listed twice");
       }
       const deps = named.flatMap((each) => namedIn(byPrefix, each));
       return { ...stamp, kind, payload, hash, deps, timeMs: readTime(from) };
@@ -126,7 +126,7 @@ export const decodeOperations = (
 function readNamed(reader: Reader): NamedDependency {
   const prefix = replicaPrefix(reader.raw(idBytes.prefix));
   const seq = reader.varint();
-  if (seq === 0) throw new Malformed("depends on an entry 0");
+  if (seq === 0) throw new Malformed("a dependency has seq 0");
   return { prefix, seq };
 }
 
@@ -135,7 +135,7 @@ function namedIn(
   { prefix, seq }: NamedDependency,
 ): Dependency[] {
   const named = byPrefix.get(prefix);
-  if (named === undefined) throw new Malformed("depends on a log that is not there");
+  if (named === undefined) throw new Malformed("a dependency refers to an unknown log");
   return named.map((replica) => ({ replica, seq }));
 }
 
@@ -172,11 +172,12 @@ export const decodeSessions = (
       last = replica;
       const nonces = new Map<number, Uint8Array>();
       const count = reader.listLength(sessionsMax);
-      if (count === 0) throw new Malformed("a log without sessions");
+      if (count === 0) throw new Malformed("a log has no sessions");
       for (let at = 0, seq = 0; at < count; at++) {
         const distance = reader.varint();
         seq += distance;
-        if (distance === 0 || seq > Number.MAX_SAFE_INTEGER) throw new Malformed("no next seq");
+        if (distance === 0 || seq > Number.MAX_SAFE_INTEGER)
+          throw new Malformed("a session's seq is invalid");
         nonces.set(seq, reader.raw(sessionNonceBytes).slice());
       }
       sessions.set(replica, nonces);
@@ -229,7 +230,7 @@ class StampWriter {
 
   write({ id, lamport }: Stamp): void {
     const place = this.#places.get(id.replica);
-    if (place === undefined) throw new Error(`no place for ${id.replica}`);
+    if (place === undefined) throw new Error(`${id.replica} is not a listed author`);
     this.#writer.varint(place).varint(id.seq).u8(id.index);
     this.#writer.varint(lamport - this.#lamport);
     this.#lamport = lamport;
@@ -256,22 +257,22 @@ class StampReader {
   read(): Stamp {
     const place = this.#reader.varint();
     const replica = this.#authors[place];
-    if (replica === undefined) throw new Malformed(`author ${place} of ${this.#authors.length}`);
+    if (replica === undefined) throw new Malformed(`author index ${place} is out of range`);
     this.#used.add(place);
     const seq = this.#reader.varint();
     const index = this.#reader.u8();
     const lamport = (this.#before?.lamport ?? 0) + this.#reader.varint();
     const id: OpId = { replica, seq, index };
-    if (seq === 0 || lamport > lamportMax) throw new Malformed("no stamp of an operation");
+    if (seq === 0 || lamport > lamportMax) throw new Malformed("a stamp is out of range");
     const stamp: Stamp = { id, lamport };
     if (this.#before !== undefined && compareStamps(this.#before, stamp) >= 0) {
-      throw new Malformed("not in the total order");
+      throw new Malformed("the stamps are out of order");
     }
     this.#before = stamp;
     return stamp;
   }
 
   end(): void {
-    if (this.#used.size < this.#authors.length) throw new Malformed("an author of nothing");
+    if (this.#used.size < this.#authors.length) throw new Malformed("a listed author is unused");
   }
 }

@@ -112,7 +112,7 @@ type Content =
 export function prepare(suite: VerifyingSuite, installation: Installation): Prepared | Malformed {
   const { manifest, given } = installation;
   for (const stored of essentialsOf(manifest)) {
-    if (!given.has(stored)) throw new Error("an installation without what is essential");
+    if (!given.has(stored)) throw new Error("the installation lacks an essential object");
   }
   const replicas = manifest.logs.map(({ replica }) => replica);
   const contents = new Map<Stored, Content>();
@@ -174,7 +174,7 @@ const checked = (
 ): Malformed | undefined =>
   equalBytes(partDigest(suite, bytes), digest)
     ? undefined
-    : new Malformed("an object of another digest");
+    : new Malformed("an object does not match its digest");
 
 /** Checks that the messages fit the segment's key range, or lookups would miss them. */
 function messagesAt(
@@ -188,7 +188,9 @@ function messagesAt(
     messages.length === count &&
     orderKey(oldest) === first &&
     (before === undefined || orderKey(newest) < before);
-  return isThere ? { kind: "messages", messages } : new Malformed("a segment of another place");
+  return isThere
+    ? { kind: "messages", messages }
+    : new Malformed("a segment does not match its range");
 }
 
 // In the database
@@ -386,7 +388,7 @@ async function takeApartAlone(
     tx.put(stores.applied, space, comingAnew(applied, nothing, split));
     return off;
   }
-  if (foundation === undefined) throw new Error("nothing to begin with");
+  if (foundation === undefined) throw new Error("no snapshot was given to restart from");
   await beginLogs(tx, suite, space, foundation);
   const installed = await install(tx, space, foundation, version);
   tx.put(stores.applied, space, comingAnew(applied, installed, split));
@@ -444,7 +446,7 @@ async function place(
       break;
     }
     case "engine":
-      if (row.kind !== "engine") throw new Error(`an engine's snapshot for a ${row.kind}`);
+      if (row.kind !== "engine") throw new Error(`a ${row.kind} part holds a CRDT snapshot`);
       await putSnapshot(tx, space, document, content.bytes, row.vector);
       break;
     case "operations":
@@ -461,7 +463,7 @@ function keepAll(
   content: Content | undefined,
   appliedAtMs: number,
 ): void {
-  if (content?.kind !== "operations") throw new Error(`no ${store} where they were promised`);
+  if (content?.kind !== "operations") throw new Error(`the ${store} part was not loaded`);
   for (const operation of content.operations) {
     keepOperation(tx, store, space, document, { ...operation, appliedAtMs });
   }

@@ -191,7 +191,7 @@ function write(writer: Writer, manifest: Manifest, stored: WriteStored): void {
   const places = new Map(logs.map(({ replica }, place) => [replica, place]));
   const placeOf = (replica: ReplicaId): number => {
     const place = places.get(replica);
-    if (place === undefined) throw new Error(`a manifest without the log of ${replica}`);
+    if (place === undefined) throw new Error(`the manifest lacks the log of ${replica}`);
     return place;
   };
   const isBranched = logs.some(({ branch }) => branch !== undefined);
@@ -251,7 +251,7 @@ export function writeTime(to: Writer, timeMs: number | undefined): void {
 
 export function readTime(reader: Reader): number | undefined {
   const known = reader.u8();
-  if (known > 1) throw new Malformed(`a time of kind ${known}`);
+  if (known > 1) throw new Malformed(`a time's flag is ${known}, not 0 or 1`);
   return known === 0 ? undefined : reader.varint();
 }
 
@@ -267,10 +267,10 @@ export const decodeManifest = (
   decode(bytes, (reader) => {
     const format = reader.u8();
     if (format !== formats.plain && format !== formats.branched) {
-      throw new Malformed(`a manifest of format ${format}`, "version");
+      throw new Malformed(`manifest format ${format} is unknown`, "version");
     }
     if (spaceTag(reader.raw(idBytes.space)) !== space) {
-      throw new Malformed("a manifest of another space");
+      throw new Malformed("the manifest belongs to another space");
     }
     const logs = readLogs(suite, reader, format);
     assertAscending(logs, ({ replica: a }, { replica: b }) => compareText(a, b), "logs");
@@ -279,7 +279,7 @@ export const decodeManifest = (
     assertAscending(frontier, (a, b) => compareText(a.replica, b.replica), "frontier");
     const lamport = reader.varint();
     if (lamport > lamportAfter(entriesIn({ logs }))) {
-      throw new Malformed("a Lamport time that nobody can have counted to");
+      throw new Malformed("the Lamport time is implausibly high");
     }
     const sessions = readStored(reader);
     const parts = reader.list(partsMax, (from) => readPart(from, places, lamport));
@@ -291,18 +291,19 @@ function readLogs(suite: VerifyingSuite, reader: Reader, format: number): Manife
   const read = reader.list(limits.logsMax, (from) => readLog(suite, from, format));
   const logs = read.map(({ log }) => log);
   if (format === formats.plain) return logs;
-  if (logs.every(({ branch }) => branch === undefined)) throw new Malformed("it names no branch");
+  if (logs.every(({ branch }) => branch === undefined))
+    throw new Malformed("format 2 needs a branch");
   const counts = new Map<ReplicaId, number>();
   for (const log of logs) {
     const count = (counts.get(signerOf(log)) ?? 0) + 1;
-    if (count > logsOfKeyMax) throw new Malformed("more branches of one key than anybody takes");
+    if (count > logsOfKeyMax) throw new Malformed("a signer has too many branches");
     counts.set(signerOf(log), count);
   }
   return read.map(({ log, parentAt }) => {
     if (log.branch === undefined || parentAt === undefined) return log;
     const parent = logs[parentAt];
     if (parent === undefined || !isParent(parent, log.branch)) {
-      throw new Malformed("a branch of something else");
+      throw new Malformed("a branch has an invalid parent");
     }
     return { ...log, branch: { ...log.branch, parent: parent.replica } };
   });
@@ -320,16 +321,16 @@ interface ReadLog {
 function readLog(suite: VerifyingSuite, reader: Reader, format: number): ReadLog {
   const publicKey = reader.raw(publicKeyBytes).slice();
   const seq = reader.varint();
-  if (seq === 0) throw new Malformed("a log without an entry");
-  if (seq === Number.MAX_SAFE_INTEGER) throw new Malformed("a log that cannot go on");
+  if (seq === 0) throw new Malformed("a log has no entries");
+  if (seq === Number.MAX_SAFE_INTEGER) throw new Malformed("a log's seq is too high");
   const hash = reader.raw(hashBytes).slice();
   const signer = replicaIdOf(suite, publicKey);
   const log = { replica: signer, publicKey, seq, hash, timeMs: readTime(reader) };
   const isBranch = format === formats.plain ? 0 : reader.u8();
-  if (isBranch > 1) throw new Malformed(`a branch of kind ${isBranch}`);
+  if (isBranch > 1) throw new Malformed(`a branch flag is ${isBranch}, not 0 or 1`);
   if (isBranch === 0) return { log, parentAt: undefined };
   const first = reader.varint();
-  if (first === 0 || first > seq) throw new Malformed(`a branch from ${first} on, of ${seq}`);
+  if (first === 0 || first > seq) throw new Malformed(`branch start ${first} is outside 1..${seq}`);
   const branch = { signer, seq: first, hash: reader.raw(hashBytes).slice() };
   return {
     log: { ...log, replica: branchIdOf(suite, branch), branch: { ...branch, parent: undefined } },
@@ -369,20 +370,20 @@ class Places {
 
   #upTo(reader: Reader, replica: ReplicaId, last: number): Dependency {
     const seq = reader.varint();
-    if (seq === 0 || seq > last) throw new Malformed(`entry ${seq} of a log of ${last}`);
+    if (seq === 0 || seq > last) throw new Malformed(`entry ${seq} is outside 1..${last}`);
     return { replica, seq };
   }
 
   log(reader: Reader): ManifestLog {
     const place = reader.varint();
     const log = this.#logs[place];
-    if (log === undefined) throw new Malformed(`log ${place} of ${this.#logs.length}`);
+    if (log === undefined) throw new Malformed(`log index ${place} is out of range`);
     return log;
   }
 
   key(reader: Reader, lamportMost: number): OrderKey {
     const lamport = reader.varint();
-    if (lamport > lamportMost) throw new Malformed("a time beyond the manifest's");
+    if (lamport > lamportMost) throw new Malformed("a time exceeds the manifest's");
     const { replica, seq } = this.entry(reader);
     const stamp: Stamp = { id: { replica, seq, index: reader.u8() }, lamport };
     return orderKey(stamp);
@@ -406,7 +407,7 @@ function readPart(reader: Reader, places: Places, lamport: number): Part {
     case kindNumbers.parked:
       return { kind: "parked", document, ...readStored(reader) };
     default:
-      throw new Malformed(`a part of kind ${kind}`);
+      throw new Malformed(`part kind ${kind} is unknown`);
   }
 }
 
@@ -422,16 +423,16 @@ function readChannel(
   const segments = reader.list(segmentsMax, (from) => {
     const first = places.key(from, lamport);
     const count = from.varint();
-    if (count === 0) throw new Malformed("a segment without messages");
+    if (count === 0) throw new Malformed("a segment has no messages");
     return { first, count, ...readStored(from) };
   });
   assertAscending(segments, (a, b) => compareText(a.first, b.first), "segments");
   const last = segments.at(-1);
   if (last === undefined || last.first > newest)
-    throw new Malformed("a channel without its newest");
+    throw new Malformed("no segment holds the newest message");
   const part: ChannelPart = { kind: "channel", document, newest, authors: new Map(rows), segments };
   const written = rows.reduce((sum, [, { count }]) => sum + count, 0);
-  if (written !== messagesIn(part)) throw new Malformed("as many messages as nobody wrote");
+  if (written !== messagesIn(part)) throw new Malformed("the message counts do not add up");
   return part;
 }
 
@@ -443,7 +444,7 @@ function readAuthor(reader: Reader, places: Places): readonly [ReplicaId, Author
   const isInOrder = seqs.every((seq, at) => seq > 0 && seq <= last && seq >= (seqs[at - 1] ?? 0));
   const isWhole = seqs.length === Math.min(count, newestSeqsMax);
   if (!isInOrder || !isWhole || count === 0 || count > last * operationsMax) {
-    throw new Malformed("an author who wrote otherwise");
+    throw new Malformed("an author's message counts are invalid");
   }
   return [replica, { count, seqs }];
 }

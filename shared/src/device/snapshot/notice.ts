@@ -47,7 +47,8 @@ export function encodeNotice({
   verdicts,
   wants,
 }: SnapshotNotice): Uint8Array<ArrayBuffer> {
-  if (verdicts.length > verdictsMax) throw new RangeError(`${verdicts.length} verdicts`);
+  if (verdicts.length > verdictsMax)
+    throw new RangeError(`${verdicts.length} verdicts are too many`);
   const writer = new Writer().u8(format).u8(published === undefined ? 0 : 1);
   if (published !== undefined) {
     writer.fixed(published.digest, hashBytes);
@@ -64,14 +65,14 @@ export function encodeNotice({
 export const decodeNotice = (bytes: Uint8Array): SnapshotNotice | Malformed =>
   decode(bytes, (reader) => {
     const read = reader.u8();
-    if (read !== format) throw new Malformed(`notice of format ${read}`, "version");
+    if (read !== format) throw new Malformed(`notice format ${read} is unknown`, "version");
     const published = reader.flag() ? readPublished(reader) : undefined;
     const verdicts = reader.list(verdictsMax, (from) => ({
       digest: from.raw(hashBytes).slice(),
       agrees: from.flag(),
     }));
     const wants = reader.flag();
-    if (reader.rest().some((byte) => byte !== 0)) throw new Malformed("something after the end");
+    if (reader.rest().some((byte) => byte !== 0)) throw new Malformed("the padding is not zero");
     return { published, verdicts, wants };
   });
 
