@@ -1,7 +1,8 @@
 /**
- * What the views know of the app: one device in one tab, as plain observables and verbs. The other files of this
- * folder have its spaces and what is in them. Views hold no other state of the world; everything behind these pages
- * runs and is tested without React. Words shown to people belong to the views: here are facts only.
+ * The interface between the views and the runtime for one tab: observables and commands. Other
+ * files in this folder cover spaces and their content. Views hold no other application state, and
+ * the runtime runs and is tested without React. This interface returns facts; the views choose the
+ * wording.
  */
 import type { DeviceId, DocumentId, MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { Observable } from "../../platform/observable.ts";
@@ -26,67 +27,82 @@ import type { Revocations } from "./revocation.ts";
 import type { DeletionPlan, NotePlace, NoteSharing } from "./note-sharing.ts";
 import type { FileCopyProblems } from "./files.ts";
 
-/** The tab's whole app. Made once, before the first paint, from what IndexedDB holds. */
+/** The root object of a tab. It is created once from IndexedDB, before the first paint. */
 export interface App {
-  /** Undefined until the person gave a name: the first minute. */
+  /** Undefined until the user has entered a name. */
   readonly me: Observable<Me | undefined>;
   readonly spaces: Observable<readonly SpaceSummary[]>;
   readonly network: Observable<Network>;
-  /** This device reaches others through relays only, so that no member learns its address. */
+  /**
+   * Whether this device connects only through relays, which hides its IP address from other
+   * members.
+   */
   readonly relayOnly: Observable<boolean>;
   readonly storage: Observable<StorageState>;
-  /** Trouble that concerns the whole tab, newest last; empty when all is well. */
+  /** Problems that affect the whole tab, newest last. */
   readonly troubles: Observable<readonly Trouble[]>;
-  /** Whether this tab holds words that could not be stored. */
+  /** Whether this tab holds text that could not be stored. */
   readonly unsaved: Observable<boolean>;
-  /** Resolves once the person sees what the page was opened for: what can wait waits for it. */
+  /** Resolves once the requested page is visible. Non-urgent work waits for it. */
   readonly shown: Promise<void>;
-  /** False at the start, while `space` does not have all conversations yet. */
+  /** False during startup, until `space` can return every conversation. */
   readonly isWhole: Observable<boolean>;
 
   /** The notes, messages and drafts whose latest changes are not stored yet, as plain text. */
   unsavedText(): string;
-  /** The same object each time. */
+  /** Returns the same object on every call. */
   workJournal(): Promise<WorkJournal>;
-  /** After "storage evicted": stores this tab's keys again. Content syncs back once the app is opened anew. */
+  /**
+   * After "storage evicted": stores this tab's keys again. Content syncs back once the app is
+   * reopened.
+   */
   restoreErased(): Promise<void>;
 
   introduce(name: string): Promise<void>;
   rename(name: string): Promise<void>;
   /**
-   * Makes two devices one person's. `carried`: what the other one shows, as a link or twelve words; without it this
-   * one shows something. Who has no name yet comes back by their recovery words, too.
+   * Links two devices to one user. `carried` is the link or the twelve words that the other device
+   * shows; without it, this device shows them. On a device with no user yet, it also accepts
+   * recovery words.
    */
   link(carried?: string, options?: LinkOptions): Promise<Linking | LinkingRefusal | "restored">;
   readonly custody: Observable<Custody>;
   deviceManager(): Promise<DeviceManager>;
   revocations(): Promise<Revocations>;
-  /** This one first. */
+  /** The user's devices, this one first. */
   ownDevices(): Promise<Observable<readonly OwnDevice[]>>;
   /**
-   * Twelve words by which this person comes back on a new device. Undefined for who came before there were any,
-   * if `secret` is wrong, and without it unless `custody` is `words`.
+   * The twelve words that recover this identity on a new device. Undefined if the identity predates
+   * recovery words, if `secret` is wrong, or if `secret` is omitted and `custody` is not `words`.
    */
   recoveryWords(secret?: string): Promise<string | undefined>;
-  /** Whether the relay refuses the list of spaces that recovery words lead to. */
+  /** Whether the relay refuses to store the list of spaces that recovery depends on. */
   isRecoveryRefused(): boolean;
-  /** Everything that this device has, sealed under a passphrase. Only for who has recovery words. */
+  /**
+   * Exports all of this device's data, encrypted with a passphrase. Requires an identity with
+   * recovery words.
+   */
   backUp(options: BackupOptions, secret?: string): Promise<Backup>;
-  /** On a device that nobody uses yet. Rejects with `CannotOpen` where the file or the passphrase is wrong. */
+  /**
+   * Restores a backup on an unused device. Rejects with `CannotOpen` if the file or the passphrase
+   * is wrong.
+   */
   restore(file: Blob, options: BackupOptions): Promise<void>;
-  /** What a further device knows of its person's spaces, before the first of them is open. */
+  /**
+   * On a newly linked device, the progress of finding the user's spaces before the first one opens.
+   */
   arrival(): Promise<Observable<Arrival>>;
   /** A new space with the notes and open channels of `source`. Rejects with `ExportRefused` while that is syncing. */
   copySpace?(source: Space, name: string): Promise<CopiedSpace>;
-  /** An empty space: the welcome note and *general* are words, and come from the views. */
+  /** Creates an empty space. The views add the welcome note and the *general* channel. */
   createSpace(
     name: string,
     /** Unless `ranked` is false, this user becomes the primary owner. */
     options?: { readonly ranked?: boolean },
   ): Promise<SpaceTag>;
   /**
-   * A conversation that only some members of a space can read. A direct one with the same people is there
-   * once: it is found instead.
+   * Creates a conversation that only some members of a space can read. If a direct conversation
+   * with the same people exists, returns that one.
    */
   converse(within: SpaceTag, conversation: NewConversation): Promise<SpaceTag>;
   /** The hidden space for this user's private notes in a space. Created on first use, also offline. */
@@ -101,42 +117,49 @@ export interface App {
    */
   copyFiles?(from: NotePlace, to: NotePlace, names: readonly string[]): Promise<FileCopyProblems>;
   /**
-   * A space with its conversations, or one conversation, on all devices of this person. What this device holds of it
-   * is taken away as soon as the others can know.
+   * Leaves a space and its conversations, or one conversation, on all of the user's devices. The
+   * local data is deleted once the departure has been sent.
    */
   leave(space: SpaceTag): Promise<void>;
-  /** Takes a space from this device alone, as soon as all that was written here is elsewhere. */
+  /** Removes a space from this device only, once all local changes are stored elsewhere. */
   putAway(space: SpaceTag): Promise<void>;
-  /** Spaces that were put away here, and that this person is in. */
+  /** Spaces that `putAway` removed from this device, and that the user is still a member of. */
   readonly away: Observable<readonly SpacePutAway[]>;
-  /** False if the person has left it on another device. */
+  /** Undoes `putAway`. False if the user has left the space on another device. */
   bringBack(space: SpaceTag): Promise<boolean>;
-  /** Looks at a link without using it up. Accepts links of any host, or the bare `code.secret`. */
+  /**
+   * Previews an invite without using it up. Accepts links of any host, or the bare `code.secret`.
+   */
   readInvite(link: string): Promise<InvitePreview | InviteRefusal>;
   join(link: string): Promise<SpaceTag | InviteRefusal>;
-  /** By a link that lets nobody in by itself: an owner answers, whenever they are there. */
+  /** Sends a join request, for a link that needs approval. An owner answers when next online. */
   ask(link: string): Promise<"asked" | InviteRefusal>;
-  /** What was asked, on any device of this person, until somebody is let in or it is forgotten. */
+  /**
+   * Join requests from any of the user's devices. Each is listed until it is accepted or deleted.
+   */
   readonly asked: Observable<readonly AskedRow[]>;
-  /** Takes a request back, or lets go of one that is over. */
+  /** Cancels a pending join request, or deletes a finished one. */
   forgetAsked(id: string): Promise<void>;
-  /** The same object for the same tag as long as the tab lives; undefined if it is not mine. */
+  /**
+   * Returns the same object for a tag for the tab's lifetime. Undefined if the user does not have
+   * that space.
+   */
   space(tag: SpaceTag): Space | undefined;
 
-  /** "Work offline": a real switch of this device, remembered. */
+  /** Sets the "Work offline" switch of this device. The setting is stored. */
   setOffline(offline: boolean): Promise<void>;
-  /** Remembered, too. */
+  /** Sets and stores `relayOnly`. */
   setRelayOnly(relayOnly: boolean): Promise<void>;
-  /** Skips the wait before the next try: of connections, and of files that stand still. */
+  /** Retries connections and stalled file transfers immediately. */
   connectNow(): void;
   /**
-   * Shows the space's relay its operator's token, so that it takes the space, and all further ones of this
-   * device: it is remembered.
+   * Sends the operator's token to the space's relay, so that it accepts the space. The token is
+   * stored and reused for this device's later spaces.
    */
   enterToken(space: SpaceTag, token: string): Promise<TokenAnswer>;
-  /** The passphrase of this device, if it has one. */
+  /** Manages this device's optional passphrase. */
   readonly lock: Lock;
-  /** Asks the browser to keep this device's data; tells what it answered. */
+  /** Asks the browser for persistent storage. Resolves with whether it was granted. */
   askToPersist(): Promise<boolean>;
   setting(key: string): Observable<string | undefined>;
   setSetting(key: string, value: string): Promise<void>;
@@ -145,30 +168,30 @@ export interface App {
   /** Includes the space's conversations. */
   openSaved?(space: SpaceTag): Promise<SavedList>;
   /**
-   * Whether the system may show notifications of this device. `asks` lets the browser put the question to the
-   * person, which only a click of theirs may.
+   * The permission to show system notifications. With `asks`, the browser may prompt the user,
+   * which requires a user gesture.
    */
   notifyPermission(asks: boolean): Promise<NotifyPermission>;
-  /** How many tabs of this device are open, this one among them. */
+  /** The number of open tabs on this device, including this one. */
   countTabs(): Promise<number>;
-  /** Versions, storage, connection facts, no content and no keys: to copy into a report. */
+  /** Version, storage and connection details for a bug report. Contains no content and no keys. */
   diagnostics(): Promise<string>;
 }
 
 export interface Lock {
   readonly state: Observable<{
     readonly hasPassphrase: boolean;
-    /** Locks by itself when nobody has touched it for so long; undefined: never. */
+    /** The device locks after this many minutes without input. Undefined disables that. */
     readonly idleMinutes: number | undefined;
   }>;
-  /** A first one, or another. Resolves once everything that is stored is sealed. */
+  /** Sets or changes the passphrase. Resolves once all stored data is encrypted. */
   setPassphrase(passphrase: string): Promise<void>;
   isPassphrase(passphrase: string): Promise<boolean>;
   removePassphrase(): Promise<void>;
   setIdleMinutes(minutes: number | undefined): Promise<void>;
-  /** In all tabs. The page begins anew. */
+  /** Locks all tabs and reloads the page. */
   lockNow(): Promise<void>;
-  /** Takes away all that is stored on this device, its person too. The page begins anew. */
+  /** Deletes all data on this device, including the identity, and reloads the page. */
   erase(): Promise<void>;
 }
 
@@ -178,7 +201,7 @@ export interface Me {
   readonly name: string;
   readonly member: MemberId;
   readonly device: DeviceId;
-  /** They had another device before this one: what they have is still to come, or has. */
+  /** This is not the user's first device, so existing data may still be arriving. */
   readonly isFurther: boolean;
 }
 
@@ -190,7 +213,10 @@ export interface SpacePutAway {
 export interface SpaceSummary {
   readonly tag: SpaceTag;
   readonly name: string;
-  /** As far as this person wants to be called for it; of comments those that name them. */
+  /**
+   * The unread count, filtered by the user's notification levels. Comments count only if they
+   * mention the user.
+   */
   readonly unread: number;
 }
 
@@ -198,29 +224,29 @@ export interface StorageState {
   readonly usedBytes: number | undefined;
   readonly quotaBytes: number | undefined;
   readonly persistent: boolean;
-  /** A private window, where what is stored dies with it, as far as that can be told. */
+  /** Whether this appears to be a private window, whose storage is deleted when it closes. */
   readonly isPrivate: boolean;
 }
 
 export type Trouble =
   | { readonly kind: "storage full"; readonly atMs: number }
   | { readonly kind: "storage failed"; readonly atMs: number; readonly detail: string }
-  /** Something in a note was too large in one piece for anybody else, and was taken out again. */
+  /** A single change to a note was too large to sync and was reverted. */
   | { readonly kind: "left out"; readonly atMs: number; readonly detail: string }
-  /** A note's copy on this device cannot be read, or not be written on; its entries are not affected. */
+  /** The local copy of a note cannot be read or edited. Its log entries are not affected. */
   | { readonly kind: "note damaged"; readonly atMs: number; readonly detail: string }
-  /** A conversation that this device keeps; all else goes on without it. */
+  /** A stored conversation failed to open. Everything else still works. */
   | {
       readonly kind: "not opened";
       readonly atMs: number;
       readonly space: SpaceTag;
       readonly detail: string;
     }
-  /** The browser erased this device's data, or part of it, while we were away. */
+  /** The browser erased some or all of this device's data. */
   | { readonly kind: "storage evicted"; readonly atMs: number }
-  /** Another device of whoever was here has signed this one out: nothing of theirs is stored any more. */
+  /** Another of the user's devices signed this one out, and its data was erased. */
   | { readonly kind: "signed out"; readonly atMs: number }
-  /** A newer version of the app wrote the database, or waits to take over. */
+  /** A newer version of the app wrote the database, or is waiting to activate. */
   | { readonly kind: "update needed"; readonly atMs: number }
   | { readonly kind: "update ready"; readonly atMs: number; readonly reload: () => void }
   | {
@@ -229,11 +255,17 @@ export type Trouble =
       readonly space: SpaceTag;
       readonly code: number;
       readonly detail: string;
-      /** An owner removed this person, whose name may not be known; this device lacks new keys; or it was revoked. */
+      /**
+       * `removed`: an owner removed the user (`by`, if known). `new keys`: this device lacks the
+       * current keys. `revoked`: this device was revoked.
+       */
       readonly why?: "removed" | "new keys" | "revoked";
       readonly by?: string;
     }
-  /** The relay takes new spaces only with its operator's token, and this one is new to it. */
+  /**
+   * `token needed`: the relay does not know the space, and accepts new spaces only with its
+   * operator's token.
+   */
   | {
       /**
        * `relay moved`: an owner has moved the space to `relay`, which this device cannot reach.
@@ -250,16 +282,16 @@ export type Trouble =
       readonly atMs: number;
       readonly space: SpaceTag;
       readonly replica: ReplicaId;
-      /** Undefined if it is this device itself. */
+      /** Undefined if the fork is in this device's own log. */
       readonly author: string | undefined;
-      /** Both branches are held here, and reach everybody. */
+      /** This device stores both branches, and both sync to everyone. */
       readonly healed: boolean;
       /** The relay has pruned the entries needed to heal this device's own fork. */
       readonly isStranded?: boolean;
-      /** It is in the hidden space that holds this person's settings. */
+      /** The fork is in the hidden space that holds the user's settings. */
       readonly isPersonal?: boolean;
     }
-  /** Somebody's device has published a snapshot that does not say what the entries here say. */
+  /** Another device published a snapshot that does not match the entries stored here. */
   | {
       readonly kind: "snapshot disputed";
       readonly atMs: number;
@@ -267,18 +299,18 @@ export type Trouble =
       readonly replica: ReplicaId;
       readonly author: string;
     }
-  /** This device's disk has spoilt entries, and nobody in reach has brought them again. */
+  /** Stored entries are corrupted, and no reachable peer has supplied replacements. */
   | {
       readonly kind: "damaged";
       readonly atMs: number;
       readonly space: SpaceTag;
       readonly replica: ReplicaId;
       readonly changes: number;
-      /** Undefined if it is this device itself. */
+      /** Undefined if this device wrote them. */
       readonly author: string | undefined;
-      /** What they say is on the screen all the same. */
+      /** Their content is still displayed. */
       readonly shown: boolean;
-      /** Another durable party is known to have had them. */
+      /** A relay or device with durable storage is known to have received them. */
       readonly sent: boolean;
     };
 

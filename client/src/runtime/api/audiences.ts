@@ -25,7 +25,7 @@ const none = new Cell<readonly NoteAudience[]>([]);
 export const noteAudiences = (space: Space): Observable<readonly NoteAudience[]> =>
   space.audiences ?? none;
 
-/** Also those that a block hides. */
+/** Like `noteAudiences`, but includes audiences hidden because the user blocked a member. */
 export const allAudiences = (space: Space): Observable<readonly NoteAudience[]> =>
   space.allAudiences ?? noteAudiences(space);
 
@@ -64,11 +64,11 @@ export function linkTarget(
   return exact?.row.trashed === false ? exact : (found.find(({ row }) => !row.trashed) ?? exact);
 }
 
-/** Changes with the notes of any audience. */
+/** Notifies when the notes of any audience change. */
 export const everyNote = (space: Space): Observable<unknown> =>
   space.audiences === undefined ? space.notes : each(space.audiences, (one) => one.space.notes);
 
-/** The notes whose titles may be written in a space: its own, and those of the space around it. */
+/** The notes that can be linked by title in a space: its own, and those of the enclosing space. */
 export function linkableNotes(space: Space, outer: Space): Pick<Space, "notes" | "tree"> {
   if (space === outer || space.guestNote?.get() !== undefined) return space;
   return {

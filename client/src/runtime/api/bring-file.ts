@@ -1,15 +1,18 @@
-/** Files that are not on this device, fetched for whoever is about to read them: one after the other. */
+/**
+ * Downloads files that are not on this device, one at a time, for a caller that is about to read
+ * them.
+ */
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
 import type { SpaceFiles } from "./files.ts";
 
 const lookEveryMs = 50;
-/** Until it is known whether anybody has it. */
+/** The longest wait to learn whether any peer has a file. */
 const answerMsMax = 1_000;
 
 /**
- * Answers false if nobody in reach has a file.
- * @param patienceMs for all of them together, while none moves: somebody may still come who has it, or be
- * sending it at this moment.
+ * Returns a download function, which resolves with false if no reachable peer has the file.
+ * @param patienceMs the total time, across all files, to wait while no transfer progresses. A peer
+ * that has the file may still connect, or may still be uploading it.
  */
 export function bringer(
   patienceMs = 30_000,
@@ -17,7 +20,7 @@ export function bringer(
   let leftMs = patienceMs;
   return async (files, object) => {
     const place = files.place(object);
-    // The disk has lost a part of it, which shows when it is opened.
+    // Opening the file detects chunks that are missing from the disk.
     if (place.get().kind === "here") await files.open(object, "");
     const leave = files.fetch(object);
     try {

@@ -1,4 +1,4 @@
-/** What the views know of channels and conversations, their messages, and how far these have come. */
+/** The views' interface to channels, conversations, messages and delivery receipts. */
 import type { Poll } from "@skein/shared/chat/poll.ts";
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import type { Version } from "@skein/shared/crdt/op/amendment.ts";
@@ -14,9 +14,9 @@ import type { MessagePlace } from "../../model/settings/bookmarks.ts";
 
 export interface NewConversation {
   readonly kind: "private" | "direct";
-  /** Of a private channel. */
+  /** The name of a private channel. */
   readonly name?: string;
-  /** Without me. */
+  /** The members, excluding the user. */
   readonly others: readonly MemberId[];
 }
 
@@ -26,40 +26,40 @@ export interface ChannelRow {
   readonly topic: string | undefined;
   readonly archived: boolean;
   readonly pinned: boolean;
-  /** How long messages stay, and who has set that; undefined if nobody ever did. */
+  /** The message retention period and who set it. Undefined if it was never set. */
   readonly stays: ChannelStays | undefined;
-  /** The first one, which stays. */
+  /** The space's first channel, which cannot be archived. */
   readonly general: boolean;
   /** Only owners can post, edit, pin and change the channel. */
   readonly isAnnouncementOnly?: boolean;
   /** It is announcement-only, or was. */
   readonly hasRestrictions?: boolean;
   readonly unread: number;
-  /** As much of it as this person wants to be called for. */
+  /** The unread count, filtered by the user's notification level. */
   readonly wanted: number;
   readonly notify: NotifyLevel;
 }
 
-/** What others said in a channel while this person did not look. */
+/** A summary of the unread messages in a channel. */
 export interface ChannelNews {
   readonly channel: DocumentId;
-  /** On which it has the comments. */
+  /** Set if the channel holds this note's comments. */
   readonly note?: DocumentId;
-  /** What it is in, if not in the space itself. */
+  /** Set if the channel is in a conversation, rather than in the space itself. */
   readonly conversation?: SpaceTag;
   readonly count: number;
-  /** There is more, further back. */
+  /** There are older unread messages beyond those counted. */
   readonly isMore: boolean;
-  /** Who wrote most comes first. */
+  /** Sorted by message count, highest first. */
   readonly authors: readonly { readonly member: MemberId | undefined; readonly count: number }[];
-  /** What names this person, or everybody in the channel; oldest first. */
+  /** Messages that mention the user or the whole channel, oldest first. */
   readonly mentions: readonly Mention[];
-  /** For `OpenChannel.reach`; undefined where it is still on its way. */
+  /** The first unread message, for `OpenChannel.reach`. Undefined if it has not arrived yet. */
   readonly first: string | undefined;
 }
 
 export interface Mention {
-  /** For `OpenChannel.reach`. */
+  /** The message reference to pass to `OpenChannel.reach`. */
   readonly message: string;
   readonly author: MemberId | undefined;
   readonly atMs: number;
@@ -68,26 +68,31 @@ export interface Mention {
 
 export interface ConversationRow {
   readonly space: SpaceTag;
-  /** Its only channel. */
+  /** The conversation's only channel. */
   readonly channel: DocumentId;
   readonly kind: "private" | "direct";
-  /** A direct one is called after the others in it. */
+  /** A direct conversation is named after its other members. */
   readonly name: string;
   readonly topic: string | undefined;
-  /** `called`: the name, told apart from that of a namesake in the space. */
+  /**
+   * `called` is the display name, disambiguated if another member of the space has the same name.
+   */
   readonly others: readonly {
     readonly id: MemberId;
     readonly name: string;
     readonly called: string;
   }[];
-  /** Who has left by themselves. */
+  /** Members who left voluntarily. */
   readonly gone: readonly MemberId[];
-  /** Those of the others who have not got what was said: they are in it with no device yet, and have its keys from here. */
+  /**
+   * Invited members who have received nothing, because none of their devices has joined yet. This
+   * device provides their keys.
+   */
   readonly awaited: readonly MemberId[];
   readonly unread: number;
-  /** As much of it as this person wants to be called for. */
+  /** The unread count, filtered by the user's notification level. */
   readonly wanted: number;
-  /** In this person's list alone. */
+  /** Applies only to this user's list. */
   readonly pinned: boolean;
   readonly archived: boolean;
   readonly stays?: ChannelStays | undefined;
@@ -106,81 +111,93 @@ export interface OpenChannel {
   partOf?(message: string): OpenChannel;
   readonly id: DocumentId;
   /**
-   * A part of the channel, oldest first. It moves by `loadOlder` and `loadNewer`, which let go of what is far
-   * from there. Own messages stand at its end at once.
+   * The loaded window of messages, oldest first. `loadOlder` and `loadNewer` move it and unload
+   * distant messages. The user's new messages appear at the end immediately.
    */
   readonly messages: Observable<readonly Message[]>;
   readonly hasOlder: Observable<boolean>;
   readonly hasNewer: Observable<boolean>;
-  /** What comes before is not on this device yet: it is asked for, and `loadOlder` brings it later. */
+  /** Older messages are being downloaded. A later `loadOlder` returns them. */
   readonly olderComing: Observable<boolean>;
   loadOlder(): Promise<void>;
   loadNewer(): Promise<void>;
-  /** Shows the end of the channel, if it is not there already. */
+  /** Moves the window to the end of the channel. */
   toNewest(): Promise<void>;
   /**
-   * Messages that somebody pinned, the newest 500 pins and the newest first; deleted ones are none. They are read
-   * after the channel has opened.
+   * The newest 500 pinned messages, newest first, without deleted ones. They load after the channel
+   * opens.
    */
   readonly pinned: Observable<readonly Message[]>;
   /**
-   * Refused with a reason when it is empty, too long or not text; the composer keeps it then.
-   * @param answered the message that this one answers, by its key or name.
-   * @param files that `SpaceFiles.say` was told of; then there need not be a text.
+   * Posts a message. It is refused with a reason if it is empty, too long or not valid text; the
+   * composer then keeps it.
+   * @param answered the key or name of the parent message.
+   * @param files attachments already passed to `SpaceFiles.say`. With files, `text` may be empty.
    */
   post(text: string, answered?: string, files?: readonly AttachedFile[]): Promise<PostResult>;
   /**
-   * Says `text` instead of what a message of mine says, by its key or name; beside files that may be nothing. Rejects
-   * where that is gone or deleted.
+   * Replaces the text of one of the user's messages, given by key or name. The text may be empty if
+   * the message has files. Rejects if the message is missing or deleted.
    */
   edit(message: string, text: string): Promise<PostResult>;
   /**
-   * Hides a message of mine (for an owner, anybody's) at once, and deletes it for everybody a few seconds later, or when the page
-   * or the channel goes away. Returns how to take that back until then; false when it is too late.
+   * Hides a message immediately, and deletes it for everyone after a few seconds or when the page
+   * or channel closes. Only owners can remove others' messages. Returns an undo function, which
+   * returns false if it is too late.
    */
   remove(message: string): () => boolean;
-  /** Gives this reaction, or takes it back. A vote in a poll replaces the previous vote. */
+  /** Adds or removes a reaction. A vote in a poll replaces the previous vote. */
   react(message: string, emoji: string, given: boolean): Promise<void>;
   pin(message: string, pinned: boolean): Promise<void>;
   /**
-   * Shows the part of the channel where a message stands, by its key or as a quote names it. Resolves with its
-   * key; undefined if it is not here.
+   * Moves the window to a message, given by key or name. Resolves with its key, or undefined if it
+   * is not on this device.
    */
   reach(message: string): Promise<string | undefined>;
-  /** What quotes and links call a message that is shown here, for `reach`. */
+  /** Returns a loaded message's name: the reference that quotes, links and `reach` use. */
   nameOf(message: string): string | undefined;
-  /** The same with the first message from `atMs` on, or the newest one. */
+  /** Like `reach`, for the first message at or after `atMs`, or else the newest one. */
   reachDay(atMs: number): Promise<string | undefined>;
-  /** Computed for what is asked only. */
+  /** Computed lazily, per message. */
   receipt(message: string): Observable<Receipt>;
   info(message: string): Observable<MessageInfo>;
-  /** The view has shown it for a second to somebody who was looking. */
+  /** Call this after the message has been visible for a second to an active user. */
   markRead(message: string): void;
   /**
-   * Before which message new ones begin, for `reach`: the first that was unread when the channel was opened,
-   * that came when nobody looked, or that was marked. Undefined if all is read.
+   * The message at which the unread divider goes, for `reach`: the first that was unread when the
+   * channel opened, arrived while the user was away, or was marked unread. Undefined if all are
+   * read.
    */
   readonly firstUnread: Observable<string | undefined>;
-  /** From this message on all counts as unread once more, for this person alone, until they come back. */
+  /**
+   * Marks this message and all later ones as unread, for this user only, until the channel is next
+   * opened.
+   */
   markUnread(message: string): Promise<void>;
-  /** All that is here by now counts as read, also to its authors. */
+  /** Marks all received messages as read, which also updates their authors' receipts. */
   markAllRead(): Promise<void>;
-  /** Told on every keystroke; becomes "typing" for others, and ends by itself. */
+  /** Call this on every keystroke. Others see a typing indicator, which expires automatically. */
   typing(): void;
-  /** The same wherever this tab has the channel open, or had. */
+  /** Shared by all views of this channel in the tab, and kept after they close. */
   readonly draft: Observable<Draft>;
-  /** What the draft edits, or else answers, as it is now and wherever it stands; undefined if it is not here. */
+  /**
+   * The current state of the message that the draft edits, or else replies to, even outside the
+   * window. Undefined if it is not on this device.
+   */
   readonly draftAbout: Observable<Message | undefined>;
   changeDraft(change: Partial<Draft>): void;
   close(): void;
 }
 
-/** What is being written in a channel. Messages are called as `nameOf` does. */
+/** A channel's unsent input. It refers to messages by name (see `nameOf`). */
 export interface Draft {
   readonly text: string;
-  /** The message that `text` answers. */
+  /** The parent message that `text` replies to. */
   readonly answers?: string | undefined;
-  /** While it is there `text` waits. It ends when its message does. Without `text` where nothing was changed yet. */
+  /**
+   * An edit in progress, which suspends the draft's `text`. It is dropped if its message is
+   * deleted. Its own `text` is absent until the user changes something.
+   */
   readonly edit?: { readonly message: string; readonly text?: string } | undefined;
 }
 
@@ -202,9 +219,9 @@ export interface Message {
   readonly mentions?: readonly MemberMention[] | undefined;
   /** The author's wall clock: for display only, order never depends on it. */
   readonly atMs: number;
-  /** Not committed yet: the moment between key and disk. */
+  /** True until the message is committed to disk. */
   readonly pending: boolean;
-  /** Then `text` is empty, and so is all that follows but what it answers. */
+  /** If true, `text` and the fields below are empty, except for `answers`. */
   readonly isDeleted: boolean;
   /** An owner other than its author deleted it. */
   readonly isRemovedByOwner?: boolean;
@@ -216,15 +233,18 @@ export interface Message {
   readonly refusedPin?: "pin" | "unpin";
   /** The user has blocked its author. */
   readonly isBlocked?: boolean;
-  /** What it said before it was edited, the first text first; empty if it never was. */
+  /** The versions before each edit, oldest first. Empty if it was never edited. */
   readonly earlier: readonly Version[];
   readonly reactions: readonly Reaction[];
   readonly answers: Quote | undefined;
-  /** How many answers to it are on this device, wherever they stand. A modified app can add some that no thread shows. */
+  /**
+   * The number of replies on this device, loaded or not. A modified app can add replies that no
+   * thread shows.
+   */
   readonly answered: number;
   readonly isPinned: boolean;
   readonly files: readonly AttachedFile[];
-  /** When it disappears; undefined for what stays, and for what is not committed yet. */
+  /** When the message expires. Undefined if it is permanent or not committed yet. */
   readonly expiresMs: number | undefined;
 }
 
@@ -239,13 +259,16 @@ export interface SavedList {
   close(): void;
 }
 
-/** A message with all that answers it, and answers the answers. */
+/** A message with all its direct and indirect replies. */
 export interface OpenThread {
-  /** In the order of the channel; unless it is cut, it begins with the one that answers nothing. */
+  /** In channel order. Starts with the root message unless `isCut`. */
   readonly messages: Observable<readonly Message[]>;
-  /** There may be more of it than these, anywhere; the message by which it was opened is never cut off. */
+  /**
+   * Messages may be missing anywhere in the list. The one that the thread was opened with is always
+   * included.
+   */
   readonly isCut: Observable<boolean>;
-  /** What the channel calls one of them, for `reach` and `post`. */
+  /** Returns the name of one of these messages, for `reach` and `post`. */
   nameOf(key: string): string | undefined;
   close(): void;
 }
@@ -256,11 +279,11 @@ export interface Reaction {
   readonly isMine: boolean;
 }
 
-/** The message that another one answers, as it is now. */
+/** The current state of a reply's parent message. */
 export interface Quote {
-  /** For `reach`. */
+  /** The message reference to pass to `reach`. */
   readonly message: string;
-  /** `awaited` for the moment in which the database is asked. */
+  /** `awaited` while the database lookup is in progress. */
   readonly state: "here" | "deleted" | "not here" | "awaited";
   readonly authorName: string;
   readonly text: string;
@@ -270,34 +293,35 @@ export interface Receipt {
   readonly level: "saving" | "waiting" | "sent" | "delivered" | "read" | "failed";
   readonly delivered: number;
   readonly read: number;
-  /** Members of the audience without me. */
+  /** The number of recipients, excluding the user. */
   readonly of: number;
-  /** Those of them who tell what they have read; 0 for who does not tell it either. */
+  /** The number of recipients who share read receipts. 0 if the user does not share them. */
   readonly sharing: number;
-  /** Why it cannot be sent, if it cannot for good. */
+  /** Set if sending has failed permanently. */
   readonly reason: SendingFault | undefined;
   /**
-   * What only this device has all of, though others may have the message itself. Its file keeps it waiting; an
-   * edit or a deletion leaves the level as it is, which never goes back.
+   * The part that only this device has in full, although others may have the message. An unsent
+   * file holds `level` at "waiting". An unsent edit or deletion does not affect `level`, which
+   * never decreases.
    */
   readonly waitsFor?: "file" | "change";
   /** The space is still loading, so the other fields mean nothing yet. */
   readonly isUnknown?: true;
 }
 
-/** Nothing that passes by itself: trouble with the network is none. */
+/** A reason for not sending that will not resolve by itself. Network errors are not included. */
 export type SendingFault =
-  /** The relay does not take the space, or not from this device. */
+  /** The relay refuses the space or this device. */
   | { readonly kind: "refused"; readonly code: number; readonly relay: string }
-  /** This person was made a reader before it went out. */
+  /** The user became a reader before it was sent. */
   | { readonly kind: "read only" }
-  /** It went out, but an owner who had not seen it had made this person a reader: others do not apply it. */
+  /** It was sent, but an owner who had not seen it made the user a reader, so others ignore it. */
   | { readonly kind: "does not count" }
   /** Everyone else left the direct conversation without receiving it. */
   | { readonly kind: "no recipient" }
   /** The channel became announcement-only before it arrived. */
   | { readonly kind: "announcements only" }
-  /** This device's disk has spoilt it, or what comes before it. */
+  /** It, or an earlier entry, is corrupted on this device's disk. */
   | { readonly kind: "damaged" };
 
 interface MessageOnDevice {
@@ -311,9 +335,9 @@ export interface MessageInfo {
     readonly member: MemberId;
     readonly name: string;
     readonly level: "waiting" | "delivered" | "read";
-    /** By when it was known: a checkpoint, not the moment. */
+    /** An upper bound on when the level was reached, not the exact time. */
     readonly byMs: number | undefined;
-    /** Whether they tell what they have read. */
+    /** Whether the member shares read receipts. */
     readonly sharesReads: boolean;
     readonly devices: readonly MessageOnDevice[];
   }[];
@@ -321,7 +345,7 @@ export interface MessageInfo {
   readonly sentByMs: number | undefined;
 }
 
-/** Undefined for what is no such name. */
+/** Parses a message name (`lamport@replica:seq:index`). Undefined if it is malformed. */
 export function stampOfName(name: string): Stamp | undefined {
   const [, lamport, replica, seq, index] = /^(\d+)@([0-9a-f]+):(\d+):(\d+)$/.exec(name) ?? [];
   if (replica === undefined) return undefined;

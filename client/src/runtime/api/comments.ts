@@ -5,48 +5,57 @@ import type { Observable } from "../../platform/observable.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { Message, OpenChannel, PostResult } from "./chat.ts";
 
-/** One field. */
+/**
+ * Identifies one comment input: on the whole note, on a text range (`words`), a reply (`answer`) or
+ * an edit.
+ */
 export type DraftName = "note" | `${"words" | "answer" | "edit"} ${string}`;
 
 export const draftName = {
   note: "note",
   words: ({ from, to }: CommentPlace): DraftName => `words ${toHex(from)} ${toHex(to)}`,
-  /** @param thread by its name, as `message`. */
+  /** @param thread the thread's name. `edit` likewise takes a message name. */
   answer: (thread: string): DraftName => `answer ${thread}`,
   edit: (message: string): DraftName => `edit ${message}`,
 } as const;
 
 export interface CommentDrafts {
-  /** Words on which somebody has begun to comment, the last ones first. */
+  /** The text ranges that have a draft comment, newest first. */
   readonly places: Observable<readonly CommentPlace[]>;
   of(name: DraftName): string;
-  /** @param place of those about words. */
+  /** Stores a draft. `place` is required for comments on a text range. */
   keep(name: DraftName, text: string, place?: CommentPlace): void;
-  /** @param sent only if that is still all of it. */
+  /** Deletes a draft. If `sent` is given, does so only if the draft still equals it. */
   forget(name: DraftName, sent?: string): void;
 }
 
 export interface CommentThread {
-  /** By which others name it; that of a comment which is not committed yet is its key. */
+  /**
+   * The reference that other messages use for the thread. It is the key until the first comment is
+   * committed.
+   */
   readonly name: string;
   readonly mark: CommentMark;
-  /** Oldest first; those without anything that is left to read are no threads. */
+  /** Oldest first. A thread with no readable message is omitted. */
   readonly messages: readonly Message[];
 }
 
 export interface NoteComments {
-  /** In the order in which they began. */
+  /** Oldest first. */
   readonly threads: Observable<readonly CommentThread[]>;
   readonly note: DocumentId;
   readonly channel: OpenChannel;
   readonly drafts: CommentDrafts;
-  /** Begins a thread, about some words or (undefined) the whole note. */
+  /** Starts a thread on a text range, or on the whole note if `place` is undefined. */
   add(text: string, place: CommentPlace | undefined): Promise<PostResult>;
   answer({ name }: CommentThread, text: string): Promise<PostResult>;
-  /** An own comment, by its key. */
+  /** Edits one of the user's comments. */
   edit(key: string, text: string): Promise<PostResult>;
   resolve({ name }: CommentThread, isResolved: boolean): void;
-  /** An own comment. Returns how to take that back, for some seconds; false when it is too late. */
+  /**
+   * Deletes one of the user's comments. Returns an undo function, which works for a few seconds and
+   * then returns false.
+   */
   remove({ name, mark, messages }: CommentThread, key: string): () => boolean;
   close(): void;
 }

@@ -6,26 +6,26 @@ import type { DeviceId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { Cost } from "../../model/backup/sealed-file.ts";
 
 export type Arrival =
-  /** `isConnected`: whoever has the list of spaces is asked for it just now. */
+  /** `isConnected`: the list of spaces is being requested from a relay or device. */
   | { readonly kind: "looking"; readonly isConnected: boolean }
-  /** There are spaces, and they are being opened. */
+  /** The spaces were found and are being opened. */
   | { readonly kind: "coming"; readonly names: readonly string[] }
-  /** Somebody has answered, and knows of none. */
+  /** A relay or device has replied and knows of no spaces. */
   | { readonly kind: "nothing" };
 
 export type LinkingView =
   | LinkingState
-  /** The relay does not answer, or takes no new space from this device. */
+  /** The relay is unreachable, or accepts no new space from this device. */
   | { readonly kind: "no relay"; readonly relay: string; readonly needsToken: boolean };
 
 export interface Linking {
   readonly kind: "linking";
-  /** For the other device; undefined where this one was given it. */
+  /** What to enter on the other device. Undefined on the device where it was entered. */
   readonly shown: { readonly link: string; readonly words: string } | undefined;
   readonly state: Observable<LinkingView>;
-  /** The person has looked at both screens. */
+  /** Reports whether the user saw the same code on both screens. */
   compared(areSame: boolean): void;
-  /** Ends it, if it has not come to its end. */
+  /** Cancels linking if it has not finished. */
   close(): void;
 }
 
@@ -41,7 +41,7 @@ export interface LinkOptions {
 
 export type LinkingRefusal =
   | Extract<Carried, { kind: "refusal" }>
-  /** Recovery words, where there is a person already. */
+  /** Recovery words were entered on a device that already has a user. */
   | { readonly kind: "refusal"; readonly reason: "not here" }
   /** This needs a managing device or the recovery words. */
   | { readonly kind: "refusal"; readonly reason: "not from here" };
@@ -53,9 +53,9 @@ export interface OwnDevice {
   readonly name: string;
   readonly isThis: boolean;
   readonly isHere: boolean;
-  /** Another device has signed it out, and it has not heard of it. */
+  /** Another device has signed it out, but it has not received that yet. */
   readonly isTold: boolean;
-  /** Undefined for one that has never said. */
+  /** Undefined if the device has never reported. */
   readonly seenAtMs: number | undefined;
   /** As the device reports it. Undefined for an older app, which stores the words. */
   readonly custody?: Custody | undefined;
@@ -88,7 +88,7 @@ export type RevokeOutcome = "revoked" | "offline";
 export interface RevokedState {
   /** No revoked device can read new settings or keys. If this stays false, revoke again. */
   readonly isListSafe: boolean;
-  /** What was left from that device. A conversation's name may be empty. */
+  /** The spaces that the revoked device made the user leave. A conversation's name may be empty. */
   readonly lost: readonly { readonly tag: SpaceTag; readonly name: string }[];
 }
 
@@ -106,19 +106,19 @@ export interface DeviceManager {
   /** Changes where the words are stored. False, with nothing changed, if `words` are not this person's. */
   protect(words: string, protection: Protection): Promise<boolean>;
   stateOf(revoked: DeviceId): Promise<RevokedState>;
-  /** Takes one of `RevokedState.lost`. */
+  /** Restores one of `RevokedState.lost`. */
   restoreSpace(revoked: DeviceId, space: SpaceTag): Promise<void>;
 }
 
-/** When another device signed it out. */
+/** The settings key that records when another device signed this device out. */
 export const outKey = (device: DeviceId): string => `device/${device}/out`;
 
-/** What stands before a locked device. */
+/** The interface of the lock screen. */
 export interface LockedDoor {
-  /** False for a wrong passphrase. */
+  /** Unlocks the device. Resolves with false for a wrong passphrase. */
   open(passphrase: string): Promise<boolean>;
-  /** Resolves when it is open, or another tab of this device was opened. */
+  /** Resolves when this or another tab unlocks the device. */
   readonly opened: Promise<void>;
-  /** Takes away all that is stored here, and begins anew. */
+  /** Deletes all data on this device and restarts the app. */
   erase(): Promise<void>;
 }

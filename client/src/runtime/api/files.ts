@@ -8,9 +8,9 @@ import type { StorageUsage } from "@skein/shared/protocol/relay-storage.ts";
 import type { Cell, Events, Observable } from "../../platform/observable.ts";
 
 export interface ListedFile {
-  /** Or the note that it stands in. */
+  /** The channel or note that contains the file. */
   readonly channel: DocumentId;
-  /** For `OpenChannel.reach`; empty in a note. */
+  /** The message reference for `OpenChannel.reach`. Empty for a file in a note. */
   readonly message: string;
   readonly file: AttachedFile;
   readonly authorName: string;
@@ -18,93 +18,111 @@ export interface ListedFile {
 }
 
 export interface FilePage {
-  /** The newest first. */
+  /** Newest first. */
   readonly files: readonly ListedFile[];
-  /** Where the next page begins; undefined after the last. */
+  /** The cursor for the next page. Undefined on the last page. */
   readonly before: OrderKey | undefined;
 }
 
-/** Bytes that a file takes up here, its preview aside. */
+/** The total size of the files in bytes, excluding previews. */
 export const roomOf = (files: readonly ListedFile[]): number =>
   files.reduce((sum, { file }) => sum + file.object.size, 0);
 
-/** Of a file that somebody looks at. */
+/** Whether a file is on this device. It is `looking` until that is known. */
 export type FilePlace =
   | { readonly kind: "looking" }
-  /** All of it is on this device. */
+  /** The complete file is on this device. */
   | { readonly kind: "here" }
-  /** Undefined unless it is on its way. */
+  /** `transfer` is set while it is being downloaded. */
   | { readonly kind: "away"; readonly transfer: Transfer | undefined };
 
 /** Relays up to 0.2.0 are "unsupported". */
 export type RelayUsage = StorageUsage | "unsupported" | "unreachable";
 
 export interface SpaceFiles {
-  /** Counts what may have changed the lists of files. */
+  /** Increments whenever the file lists may have changed. */
   readonly changes: Cell<number>;
-  /** Another tab has changed the draft of that channel, or its files were sent. */
+  /** Fires when another tab changes a channel's draft, or the draft's files are sent. */
   readonly onDraft: Events<DocumentId>;
-  /** Somebody has stopped fetching that file, in whichever tab. */
+  /** Fires when any tab cancels a file's download. */
   readonly onLeft: Events<BlobId>;
   /**
-   * Reads, seals and keeps it on this device; nothing of it leaves before its message is sent. Rejects if it
-   * cannot be read or kept, or with `signal`.
+   * Encrypts a file and stores it locally. Nothing is uploaded until its message is sent. Rejects
+   * if reading or storing fails, or if `signal` aborts.
    */
   keep(file: Readable, onBytes: (bytes: number) => void, signal: AbortSignal): Promise<ObjectRef>;
-  /** What was chosen for the next message in a channel, as far as it is still here. */
+  /** The attachments of a channel's draft that are still stored. */
   draft(channel: DocumentId): Promise<readonly AttachedFile[]>;
   /**
-   * It stays there, whatever becomes of this tab, until it is discarded or its message is committed.
-   * @param place orders the files of a draft.
+   * Adds a file to a draft. It outlives the tab, until it is discarded or its message is committed.
+   * @param place the sort position within the draft.
    */
   intoDraft(channel: DocumentId, file: AttachedFile, place: number): Promise<void>;
-  /** A chosen file is not to be sent after all, unless it is already. */
+  /** Removes a file from a draft, unless it was already sent. */
   discard(channel: DocumentId, file: AttachedFile): Promise<void>;
-  /** Their message is on the disk. */
+  /** Call this once the message with these files is committed. */
   sent(channel: DocumentId, files: readonly AttachedFile[]): Promise<void>;
   /**
-   * Before the message that has them is posted: from here on they go out, whatever becomes of this tab. If
-   * this device has let go of some since they were chosen it returns those, and none goes out.
-   * @param goes `later`: with the next ones, or when this tab says `sendOut`.
+   * Queues files for upload, even if this tab then closes. Call it before posting their message. If
+   * some are no longer stored, it returns those and queues none.
+   * @param goes `later` defers the upload until the next files are queued or this tab calls
+   * `sendOut`.
    */
   say(files: readonly AttachedFile[], goes?: "now" | "later"): Promise<readonly AttachedFile[]>;
-  /** What was to go later goes now. */
+  /** Starts the uploads that `say` deferred. */
   sendOut(): void;
-  /** Where it is. Looking alone fetches nothing. */
+  /** Observes whether a file is on this device. This does not start a download. */
   place(object: ObjectRef): Observable<FilePlace>;
-  /** On its way out, or undefined. Its message waits for a preview, too. */
+  /**
+   * The upload's progress, or undefined if there is none. It includes the preview, which the
+   * message also waits for.
+   */
   sending(file: AttachedFile): Observable<Transfer | undefined>;
-  /** Tells, until what this returns is called, the names of the files that do not go out for that reason. */
+  /**
+   * Reports the names of files whose upload is stalled for the given reason. Returns an unsubscribe
+   * function.
+   */
   watchStanding(stands: Standstill, onNames: (names: readonly string[]) => void): () => void;
-  /** Whichever tab leads, until it is here or nobody looks at it any more: then call what this returns. */
+  /**
+   * Has the leader tab download a file. Call the returned function when the file is no longer
+   * needed.
+   */
   fetch(object: ObjectRef): () => void;
-  /** What has come of it stays for the next time. */
+  /** Cancels a download. The chunks received so far are kept. */
   leave(object: ObjectRef): void;
-  /** What it holds; undefined where it is not here in whole, or is not what its message says. */
+  /** Decrypts a file. Undefined if it is incomplete or does not match its reference. */
   open(object: ObjectRef, type: string): Promise<Blob | undefined>;
-  /** The same piece by piece, and at the end whether that was all of it. */
+  /** Like `open`, chunk by chunk. The return value says whether the file was complete and valid. */
   read(object: ObjectRef): AsyncGenerator<Uint8Array, "whole" | "lacking" | "something else">;
-  /** A page of the files in a channel; `changes` tells when to ask again. */
+  /** A page of a channel's files. Query again when `changes` fires. */
   list(channel: DocumentId, before?: OrderKey): Promise<FilePage>;
-  /** Files of messages that this device has in whole. Their previews are small, and stay. */
+  /**
+   * The message attachments that are fully stored on this device. Previews are small and are always
+   * kept.
+   */
   here(): Promise<readonly ListedFile[]>;
-  /** Those that it would have to fetch, or has in part. */
+  /** The attachments that are missing or incomplete on this device. */
   missing(): Promise<readonly ListedFile[]>;
   /** Largest first, whether or not they are on this device. A file sent twice is listed once. */
   largest?(countMax: number): Promise<readonly ListedFile[]>;
   /** Asks the relay for the space's usage, quotas and expiry policy. */
   relayUsage?(): Promise<RelayUsage>;
   /**
-   * Lets go of what a relay has as well, which is asked first: it is fetched again when somebody looks.
-   * Resolves with what was let go of; undefined if no relay answers.
+   * Deletes the local copies of files that a relay confirms it has. They are downloaded again on
+   * demand. Resolves with the deleted ids, or undefined if no relay replies.
    */
   free(objects: readonly ObjectRef[]): Promise<readonly BlobId[] | undefined>;
 }
 
 export interface NoteFiles {
-  /** Before the text names them: `SpaceFiles.say` was told of them. */
+  /**
+   * Attaches files to the note. Call it after `SpaceFiles.say`, and before the text refers to them.
+   */
   attach(files: readonly AttachedFile[]): Promise<void>;
-  /** Undefined if nobody has put it into this space. What was copied from another note is that one's. */
+  /**
+   * Undefined if the space has no such file. A file pasted from another note resolves to that
+   * note's attachment.
+   */
   find(name: string): Promise<AttachedFile | undefined>;
 }
 
@@ -114,5 +132,5 @@ export interface NoteFiles {
  */
 export type FileCopyProblems = ReadonlyMap<string, "unknown" | "unavailable">;
 
-/** What can be read in parts: a `File`, or bytes in a test. */
+/** A source that can be read in slices, such as a `File`. */
 export type Readable = Pick<Blob, "size" | "slice">;

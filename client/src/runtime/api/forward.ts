@@ -61,7 +61,10 @@ export async function forward({
   }
 }
 
-/** Under new keys, so the copies outlive the original and the relay cannot match their chunks to it. */
+/**
+ * Re-encrypts files with new keys, so the copies outlive the originals and the relay cannot match
+ * their chunks. Undefined if a file is unavailable.
+ */
 export async function copyFiles(
   files: readonly AttachedFile[],
   source: SpaceFiles,

@@ -4,55 +4,67 @@ import type { Content } from "../../model/content/content.ts";
 import type { Events, Cell } from "../../platform/observable.ts";
 
 export interface Author {
-  /** Undefined where nobody knows any more. */
+  /** Undefined if the author is no longer known. */
   readonly id: MemberId | undefined;
   readonly name: string;
 }
 
 export interface NoteVersion {
-  /** Stays the same while the version goes on. */
+  /** Stable while further edits extend the version. */
   readonly key: string;
-  /** Whose changes made it out of the version before; of a named one who gave it the name. */
+  /**
+   * The authors of the changes since the previous version. For a named version, the member who
+   * named it.
+   */
   readonly people: readonly Author[];
-  /** Undefined for what the note said when this device began to know it. */
+  /** Undefined for the note's state when this device first received it. */
   readonly fromMs: number | undefined;
   readonly toMs: number;
-  /** Undefined for those that nobody has named. */
+  /** Undefined for automatic versions. */
   readonly name: string | undefined;
-  /** Somebody else had a part in it since this person last looked at the note. */
+  /** Someone else contributed to it since the user last viewed the note. */
   readonly isNew: boolean;
-  /** Whose device has told of it, where this one was not there; `own`: another one of this person. */
+  /**
+   * Set if the version was recorded by another device: its member, or `own` for one of the user's
+   * devices.
+   */
   readonly toldBy: Author | "own" | undefined;
 }
 
 export interface VersionContent {
   readonly content: Content;
-  /** Who wrote its letters, in the order of reading. Undefined for named versions, which tell nothing of it. */
+  /**
+   * Runs of characters with their authors, in document order. Undefined for named versions, which
+   * store no authorship.
+   */
   readonly written: readonly (readonly [count: number, author: Author | undefined])[] | undefined;
 }
 
 export type Restored =
-  /** `takeBack` leaves what others wrote since. */
+  /** `takeBack` undoes the restore, and keeps what others wrote since. */
   | { readonly kind: "restored"; readonly takeBack: () => Promise<void> }
   | { readonly kind: "same" }
-  /** This person may only read, or a newer version of the app wrote the note. */
+  /** The user is a reader, or a newer version of the app wrote the note. */
   | { readonly kind: "refused" };
 
 export interface NoteHistory {
-  /** The newest first: that is what the note says now. */
+  /** Newest first. The first is the current content. */
   readonly versions: Cell<readonly NoteVersion[]>;
-  /** The newest first. */
+  /** The named versions, newest first. */
   readonly named: Cell<readonly NoteVersion[]>;
-  /** Undefined if it is not there any more. */
+  /** Undefined if the version no longer exists. */
   read(key: string): Promise<VersionContent | undefined>;
   /**
-   * Makes the note say what it said then, as an edit of this person: it can be undone, and what others write at
-   * the same time stays. Rejects where the version cannot be read.
+   * Restores a version as an ordinary edit by the user: it can be undone, and concurrent edits by
+   * others are kept. Rejects if the version cannot be read.
    */
   restore(key: string): Promise<Restored>;
-  /** For everybody: it stays for as long as it has a name. False if the note is too long for that. */
+  /**
+   * Names a version for all members. It is retained while it has a name. False if the note is too
+   * long.
+   */
   name(key: string, name: string): Promise<boolean>;
-  /** It has none any more, for nobody. Resolves with the way back. */
+  /** Removes the name for all members. Resolves with an undo function. */
   unname(key: string): Promise<() => Promise<void>>;
   close(): void;
 }
@@ -60,9 +72,9 @@ export interface NoteHistory {
 export type WrittenBy = readonly [count: number, author: Author | undefined];
 
 export interface LiveAuthors {
-  /** Somebody is known now who was not. */
+  /** Fires when a previously unknown author is identified. */
   readonly onKnown: Events<void>;
-  /** Of all letters as they stand now, in the order of reading. */
+  /** The authors of all current characters, as runs in document order. */
   now(): readonly WrittenBy[];
   close(): void;
 }

@@ -1,4 +1,4 @@
-/** What the views know of invites, from both ends, and of who asks to come in. */
+/** The views' interface to invites and join requests, for both the inviter and the invitee. */
 import type { MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { Role } from "./members.ts";
 
@@ -8,20 +8,20 @@ export interface InvitePreview {
   readonly inviter: string;
   readonly role: Role;
   readonly expiresMs: number | undefined;
-  /** This device is in the space already. */
+  /** Set if this device is already in the space. */
   readonly mine: SpaceTag | undefined;
-  /** An owner decides about each who uses it. */
+  /** An owner must approve each person who uses the link. */
   readonly asks: boolean;
-  /** Undefined for one that people carry: it needs none, and is answered by a code. */
+  /** Undefined for a manual invite, which is completed by exchanging codes and needs no relay. */
   readonly relay: string | undefined;
 }
 
-/** Somebody has been asked to let this person in. */
+/** A join request that the user has sent. */
 export interface AskedRow {
   readonly id: string;
   /**
-   * `new`: no relay has the request yet. `closed`: nobody has answered, and the link leads nowhere any more, or it
-   * was too long ago.
+   * `new`: no relay has the request yet. `closed`: nobody answered, and the link is no longer valid
+   * or the request has expired.
    */
   readonly state: "new" | "waiting" | "declined" | "closed";
   readonly space: string;
@@ -30,14 +30,14 @@ export interface AskedRow {
   readonly atMs: number;
 }
 
-/** Somebody who asks to come in. */
+/** A join request that awaits an owner's answer. */
 export interface AskerRow {
   readonly id: ReplicaId;
   readonly member: MemberId;
   readonly name: string;
   readonly role: Role;
   readonly atMs: number;
-  /** They were in the space before. */
+  /** Set if the requester is a former member. */
   readonly wasHere: "left" | "removed" | undefined;
 }
 
@@ -61,9 +61,9 @@ export interface InviteRefusal {
 export interface InviteOptions {
   readonly role: Role;
   readonly expiresMs: number | undefined;
-  /** How often it may be used; undefined = without limit. */
+  /** The maximum number of uses. Undefined means unlimited. */
   readonly uses: number | undefined;
-  /** Whoever uses it asks, and an owner decides; `uses` says nothing then. */
+  /** An owner must approve each person who uses the link. `uses` is then ignored. */
   readonly asks?: boolean;
 }
 
@@ -81,6 +81,6 @@ export interface InviteRow {
   readonly usesMade: number;
   readonly revoked: boolean;
   readonly asks: boolean;
-  /** Only on the device that made it; the secret never leaves it otherwise. */
+  /** Available only on the device that created the invite, because the secret is not synced. */
   readonly url: string | undefined;
 }

@@ -1,4 +1,4 @@
-/** What the views know of the people in a space, and of their devices. */
+/** The views' interface to a space's members and their devices. */
 import type { DocumentId, MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 
 export type Role = "owner" | "editor" | "reader";
@@ -27,20 +27,20 @@ export interface Ownership {
 export interface MemberHistory {
   /** Newest first. */
   readonly events: readonly MemberEvent[];
-  /** Who is here, then who was; in the order in which they came. */
+  /** Current members, then former ones, each in joining order. */
   readonly people: readonly MemberTrace[];
 }
 
-/** `name` is whom it is about, `by` who did it. */
+/** `name` is the affected member, and `by` the member who acted. */
 export interface MemberEvent {
   readonly key: string;
   readonly kind: "founded" | "joined" | "let in" | "given role" | "removed" | "left";
-  /** As their device's clock had it; undefined where nothing tells. */
+  /** By the acting device's clock. Undefined if unknown. */
   readonly atMs: number | undefined;
   readonly name: string;
   readonly by: string | undefined;
   readonly role: Role | undefined;
-  /** By which link they came. */
+  /** The invite link that the member joined with. */
   readonly link: { readonly madeMs: number | undefined; readonly uses: number } | undefined;
 }
 
@@ -52,25 +52,28 @@ export interface MemberTrace {
   readonly devices: readonly {
     readonly replica: ReplicaId;
     readonly sinceMs: number | undefined;
-    /** Entries of its log that count, and those that came too late. */
+    /**
+     * The number of valid entries in its log. `ignored` counts those past a removal's or demotion's
+     * cut.
+     */
     readonly changes: number;
     readonly ignored: number;
   }[];
 }
 
 export interface DeviceTrace {
-  /** Where it wrote, the last place first. */
+  /** The documents that the device wrote to, most recent first. */
   readonly places: readonly PlaceTrace[];
-  /** So many of its last entries were looked at. */
+  /** The number of its newest entries that were examined. */
   readonly looked: number;
 }
 
 export interface PlaceTrace {
-  /** That of the catalog for what is of the space as a whole. */
+  /** The catalog's id for changes to the space as a whole. */
   readonly document: DocumentId;
   readonly messages: number;
   readonly changes: number;
-  /** As the device's clock had it, to half a minute; undefined where nothing tells. */
+  /** By that device's clock, accurate to 30 seconds. Undefined if unknown. */
   readonly lastMs: number | undefined;
 }
 
@@ -93,18 +96,21 @@ export interface MemberRow {
   readonly where: DocumentId | undefined;
   readonly typingIn: DocumentId | undefined;
   readonly devices: readonly DeviceRow[];
-  /** This person has compared the safety number with them, on any device. */
+  /** The user has verified this member's safety number, on any device. */
   readonly isVerified: boolean;
-  /** Somebody else was called like them before, with other keys: they are still here, or not any more. */
+  /**
+   * Set if an earlier member has the same name but other keys: `here` if that one is still a
+   * member, else `gone`.
+   */
   readonly namesake: "here" | "gone" | undefined;
   /** A bot, command or headless peer, by its own account. */
   readonly isProgram?: boolean;
 }
 
-/** When somebody gave a sign, by this device's clock. */
+/** When a member or device was last active, by this device's clock. */
 export interface LastSeen {
   readonly atMs: number;
-  /** The name of whoever told; undefined if they were heard themselves. */
+  /** The name of the member who reported it. Undefined if it was observed directly. */
   readonly via: string | undefined;
 }
 
@@ -112,21 +118,27 @@ export interface DeviceRow {
   readonly replica: ReplicaId;
   readonly isThis: boolean;
   readonly presence: "online" | "away" | "offline";
-  /** Undefined for this device, and for who was never heard of. */
+  /** Undefined for this device, and for a device that was never seen. */
   readonly lastSeen: LastSeen | undefined;
-  /** What it is known not to have; undefined for who has not told yet. */
+  /** The entries that it is known to lack. Undefined if it has not reported yet. */
   readonly behind: Behind | undefined;
-  /** How it is reached now; undefined for this device, and for one that is not there. */
+  /** How it is reached now. Undefined for this device and for offline devices. */
   readonly path: "direct" | "relay" | "other devices" | undefined;
 }
 
 export interface Behind {
   readonly count: number;
-  /** Entries of everybody; in large spaces of this device alone: others seldom tell there what else they have. */
+  /**
+   * Whose entries are counted. In large spaces it is only this device's, because devices there
+   * rarely report on other logs.
+   */
   readonly of: "everybody" | "this device";
 }
 
-/** For where nothing but a name stands for somebody. */
+/**
+ * A member's display name, marked if an earlier member has the same name and this one is
+ * unverified.
+ */
 export function toldApart(member: Pick<MemberRow, "name" | "namesake" | "isVerified">): string {
   const { name, namesake } = member;
   if (namesake === undefined || member.isVerified) return name;

@@ -101,7 +101,7 @@ function overlapOf(parts: readonly OpenChannel[]): Overlap {
   return overlap;
 }
 
-/** Each list keeps its causal order. Between lists there are only the authors' clocks. */
+/** Merges two lists by the authors' timestamps. Each list keeps its own causal order. */
 function interleave(one: readonly Message[], other: readonly Message[]): readonly Message[] {
   const merged: Message[] = [];
   let taken = 0;

@@ -1,4 +1,4 @@
-/** Keeping order in a space. Everything here works offline. */
+/** Moderation of a space. Everything here works offline. */
 import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
 import type { ChannelField } from "@skein/shared/space/channel-fields.ts";
 

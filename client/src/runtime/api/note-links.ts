@@ -1,6 +1,6 @@
 /**
- * Notes in messages. Who writes sees `[[Title]]`; the message says `[Title](note:id)`, so that it leads to the
- * note whatever that is called later, and shows the title that it has then.
+ * Links to notes in messages. The author types `[[Title]]`, and the message stores
+ * `[Title](note:id)`. The link therefore survives a rename, and can show the current title.
  */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { parseUrl } from "../../platform/parse-url.ts";
@@ -16,7 +16,7 @@ import type { NoteTree } from "@skein/shared/space/note-tree.ts";
 export const spaceOfNotes = (app: App, space: Space): Space =>
   (space.within && app.space(space.within)) ?? space;
 
-/** Without what would end the link. */
+/** The title without brackets or line breaks, which would end the link. */
 export const plainTitle = ({ title }: NoteRow): string =>
   title
     .replaceAll(/[[\]\s]+/gu, " ")
@@ -24,7 +24,7 @@ export const plainTitle = ({ title }: NoteRow): string =>
     .slice(0, 200)
     .toWellFormed();
 
-/** What stands between `[[` and `]]`. With `tree`, notes that share a title have different names. */
+/** The text between `[[` and `]]`. With `tree`, notes that share a title get different names. */
 const linkName = (note: NoteRow, tree: NoteTree | undefined): string =>
   plainTitle(note) && plainTitle(note) + (tree ? labelSuffix(tree, note.id) : "");
 
@@ -36,8 +36,9 @@ const written = /\[\[([^\][\n]{1,400})\]\]/gu;
 const said = /\[([^\][\n]{1,500})\]\(note:([0-9a-f]{16})\)/gu;
 
 /**
- * Changes what `pattern` finds where a link would be read as one: code stays as it is written. The reader of
- * messages is asked, once, with a numbered link in each place that is to change.
+ * Replaces the matches of `pattern`, except where a link would not be rendered, such as in code. To
+ * find those places, it substitutes a numbered link for each match and runs the message parser
+ * once.
  * @param pattern has the title as its first group.
  */
 function whereLinksAre(
@@ -50,7 +51,7 @@ function whereLinksAre(
     return changed === whole ? undefined : changed;
   });
   if (changes.every((changed) => changed === undefined)) return text;
-  // The numbers are none that the text has itself.
+  // Placeholder ids must differ from the ids already in the text.
   const own = new Set<string>(text.match(/(?<=note:)[0-9a-f]{16}/gu));
   const ids: string[] = [];
   for (let number = 0; ids.length < changes.length; number++) {
@@ -74,7 +75,7 @@ function noteCalled(
   const namings = [
     (note: NoteRow) => linkName(note, tree),
     plainTitle,
-    // A draft can outlast the other note with that title.
+    // A draft may keep a folder suffix after the other note with that title is gone.
     (note: NoteRow) => tree && `${plainTitle(note)} (${folderPath(tree, note.id)})`,
   ];
   const found = namings.flatMap((nameOf) =>
@@ -83,14 +84,17 @@ function noteCalled(
   return found.find(({ trashed }) => !trashed) ?? found[0];
 }
 
-/** What is no title stays as it is written. */
+/** Converts `[[Title]]` to the stored form. Unknown titles are left unchanged. */
 export const saidNotes = (text: string, notes: readonly NoteRow[], tree?: NoteTree): string =>
   whereLinksAre(text, written, (whole, title) => {
     const note = noteCalled(title, notes, tree);
     return note === undefined ? whole : `[${plainTitle(note)}](note:${note.id})`;
   });
 
-/** For who edits the message. A title that several notes have would lead to another one: that link stays. */
+/**
+ * Converts stored links back to `[[Title]]` for editing. A link is left unchanged if its title
+ * would resolve to another note.
+ */
 export const writtenNotes = (text: string, notes: readonly NoteRow[], tree?: NoteTree): string =>
   whereLinksAre(text, said, (whole, _title, id) => {
     const note = notes.find((each) => each.id === id);
@@ -100,16 +104,16 @@ export const writtenNotes = (text: string, notes: readonly NoteRow[], tree?: Not
       : whole;
   });
 
-/** With titles alone, as they were when it was written. */
+/** Replaces each link with the title that the note had when the message was written. */
 export const withoutNoteLinks = (text: string): string => text.replaceAll(said, "$1");
 
-/** In another space, where notes have other ids. What is not in `ids` stays. */
+/** Remaps note ids for use in another space. Ids that are not in `ids` are unchanged. */
 export const movedNotes = (text: string, ids: ReadonlyMap<string, DocumentId>): string =>
   text.replaceAll(said, (whole, _title, id: string) =>
     whole.replace(`(note:${id})`, `(note:${ids.get(id) ?? id})`),
   );
 
-/** Of an address that was copied from the app: the note of this space that it leads to. */
+/** The note of this space that a URL copied from the app points to, if any. */
 export function noteAt(href: string, { tag, audiences }: Space): DocumentId | undefined {
   const place = placeOf(parseUrl(href)?.hash.slice(1) ?? "");
   return place.kind === "note" &&

@@ -29,7 +29,10 @@ export interface DeletionPlan {
   readonly originals: readonly PlannedOriginal[];
   /** False if an original may remain in an audience that this device does not have. */
   readonly isComplete: boolean;
-  /** Deletes the notes as `Space.deleteNotes` does, and the originals whose fate that is. */
+  /**
+   * Deletes the notes as `Space.deleteNotes` does, and also the originals whose `fate` is
+   * "deleted".
+   */
   run(): Promise<void>;
 }
 
@@ -48,7 +51,7 @@ export interface NoteSharing {
   outdatedIn(audience: SpaceTag): readonly string[];
   /** Copies the note and trashes the original. Resolves with the new id. Can reject with `SharingRefused`. */
   move(audience: SpaceTag): Promise<DocumentId>;
-  /** Answers `editedOriginal`. */
+  /** Resolves `editedOriginal` by merging or ignoring its changes. */
   settle(answer: "merge" | "ignore"): Promise<void>;
   /** Needs the relay. Resolves with the link. Can reject with `SharingRefused`. */
   createLink(role: GuestRole): Promise<string>;

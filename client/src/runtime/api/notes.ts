@@ -1,4 +1,4 @@
-/** What the views know of notes: in the list, published, and open. */
+/** The views' interface to listed, published and open notes. */
 import type { DocumentId, MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import type { Awareness } from "y-protocols/awareness";
 import type * as Y from "yjs";
@@ -7,28 +7,28 @@ import type { Trouble } from "./app.ts";
 import type { NoteGesture } from "@skein/shared/space/catalog-history.ts";
 import type { NoteFiles } from "./files.ts";
 
-/** Which notes speak of one, see `NoteMentions`. */
+/** The backlinks of a note. See `NoteMentions`. */
 export interface FoundMentions {
-  /** They link to it. */
+  /** Notes that link to it. */
   readonly linked: readonly NoteMention[];
-  /** They say its title, and link to nothing there. */
+  /** Notes that contain its title without a link. */
   readonly unlinked: readonly NoteMention[];
-  /** There are more than anybody would look through. */
+  /** The results were truncated. */
   readonly hasMore: boolean;
-  /** Notes are still being read: whoever asks again may find more. */
+  /** Indexing is in progress, so a later query may find more. */
   readonly isReading: boolean;
 }
 
 export interface NoteMention {
   readonly note: DocumentId;
-  /** A line of it, with the first place where it does so. */
+  /** The line that contains the first mention. */
   readonly excerpt: string;
 }
 
 export interface NoteRow {
   readonly id: DocumentId;
   readonly title: string;
-  /** By itself or with a folder that it is in. */
+  /** The note's tags. `trashed`, below, is also true if an enclosing folder is in the trash. */
   readonly tags: readonly string[];
   readonly trashed: boolean;
   readonly createdMs: number;
@@ -38,7 +38,7 @@ export interface NoteRow {
   readonly published: PublishedNote | undefined;
 }
 
-/** All that another editor needs to open a published note. */
+/** The address at which an external Yjs editor opens a published note. */
 export interface RoomAddress {
   /** For y-websocket, without the room: `wss://host/yjs`. */
   readonly server: string;
@@ -48,108 +48,123 @@ export interface RoomAddress {
 
 export interface PublishedNote {
   readonly address: RoomAddress;
-  /** The device that carries changes between the note and the room, if any does. */
+  /** The carrier: the device that syncs the note with its public room, if any. */
   readonly by: ReplicaId | undefined;
 }
 
-/** How it goes between a note and its room, on the device that carries it. */
+/**
+ * The sync state between a published note and its public room, on the carrier (the device that
+ * syncs them).
+ */
 export type CarrierState =
   | { readonly kind: "connecting" }
   | { readonly kind: "carrying" }
-  /** Another carrier was at it a moment ago: it hears of this one first. */
+  /** Another carrier was recently active. This one waits for it to notice the takeover. */
   | { readonly kind: "taking over" }
   /**
-   * So much is gone from the room that nothing is carried before a person has said what is meant: an editor
-   * that does not know tasks or links throws them away by opening the document.
+   * So much content is missing from the room that syncing is paused until the user decides. An
+   * editor that does not support tasks or links deletes them when it opens the document.
    */
   | { readonly kind: "asking" }
   /** Another carrier has taken over. */
   | { readonly kind: "left" }
-  /** Somebody has emptied the room for good. */
+  /** The room was permanently emptied. */
   | { readonly kind: "emptied" }
   | {
       readonly kind: "refused";
       readonly reason: "token" | "relay" | "too large" | "newer version" | "bug";
     };
 
-/** What becomes of what is gone from a room: back into it, or out of the note as well. */
+/**
+ * How to resolve content that is missing from a room: restore it there, or delete it from the note
+ * too.
+ */
 export type Loss = "put back" | "take out";
 
-/** What the relay says of rooms for other editors. */
+/** Whether the relay offers rooms for external editors, and whether they need a token. */
 export type RoomOffer = "off" | "token" | "open" | "unreachable";
 
-/** Notes that are open to any Yjs editor as well: through a copy on the relay, which is not encrypted. */
+/** Publishes notes to external Yjs editors, through an unencrypted copy on the relay. */
 export interface Publishing {
-  /** Asks the relay, each time. */
+  /** Queries the relay on every call. */
   offer(): Promise<RoomOffer>;
-  /** This device carries it from now on. `token` is the relay's, where it asks for one. */
+  /** Publishes a note, with this device as its carrier. Pass `token` if the relay requires one. */
   publish(note: DocumentId, token: string | undefined): Promise<void>;
-  /** Carries on from this device what another one did. */
+  /** Makes this device the carrier in place of another. */
   takeOver(note: DocumentId): Promise<void>;
-  /** The copy stays where it is. */
+  /** Stops publishing. The copy remains on the relay. */
   stop(note: DocumentId): Promise<void>;
-  /** Empties the copy of a note that is published no longer. False if the relay cannot be reached. */
+  /**
+   * Empties the relay's copy of a note that is no longer published. False if the relay is
+   * unreachable.
+   */
   empty(address: RoomAddress): Promise<boolean>;
-  /** Answers `asking`. */
+  /** Resolves the `asking` state. */
   settle(note: DocumentId, loss: Loss): void;
-  /** Of the notes that this device carries. */
+  /** The state of each note that this device is the carrier of. */
   readonly carriers: Observable<ReadonlyMap<DocumentId, CarrierState>>;
 }
 
 export interface OpenNote {
   readonly id: DocumentId;
-  /** Every change made in it by this tab is logged, whatever the transaction's origin. */
+  /** Every change that this tab makes to it is logged, regardless of the transaction's origin. */
   readonly doc: Y.Doc;
   /** Content is the `Y.XmlFragment` of this name. */
   readonly fragment: "content";
-  /** The views set `user: { member, name }` in it; everything in others' states is unchecked input. */
+  /** The views set `user: { member, name }` in it. Remote states are untrusted input. */
   readonly awareness: Awareness;
   readonly level: Observable<NoteLevel>;
-  /** True when a newer version wrote it: shown, not edited. */
+  /** True if a newer version of the app wrote the note. */
   readonly readOnly: Observable<boolean>;
-  /** Set when changes could not be kept (storage full): they stay in memory and are tried again. */
+  /** Set when changes could not be stored (storage full). They stay in memory and are retried. */
   readonly trouble: Observable<Trouble | undefined>;
-  /** Files that stand in it. */
+  /** The note's attachments. */
   readonly files: NoteFiles;
-  /** Who changed it since this person last looked; nobody where they never did. */
+  /**
+   * The members who changed the note since the user last viewed it. Empty if the user never viewed
+   * it.
+   */
   readonly changedBy: readonly MemberId[];
-  /** Something lies over this view of it: nothing counts as seen there until what is returned is called. */
+  /** Marks this view as obscured. Nothing counts as seen until the returned function is called. */
   cover(): () => void;
-  /** While it is held, what others write stays out of `doc`, as if it were still on its way. */
+  /** While held, remote changes are not applied to `doc`, as if they had not arrived yet. */
   readonly hold: (isHeld: boolean) => void;
-  /** Flushes and lets go. Idempotent. */
+  /** Flushes pending changes and releases the note. Idempotent. */
   close(): Promise<void>;
 }
 
-/** How far the newest change of mine in this note has come. */
+/** The delivery state of the user's newest change to this note. */
 export interface NoteLevel {
-  /** “Does not count”: an owner who had not seen it has made this person a reader. */
+  /**
+   * "does not count": an owner who had not seen the change made the user a reader, so others ignore
+   * it.
+   */
   readonly level: "none" | "saving" | "waiting" | "sent" | "delivered" | "read" | "does not count";
   readonly otherDevices: number;
   readonly seenBy: readonly MemberId[];
 }
 
 export interface NoteActivity extends NoteGesture {
-  /** Undefined where this device does not know the session that it was written in. */
+  /** Undefined if this device does not know the writer session that made the change. */
   readonly by: MemberId | undefined;
 }
 
 export type Mentions =
   | { readonly kind: "looking" }
-  /** No tab answers that could look. */
+  /** No tab replied to the query. */
   | { readonly kind: "failed" }
   | { readonly kind: "found"; readonly found: FoundMentions };
 
 export type LinkedMention =
   | { readonly kind: "linked"; readonly takeBack: () => Promise<void> }
-  /** It says so no longer. */
+  /** The note no longer contains the title. */
   | { readonly kind: "gone" }
-  /** This person may only read, or a newer version of the app wrote the note. */
+  /** The user is a reader, or a newer version of the app wrote the note. */
   | { readonly kind: "refused" };
 
 export interface NoteMentions {
   readonly mentions: Cell<Mentions>;
-  /** In `from`, the first words that say its title. */
+  /** Turns the first occurrence of this note's title in `from` into a link. */
   linkIn(from: DocumentId): Promise<LinkedMention>;
   close(): void;
 }

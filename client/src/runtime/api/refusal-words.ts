@@ -1,4 +1,4 @@
-/** Why a link did not lead anywhere, and what the person can do about it. */
+/** User-facing text that explains why an invite link failed, and what to do about it. */
 import type { InviteRefusal } from "./invites.ts";
 
 export interface Advice {

@@ -1,10 +1,10 @@
-/** A space's relay: its address, how to change it, and what is wrong there. */
+/** A space's relay: its address, how to change it, and connection diagnostics. */
 import type { ConnectionProblem } from "@skein/shared/protocol/relay-reports.ts";
 
 export interface SpaceRelay {
   /** The origin that this device syncs the space through now. */
   address(): string;
-  /** Where it did before its last move. */
+  /** The origin before the last move. */
   previousAddress(): string | undefined;
   /** Uses another relay on this device, if one answers there. Conversations and invites follow. */
   adopt(address: string): Promise<RelayChange>;

@@ -26,7 +26,7 @@ export interface DeviceAct {
   readonly where: string;
   readonly kind: "invited" | "let in" | "given role" | "removed";
   readonly role: Role | undefined;
-  /** Whom it was about. For an invite, who has joined by it. */
+  /** The affected members. For an invite, those who joined with it. */
   readonly names: readonly string[];
   /** By that device's clock. */
   readonly atMs: number | undefined;

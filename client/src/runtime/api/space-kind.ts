@@ -15,7 +15,7 @@ export type KindOfSpace =
 export interface SpaceReader {
   readonly id: MemberId;
   readonly name: string;
-  /** The name, told apart from that of a namesake in the workspace. */
+  /** The display name, disambiguated if another member of the workspace has the same name. */
   readonly called: string;
 }
 

@@ -1,10 +1,10 @@
-/** Names a space and its readers. */
+/** User-facing text that names a space and its readers. */
 import { namesInWords } from "../../model/text/list-words.ts";
 import type { SpaceDescription } from "./space-kind.ts";
 
 const readersMax = 20;
 
-/** For a list that has spaces of several kinds. */
+/** A title that includes the kind, for lists that mix kinds of spaces. */
 export function spaceTitle({ kind, name, isDirect }: SpaceDescription): string {
   switch (kind) {
     case "workspace":

@@ -1,4 +1,4 @@
-/** What the views know of one space, and can do in it. */
+/** The views' interface to one space: its state and its commands. */
 import type { DocumentId, MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { Place, TagChange } from "@skein/shared/space/catalog.ts";
 import type { NoteTree } from "@skein/shared/space/note-tree.ts";
@@ -53,19 +53,19 @@ export interface Space {
   readonly tag: SpaceTag;
   readonly name: Observable<string>;
   readonly notes: Observable<readonly NoteRow[]>;
-  /** As this person sees them. */
+  /** The user's sort order for notes. */
   readonly noteSort: Observable<NoteSort>;
-  /** When each was written in last; read only while somebody asks. */
+  /** Each note's last edit time, in epoch milliseconds. Loaded only while it has a subscriber. */
   readonly noteTimes: Observable<ReadonlyMap<DocumentId, number>>;
-  /** Notes and folders as they stand under each other, those in the trash among them. */
+  /** The hierarchy of notes and folders, including trashed ones. */
   readonly tree: Observable<NoteTree>;
-  /** Notes that this person keeps at hand; nobody else hears of it. */
+  /** The user's favourite notes. Other members cannot see them. */
   readonly favourites: Observable<readonly DocumentId[]>;
-  /** In the order of the list, archived ones among them. */
+  /** In display order, including archived channels. */
   readonly channels: Observable<readonly ChannelRow[]>;
-  /** Of channels in which something is new to this person. */
+  /** One summary for each channel with unread messages. */
   readonly news: Observable<readonly ChannelNews[]>;
-  /** What some members have among themselves, this person among them. */
+  /** The private channels and direct conversations that the user is in. */
   readonly conversations: Observable<readonly ConversationRow[]>;
   readonly kind: Observable<KindOfSpace>;
   /** The source of every label that names its readers. */
@@ -82,24 +82,24 @@ export interface Space {
   /** Set in the space behind a guest link, which holds only this note. */
   readonly guestNote?: Observable<DocumentId | undefined>;
   readonly requests?: ConversationRequests;
-  /** Of a conversation, which is a space of its own: where people find it. */
+  /** If this space is a conversation, the space that it belongs to. */
   readonly within: SpaceTag | undefined;
-  /** What a conversation is; undefined for any other space. */
+  /** Set only if this space is a conversation. */
   readonly conversation: Observable<ConversationRow | undefined>;
   /** Empty until `isLoaded`, and after joining until the first sync. */
   readonly members: Observable<readonly MemberRow[]>;
   /** False until the membership stored on this device has been read. */
   readonly isLoaded?: Observable<boolean>;
-  /** Everybody who is a member or ever was: what they wrote stays. */
+  /** All current and former members, since former members' content remains. */
   authors(): readonly Pick<MemberRow, "id" | "name" | "isMe">[];
-  /** Whom owners have removed, last one first. */
+  /** Members that an owner removed, most recent first. */
   readonly removedMembers: Observable<readonly RemovedMember[]>;
   /**
-   * Names of owners who can remove this person for good, should somebody else have their keys. Undefined for who is
-   * no member any more.
+   * Names of the owners who could permanently remove the user if the user's keys were stolen.
+   * Undefined if the user is no longer a member.
    */
   readonly removers: Observable<readonly string[] | undefined>;
-  /** Who has come with a further device since `knowDevices`, or since this device came in. */
+  /** Members who added a device since the last `knowDevices` call, or since this device joined. */
   readonly furtherDevices: Observable<readonly FurtherDevice[]>;
   /** `App.revocations` has the details. */
   readonly hasRevokedDevices?: Observable<boolean>;
@@ -112,51 +112,61 @@ export interface Space {
    */
   namePrimary(member: MemberId, secret?: string): Promise<void>;
   restrictInvites(ownersOnly: boolean): Promise<void>;
-  /** This person is, and counts as a reader of what they have. */
+  /** The user was removed, and has read-only access to the data on this device. */
   readonly isRemoved: Observable<boolean>;
-  /** True while nothing of the others has arrived yet: "Waiting for a member's device". */
+  /** True until the first data from another member arrives ("Waiting for a member's device"). */
   readonly waitingForFirst: Observable<boolean>;
   readonly sync: Observable<SyncState>;
   readonly outbox: Observable<readonly OutboxItem[]>;
   /**
-   * Who is connected with whom: this device first, then a few others that are here. Empty unless somebody
-   * looks, see `watchConnections`.
+   * The connections of this device, then of a few other online devices. Empty unless
+   * `watchConnections` is active.
    */
   readonly connections: Observable<readonly DeviceConnections[]>;
-  /** Whether others show the same as this device; undefined until somebody asks, see `compareStates`. */
+  /**
+   * Whether other devices have the same state as this one. Undefined until `compareStates` is
+   * called.
+   */
   readonly comparison: Observable<Comparison | undefined>;
   readonly invites: Observable<readonly InviteRow[]>;
   readonly publishing: Publishing;
-  /** Whether others learn what this person has read here, and this person what they have. */
+  /**
+   * Whether read receipts are on in this space. The setting covers both sending and seeing them.
+   */
   readonly sharesReads: Observable<boolean>;
 
-  /** `parent` is a folder; without one it stands in none. */
+  /** `parent` is a folder. Without it, the note is created at the top level. */
   createNote(title: string, parent?: DocumentId): Promise<DocumentId>;
   createFolder(name: string, parent?: DocumentId): Promise<DocumentId>;
-  /** Of folders, too, as all that follows. */
+  /** This and the following note commands also apply to folders. */
   renameNote(note: DocumentId, title: string): Promise<void>;
-  /** An emoji; undefined for none. */
+  /** `icon` is an emoji, or undefined to remove it. */
   setNoteIcon(note: DocumentId, icon: string | undefined): Promise<void>;
   setFavourite(note: DocumentId, isOne: boolean): Promise<void>;
   tagNote(note: DocumentId, tags: TagChange): Promise<void>;
   makeTemplate(note: DocumentId, template: boolean): Promise<void>;
-  /** Undefined as of `duplicateNote`. */
+  /** Resolves with undefined in the same case as `duplicateNote`. */
   newFromTemplate(template: DocumentId): Promise<DocumentId | undefined>;
-  /** What people did to the tree of notes, newest first. */
+  /** Recent changes to the note tree, newest first. */
   noteActivity(countMax: number): Promise<readonly NoteActivity[]>;
-  /** False if nothing of it stands any more as that left it. */
+  /** Undoes a change to the note tree. False if later changes have overwritten all of it. */
   takeBackActivity(hash: string): Promise<boolean>;
   sortNotes(sort: NoteSort): Promise<void>;
   /**
-   * A note with the same text, behind it. Undefined where a newer version wrote parts of it, which would be
-   * missing.
+   * Creates a copy after the note. Undefined if a newer version of the app wrote parts that the
+   * copy would lose.
    */
   duplicateNote(note: DocumentId, title: string): Promise<DocumentId | undefined>;
-  /** With all that is in it; never into itself. */
+  /** Moves a note, or a folder with its contents. A folder is never moved into itself. */
   moveNote(note: DocumentId, parent: DocumentId | undefined, place: Place): Promise<void>;
-  /** Out of the list and back, for everybody; otherwise as in the trash. It can still be written in. */
+  /**
+   * Archives or unarchives for all members. It behaves like the trash, but the note stays editable.
+   */
   archiveNote(note: DocumentId, archived: boolean): Promise<void>;
-  /** Into the trash and back, with all that is in it. Out of a folder that stays there it comes beside that. */
+  /**
+   * Trashes or restores a note, or a folder with its contents. A note restored from a folder that
+   * stays in the trash is placed beside that folder.
+   */
   trashNote(note: DocumentId, trashed: boolean): Promise<void>;
   /**
    * Permanently deletes notes and folders, with everything in them. They are hidden when this resolves, and erased once
@@ -172,128 +182,157 @@ export interface Space {
   /** A member's device has an older version, for which erasure waits up to 30 days. */
   readonly delaysErasure: Observable<boolean>;
   createChannel(name: string, topic?: string): Promise<DocumentId>;
-  /** What is left out stays as it is; an empty topic is none. */
+  /** Omitted fields are unchanged. An empty topic removes the topic. */
   describeChannel(
     channel: DocumentId,
     description: { readonly name?: string; readonly topic?: string },
   ): Promise<void>;
-  /** Out of the list and back, for everybody; not the first channel. Of a conversation for this person alone. */
+  /**
+   * Archives or unarchives for all members, or only for this user in a conversation. The first
+   * channel cannot be archived.
+   */
   archiveChannel(channel: DocumentId, archived: boolean): Promise<void>;
-  /** To the top of the list, likewise. */
+  /** Pins a channel to the top of the list, with the same scope as `archiveChannel`. */
   pinChannel(channel: DocumentId, pinned: boolean): Promise<void>;
-  /** How many days what is written from now on stays, for everybody; 0 for ever. */
+  /** Sets the retention of future messages for all members, in days. 0 keeps them forever. */
   setStays(channel: DocumentId, days: number): Promise<void>;
   moderation?(): Promise<Moderation>;
   /** The members that the user has blocked, in any space. */
   readonly blocked?: Observable<ReadonlyMap<MemberId, unknown>>;
-  /** Into a conversation, with all that was ever written there. */
+  /** Adds members to a conversation. They can read its full history. */
   admit(members: readonly MemberId[]): Promise<void>;
   openNote(note: DocumentId): Promise<OpenNote>;
-  /** What it said earlier, and who wrote that. */
+  /** Opens the note's earlier versions and their authors. */
   openHistory(note: DocumentId): Promise<NoteHistory>;
-  /** Who wrote what stands in it now, for as long as it is open. */
+  /** Tracks the authorship of the note's current text until it is closed. */
   openAuthors(note: OpenNote): Promise<LiveAuthors>;
-  /** Which other notes speak of it. */
+  /** Opens the note's backlinks. */
   openMentions(note: DocumentId): Promise<NoteMentions>;
-  /** The same object each time. */
+  /** Returns the same object on every call. */
   tasks?(): Promise<SpaceTasks>;
   openChannel(channel: DocumentId): Promise<OpenChannel>;
-  /** What people say about a note, and about words in it. */
+  /** Opens the comments on a note and on its text ranges. */
   openComments(note: DocumentId): Promise<NoteComments>;
-  /** How many comments on a note are new to this person. */
+  /** The number of unread comments on a note. */
   newComments(note: DocumentId): Observable<number>;
-  /** Comments are messages of a channel that no list has: to which note one belongs. */
+  /**
+   * Comments are stored as messages in a hidden channel. Returns the note that such a channel
+   * belongs to.
+   */
   noteCommentedIn(channel: DocumentId): NoteRow | undefined;
-  /** Undefined if neither the message, by its name, nor an answer to it is on this device. */
+  /**
+   * `message` is a message name. Undefined if neither the message nor a reply to it is on this
+   * device.
+   */
   openThread(channel: DocumentId, message: string): Promise<OpenThread | undefined>;
-  /** The same object each time. */
+  /** Returns the same object on every call. */
   files(): Promise<SpaceFiles>;
-  /** Writes notes, channels and their files as people and other programs read them. */
+  /** Exports notes, channels and their files in formats that people and other programs can read. */
   exportTo(target: ExportTarget, options: ExportOptions): Promise<Exported>;
   /**
-   * Notes from elsewhere, with their folders, links and files. Rejects with the signal's reason, when what had
-   * come in is in the trash, and with what the storage says, when it stands in its folder.
+   * Imports notes with their folders, links and files. If aborted, it trashes the partial import
+   * and rejects with the signal's reason. On a storage error it rejects and leaves the partial
+   * import in its folder.
    */
   importNotes(vault: Vault, options: ImportOptions): Promise<ImportReport>;
   /** Posts them as this member, marked as imported. Rejects with the signal's reason or a storage error. */
   importMessages(job: MessageImport): Promise<void>;
-  /** For owners: from then on that member can read nothing new. Resolves once it is committed here. */
+  /**
+   * Owners only. The member can read nothing written afterwards. Resolves once the removal is
+   * committed locally.
+   */
   removeMember(member: MemberId): Promise<void>;
-  /** For owners. */
+  /** Owners only. */
   setRole(member: MemberId, role: Role): Promise<void>;
-  /** Who came and went, and on which devices. */
+  /** The history of joins, departures and devices. */
   memberHistory(): Promise<MemberHistory>;
   deviceTrace(replica: ReplicaId): Promise<DeviceTrace>;
-  /** Owner or editor; needs the relay, which keeps the sealed bundle. */
+  /** Owners and editors only. Needs the relay, which stores the encrypted invite bundle. */
   createInvite(
     options: InviteOptions,
   ): Promise<InviteLink | { readonly kind: "failed"; readonly detail: string }>;
   /** For a conversation, the relay of the space that it belongs to. */
   relay(): Promise<SpaceRelay>;
-  /** An owner deletes the space for everybody: it goes from this device then. */
+  /**
+   * Set once an owner has scheduled the space's deletion for all members, which also removes it
+   * from this device.
+   */
   readonly ending: Observable<SpaceEnding | undefined>;
-  /** Only for owners. Takes it back, or says that it ends in a week. */
+  /** Owners only. Schedules the deletion for a week from now, or cancels it. */
   setEnding(ends: boolean): Promise<void>;
-  /** Who asks to come in, longest first. Empty for who is no owner. */
+  /** Pending join requests, oldest first. Empty unless the user is an owner. */
   readonly askers: Observable<readonly AskerRow[]>;
-  /** False if it could not be told now: then they go on waiting. */
+  /**
+   * Accepts or declines a join request. False if the answer could not be delivered; the request
+   * then stays pending.
+   */
   answerAsker(asker: ReplicaId, letsIn: boolean): Promise<boolean>;
   revokeInvite(
     invite: string,
   ): Promise<{ readonly kind: "done" } | { readonly kind: "failed"; readonly detail: string }>;
   /**
-   * Connects with another member's device where nothing but their people is left to tell them of each other:
-   * a code to show, for whoever reads it.
+   * Creates a code that the user passes to another member by hand, to connect two devices without a
+   * relay.
    */
   makeHandCode(): Promise<HandAnswer>;
-  /** The same for somebody who is not in the space yet: they join with the code. */
+  /** Like `makeHandCode`, for a non-member, who joins with the code. */
   inviteByHand(): Promise<HandAnswer>;
   /**
-   * Digits that are the same on the member's devices if nobody stands between: 60, or 30 for the list of all
-   * members. Undefined while the member's keys are not known here.
+   * Digits that match on the member's devices unless there is a man in the middle: 60 for one
+   * member, or 30 for the whole member list. Undefined while the member's keys are unknown.
    */
   safetyNumber(member: MemberId | undefined): Promise<string | undefined>;
-  /** For this person alone, on all their devices. */
+  /** Applies only to this user, on all their devices. */
   setVerified(member: MemberId, isVerified: boolean): Promise<void>;
-  /** Takes the code that the other device shows, and may have one for it in return. */
+  /**
+   * Accepts the code that another device shows. The result may contain a reply code for that
+   * device.
+   */
   takeHandCode(text: string): Promise<HandAnswer>;
   /**
-   * Notes and messages that are meant. A query for nothing finds nothing, and lets the index be made before
-   * it is needed. Undefined if no tab answers.
+   * Searches notes and messages. An empty query finds nothing, but starts building the index.
+   * Undefined if no tab replies.
    */
   search(query: TextQuery): Promise<FoundTexts | undefined>;
-  /** Takes back what waits in the outbox, by its key: it is never sent. */
+  /** Cancels an outbox item by its key, so that it is never sent. */
   takeBack(item: string): Promise<TakenBack>;
   /** On a read-only or stranded device, `putAway` in this tab stops waiting for unsent changes. */
   giveUpUnsent(): void;
-  /** For all devices of this person. Resolves once it is kept; honoured before anything else is told. */
+  /**
+   * Applies to all of the user's devices. Resolves once it is stored, and takes effect before any
+   * further receipt is sent.
+   */
   setSharesReads(shares: boolean): Promise<void>;
-  /** `news` reaches further back until the answer is called. */
+  /** Makes `news` look further back until the returned function is called. */
   watchNews(): () => void;
-  /** Compares with every party again, now. */
+  /** Immediately compares log heads with every connected relay and device. */
   syncNow(): void;
-  /** Other devices are asked for their connections until the answer is called. */
+  /** Asks other devices for their connections until the returned function is called. */
   watchConnections(): () => void;
   /**
-   * Has every device that is here say what it shows. Goes on until it is over, or the answer is called. Not
-   * `isNew`: goes on with what a tab has begun that may be gone.
+   * Asks every online device for digests of its state. Runs until it finishes or the returned
+   * function is called. With `isNew` false, it resumes a comparison started by a tab that may have
+   * closed.
    */
   compareStates(isNew?: boolean): () => void;
-  /** Where this person is, for presence; undefined when the tab is hidden or elsewhere. */
+  /**
+   * Sets the document shown in the user's presence. Pass undefined when the tab is hidden or shows
+   * another space.
+   */
   setFocus(document: DocumentId | undefined): void;
 }
 
-/** What was found in the words of a space's notes and messages, see `Space.search`. */
+/** The results of `Space.search`. */
 export interface FoundTexts {
-  /** Notes first, the best match first; then messages, the newest first. */
+  /** Notes by relevance, then messages, newest first. */
   readonly texts: readonly FoundText[];
-  /** As many notes or messages were found as are ever shown: there may be more. */
+  /** The result limit was reached, so there may be more matches. */
   readonly isCut: boolean;
-  /** Older ones are still being read: whoever asks again may find more. */
+  /** Older content is still being indexed, so a later query may find more. */
   readonly isReading: boolean;
   /** While `isReading`: the share that has been searched, from 0 to 1. Of several spaces, the smallest. */
   readonly progress?: number;
-  /** Documents of which a part is still to come to this device. */
+  /** Documents that have not fully synced to this device. */
   readonly partial: readonly DocumentId[];
   /** Channels of conversations that could not be searched this time. */
   readonly failed?: readonly DocumentId[];
@@ -303,11 +342,11 @@ export type FoundText =
   | {
       readonly kind: "message";
       readonly document: DocumentId;
-      /** For `OpenChannel.reach`. */
+      /** The message reference for `OpenChannel.reach`. */
       readonly message: string;
       readonly authorName: string;
       readonly atMs: number;
-      /** A line of it, with what was looked for. */
+      /** The line that contains the match. */
       readonly excerpt: string;
     }
   | {

@@ -1,4 +1,4 @@
-/** What the views know of connections, of the outbox, and of whether all devices show the same. */
+/** The views' interface to connections, the outbox, and state comparison between devices. */
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import type { Amendment } from "@skein/shared/crdt/op/amendment.ts";
 import type { Standstill } from "@skein/shared/device/file-transfers.ts";
@@ -6,9 +6,9 @@ import type { Connections } from "@skein/shared/gossip/connections.ts";
 import type { DocumentId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 
 export type Network =
-  /** The person's own switch. */
+  /** The user turned on "Work offline". */
   | { readonly kind: "off" }
-  /** Another tab of this device keeps the connection, in the given state. */
+  /** The state of the relay connection, which the leader tab holds for all tabs. */
   | { readonly kind: "connecting"; readonly relay: string }
   | { readonly kind: "connected"; readonly relay: string }
   | {
@@ -17,7 +17,7 @@ export type Network =
       readonly retryAtMs: number;
       readonly reason: string;
     }
-  /** A permanent refusal: nothing is retried until something changed. */
+  /** A permanent refusal. There is no retry until something changes. */
   | {
       readonly kind: "refused";
       readonly relay: string;
@@ -26,9 +26,9 @@ export type Network =
     };
 
 export type HandAnswer =
-  /** For the other device. */
+  /** A code to pass to the other device. */
   | { readonly kind: "code"; readonly code: string }
-  /** Both know of each other. `name` may be empty. */
+  /** Both devices have exchanged codes. `name` may be empty. */
   | { readonly kind: "connecting"; readonly name: string }
   | { readonly kind: "refused"; readonly reason: HandRefusal };
 
@@ -39,31 +39,37 @@ export type HandRefusal =
   | "other space"
   | "own code"
   | "for another device"
-  /** It answers a code that this device has forgotten. */
+  /** It replies to a code that this device no longer has. */
   | "outdated"
-  /** The person works offline or hides this device's address, or the browser has no direct connections. */
+  /**
+   * The device is offline or relay-only by choice, or the browser does not support direct
+   * connections.
+   */
   | "switched off"
   | "failed";
 
-/** What came of comparing what devices show, by digests. */
+/** The result of comparing document digests between devices. */
 export interface Comparison {
   readonly atMs: number;
   readonly isOver: boolean;
-  /** How many were compared. */
+  /** The number of documents compared. */
   readonly documents: number;
   readonly devices: readonly ComparedDevice[];
-  /** Other devices that were here and not asked: there are too many. */
+  /** The number of online devices that were skipped because there are too many. */
   readonly notAsked: number;
 }
 
 export interface ComparedDevice {
   readonly replica: ReplicaId;
-  /** `moving`: it has applied other changes than this device; `silent`: it has not said anything. */
+  /**
+   * `moving`: it has applied a different set of changes, so digests cannot be compared. `silent`:
+   * it did not reply.
+   */
   readonly verdict: "asked" | "same" | "different" | "moving" | "silent";
   readonly different: readonly DifferentDocument[];
 }
 
-/** Digests of what stands here and there. */
+/** A document's digest on this device (`here`) and on the other (`there`). */
 export interface DifferentDocument {
   readonly document: DocumentId;
   readonly here: string;
@@ -72,32 +78,34 @@ export interface DifferentDocument {
 
 export interface DeviceConnections {
   readonly replica: ReplicaId;
-  /** By its own word; undefined while it has not said. */
+  /** As that device reports them. Undefined until it has. */
   readonly connections: Connections | undefined;
 }
 
-/** What the sync pill tells; experience.md has the words. Views add the hysteresis. */
+/** The state behind the sync status indicator. The views add wording and hysteresis. */
 export interface SyncState {
   readonly network: Network;
-  /** Entries only this device has; one where it is only their files. */
+  /** The number of entries that only this device has. It is 1 if only files are unsent. */
   readonly waiting: number;
-  /** Of a message's file nobody else has all yet. */
+  /** An attachment is not fully stored anywhere else yet. */
   readonly sendsFiles: boolean;
-  /** Why one of those does not move. */
+  /** The reason why such an upload is stalled. */
   readonly filesStand: Standstill | undefined;
-  /** Entries wait, and this person was made a reader: no relay takes them. */
+  /** Entries are unsent, and no relay accepts them because the user is now a reader. */
   readonly mayOnlyRead: boolean;
-  /** Entries known to exist that are not here or not applied yet. */
+  /** The number of known entries that have not been received or applied yet. */
   readonly missing: number;
-  /** Equal digests with the relay, or with every party there is. */
+  /** The digests match those of the relay, or of every connected peer. */
   readonly equal: boolean;
   /** Other devices of the space that are online now. */
   readonly devicesOnline: number;
-  /** Those among them that are reached without a relay. */
+  /** The number of those devices that are connected without a relay. */
   readonly devicesDirect: number;
-  /** Logs whose author's device is not known: kept, not shown. */
+  /** The number of logs from unknown devices. They are stored but not shown. */
   readonly unknownDevices: number;
-  /** Parts of the space's history that are on their way: this device is new to it, or was long away. */
+  /**
+   * The number of history parts still downloading, on a device that is new or was offline for long.
+   */
   readonly coming: number;
   /** Set once the space has used four fifths of `limits.logsMax`. */
   readonly logsUsed?: number;
@@ -107,33 +115,37 @@ export interface OutboxItem {
   /** Stable key: replica and seq. */
   readonly key: string;
   readonly document: DocumentId;
-  /** Where it waits, if not in the space itself. */
+  /** Set if the item is in a conversation, rather than in the space itself. */
   readonly conversation?: SpaceTag;
-  /** `unreadable`: this device's disk has spoilt it, so that it can neither be sent nor told. */
+  /**
+   * `amendment`: an edit, deletion, reaction, reply link or pin. `unreadable`: corrupted on disk,
+   * so it can be neither sent nor described.
+   */
   readonly kind: "message" | "amendment" | "note" | "structure" | "membership" | "unreadable";
-  /** Of an amendment. */
+  /** The kind of amendment. */
   readonly does?: Amendment["kind"];
-  /** First words of a message or of what it says now, an emoji; the note's title. */
+  /** The start of a message's current text, an emoji, or a note's title. */
   readonly label: string;
   readonly sinceMs: number;
-  /** It has never left this device: `Space.takeBack`. */
+  /** It has never left this device, so `Space.takeBack` can cancel it. */
   readonly canTakeBack: boolean;
 }
 
 export type TakenBack =
   /**
-   * `text` of a message, or of the last edit of the message `edits`, to be written again; else undefined. `answers`
-   * and `files`: what it answered and had, for `OpenChannel.post`. Files stay here until they are said again or
-   * discarded (`SpaceFiles`).
+   * The cancelled content, for the composer. `text` is the text of the message, or of the last edit
+   * of the message `edits`; otherwise it is undefined. `answers` (the parent message) and `files`
+   * are for `OpenChannel.post`. The files stay stored until they are sent again or discarded (see
+   * `SpaceFiles`).
    */
   | {
       readonly kind: "taken back";
       readonly text: string | undefined;
       readonly edits: string | undefined;
-      /** With `edits`: whether a later edit stands there by now. */
+      /** Set with `edits`. Reports whether a later edit has replaced the cancelled one. */
       readonly isReplaced: (() => Promise<boolean>) | undefined;
       readonly answers: string | undefined;
       readonly files: readonly AttachedFile[];
     }
-  /** Somebody may have it. */
+  /** Another device or a relay may already have it. */
   | { readonly kind: "too late" };

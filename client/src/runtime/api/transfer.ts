@@ -10,42 +10,47 @@ import type { SpaceKind } from "@skein/shared/space/membership-operation.ts";
 
 export interface Backup {
   readonly file: Blob;
-  /** Spaces and conversations of whose logs a part is damaged here, and so in the file: nobody gave it back in time. */
+  /**
+   * Spaces and conversations with corrupted entries that could not be repaired in time. The backup
+   * has the same gaps.
+   */
   readonly damaged: readonly { readonly kind: SpaceKind; readonly name: string }[];
 }
 
 export interface BackupOptions {
   readonly passphrase: string;
   readonly cost?: Cost;
-  /** Told with each space that is written or brought back. */
+  /** Called for each space that is backed up or restored. */
   readonly onSpace?: (name: string) => void;
 }
 
-/** Where an export goes: a folder, an archive. */
+/** The destination of an export, such as a folder or an archive. */
 export interface ExportTarget {
   /**
-   * Under a path with slashes, whole or not at all: rejects with what `bytes` throws, and then nothing stands
-   * there.
+   * Writes a file atomically to a slash-separated path. If `bytes` throws, rejects with that error
+   * and leaves no file.
    */
   write(path: string, bytes: string | AsyncIterable<Uint8Array>): Promise<void>;
 }
 
 export interface ExportOptions {
-  /** Has a file fetched that is not on this device. False if nobody in reach has it. */
+  /**
+   * Downloads a file that is not on this device. Resolves with false if no reachable peer has it.
+   */
   readonly bring?: (files: SpaceFiles, object: ObjectRef) => Promise<boolean>;
-  /** With each that was fetched, once it is written. */
+  /** Called for each downloaded file once it is exported. */
   readonly after?: (files: SpaceFiles, object: ObjectRef) => Promise<unknown>;
 }
 
 export interface Exported {
   readonly name: string;
-  /** Files that nobody in reach had. */
+  /** The number of files that no reachable peer had. */
   readonly missing: number;
   /** Known entries are left out: others' that have not arrived, or own ones that are not applied. */
   readonly isBehind: boolean;
 }
 
-/** Nothing was written; the message says why. */
+/** Nothing was exported. The message says why. */
 export class ExportRefused extends Error {
   override readonly name = "ExportRefused";
 }
@@ -53,19 +58,19 @@ export class ExportRefused extends Error {
 export interface ImportOptions {
   readonly signal: AbortSignal;
   readonly onProgress: (progress: ImportProgress) => void;
-  /** Larger files stay away. */
+  /** Larger files are skipped. */
   readonly fileBytesMax: number;
 }
 
 export interface ImportProgress {
   readonly done: number;
   readonly total: number;
-  /** What is being read. */
+  /** The name of the item being read. */
   readonly name: string;
 }
 
 export interface ImportReport {
-  /** Where it all stands: a folder, or the one note that there was. Undefined if there was nothing. */
+  /** The folder that holds the import, or its only note. Undefined if nothing was imported. */
   readonly top: DocumentId | undefined;
   readonly notes: number;
   readonly files: number;

@@ -1,4 +1,4 @@
-/** What is wrong with this tab or device, in words, and what can be done about it. */
+/** User-facing text that describes a problem with this tab or device, and what to do about it. */
 import { codes } from "@skein/shared/protocol/codes.ts";
 import type { KindOfSpace } from "./space-kind.ts";
 import type { Trouble } from "./app.ts";
@@ -11,7 +11,7 @@ export interface TroubleWords {
   readonly advice: string;
   /** `calm` is information, `serious` may cost data or stops work. */
   readonly weight: "calm" | "serious";
-  /** What the button does; none for trouble that nothing in the app can mend. */
+  /** The button. Undefined if the app cannot fix the problem. */
   readonly action:
     | { readonly label: string; readonly does: "reload" | "open sync" | "enter token" | "move" }
     | undefined;
@@ -178,7 +178,10 @@ export function troubleWords(
 
 const capital = (words: string): string => words.charAt(0).toUpperCase() + words.slice(1);
 
-/** What a restored or copied browser profile leads to. Both branches are kept, and most forks heal. */
+/**
+ * A fork results from a restored or copied browser profile. Both branches are kept, and most forks
+ * heal.
+ */
 function forkWords(
   { author, healed, isStranded, isPersonal }: Extract<Trouble, { kind: "fork" }>,
   space: string,
@@ -253,7 +256,7 @@ function damagedWords(
   };
 }
 
-/** Why something cannot be sent, and what to do about it. */
+/** Explains why something cannot be sent, and what to do about it. */
 export function faultWords(fault: SendingFault): string {
   if (fault.kind === "damaged") {
     return "Unsent changes on this device are corrupted. Copy anything important and continue on another device.";
@@ -285,7 +288,7 @@ function endedBecause(code: number): string {
   }
 }
 
-/** Said beside everything that is only on this device, for as long as it holds. */
+/** A warning to show beside unsent data while this device's storage is at risk. */
 export function storageCaution(storage: {
   readonly isPrivate: boolean;
   readonly persistent: boolean;
@@ -295,7 +298,10 @@ export function storageCaution(storage: {
   return undefined;
 }
 
-/** Mostly somebody has linked a telephone. It is also all that shows of somebody who has taken their keys. */
+/**
+ * The notice for new devices. Usually a member has linked a phone, but this is also the only sign
+ * of stolen keys.
+ */
 export function furtherDevicesWords(members: readonly FurtherDevice[]) {
   const isMine = members.some(({ isMe }) => isMe);
   const names = [

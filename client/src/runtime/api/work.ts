@@ -1,4 +1,7 @@
-/** Long tasks that end with their tab, such as pastes and imports, and what to say if they do not finish. */
+/**
+ * Tracks long tasks that end with their tab, such as pastes and imports, and reports those that did
+ * not finish.
+ */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { Observable } from "../../platform/observable.ts";
 

@@ -1,4 +1,7 @@
-/** Adds verified disappearing entries from below a snapshot to the read models. */
+/**
+ * Adds verified disappearing messages that predate a snapshot ("covered" entries) to the read
+ * models.
+ */
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
 import { amendmentsOf } from "@skein/shared/device/amendment-rows.ts";
 import { type CoveredEntry, coveredIn, putCovered } from "@skein/shared/device/covered-rows.ts";
@@ -22,7 +25,7 @@ export interface ApplyOptions {
   readonly onApplied: (entries: readonly ReadyEntry[]) => void;
 }
 
-/** Repeating it is harmless. It has no effect once the backfill with this `id` is replaced. */
+/** Idempotent. It has no effect once the backfill with this `id` is replaced. */
 export async function applyCovered(
   options: ApplyOptions,
   id: number,

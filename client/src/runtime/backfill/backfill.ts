@@ -1,4 +1,7 @@
-/** Fetches and applies the disappearing entries that one snapshot covers. */
+/**
+ * Fetches and applies the disappearing messages that predate one snapshot, since snapshots hold no
+ * copy of them.
+ */
 import { postOf } from "@skein/shared/chat/post.ts";
 import type { CoveredEntry } from "@skein/shared/device/covered-rows.ts";
 import { stores } from "@skein/shared/device/stores.ts";
@@ -55,7 +58,8 @@ export class Backfill {
     }
     const results = [...this.#scans.values()];
     if (results.includes(undefined)) {
-      // Only a list says where the relay's logs begin, and equal digests produce none.
+      // Only a listing of heads says where the relay's logs begin, and the relay sends none while
+      // digests are equal.
       relay.refresh();
       if (!acceptsGaps) return "failed";
     }

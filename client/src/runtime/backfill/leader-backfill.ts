@@ -42,7 +42,7 @@ export class LeaderBackfill implements LeaderService {
     return this.#task.isAwaited && this.#relay() !== undefined && this.#hasBase();
   }
 
-  /** A snapshot may have been installed. */
+  /** Call this when a snapshot may have been installed. */
   restart(): void {
     this.#task = { dueMs: 0, failures: 0, isAwaited: true };
     this.#options.onChanged();

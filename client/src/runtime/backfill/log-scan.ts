@@ -34,7 +34,7 @@ export class LogScan {
   readonly #isWanted: (entry: OpenedEntry) => boolean;
   #progress: Progress | undefined;
 
-  /** @param isWanted selects other entries instead. */
+  /** @param isWanted selects the entries to return. The default is disappearing ones. */
   constructor(
     core: SpaceCore,
     head: LogHead,

@@ -1,8 +1,8 @@
 /**
- * Everything that a device has of its person, in one file (docs/protocol.md section 14): keys of all spaces, and
- * the rows of the database that are about them. What is brought back is a new device of the same person, so it
- * matters to nobody whether the old one lives on: what belongs to one device alone, its secrets and the head of
- * its log, is not in it.
+ * Writes and restores backups (docs/protocol.md section 14): one encrypted file with the keys and
+ * database rows of all spaces. Restoring creates a new device of the same user, so the old device
+ * can stay in use. For that reason the file omits device secrets and the head of the device's own
+ * log.
  */
 import { Reader } from "@skein/shared/bytes/reader.ts";
 import { Writer } from "@skein/shared/bytes/writer.ts";
@@ -29,12 +29,12 @@ import { shownKeys } from "../core/key-record.ts";
 /** @public */
 export type { Backup, BackupOptions } from "../api/transfer.ts";
 
-/** Of this device alone, or told or made anew by it. */
+/** Stores that are not backed up, because they are specific to this device or can be rebuilt. */
 const own: readonly string[] = [
   ...[stores.meta, stores.spaces, stores.leadership, stores.writers, stores.spares],
   ...[stores.receipts, stores.words],
 ];
-/** Named by their hash, so that they need not be read in one go with the rest. */
+/** Content-addressed stores, which need not be read in the same transaction as the rest. */
 const large: readonly string[] = [stores.pieces, stores.blobs];
 const spaceStores = deviceStores.filter((store) => !own.includes(store));
 
@@ -54,9 +54,9 @@ interface SpaceHead {
   readonly links?: SpaceRecord["links"];
 }
 
-/** The first value in the file; each further one is a row: store, key, value. */
+/** The first value in the file. Each later value is a row: store, key, value. */
 interface Head {
-  /** Of the database: rows change their form with it. */
+  /** The database schema version, which determines the format of the rows. */
   readonly database: number;
   readonly madeAtMs: number;
   readonly name: string;
@@ -73,7 +73,8 @@ export async function makeBackup(
   if (seed === undefined) throw new Error("a backup of somebody without a seed");
   const { kv, suite, env } = device;
   const records = await spaceRecords(kv).all();
-  // What is being left or put away may hold words that are nowhere else.
+  // A space that is still being left or removed from this device may hold the only copy of some
+  // changes.
   const kept = records.filter(({ value }) => !isLetGo(value));
   const file = await SealingFile.begin(suite, env.random, passphrase, cost);
   const head: Head = {
@@ -91,7 +92,8 @@ export async function makeBackup(
     const isWhole = await isWholeOrMended(device.store, tag, mender);
     if (!isWhole) damaged.push({ kind: value.kind, name: value.name });
     const pieces = await rowsOf(kv, tag);
-    // The device that is made of it sends what waits here. But who makes one because the disk is full is to get it.
+    // The restored device will send the unsent entries, so they count as handed over. Errors are
+    // ignored, so that a backup still succeeds when the disk is full.
     await countAsHanded(kv, tag).catch(() => {});
     for (const piece of pieces) {
       await file.add(new Uint8Array(await piece.arrayBuffer()));
@@ -108,7 +110,7 @@ export async function makeBackup(
   return { file: await file.finish(), damaged };
 }
 
-/** As they are at one moment: what one row says of another holds. */
+/** Reads a space's rows in one transaction, so that they are consistent with each other. */
 function rowsOf(kv: Kv, tag: SpaceTag): Promise<readonly Blob[]> {
   const scope = spaceStores.filter((store) => !large.includes(store));
   return kv.read(scope, async (tx) => {
@@ -155,7 +157,7 @@ async function page(
   const isAll = found.length < limit || typeof last !== "object";
   return {
     rows: found.map(({ key, value }) => [store, key, value]),
-    // Nothing stands between a key and the same with the least part behind it.
+    // Appending the smallest key part gives the key that immediately follows `last`.
     next: isAll ? undefined : [...last, Number.NEGATIVE_INFINITY],
   };
 }
@@ -172,8 +174,8 @@ function* valuesIn(bytes: Uint8Array): Generator {
 }
 
 /**
- * Brings everything back on a device that nobody uses yet. Nobody is on it before all is there: where it ends in
- * the middle it begins anew. Rejects with `CannotOpen`.
+ * Restores a backup on an unused device. The identity is written last, so an interrupted restore
+ * can start over. Rejects with `CannotOpen`.
  */
 export async function restoreBackup(
   device: Device,
@@ -206,7 +208,7 @@ export async function restoreBackup(
   await moveIn(device, head);
 }
 
-/** What an earlier try has left. */
+/** Deletes what an interrupted restore left behind. */
 const clear = (kv: Kv): Promise<void> =>
   writeForNobody(kv, spaceStores, (tx) => {
     for (const store of spaceStores) {
@@ -214,7 +216,10 @@ const clear = (kv: Kv): Promise<void> =>
     }
   });
 
-/** Somebody may begin in another tab at any moment, and what they have is theirs. */
+/**
+ * Writes only while the device has no identity. Another tab may create one at any time, and its
+ * data must not be overwritten.
+ */
 const writeForNobody = (
   kv: Kv,
   scope: readonly string[],
@@ -227,7 +232,7 @@ const writeForNobody = (
     change(tx);
   });
 
-/** The person, on a device of its own in every space. */
+/** Stores the identity as a new device, with a new replica in every space. */
 async function moveIn(device: Device, { name, seed, spaces }: Head): Promise<void> {
   const { kv, suite } = device;
   const stored = { ...(await newPerson(device, name, seed)), isFurther: true };
@@ -250,7 +255,7 @@ async function moveIn(device: Device, { name, seed, spaces }: Head): Promise<voi
       replica: await newReplica(suite, identity, tag),
       admission: { kind: "named" },
       ...(certificates && { certificates }),
-      // At the same address the old device may still be renewing them.
+      // If the relay is the same, the old device may still be renewing these links.
       links: opens.addresses.includes(device.relay) ? [] : links,
       ...(within !== undefined && { within }),
     };

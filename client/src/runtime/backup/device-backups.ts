@@ -45,7 +45,7 @@ export class DeviceBackups {
     return backup;
   }
 
-  /** A backup has finished, in this tab or another. */
+  /** Called when a backup has finished, in this tab or another. */
   backedUp(): void {
     for (const core of this.#held.cores.get()) core.onBackedUp.emit();
   }

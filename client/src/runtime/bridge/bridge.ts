@@ -1,19 +1,22 @@
 /**
- * Keeps a note and a room of any Yjs editor equal by content. They are two documents: what one says in Yjs'
- * own terms never enters the other, so that the note's updates stay its members' own.
+ * Keeps a published note and its public Yjs room equal in content. They are separate documents, and
+ * Yjs updates never pass from one to the other, so every update in the note is authored by a
+ * member.
  *
  *      note ──────────┐                        ┌────────── content   ┐
  *                     ├── merge ── hold ───────┤                     ├ one Yjs document, the room
  *      (this member) ─┘     ▲                  └────────── common    ┘
  *                           └───────────────────────────────┘
  *
- * What both had in common last stands in the room itself, beside the content and changed in one transaction
- * with it. So it is never newer or older than the room, whoever carries on from there: this tab after a
- * reload, another device, or anybody after the relay has lost a day.
+ * The base of the three-way merge (`common`) is stored in the room, and changes in the same
+ * transaction as the content. So it always matches the room, even after a reload, a takeover by
+ * another device, or data loss on the relay. `hold` reduces the merged content to what a note
+ * supports.
  *
- * 1. Nobody's change is undone by what the other side has not heard yet.
- * 2. What a member wrote stays until somebody who has read it takes it away.
- * 3. Nothing in the note goes because a note could not hold it, or an editor did not know it.
+ * Invariants:
+ * 1. A change is never undone by a side that has not received it yet.
+ * 2. A member's text remains until someone who has seen it deletes it.
+ * 3. Nothing is deleted from the note because a note or an external editor does not support it.
  */
 import type * as Y from "yjs";
 import type { Loss } from "../api/notes.ts";
@@ -25,10 +28,13 @@ import { NoteForm } from "../../model/content/note-form.ts";
 import { bridgesOf, commonOf, contentOf, lossKey } from "./room.ts";
 import { Unread } from "../../model/content/unread.ts";
 
-/** More than a note takes at once by pasting, and far less than a room may hold. */
+/**
+ * The most that a room may exceed its note by. It is more than one paste allows, and far below the
+ * room limit.
+ */
 const sizeMax = 4_000_000;
 
-/** The origin of what the bridge writes: in no editor's history of undoing. */
+/** The origin of the bridge's transactions, which no editor's undo history tracks. */
 export const bridgeOrigin = "skein/bridge";
 
 export class Bridge {
@@ -47,15 +53,16 @@ export class Bridge {
     this.#unread = new Unread(room);
   }
 
-  /** The room's document is about to take this in. */
+  /** Call this before the update is applied to the room's document. */
   hear(update: Uint8Array): void {
     this.#unread.hear(update);
   }
 
   /**
-   * Makes both what they have become together. The room's document must be what the relay has. Or does
-   * nothing: so much is gone from the room that a person must say what is meant, or so much was put there
-   * that it would be a burden to everybody who has the note.
+   * Merges the note and the room, and writes the result to both. The room's document must be in
+   * sync with the relay. It merges nothing if so much is missing from the room that the user must
+   * decide ("great loss"), or if the room grew so much that it would burden every member ("too
+   * large").
    */
   join(): "joined" | "great loss" | "too large" {
     const common = this.#common.content;
@@ -66,12 +73,15 @@ export class Bridge {
       this.#become(merge(common, this.#note.content, room));
       return "joined";
     }
-    // Stays so for whoever carries on.
+    // The flag is stored in the room, so that it survives a change of carrier.
     if (!bridges.has(lossKey)) bridges.set(lossKey, true);
     return "great loss";
   }
 
-  /** What is gone from the room is put back there, or taken out of the note as well. */
+  /**
+   * Resolves a "great loss": restores the missing content to the room, or deletes it from the note
+   * too.
+   */
   settle(loss: Loss): void {
     const [common, room] = [this.#common.content, this.#room.content];
     const meant = loss === "take out" ? room : united(common, room);
@@ -96,7 +106,7 @@ export class Bridge {
   }
 }
 
-/** All that either has. Of lines of which only the frame was left, nothing. */
+/** The union of both contents, without blocks that were emptied in the room. */
 function united(common: Content, room: Content): Content {
   const [known, there] = [common, room].map((content) => new Set(content.map(({ key }) => key)));
   const both = common.filter(({ key }) => there?.has(key));

@@ -1,20 +1,21 @@
 /**
- * Carries one published note: the tab that leads on the device that publishes keeps the note and its room on
- * the relay equal for as long as this is open. The network is y-websocket's own provider, what to write is
- * the bridge's.
+ * Syncs one published note with its public room on the relay. It runs in the leader tab of the
+ * publishing device, called the carrier. The y-websocket provider handles the network, and `Bridge`
+ * merges the content.
  *
- *                 others in the room?  no
+ *                 earlier carrier?  no
  *   connecting ──────────────────────────────▶ carrying ◀─┐
- *       ▲   │  yes: says so there, and lets them hear it  │
+ *       ▲   │  yes: writes its mark, and waits            │
  *       │   └──────────────▶ taking over ─────────────────┘
  *       └── connection lost ── from all of these
  *
- *   carrying ── so much is gone from the room that a person must say what is meant ──▶ asking
- *   any of them ── another device took over, or the copy was emptied ──▶ left
- *               ── refused by the relay for good ──▶ refused
+ *   carrying ── so much is missing from the room that the user must decide ──▶ asking
+ *   any state ── another device took over ──▶ left
+ *             ── the copy was emptied ──▶ emptied
+ *             ── permanently refused ──▶ refused
  *
- * Only one carrier may write: what two of them copy is there twice. So each writes its own mark into the room
- * and stops at once when it sees another's.
+ * Only one carrier may write, or content would be duplicated. So each writes a random mark into the
+ * room, and stops as soon as it sees another's.
  */
 import type { WebsocketProvider } from "y-websocket";
 import type * as Y from "yjs";
@@ -27,15 +28,15 @@ import { Bridge, bridgeOrigin } from "./bridge.ts";
 import { bridgesOf, carrierKey, connectRoom, nobody } from "./room.ts";
 import { roomSocket } from "./room-socket.ts";
 
-/** A note as the carrier has it open. */
+/** The carrier's handle on the open note. */
 export interface CarriedNote {
   readonly doc: Y.Doc;
   readonly fragment: string;
-  /** A newer version wrote in it, which this one would not understand. */
+  /** True if a newer version of the app wrote content that this one does not support. */
   readonly readOnly: Observable<boolean>;
-  /** Somebody composes a word in it here, which what others write would spoil. */
+  /** True during IME composition, which remote changes would disrupt. */
   isHeld(): boolean;
-  /** Resolves when all that stands in it by now is stored elsewhere, too. */
+  /** Resolves when the note's current content is durably stored. */
   untilSafe(): Promise<void>;
 }
 
@@ -47,12 +48,12 @@ export interface CarrierOptions {
   readonly onBug: (error: unknown) => void;
 }
 
-/** Keystrokes on either side are carried together, so often at most. */
+/** The minimum interval between merges, which batches keystrokes from both sides. */
 const joinEveryMs = 250;
-/** In which another carrier hears that it is no longer the one, and what it wrote last arrives. */
+/** The time for the previous carrier to notice the takeover, and for its last writes to arrive. */
 const takeOverMs = 2_000;
 
-/** Of the relay, for an editor that does not show its token. */
+/** The relay's close code for a missing or wrong token. */
 const deniedCode = 4401;
 
 export class Carrier {
@@ -81,7 +82,7 @@ export class Carrier {
         untilSafe: () => note.untilSafe(),
       }),
     );
-    // For the lists of people that other editors show.
+    // Shown in other editors' lists of participants.
     this.#provider.awareness.setLocalStateField("user", { name: "Skein", color: "#00605c" });
     this.#provider.on("sync", (synced) => (synced ? this.#enter() : this.#lose()));
     this.#provider.on("closed", ({ code }) =>
@@ -92,7 +93,7 @@ export class Carrier {
     this.#room.on("afterTransaction", this.#onRoom);
   }
 
-  /** The relay can be reached, or not: the space's own connection knows first. */
+  /** Follows the space's own connection, which learns first whether the relay is reachable. */
   setOnline(online: boolean): void {
     const { kind } = this.state.get();
     const isOver = this.#closed || kind === "left" || kind === "emptied" || kind === "refused";
@@ -101,12 +102,12 @@ export class Carrier {
     else this.#provider.disconnect();
   }
 
-  /** Does what is due, though the browser may have put the timers of this tab to sleep. */
+  /** Runs the scheduled task if it is due, in case the browser has throttled this tab's timers. */
   look(): void {
     if (this.#due !== undefined && this.#options.env.clock.now() >= this.#due.atMs) this.#run();
   }
 
-  /** A person has said what is meant by what is gone from the room. */
+  /** Applies the user's decision about content that is missing from the room. */
   settle(loss: Loss): void {
     if (this.state.get().kind !== "asking") return;
     this.#bridge.settle(loss);
@@ -130,7 +131,7 @@ export class Carrier {
     if (!local) this.#joinSoon();
   };
 
-  /** The document is now what the relay has. */
+  /** Called when the room's document is in sync with the relay. */
   #enter(): void {
     const carrier = this.#bridges.get(carrierKey);
     if (carrier === nobody) return this.#end({ kind: "emptied" });
@@ -151,7 +152,7 @@ export class Carrier {
     if (isIn(this.state.get())) this.state.set({ kind: "connecting" });
   }
 
-  /** Another carrier may have left its mark. */
+  /** Stops if another carrier has replaced this one's mark. */
   #heed(): void {
     const carrier = this.#bridges.get(carrierKey);
     if (carrier === this.#mark || !isIn(this.state.get())) return;
@@ -183,14 +184,14 @@ export class Carrier {
       onBug(error);
       this.#end({ kind: "refused", reason: "bug" });
     }
-    // Long notes take longer, and the page is for people first.
+    // Slow merges are spaced further apart, to keep the page responsive.
     this.#restedAtMs = env.clock.now() + joinEveryMs + 4 * (env.clock.now() - atMs);
   }
 
   #after(waitMs: number, task: () => void): void {
     this.#rest();
     this.#due = { atMs: this.#options.env.clock.now() + waitMs, task };
-    // At once, but behind the change that asks for it.
+    // Run immediately, but after the transaction that triggered it.
     if (waitMs <= 0) queueMicrotask(() => this.look());
     else this.#timer = setTimeout(() => this.#run(), waitMs);
   }
@@ -207,6 +208,6 @@ export class Carrier {
   }
 }
 
-/** Whether it is in the room, and would hear of another carrier. */
+/** Whether the carrier is connected to the room, and would see another carrier's mark. */
 const isIn = ({ kind }: CarrierState): boolean =>
   kind === "carrying" || kind === "taking over" || kind === "asking";

@@ -1,4 +1,4 @@
-/** Takes a published copy off the relay again, as far as the y-websocket protocol goes. */
+/** Removes a published note's copy from the relay, as far as the y-websocket protocol allows. */
 import type * as Y from "yjs";
 import { newDocument } from "@skein/shared/crdt/engine/yjs-document.ts";
 import type { RoomAddress } from "../api/notes.ts";
@@ -7,8 +7,8 @@ import { bridgesOf, carrierKey, commonOf, connectRoom, contentOf, nobody } from 
 const answerWithinMs = 10_000;
 
 /**
- * Empties a room, and leaves word there that no bridge fills it again. True once the relay says that it is
- * empty; false if it cannot be reached, or refuses.
+ * Empties a room and marks it so that no bridge refills it. True once the relay confirms that it is
+ * empty. False if the relay is unreachable or refuses.
  */
 export async function emptyRoom(
   address: RoomAddress,

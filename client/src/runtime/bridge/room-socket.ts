@@ -1,18 +1,18 @@
 /**
- * The socket under y-websocket's provider, with what the provider has no place for: what comes in is shown
- * to the bridge first, and what the document says goes out only when the note is safe that far.
+ * Wraps the y-websocket provider's socket to add two hooks. Incoming updates are shown to the
+ * bridge first, and outgoing updates wait until the note is durably stored.
  *
- * Else a tab that dies between the two leaves a room that holds more than the note, and whoever carries on
- * would take it for something that members have deleted.
+ * Without that wait, a tab crash could leave the room ahead of the note. The next carrier would
+ * mistake the difference for deletions by members.
  */
 import { decode } from "@skein/shared/bytes/reader.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 
 export interface RoomSocketOptions {
   readonly newSocket: (address: string) => WebSocket;
-  /** An update that the document takes in next. */
+  /** Called with an update just before the document applies it. */
   readonly onUpdate: (update: Uint8Array) => void;
-  /** Resolves when all that stands in the note by now is stored elsewhere, too. */
+  /** Resolves when the note's current content is durably stored. */
   readonly untilSafe: () => Promise<void>;
 }
 
@@ -23,7 +23,7 @@ export function roomSocket(
   { newSocket, onUpdate, untilSafe }: RoomSocketOptions,
 ): WebSocket {
   const socket = newSocket(address);
-  // Before the provider sets its own listener.
+  // Registered before the provider sets its own listener.
   socket.addEventListener("message", ({ data }: MessageEvent<unknown>) => {
     const update = data instanceof ArrayBuffer ? updateIn(new Uint8Array(data)) : undefined;
     if (update !== undefined) onUpdate(update);
@@ -34,7 +34,7 @@ export function roomSocket(
       try {
         return await untilSafe();
       } catch {
-        // People are told beside the note that it cannot be saved. Once it can, this goes on.
+        // The note's view already shows the save error. Retry until saving works.
         await new Promise((resolve) => setTimeout(resolve, askAgainMs));
       }
     }
@@ -43,14 +43,16 @@ export function roomSocket(
   socket.send = (frame) => {
     if (!(frame instanceof Uint8Array) || updateIn(frame) === undefined) return send(frame);
     sent = sent.then(untilSaved).then(() => {
-      // What was meant for a socket that has closed meanwhile comes with the next one.
+      // If the socket has closed, the next connection's sync sends the update.
       if (socket.readyState === socket.OPEN) send(frame);
     });
   };
   return socket;
 }
 
-/** Of y-protocols' messages: sync (0), of which step 2 (1) and update (2) carry one. */
+/**
+ * Extracts the update from a y-protocols sync message (type 0) of subtype step 2 (1) or update (2).
+ */
 function updateIn(frame: Uint8Array): Uint8Array | undefined {
   if (frame[0] !== 0 || (frame[1] !== 1 && frame[1] !== 2)) return undefined;
   const update = decode(frame.subarray(2), (reader) => reader.bytes(reader.remaining));

@@ -1,24 +1,24 @@
 /**
- * A room on the relay as the document that any Yjs editor opens (docs/protocol.md section 13.1): the content,
- * and what bridges leave there for each other.
+ * The layout of a published note's Yjs room on the relay (docs/protocol.md section 13.1): the
+ * content that external editors open, and the state that bridges share.
  */
 import { WebsocketProvider } from "y-websocket";
 import type * as Y from "yjs";
 import type { RoomAddress } from "../api/notes.ts";
 
-/** Under Tiptap's own default name, so that its editors need none. */
+/** Uses Tiptap's default fragment name, so that Tiptap editors need no configuration. */
 export const contentOf = (room: Y.Doc): Y.XmlFragment => room.getXmlFragment("default");
 
-/** What note and room had in common last. */
+/** The merge base: the last content that the note and the room had in common. */
 export const commonOf = (room: Y.Doc): Y.XmlFragment => room.getXmlFragment("skein:common");
 
-/** What bridges tell each other. */
+/** Coordination state shared between bridges. */
 export const bridgesOf = (room: Y.Doc): Y.Map<unknown> => room.getMap("skein:bridge");
-/** Who carries changes between the room and its note now. */
+/** Holds the mark of the carrier, the device that currently syncs the room with its note. */
 export const carrierKey = "carrier";
-/** There while a person has to say what is meant by what is gone from the content. */
+/** Set while the user has to decide about content that is missing from the room. */
 export const lossKey = "loss";
-/** In the place of a carrier: this room is to stay empty. */
+/** Stored instead of a carrier's mark when the room must stay empty. */
 export const nobody = "nobody";
 
 export function connectRoom(
@@ -34,7 +34,7 @@ export function connectRoom(
   }
   return new WebsocketProvider(server, name, room, {
     connect: false,
-    // Other tabs of this device hear of it through the note.
+    // Other tabs of this device receive changes through the note.
     disableBc: true,
     maxBackoffTime: 30_000,
     params: token === undefined ? {} : { token },

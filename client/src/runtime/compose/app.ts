@@ -58,32 +58,35 @@ import type { FileCopyProblems } from "../api/files.ts";
 
 const writtenWithinMs = 3_000;
 
-/** What the page was opened for. */
+/** The first view that the page will show, so that its data loads first. */
 export interface FirstSight {
-  /** As its address has it. Other conversations are listed afterwards, and idle ones open only when needed. */
+  /**
+   * The space in the URL. Other conversations are listed afterwards, and idle ones open only when
+   * needed.
+   */
   readonly space: SpaceTag | undefined;
   /** A large space then paints its messages before it loads its members. */
   readonly isChannel?: boolean;
-  /** Resolves once the person sees it. */
+  /** Resolves once the view is visible. */
   readonly shown: Promise<void>;
 }
 
 export interface AppOptions {
   readonly platform: Platform;
   readonly onBug?: (error: unknown) => void;
-  /** Where somebody waits for the first paint. */
+  /** Set when a user is waiting for the first paint. */
   readonly first?: FirstSight;
-  /** The device has a passphrase, and no other tab is open that knows it. */
+  /** Called if the device has a passphrase and no other open tab is unlocked. */
   readonly unlock?: (door: LockedDoor) => Promise<void>;
   /** The screen must be cleared at once. `onLocked` follows when pending writes are done. */
   readonly onHide?: () => void;
-  /** It was locked, or everything on it was erased: the page is to begin anew. */
+  /** The device was locked or erased, and the page must reload. */
   readonly onLocked?: () => void;
   /** If given, called instead of `onLocked` after an erase. Pending writes never finish then. */
   readonly onErased?: () => void;
 }
 
-/** Rejects with `CannotOpenDatabase`, or with `NewerRecord` where a newer version has written. */
+/** Rejects with `CannotOpenDatabase`, or with `NewerRecord` if a newer version wrote the data. */
 export async function openApp(options: AppOptions): Promise<LiveApp> {
   let app: LiveApp | undefined = undefined;
   const { device, lock } = await openDevice(options, () => app);
@@ -130,7 +133,7 @@ export class LiveApp implements App {
     this.saving = device.troubles.saving;
   }
 
-  /** Reads what the first paint needs, then takes part. */
+  /** Loads what the first paint needs, then joins the leader election. */
   begin(first: FirstSight | undefined): Promise<void> {
     this.#services.held.allowsIdle = first !== undefined;
     return this.#services.lifecycle.begin((tag) => first === undefined || tag === first.space);
@@ -167,7 +170,7 @@ export class LiveApp implements App {
     });
   }
 
-  /** Lets go of everything, as when the tab closes. */
+  /** Releases all resources, as when the tab closes. */
   close(): void {
     this.#services.close();
   }
@@ -192,7 +195,8 @@ export class LiveApp implements App {
 
   async rename(name: string): Promise<void> {
     assertName(name);
-    // Their other devices follow; and this one, should it end here.
+    // The setting reaches the user's other devices, and also this one if the tab dies before the
+    // next line.
     await this.setSetting("name", name);
     await this.#services.account.called(name);
   }
@@ -358,7 +362,7 @@ export class LiveApp implements App {
     return this.#services.storage.askToPersist();
   }
 
-  /** Of what people wrote, as far as the disk takes it in a moment. */
+  /** Waits for pending writes, for at most `writtenWithinMs`. */
   untilWritten(): Promise<void> {
     for (const { removals } of this.#services.held.all.get()) removals.finish();
     return untilWritten(this.#services.held.cores.get(), writtenWithinMs);
@@ -380,7 +384,7 @@ export class LiveApp implements App {
     return checkReopened(this.#services, this.lock, kv);
   }
 
-  /** The database is gone from under us: nothing can be kept any more in this tab. */
+  /** Called when the database connection ends permanently. This tab can store nothing more. */
   databaseEnded(end: DatabaseEnd): void {
     this.#services.lifecycle.databaseEnded(end);
   }

@@ -333,7 +333,7 @@ export class LeaderSpaceServices extends LeaderServices {
     });
   }
 
-  /** A relay or peer has connected, and `present` can be reached through it. */
+  /** Called when a relay or peer connects. `present` lists the replicas reachable through it. */
   met(present: readonly ReplicaId[], wasCutOff: boolean): void {
     this.presence.met(present);
     this.files.connected();

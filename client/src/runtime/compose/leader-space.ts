@@ -36,29 +36,29 @@ import { type LeaderSpaceStart, LeaderSpaceServices } from "./leader-space-servi
 import type { CopyCoordinator } from "../core/copy-coordinator.ts";
 
 export interface LeaderSpaceHost {
-  /** The status may be another. */
+  /** The space's status may have changed. */
   onChanged(): void;
-  /** `wakeAtMs` may be sooner, and nothing else has changed. */
+  /** `wakeAtMs` may be earlier. Nothing else has changed. */
   onDue(): void;
-  /** Another tab leads: this one must let go of everything. */
+  /** Another tab is now the leader, so this one must release everything. */
   onDeposed(): void;
   onAwareness(space: SpaceTag, news: AwarenessNews): void;
-  /** Another device sets up a direct connection with this one. */
+  /** Another device sent a WebRTC signal to set up a direct connection. */
   onSignal(from: ReplicaId, signal: Signal): void;
-  /** A device of the space brings a signal for one of its conversations. */
+  /** A device of this space forwarded a signal for one of its conversations. */
   onCarried(from: ReplicaId, code: Uint8Array): void;
-  /** Of a conversation, while its space is led. */
+  /** For a conversation, the enclosing space, while its leader services run. */
   outer(): LeaderSpace | undefined;
-  /** Keeps a read mark to this person's own devices. Resolves once it is on the disk. */
+  /** Stores a read mark that only the user's own devices see. Resolves once it is on disk. */
   keepMark(document: DocumentId, vector: VersionVector): Promise<void>;
   /** The space that a conversation belongs to. */
   parentOf(core: SpaceCore): SpaceCore | undefined;
-  /** That of this person's devices. */
+  /** The personal space, which the user's devices share. */
   personal(): SpaceCore | undefined;
-  /** Other keys open the space at relays. */
+  /** The keys that authenticate the space at relays have changed. */
   onAccess(space: LeaderSpace): void;
   onFilesLost?(): void;
-  /** Asks the space's relay. */
+  /** Sends a request to the space's relay. */
   request(request: RelayRequest): Promise<Answer>;
 }
 
@@ -76,7 +76,7 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
   readonly #services: LeaderSpaceServices;
   readonly #copies: CopyCoordinator | undefined;
 
-  /** Reads what the database holds of the space. */
+  /** Loads the space's stored state and starts its services. */
   static async begin(
     core: SpaceCore,
     leaderEpoch: number,
@@ -109,19 +109,19 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
     services.register(this.#copies ?? {});
   }
 
-  /** What opens the space at a relay. */
+  /** The credentials that open the space at a relay. */
   access(isPeer = false): Promise<SpaceAccess> {
     return spaceAccess(this.core, this.replica.exchange, this.keys, isPeer);
   }
 
-  /** What reaches other devices without a relay, once there is something to reach them by. */
+  /** The space's interface for direct connections to other devices. */
   async peerSpace(): Promise<PeerSpace> {
     return peerSpaceOf(this.#services, await this.access(true), (session) =>
       this.#services.met([...session.proven], this.replica.exchange.sessions.size === 1),
     );
   }
 
-  /** Whether that party has said what it holds, and all of it that counts is applied here. */
+  /** Whether the peer has listed its logs, and all of its valid entries are applied here. */
   hasAllOf(session: Session): boolean {
     return hasAllOf(this.#services, session);
   }
@@ -146,13 +146,13 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
     this.#services.states.compare(isNew);
   }
 
-  /** A relay let this device in: `present` are there to talk to. */
+  /** Called when a relay accepts this device. `present` lists the replicas connected there. */
   metAtRelay(present: readonly ReplicaId[]): void {
     this.#copies?.onWelcome(present);
     this.#services.met(present, true);
   }
 
-  /** Others may see this device for the last time in a while. */
+  /** Call this before the device goes offline, possibly for a long time. */
   beforeLeaving(): void {
     this.replica.beforeLeaving();
   }
@@ -163,7 +163,10 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
     this.#services.effects.start(this.marks.read(document, vector), () => {});
   }
 
-  /** Of another space's document, in the personal space. Resolves once it is on the disk. */
+  /**
+   * On the personal space: stores a read mark for another space's document. Resolves once it is on
+   * disk.
+   */
   keepMark(document: DocumentId, vector: VersionVector): Promise<void> {
     return storePrivateMark(this.core, this.marks, document, vector);
   }
@@ -180,19 +183,19 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
     this.#host.onDue();
   }
 
-  /** Keys of conversations, for devices that have not come in yet. */
+  /** Publishes conversation keys for devices that have not joined those conversations yet. */
   handOver(handovers: readonly Handover[]): void {
     this.#services.desk.setHandovers(handovers);
     this.replica.tick();
     this.#host.onChanged();
   }
 
-  /** Somebody waits for a document of which a part is still to come. */
+  /** Prioritizes the snapshot parts of a document that the user is waiting for. */
   want(document: DocumentId): void {
     this.#services.snapshots.keeper.want(document);
   }
 
-  /** Reading is what sets mending going (shared/sync/mending.ts), and is expected to fail. */
+  /** Starts the repair of a corrupted entry by reading it. The read is expected to fail. */
   mend(replica: ReplicaId, seq: number): void {
     this.replica.exchange.read(replica, seq, 1).catch(() => {});
   }

@@ -31,12 +31,12 @@ export interface LeaderOptions {
   readonly cores: Observable<readonly SpaceCore[]>;
   readonly offline: boolean;
   readonly relayOnly: boolean;
-  /** Whether what is stored here survives the browser. */
+  /** Whether stored data survives closing the browser. */
   readonly durable: boolean;
   readonly onDeposed: () => void;
-  /** Another member wants this device in a conversation. */
+  /** Called when another member offers this device the keys of a conversation. */
   readonly onHandedOver: HandingOverHost["enter"];
-  /** Of this person's other devices. */
+  /** Syncs the list of spaces with the user's other devices. */
   readonly ownSpaces: OwnSpacesHost;
   /** Conversations that are not among `cores` yet. */
   readonly idle?: IdleConversations | undefined;
@@ -46,7 +46,9 @@ export interface LeaderOptions {
 
 export class Leader {
   readonly status: Cell<LeaderStatus>;
-  /** Cursors from other devices, for this tab; the others are told too. */
+  /**
+   * Cursor updates from other devices, for this tab. Other tabs receive them over the tab channel.
+   */
   readonly onAwareness: Events<SpaceAwareness>;
   readonly onlookers: Onlookers;
   readonly #services: LeaderTabServices;
@@ -70,7 +72,7 @@ export class Leader {
         spaces.update();
       }),
       device.tabs.on("here", () => publisher.broadcast()),
-      // A tab that somebody looks at asks every second; a hidden leader's own timers may sleep.
+      // A visible tab pings every second, whereas a hidden leader's own timers may be throttled.
       device.tabs.on("ping", () => {
         alarm.look();
         publisher.update();
@@ -95,7 +97,7 @@ export class Leader {
     network.stun.look(this.status.get().network);
   }
 
-  /** @param tab whose person wishes it. */
+  /** Executes a command. `tab` is the id of the tab that sent it. */
   wish(wish: Wish, tab: string): void {
     const { spaces, network, attention } = this.#services;
     switch (wish.kind) {

@@ -1,6 +1,6 @@
 /**
- * What the runtime needs of the browser, as one object, so that all of it also runs in Node against
- * memory and stand-ins. Nothing in `runtime/` reaches for a global but through here.
+ * Builds the `Platform` for browsers: the browser APIs that the runtime needs, as one object. Node
+ * and tests supply their own, with in-memory or fake implementations.
  */
 import type { Env } from "@skein/shared/env.ts";
 import { openReopeningKv } from "../../storage/reopening-kv.ts";
@@ -55,13 +55,13 @@ export function browserPlatform(page: BrowserPage = browserPage()): Platform {
   };
 }
 
-/** Names that are no names are left out rather than opened as another device. */
+/** Reads `?replica=`. An invalid name is ignored, rather than opened as another device. */
 function replicaIn(search: string): string | undefined {
   const name = new URLSearchParams(search).get("replica");
   return name !== null && /^[a-z0-9]{1,16}$/.test(name) ? name : undefined;
 }
 
-/** Even looking at `localStorage` throws where cookies are blocked. */
+/** Merely accessing `localStorage` throws if cookies are blocked. */
 function localMarks(): Storage | undefined {
   try {
     return localStorage;

@@ -87,9 +87,9 @@ export class LiveSpace implements Space {
   readonly news: Observable<readonly ChannelNews[]>;
   readonly conversations: Observable<readonly ConversationRow[]>;
   readonly conversation: Observable<ConversationRow | undefined>;
-  /** The same, as if no other had its name. */
+  /** `conversation` without the number that distinguishes equal names. */
   readonly conversationAlone: Observable<ConversationRow | undefined>;
-  /** Set by the space that it belongs to, while another one has. */
+  /** Set by the enclosing space while another conversation has the same name. */
   readonly numberedName: Cell<string | undefined>;
   readonly merged: Cell<Partial<ConversationRow> | undefined>;
   readonly kind: Observable<KindOfSpace>;
@@ -129,8 +129,9 @@ export class LiveSpace implements Space {
   readonly #personal: Observable<PersonalSettings | undefined> | undefined;
 
   /**
-   * @param settingsByKey the same settings, all at once.
-   * @param listed of a conversation that was idle: shown until the database has been read.
+   * @param settingsByKey the same settings as one map.
+   * @param listed the summary of a conversation that was idle. It is shown until the database has
+   * been read.
    */
   constructor(
     core: SpaceCore,
@@ -205,7 +206,10 @@ export class LiveSpace implements Space {
     this.summary = summaryOf(this, this.inner);
   }
 
-  /** This tab leads, or (undefined) leads no longer: who leads keeps the read models up. */
+  /**
+   * Called when this tab becomes the leader, or with undefined when it stops. The leader maintains
+   * the read models.
+   */
   lead(leading: { readonly epoch: number; readonly onFenced: () => void } | undefined): void {
     this.publishing.lead(leading !== undefined);
     this.#services.documents.lead(leading);
@@ -396,7 +400,7 @@ export class LiveSpace implements Space {
     return this.#services.marks.isCounted;
   }
 
-  /** How far this person has read in a document. */
+  /** The user's read position in a document. */
   readMark(document: DocumentId): VersionVector {
     return this.#services.marks.mark(document);
   }

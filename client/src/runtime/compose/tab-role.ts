@@ -23,7 +23,7 @@ export interface TabRoleOptions {
   readonly settings: DeviceSettingsRecord;
   readonly offline: Cell<boolean>;
   readonly relayOnly: Cell<boolean>;
-  /** What the person's other devices may have done to this one. */
+  /** Applies changes from the user's other devices, such as a rename or a sign-out. */
   readonly person: Pick<OwnSpacesHost, "me" | "called" | "forget" | "reload">;
 }
 
@@ -52,11 +52,13 @@ export class TabRole {
     return this.#leader !== undefined;
   }
 
-  /** From now on it may come to lead. @param durable whether the browser keeps what this device stores. */
+  /**
+   * Joins the leader election. `durable` says whether the browser persists this device's storage.
+   */
   begin(durable: boolean): void {
     const { platform } = this.#device;
-    // Who leads later needs it when the tab that led hangs, and a service worker may hang with it. What
-    // cannot be had now is asked for, and missed in words, when this tab leads (`#lead`).
+    // Preload the leader's code: when a leader tab hangs, the service worker may hang with it. If
+    // this fails, `#lead` retries and reports the error.
     loadLeader().catch(() => {});
     loadNotifier().catch(() => {});
     platform.loadNotifications?.().catch(() => {});
@@ -92,7 +94,10 @@ export class TabRole {
     this.#leadership?.close();
   }
 
-  /** Of spaces that an owner deletes for everybody, when it is time. Who is not connected may not know that it was stopped. */
+  /**
+   * Deletes spaces whose scheduled deletion is due. This needs a connection, since an owner may
+   * have cancelled it.
+   */
   endSpaces(): Promise<void> {
     return this.#deletions.run(this.#leader);
   }
@@ -101,7 +106,7 @@ export class TabRole {
     this.#epoch = epoch;
     this.#spaces.lead({ epoch, onFenced: () => this.#fenced() });
     this.#beginToLead(epoch, durable).catch((error: unknown) => {
-      // The file of the network's part could not be had: it comes with the next try.
+      // The leader's code may have failed to load, so retry.
       this.#device.troubles.storage("leading", error);
       setTimeout(() => {
         if (this.#epoch === epoch && !this.#closed) this.#lead(epoch, durable);
@@ -112,12 +117,13 @@ export class TabRole {
   async #beginToLead(epoch: number, durable: boolean): Promise<void> {
     const { link, attention, offline, relayOnly, person } = this.#options;
     const { Leader: LeadingTab, LeaderPush: Push, LeaderCopies: Copies } = await loadLeader();
-    // Another tab may have changed them before this one listened, or died before it could tell.
+    // Another tab may have changed the settings before this one listened, or died before announcing
+    // it.
     const settings = await this.#options.settings.read();
     if (this.#epoch !== epoch || this.#closed) return;
     this.#device.troubles.storage("leading", undefined);
     offline.set(settings.offline);
-    // That it is to be hidden may be known here alone: the disk was full.
+    // Never turn this off here: if the disk was full, only this tab knows that it was turned on.
     if (settings.relayOnly === true) relayOnly.set(true);
     this.#leader = new LeadingTab({
       device: this.#device,
@@ -153,7 +159,10 @@ export class TabRole {
     this.#notify(epoch, this.#leader.onlookers);
   }
 
-  /** Nothing else waits for it: the service worker, which answers for the files, may hang. */
+  /**
+   * Starts notifications in the background, because the service worker that serves their code may
+   * hang.
+   */
   #notify(epoch: number, onlookers: Onlookers): void {
     this.#beginToNotify(epoch, onlookers).catch(() => {
       setTimeout(() => {
@@ -198,9 +207,9 @@ export class TabRole {
   }
 }
 
-/** After the file of the network's part could not be had. */
+/** The retry delay after the leader's code failed to load. */
 const leadAgainMs = 3_000;
 
-/** By every tab, also those that follow. */
+/** Every tab loads this, including followers. */
 const loadLeader = () => import("./leader.ts");
 const loadNotifier = () => import("../unread/notifier.ts");

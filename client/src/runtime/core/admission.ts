@@ -33,7 +33,7 @@ export async function admissionOperations(core: SpaceCore): Promise<readonly Raw
     const signature = await signAdmission(suite, secret, "skein/join", admission);
     comes = { kind: "join", publicKey, name, signature };
   } else {
-    // They were lowered since: their log says how they came.
+    // The founder has been demoted since, and an earlier log already holds the genesis.
     if (seeds.role !== "owner") return [encodeMembershipOperation(introduce)];
     const { secret } = await suite.signingPairFromSeed(seeds.admin);
     const signature = await signAdmission(suite, secret, "skein/genesis", admission);

@@ -20,7 +20,7 @@ export class AppliedEntries {
     members.onBranch.on((signer) =>
       this.#takeBack(this.arrivals.drop(({ replica }) => replica === signer)),
     );
-    // What somebody said who turns out to be removed by then stays for nobody.
+    // Retract displayed messages whose author turns out to have been removed before writing them.
     const isCut = (entry: ReadyEntry) =>
       !["through", "alone"].includes(this.#members.rules.passes(entry));
     this.#core.membership.subscribe(() => this.#takeBack(this.arrivals.drop(isCut)));
@@ -45,7 +45,8 @@ export class AppliedEntries {
   }
 
   async applied(entries: readonly ReadyEntry[], state: AppliedState): Promise<void> {
-    // Versions count applications; one goes untold where a leader dies right after its commit.
+    // The version counts applied batches. A notification is missed if a leader dies right after its
+    // commit.
     const missed = state.version > this.#appliedVersion + (entries.length > 0 ? 1 : 0);
     const isAnew = !dominates(state.vector, this.#core.vector.get());
     if (state.version > this.#appliedVersion) {
@@ -83,17 +84,20 @@ export class AppliedEntries {
     this.arrivals.hurry();
   }
 
-  /** Whoever was to tell of it may have died. */
+  /** Checks the database directly, since the leader may have died before announcing its commit. */
   #lookForArrivals(): void {
     if (this.#closed) return;
     this.#core.device.store.applied(this.#core.tag).then(
       ({ vector }) => this.#takeBack(this.arrivals.kept(vector, [])),
-      // The next application tells.
+      // The next applied batch catches up.
       () => {},
     );
   }
 
-  /** What was shown ahead of the disk, and is another thing or stands elsewhere. */
+  /**
+   * Retracts entries that were displayed before being stored, and were then replaced or moved to
+   * another log.
+   */
   #takeBack(shown: readonly ReadyEntry[]): void {
     for (const { document, replica, seq } of shown) {
       if (document === undefined) continue;

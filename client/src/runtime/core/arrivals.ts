@@ -1,10 +1,10 @@
 /**
- * Messages of others that are shown while they are on their way to the disk. Two things wait until they are
- * there: read marks, since others take what was read for delivered, and what this person says next, since
- * that comes after what they have seen.
+ * Tracks incoming messages that are displayed before they are stored. Two things wait for the
+ * commit: read marks, because others treat read as delivered, and the user's next message, because
+ * it must be ordered after what the user has seen.
  *
- * Nearly always that is some milliseconds. While the disk refuses it takes longer, and where the tab that was
- * bringing them has died they come again from others.
+ * The wait is usually a few milliseconds, and longer while storage fails. If the receiving tab
+ * dies, peers send the messages again.
  */
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
@@ -12,9 +12,9 @@ import { covers } from "@skein/shared/clock/version-vector.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 
-/** Nobody's words wait longer for those of others. */
+/** The longest that the user's own message waits for incoming ones to be stored. */
 const patienceMs = 1_000;
-/** More than people see come by: the others are shown when they are on the disk. */
+/** More than a user can follow. Further messages are displayed once they are stored. */
 const arrivalsMax = 256;
 
 interface Place {
@@ -24,12 +24,12 @@ interface Place {
 
 export class Arrivals {
   #entries: readonly ReadyEntry[] = [];
-  /** Those among them that words still wait for. */
+  /** The entries that the user's own messages still wait for, with their timeouts. */
   readonly #awaited = new Map<ReadyEntry, ReturnType<typeof setTimeout>>();
   #waiting: (() => void)[] = [];
   readonly #onLate: () => void;
 
-  /** @param onLate one has not come to the disk for long, or nobody has told that it has. */
+  /** @param onLate called if an entry has not been reported as stored within `patienceMs`. */
   constructor(onLate: () => void) {
     this.#onLate = onLate;
   }
@@ -38,7 +38,7 @@ export class Arrivals {
     return this.#entries.length >= arrivalsMax;
   }
 
-  /** The latest Lamport time that people see, and the disk does not know; 0 if there is none. */
+  /** The highest Lamport time that is displayed but not stored, or 0. */
   get lamport(): number {
     return Math.max(0, ...this.#entries.map(({ lamport }) => lamport));
   }
@@ -54,9 +54,9 @@ export class Arrivals {
   }
 
   /**
-   * So much is on the disk, `applied` last.
+   * Reports that everything in `vector` is stored. `applied` is the latest batch.
    *
-   * @returns those that were shown and turned out to be others: their log has forked.
+   * @returns the displayed entries that differ from the stored ones, because their log forked.
    */
   kept(vector: VersionVector, applied: readonly ReadyEntry[]): readonly ReadyEntry[] {
     const isOther = (shown: ReadyEntry) =>
@@ -66,7 +66,7 @@ export class Arrivals {
     return others;
   }
 
-  /** Those that are not to be waited for any more. */
+  /** Stops tracking the matching entries, and returns them. */
   drop(isGone: (entry: ReadyEntry) => boolean): readonly ReadyEntry[] {
     const gone = this.#entries.filter(isGone);
     if (gone.length === 0) return gone;
@@ -75,20 +75,23 @@ export class Arrivals {
     return gone;
   }
 
-  /** Resolves when the entry is on the disk, however long that takes; undefined if it is. */
+  /** Resolves when the entry is stored, with no timeout. Undefined if it is already stored. */
   untilKept(place: Place): Promise<void> | undefined {
     const isComing = () => this.#entries.some((entry) => isSamePlace(entry, place));
     return isComing() ? this.#until(() => !isComing()) : undefined;
   }
 
-  /** Resolves when what is seen now is on the disk, or after a while; undefined if it is. */
+  /**
+   * Resolves when all currently displayed entries are stored or have timed out. Undefined if there
+   * are none.
+   */
   untilSeen(): Promise<void> | undefined {
     const seen = [...this.#awaited.keys()];
     if (seen.length === 0) return undefined;
     return this.#until(() => !seen.some((entry) => this.#awaited.has(entry)));
   }
 
-  /** This tab may be gone in a moment: nobody's words wait any more. */
+  /** Releases the user's waiting messages, because the tab may be about to close. */
   hurry(): void {
     this.#forget([...this.#awaited.keys()]);
   }

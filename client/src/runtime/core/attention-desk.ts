@@ -1,6 +1,7 @@
 /**
- * Where the person in this tab is and whether they type, told to the leader, who tells the others. Typing
- * ends by itself; while somebody is there it is said again now and then, so that a tab that dies is forgotten.
+ * Reports which document this tab shows, and whether the user is typing, to the leader tab, which
+ * publishes it as presence. The typing state expires automatically. A visible tab repeats its
+ * report periodically, so that the leader can forget tabs that die.
  */
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { LeaderLink } from "./leader-link.ts";
@@ -8,9 +9,9 @@ import { sameValue } from "../../platform/observable.ts";
 import type { Attention } from "./tabs.ts";
 import type { Page } from "../../platform/ports.ts";
 
-/** Without a key for so long somebody has stopped typing. */
+/** The typing state ends after this long without a keystroke. */
 const typingForMs = 4_000;
-/** Half of what the leader waits before it forgets a tab. */
+/** The heartbeat interval: under half of the time after which the leader forgets a tab. */
 const sayAgainMs = 15_000;
 export const forgottenAfterMs = 35_000;
 
@@ -64,7 +65,9 @@ export class AttentionDesk {
     this.say();
   }
 
-  /** Says what is not known of it yet, to every space: elsewhere means nowhere. */
+  /**
+   * Reports the changed state for every space. Spaces other than the focused one get no document.
+   */
   say(): void {
     const visible = this.#page.visible.get();
     for (const space of this.#spaces()) {
@@ -81,7 +84,7 @@ export class AttentionDesk {
     }
   }
 
-  /** Another leader has heard nothing yet. */
+  /** Reports the full state, for a new leader. */
   sayAll(): void {
     this.#said.clear();
     this.say();

@@ -1,6 +1,6 @@
 /**
- * A page that goes away cannot wait for its database. What that has no time for is written beside it, at once, for
- * the next page; and goes with its space.
+ * Per-space values in `localStorage` (`Marks`). A closing page cannot wait for IndexedDB, so it
+ * writes urgent data here synchronously for the next page. The values are deleted with their space.
  */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { Device } from "./device.ts";
@@ -11,14 +11,17 @@ interface Owner {
   readonly tag: SpaceTag;
 }
 
-/** All of them, before any is removed: that numbers the others anew. */
+/** Lists all keys up front, because removing one renumbers the others. */
 export const keysOf = (marks: Marks): string[] =>
   Array.from({ length: marks.length }, (_, at) => marks.key(at) ?? "");
 
-/** What the keys of all spaces begin with. @param device its name. */
+/** The key prefix shared by all spaces. `device` is the device's name. */
 export const besidePlaceOf = (device: string): string => `${device}/draft/`;
 
-/** Undefined where there is no such place. @param name for a draft its channel. */
+/**
+ * Runs `act` with the full key for `name`, which for a draft is its channel. Undefined if the
+ * storage is unavailable.
+ */
 export function besideDatabase<T>(
   { device, tag }: Owner,
   name: string,
@@ -28,12 +31,12 @@ export function besideDatabase<T>(
     const { marks } = device.platform;
     return marks && act(marks, `${besidePlaceOf(device.name)}${tag}/${name}`);
   } catch {
-    // Full, or forbidden: then the database alone has it.
+    // The storage is full or blocked, so only the database has the value.
     return undefined;
   }
 }
 
-/** Of all that lies there under a name that begins so, the rest of that name. */
+/** Lists the stored names that start with `beginning`, without that prefix. */
 export const namesBeside = (owner: Owner, beginning: string): string[] =>
   besideDatabase(owner, beginning, (marks, begin) =>
     keysOf(marks).flatMap((key) => (key.startsWith(begin) ? key.slice(begin.length) : [])),

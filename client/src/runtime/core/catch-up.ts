@@ -1,4 +1,6 @@
-/** How far a space on this device is behind the parties that it syncs with. */
+/**
+ * Tracks how far this device's copy of a space is behind the relays and peers that it syncs with.
+ */
 import { entriesWithin } from "@skein/shared/clock/version-vector.ts";
 import type { Exchange } from "@skein/shared/sync/exchange.ts";
 import { Cell, type Observable } from "../../platform/observable.ts";
@@ -14,7 +16,10 @@ const listingMsMax = 5_000;
 export class CatchUp {
   readonly isInSync = new Cell(false);
   readonly isInSyncWithRelay = new Cell(false);
-  /** Entries that exist here or at a connected party. The leader knows this sooner than its status says. */
+  /**
+   * Counts the entries that exist here or at a connected peer. The leader knows this before its
+   * status reports it.
+   */
   #countAtLeader: (() => number) | undefined;
   #equalsRelay: (() => boolean) | undefined;
   readonly #core: SpaceCore;
@@ -65,14 +70,14 @@ export class CatchUp {
     return this.#isOnline;
   }
 
-  /** False for a new member who has not heard from anybody yet. */
+  /** False for a new member who has not received anything from a peer yet. */
   get knowsHistory(): boolean {
     const { record, vector, log } = this.#core;
     if (this.#wasInSync || record.get().admission.kind !== "joiner") return true;
     return this.historyEnd > 0 || [...vector.get().keys()].some((each) => each !== log);
   }
 
-  /** Gives a connection that is under way a moment to list the history. */
+  /** Waits up to `listingMsMax` for a pending connection to list the history. */
   async untilListed(): Promise<void> {
     for (let waitedMs = 0; waitedMs < listingMsMax; waitedMs += pollMs) {
       if (!this.#isOnline || this.knowsHistory) return;

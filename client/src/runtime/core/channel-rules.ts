@@ -42,7 +42,7 @@ export class ChannelRules {
     this.#changed();
   }
 
-  /** @param isAnew everything is being applied again, possibly under other log ids. */
+  /** @param isAnew everything is being reapplied, possibly under other log ids. */
   addSettings(operations: Operations, isAnew = false): void {
     if (isAnew) this.#settings.clear();
     if (operations.length === 0 || this.#core.record.get().kind === "personal") return;
@@ -122,7 +122,7 @@ export class ChannelRules {
     return this.#isWithin(this.#restrictions.get(channel), operation) && !this.isByOwner(operation);
   }
 
-  /** Whether it came too late for the restriction that is in effect. */
+  /** Whether the operation came too late for the current restriction. */
   isBeyondCut(channel: DocumentId, operation: Stamp): boolean {
     return this.#isWithin(this.#restrictions.get(channel)?.slice(-1), operation);
   }
@@ -152,7 +152,7 @@ export class ChannelRules {
 
   #changed(): void {
     this.version.set(this.version.get() + 1);
-    // Whatever shows messages or conversations already follows names.
+    // Views of messages and conversations already update on name changes, so reuse that event.
     this.#core.namesChanged();
   }
 }

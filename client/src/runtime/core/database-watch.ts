@@ -21,7 +21,10 @@ export async function warnUntilSaved(
   troubles.writing(who, undefined);
 }
 
-/** False if the database is empty or was set up anew. This tab would then write its log from position 1 again. */
+/**
+ * False if the database is empty or was recreated. This tab would then write its log from position
+ * 1 again.
+ */
 export async function holdsReplicas(kv: Kv, cores: readonly SpaceCore[]): Promise<boolean> {
   const personal = cores.find(({ record }) => record.get().kind === "personal");
   if (personal === undefined) return true;
@@ -33,7 +36,7 @@ export async function holdsReplicas(kv: Kv, cores: readonly SpaceCore[]): Promis
     );
   } catch (error) {
     if (error instanceof KvFailure) throw error;
-    // The row is sealed under another key.
+    // The row is encrypted with another key.
     return false;
   }
 }

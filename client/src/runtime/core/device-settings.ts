@@ -1,15 +1,17 @@
-/** What is set for this device alone, and remembered: the switch "Work offline", whether others are reached
- * directly, and tokens of relays. */
+/**
+ * Stored settings that apply only to this device: "Work offline", relay-only mode, and relay
+ * tokens.
+ */
 import type { Kv, Writing } from "@skein/shared/device/kv.ts";
 import { Records } from "@skein/shared/device/records.ts";
 
 export interface DeviceSettings {
   readonly offline: boolean;
-  /** No other device is reached directly: it would learn this one's address. */
+  /** Disables direct connections, which would reveal this device's IP address. */
   readonly relayOnly?: boolean;
-  /** Of operators who keep new spaces to those who have it, by the origin of their relay. */
+  /** Operator tokens for creating spaces, by relay origin. */
   readonly spaceTokens?: Readonly<Record<string, string>>;
-  /** Whoever was here before signed this device out from another one of theirs. */
+  /** Set if the previous user signed this device out from another device. */
   readonly signedOutAtMs?: number;
 }
 
@@ -27,7 +29,7 @@ export class DeviceSettingsRecord {
     return (await this.#records.get(key)) ?? initial;
   }
 
-  /** In a transaction that takes away everything else. */
+  /** Writes initial settings, inside the transaction that erases the device. */
   begin(tx: Writing, settings: Partial<DeviceSettings>): void {
     this.#records.put(tx, key, { ...initial, ...settings });
   }

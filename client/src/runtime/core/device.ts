@@ -1,4 +1,7 @@
-/** What all parts of one tab share: the database, the cipher suite, the other tabs, the page. */
+/**
+ * The resources that all services of a tab share: the database, the cipher suite, the tab channel
+ * and the page.
+ */
 import type { KvDeviceStore } from "@skein/shared/device/device-store.ts";
 import type { Kv } from "@skein/shared/device/kv.ts";
 import type { ReadModels } from "@skein/shared/device/read-models.ts";
@@ -23,7 +26,7 @@ import type { Trait } from "./programs.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 
 export interface Device {
-  /** Of the database; locks and the tabs' channel are named after it. */
+  /** The database name, from which lock and channel names are derived. */
   readonly name: string;
   readonly platform: Platform;
   readonly env: Env;
@@ -36,12 +39,12 @@ export interface Device {
   readonly privacy: ReadPrivacy;
   /** The relay of the page, which new spaces use. */
   readonly relay: RelayOrigin;
-  /** Resolves once the person sees what the page was opened for: what can wait waits for it. */
+  /** Resolves once the requested page is visible. Non-urgent work waits for it. */
   readonly shown: Promise<void>;
   /** The space whose channel the page was opened for. */
   readonly previewed?: SpaceTag | undefined;
   readonly typing: TypingTurns;
-  /** A bug: reported, never shown as the person's fault. */
+  /** Reports a programming error. It is never presented as the user's fault. */
   readonly onBug: (error: unknown) => void;
 }
 
@@ -60,9 +63,9 @@ export interface Platform {
       record: SpaceRecord,
     ): Promise<SpaceRecord>;
   };
-  /** The page's origin: its relay, unless a space names others. */
+  /** The page's origin, which is the relay unless a space names others. */
   readonly origin: string;
-  /** `?replica=b` in the page's address: a whole device of its own in this browser. */
+  /** From `?replica=b` in the URL, which runs a separate device in the same browser. */
   readonly replica: string | undefined;
   readonly env: Env;
   readonly crypto: Crypto;
@@ -72,28 +75,28 @@ export interface Platform {
   newChannel(name: string): BroadcastChannel;
   newSocket(address: string): WebSocket;
   /**
-   * To other devices, past all relays; undefined where there is no WebRTC. "browser" is its own, which
-   * only the tab that leads loads.
+   * Creates direct connections to other devices. Undefined without WebRTC. "browser" selects the
+   * built-in implementation, which only the leader tab loads.
    */
   readonly newPeerSocket: NewPeerSocket | "browser" | undefined;
   fetch(address: string, init: RequestInit): Promise<Response>;
-  /** Fetches the catalog's engine; once is enough. */
+  /** Loads Automerge, which the catalog uses. One call is enough. */
   loadAutomerge(): Promise<void>;
-  /** Files are fetched before anybody looks: this device is there to have everything. */
+  /** Download all files eagerly, for a device that keeps a full copy. */
   readonly keepsFiles?: boolean;
-  /** What a device without a screen tells other members about itself. */
+  /** The traits that a headless device advertises to other members. */
   readonly traits?: readonly Trait[];
   readonly storage: StoragePort;
-  /** Undefined where nobody looks at a screen. */
+  /** Undefined on headless devices. */
   readonly loadNotifications: (() => Promise<NotificationPort>) | undefined;
-  /** How long news are gathered before anybody is told of them, if not as usual: tests wait less. */
+  /** Overrides how long notifications are batched. Tests use a shorter time. */
   readonly notifyAfterMs?: number;
-  /** Small marks that survive apart from the database; undefined where the browser has none. */
+  /** A small synchronous store outside the database (`localStorage`). Undefined if unavailable. */
   readonly marks: Marks | undefined;
-  /** When snapshots are taken and made, if not as usual: tests have smaller numbers. */
+  /** Overrides when snapshots are loaded and created. Tests use smaller thresholds. */
   readonly snapshots?: SnapshotPolicy;
-  /** From when on a space is large for clocks and read marks; likewise. */
+  /** Overrides the size at which a space counts as large for clock and read mark registers. */
   readonly registers?: RegisterPace;
-  /** Name and version of browser and app, for reports. */
+  /** The names and versions of the browser and app, for diagnostics. */
   describe(): string;
 }

@@ -26,7 +26,7 @@ const noInbox = utf8.encode("no-inbox");
 export const lacksInbox = (features: readonly Uint8Array[]): boolean =>
   features.some((item) => equalBytes(item, noInbox));
 
-/** False if the register says so already. */
+/** Returns false if the register is already up to date. */
 export const advertiseFeatures = (desk: RegisterDesk, traits: readonly string[] = []): boolean =>
   desk.setItems("features", [
     ...[...ownFeatures, ...traits].map((name) => utf8.encode(name)),

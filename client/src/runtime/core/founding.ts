@@ -1,4 +1,7 @@
-/** Separate from key-record.ts, which the first load does not need. */
+/**
+ * Reads a space's founding admin key and salt. It is separate from key-record.ts, which the first
+ * page load does not need.
+ */
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { parseAccessCertificate } from "@skein/shared/protocol/access-certificate.ts";
 import type { Founding } from "@skein/shared/space/founder.ts";

@@ -1,7 +1,8 @@
 /**
- * Content keys that this device was handed in entries which are read ahead of their turn, and may never have one:
- * of an owner who was removed or lowered by somebody who may turn out to have had no say. They open what follows in
- * that log, by which everybody judges just that. Nobody writes under them for it.
+ * Collects content keys granted to this device in entries that are decrypted but not applied, and
+ * may never be. These come from an owner whose removal or demotion may itself turn out to be
+ * invalid. The keys decrypt the rest of that log, which every device needs to decide the question.
+ * They are not used for writing.
  */
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import type { EpochGrant } from "@skein/shared/crypto/epoch-grant.ts";
@@ -16,33 +17,39 @@ import {
 import { membershipKinds, understandMembership } from "@skein/shared/space/membership-operation.ts";
 import { parseAccessCertificate } from "@skein/shared/protocol/access-certificate.ts";
 
-/** Of each log, a few hundred bytes each: more than an owner changes keys while this tab leads. */
+/**
+ * The limit per log, at a few hundred bytes each. It exceeds the rotations that an owner makes
+ * while one tab leads.
+ */
 const handedMax = 1_024;
 
-/** An entry tells of keys, whether it counts or not. */
+/** A key rotation announced in an entry, whether or not the entry is valid. */
 export interface SaidKeys {
   readonly log: ReplicaId;
   readonly seq: number;
   readonly certificate: Uint8Array;
   /** Hash of the certificate that the entry's rotation starts from. */
   readonly previous: Uint8Array;
-  /** In the same entry. */
+  /** The member that the same entry removes. */
   readonly removes: MemberId | undefined;
 }
 
 export class HandedKeys {
-  /** By operation, those that were not looked into yet. */
+  /** Grants that are not decrypted yet, by operation id. */
   readonly #handed = new Map<string, EpochOperation>();
   readonly #opened: Uint8Array[] = [];
   readonly #counts = new Map<ReplicaId, number>();
-  /** By log and seq; the newest of each log, for those before are applied by then. */
+  /** By log and seq. Only the newest of each log are kept, since older ones are applied by then. */
   readonly #said = new Map<ReplicaId, Map<number, SaidKeys>>();
   /** By epoch and log, the first entry encrypted with that key. */
   readonly #firstSeqs = new Map<EpochId, Map<ReplicaId, number>>();
   /** By log, the last membership entry. */
   readonly #membershipSeqs = new Map<ReplicaId, number>();
 
-  /** Also of keys that this device was not handed: others may give it these. */
+  /**
+   * All announced rotations, including those without a grant for this device. Others may supply
+   * those keys.
+   */
   get said(): readonly SaidKeys[] {
     return [...this.#said.values()].flatMap((bySeq) => [...bySeq.values()]);
   }
@@ -54,7 +61,10 @@ export class HandedKeys {
     );
   }
 
-  /** @param membership the document that tells of keys. */
+  /**
+   * Records the rotations in newly decrypted entries. `membership` is the document that contains
+   * them.
+   */
   hear(
     entries: readonly Pick<OpenedEntry, "replica" | "seq" | "epoch" | "plain">[],
     membership: DocumentId,
@@ -78,7 +88,7 @@ export class HandedKeys {
           .filter((grant) => grant.recipient === device && roleOfGrant(grant) !== undefined)
           .slice(0, 1);
         const count = this.#counts.get(replica) ?? 0;
-        // Whoever fills up their own log's share leaves that of others alone.
+        // The limit is per log, so one author cannot crowd out the others.
         if (grants.length === 0 || count === handedMax) continue;
         this.#counts.set(replica, count + 1);
         this.#handed.set(`${replica}:${seq}:${index}`, { ...epoch, grants });
@@ -99,8 +109,8 @@ export class HandedKeys {
   }
 
   /**
-   * Those that are what their certificate says.
-   * @param openGrants that of space/rotation.ts, which only the tab that leads loads.
+   * Decrypts the grants, and returns the keys that match their certificates.
+   * @param openGrants is passed in because only the leader tab loads the rotation code.
    */
   async open(
     openGrants: (handed: EpochOperation) => Promise<EpochGrant | string>,
@@ -114,7 +124,7 @@ export class HandedKeys {
   }
 }
 
-/** A word about somebody stands first in its entry (key-change.ts). */
+/** A removal is always the first operation in its entry (key-change.ts). */
 function removedIn({ operations: [first] }: Plain): MemberId | undefined {
   const word = first?.kind === membershipKinds.remove ? understandMembership(first) : undefined;
   return word?.kind === "known" && word.op.kind === "remove" ? word.op.member : undefined;

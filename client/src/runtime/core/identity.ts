@@ -1,8 +1,9 @@
 /**
- * Who this device is: the person's name and member keys, and this device's own keys with their certificate.
- * The device's secrets are handles that the browser keeps to itself (web-suite.ts); the member's are bytes, a seed,
- * because they are shown as words. Only managing devices store it (custody.ts). First written when the person gives a
- * name (beginnings.ts) or links the device to another one (linking.ts).
+ * This device's identity: the user's name and member keys, and the device's own keys and
+ * certificate. The device's secrets are non-extractable handles (web-suite.ts). The member's secret
+ * is a seed in bytes, because it is shown as recovery words. Only managing devices store it
+ * (custody.ts). The record is first written when the user enters a name (beginnings.ts) or links
+ * the device (linking.ts).
  */
 import type { AgreementPair, SigningPair } from "@skein/shared/crypto/suite.ts";
 import {
@@ -23,15 +24,15 @@ import type { StorableKey, WebSuite } from "../crypto/web-suite.ts";
 export interface OwnIdentity {
   readonly name: string;
   /**
-   * What the member keys follow from. Undefined on a linked device, and for people who came before there were
-   * seeds: then `member` has their keys, on the first of their devices alone.
+   * The seed from which the member keys are derived. Undefined on a linked device, and for
+   * identities that predate seeds. For those, `member` holds the keys, on the first device only.
    */
   readonly seed: Uint8Array<ArrayBuffer> | undefined;
-  /** The seed under a passphrase, in the format of a backup file. */
+  /** The seed encrypted with a passphrase, in the format of a backup file. */
   readonly sealedSeed?: Uint8Array<ArrayBuffer> | undefined;
   readonly member: Identity | undefined;
   readonly memberKeys: IdentityKeys;
-  /** The person had another device before this one. */
+  /** This is not the user's first device. */
   readonly isFurther: boolean;
   readonly device: Identity;
   readonly deviceCertificate: Uint8Array;
@@ -53,7 +54,7 @@ export interface StoredIdentity {
   readonly name: string;
   readonly seed?: Uint8Array<ArrayBuffer>;
   readonly sealedSeed?: Uint8Array<ArrayBuffer>;
-  /** In form 1 always, and since then never of a new one. */
+  /** Always present in schema version 1. Identities created since then omit it. */
   readonly member?: StoredKeys;
   readonly device: StoredKeys;
   readonly deviceCertificate: Uint8Array;
@@ -80,13 +81,13 @@ export class IdentityRecord {
     this.#records = identityRecords(kv);
   }
 
-  /** Undefined until the person gave a name. */
+  /** Undefined until the user has entered a name. */
   async read(): Promise<OwnIdentity | undefined> {
     const stored = await this.#records.get(key);
     return stored && restoreIdentity(this.#suite, stored);
   }
 
-  /** Keeps a new one, or finds the one that another tab made in the same moment. */
+  /** Stores a new identity, or returns the one that another tab created concurrently. */
   async add(made: StoredIdentity): Promise<OwnIdentity> {
     const kept = await this.#records.update(key, (held) => held ?? made);
     return restoreIdentity(this.#suite, kept ?? made);

@@ -1,7 +1,7 @@
 /**
- * The keys of a space as this device keeps them (space-records.ts), and how they change. Content keys count
- * from when somebody has them; which access keys open the space at a relay is for the relay to say. So those
- * that have come since are shown there only when it asks for newer ones.
+ * Pure functions over a space's stored keys (space-records.ts). A content key is usable as soon as
+ * a device has it, but the relay decides which access keys are current. So newer access keys are
+ * presented to a relay only when it asks for them.
  */
 import { equalBytes, toHex } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
@@ -23,17 +23,20 @@ export { foundingOf } from "./founding.ts";
 export interface AccessKeys {
   /** Oldest first. */
   readonly certificates: readonly Uint8Array[];
-  /** Of the last one. */
+  /** The seeds of the last certificate. */
   readonly seeds: AccessSeeds;
 }
 
-/** What a relay is shown. */
+/** The access keys to present to a relay. */
 export const shownKeys = ({ certificates, seeds, ahead }: SpaceRecord): AccessKeys =>
   ahead === undefined
     ? { certificates, seeds }
     : { certificates: certificates.slice(0, -ahead.certificates), seeds: ahead.seeds };
 
-/** The newest of them, as `protocol/access.ts` wants to know it. */
+/**
+ * Parses a certificate into the form that `protocol/access.ts` expects. Throws if it is missing or
+ * malformed.
+ */
 export function knownCertificate(
   suite: VerifyingSuite,
   bytes: Uint8Array | undefined,
@@ -49,8 +52,8 @@ export const hashOf = (suite: VerifyingSuite, bytes: Uint8Array | undefined): st
   toHex(knownCertificate(suite, bytes).hash);
 
 /**
- * What somebody who comes in is given. Of a space whose keys have changed very often it is the first of them
- * and the newest.
+ * The keys to give to a new member. After very many rotations, only the first and the newest are
+ * included.
  */
 export const keysToHand = ({
   certificates,
@@ -60,15 +63,21 @@ export const keysToHand = ({
   contentKeys: firstAndNewest(contentKeys, contentKeysMax),
 });
 
-/** Best first. Whoever has invited this device may have named more, or longer ones, than can be told on. */
+/**
+ * The relay addresses that fit into an invite, best first. This device's inviter may have listed
+ * more or longer ones.
+ */
 export const addressesToHand = (relays: readonly RelayOrigin[]): readonly RelayOrigin[] =>
   relays.filter(({ length }) => length <= addressBytesMax).slice(0, addressesMax);
 
-/** Whether this device came in after so many changes that it was given only some of the content keys. */
+/**
+ * Whether this device joined after so many rotations that it received only some of the content
+ * keys.
+ */
 export const lacksOldKeys = (suite: VerifyingSuite, { certificates }: SpaceRecord): boolean =>
   certificates.length > 1 && knownCertificate(suite, certificates[1]).n > 1;
 
-/** With the certificates and the longest addresses so many fit into an invite. */
+/** This many keys fit into an invite beside the certificates and the longest addresses. */
 const contentKeysMax = 90;
 
 export const firstAndNewest = <T>(all: readonly T[], countMax: number): readonly T[] =>
@@ -78,7 +87,9 @@ export interface ComingKeys extends AccessKeys {
   readonly contentKeys: readonly Uint8Array[];
 }
 
-/** @param isOurs relays have to hear of them from this device. */
+/**
+ * Adds keys that the relay does not have yet. `isOurs` means that this device must deliver them.
+ */
 export const withKeysAhead = (
   record: SpaceRecord,
   coming: ComingKeys,
@@ -87,7 +98,7 @@ export const withKeysAhead = (
   ...withContentKeys(record, coming.contentKeys),
   certificates: [...record.certificates, ...coming.certificates],
   seeds: coming.seeds,
-  // Of several changes it is the keys before the first that open the space there.
+  // After several undelivered rotations, the relay still accepts the keys from before the first.
   ahead: {
     certificates: (record.ahead?.certificates ?? 0) + coming.certificates.length,
     seeds: record.ahead?.seeds ?? record.seeds,
@@ -95,17 +106,20 @@ export const withKeysAhead = (
   undelivered: isOurs ? (record.undelivered ?? 0) + coming.certificates.length : undefined,
 });
 
-/** A relay has been told of the first `count` certificates, the last of which these seeds belong to. */
+/**
+ * Records that a relay has received the first `count` certificates. `seeds` belong to the last of
+ * them.
+ */
 export function withDelivered(record: SpaceRecord, count: number, seeds: AccessSeeds): SpaceRecord {
   const later = record.certificates.length - count;
-  // Something else has taken their place meanwhile.
+  // Other keys have replaced them in the meantime.
   if (record.undelivered === undefined || later < 0) return record;
   return later === 0
     ? { ...record, ahead: undefined, undelivered: undefined }
     : { ...record, ahead: { certificates: later, seeds }, undelivered: later };
 }
 
-/** What a relay has instead of all that followed the certificate at `at`. */
+/** Replaces all certificates after index `at` with the relay's. */
 export const withKeysOfRelay = (
   record: SpaceRecord,
   at: number,
@@ -118,8 +132,9 @@ export const withKeysOfRelay = (
 });
 
 /**
- * The last of these is written under. `K_0` names registers and stays in front, so where it is written under and there
- * are others it stands twice: whoever is handed the list knows by it what to write under. All others stand once.
+ * Appends content keys without duplicates. The last key is used for writing. `K_0` derives register
+ * names and stays first. If it is also the write key and there are others, it appears twice, so
+ * that a recipient of the list knows the write key.
  */
 export function withContentKeys(record: SpaceRecord, coming: readonly Uint8Array[]): SpaceRecord {
   const all = [...record.contentKeys, ...coming];
@@ -131,6 +146,6 @@ export function withContentKeys(record: SpaceRecord, coming: readonly Uint8Array
   return { ...record, contentKeys: [first, ...others, ...again] };
 }
 
-/** They open what others have written, and may be anybody's: nothing is written under them for it. */
+/** Adds keys for decryption only. They may come from anyone, so the write key is unchanged. */
 export const withKeysToRead = (record: SpaceRecord, keys: readonly Uint8Array[]): SpaceRecord =>
   withContentKeys(record, [...keys, ...record.contentKeys.slice(-1)]);

@@ -1,7 +1,8 @@
 /**
- * Content keys that were made in entries which this device has read and not applied: of a log that is held back, or
- * stands still. They may be against somebody who is a member as long as these entries do not count. Everybody else
- * needs them, for they open words by which devices judge who is a member.
+ * Content keys created in entries that this device has decrypted but not applied, because their log
+ * is held back or stalled. Such a key may be meant to exclude someone who remains a member until
+ * those entries apply. Everyone else needs it, to decrypt the removals and role changes that
+ * determine membership.
  */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import type { MemberId } from "@skein/shared/id/id.ts";
@@ -11,24 +12,28 @@ import { hashOf } from "./key-record.ts";
 import type { SpaceCore } from "./space-core.ts";
 
 export interface KeysAside {
-  /** Those that this device has, whoever gave them; never the first, nor the one that it writes under. */
+  /**
+   * The ones that this device has, from any source. Excludes the first key and the current write
+   * key.
+   */
   readonly keys: readonly Uint8Array[];
-  /** Whom somebody who is or was an owner removes in these entries. */
+  /** The members that a current or former owner removes in these entries. */
   readonly against: ReadonlySet<MemberId>;
 }
 
-/** @param isLevel whether this device has read all there is. */
+/** @param isLevel whether this device is in sync. */
 export function keysAside(core: SpaceCore, epochs: Epochs, isLevel: boolean): KeysAside {
   const { suite } = core.device;
   const { certificates, contentKeys } = core.record.get();
   const { owners, memberByReplica } = core.membership.get();
   const aside = core.handed.said.filter((each) => !epochs.get(hashOf(suite, each.certificate)));
   const against = aside.flatMap(({ log, removes }) =>
-    // Anybody can say so, and would decide by it who reads how far.
+    // Only owners' removals count. Otherwise any member could control who can read what.
     removes !== undefined && owners.some((id) => id === memberByReplica.get(log)) ? [removes] : [],
   );
   const told = epochs.all.flatMap(({ n, certificate }) => (n > 0 ? [certificate] : []));
-  // Under those that relays have had all have written, and who belongs to the space by all that there is has to read it.
+  // Everyone has written with the keys that relays accepted. Once in sync, every confirmed member
+  // must get those.
   const known = isLevel ? [...told, ...certificates.slice(1)] : told;
   const needed = [...contentKeys.slice(0, 1), ...contentKeys.slice(-1)];
   const keys = aside

@@ -1,6 +1,7 @@
 /**
- * How any tab reaches the leader: itself while it leads, otherwise over the tabs' channel. Wishes may be
- * lost with a dying leader and are then made again by whoever cares; questions get an answer or a deadline.
+ * A tab's connection to the leader: direct calls while it leads, otherwise the tab channel.
+ * Commands (`wish`) can be lost when a leader dies, and callers that care resend them. Requests
+ * (`ask`) get a reply or time out.
  */
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
 import type { BlobId, DocumentId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
@@ -15,12 +16,15 @@ import type { Answer, Question, RelayAnswer, RelayQuestion, Wish } from "./tabs.
 import { codes } from "@skein/shared/protocol/codes.ts";
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 
-/** What a person does in the moments before any tab leads. */
+/** The maximum number of commands queued while no leader is known. */
 const unheardMax = 64;
-/** A little more than the leader itself waits for its relay. */
+/** Slightly longer than the leader's own timeout for its relay. */
 const answerWithinMs = 12_000;
 
-/** Of the next leader. It may have heard them already, so only those that do no harm twice. */
+/**
+ * Requests that are resent to a new leader. It may already have received them, so they must be
+ * idempotent.
+ */
 const askedAgain: ReadonlySet<Question["kind"]> = new Set(["search", "mentions", "free files"]);
 
 const silence: RelayAnswer = {
@@ -40,21 +44,24 @@ export class LeaderLink {
   readonly status: Cell<LeaderStatus>;
   /** Cursors of other tabs and devices. */
   readonly onAwareness = new Events<SpaceAwareness>();
-  /** Another tab leads, which has heard nothing of this one yet. */
+  /** Fires when another tab becomes the leader. It knows nothing about this tab yet. */
   readonly onLeader = new Events<void>();
-  /** Another tab leads than before, or this one: the last may have died between a commit and telling of it. */
+  /**
+   * Fires when the leader changes, also to this tab. The previous one may have died between a
+   * commit and its announcement.
+   */
   readonly onSuccession = new Events<void>();
   readonly #device: Device;
   #leader: Leader | undefined;
   #leaderTab: string | undefined;
   #wasLed = false;
   #unfollow: () => void = () => {};
-  /** Made while no tab was known to lead: for the one that will. */
+  /** Commands queued while no leader was known. */
   #unheard: Wish[] = [];
-  /** Questions that wait for an answer: a leader that has just begun has not heard them. */
+  /** Pending requests, which are repeated if this tab becomes the leader. */
   readonly #open = new Set<(leader: Leader) => void>();
 
-  /** @param network what is said until a leader has spoken. */
+  /** @param network the state to report until a leader sends its status. */
   constructor(device: Device, network: Network) {
     this.#device = device;
     this.status = new Cell({ network, spaces: new Map(), desks: new Map() });
@@ -70,7 +77,7 @@ export class LeaderLink {
     });
   }
 
-  /** This tab leads, or leads no longer. */
+  /** Called when this tab becomes the leader, or with undefined when it stops. */
   setLeader(leader: Leader | undefined): void {
     this.#unfollow();
     this.#leader = leader;
@@ -96,7 +103,10 @@ export class LeaderLink {
     this.#wasLed = true;
   }
 
-  /** Calls back when a tab begins to lead the space: it knows of no wish, and of nothing that went untold. */
+  /**
+   * Calls `listener` when a tab starts leading the space. That leader knows nothing of earlier
+   * commands or unannounced changes.
+   */
   onLed(space: SpaceTag, listener: () => void): () => void {
     const isLedNow = () => this.status.get().spaces.has(space);
     let isLed = isLedNow();
@@ -120,7 +130,7 @@ export class LeaderLink {
     else if (this.#leaderTab === undefined && this.#unheard.length < unheardMax) {
       this.#unheard.push(wish);
     }
-    // Other tabs listen too: what was read here is read there.
+    // Other tabs listen too, for example to update their read marks.
     this.#device.tabs.post({ kind: "wish", wish });
   }
 
@@ -129,7 +139,9 @@ export class LeaderLink {
     return answer.kind === "done" || answer.kind === "refused" ? answer : silence;
   }
 
-  /** A code that people carry between devices (hand-codes.ts); undefined asks for one. */
+  /**
+   * Submits a manual connection code (hand-codes.ts), or requests a new one if `code` is undefined.
+   */
   async askByHand(space: SpaceTag, code: string | undefined): Promise<HandAnswer> {
     const answer = await this.#ask({ kind: "hand", space, code });
     return answer.kind === "hand" ? answer.answer : { kind: "refused", reason: "failed" };
@@ -191,7 +203,7 @@ export class LeaderLink {
 export interface AwarenessNews {
   readonly document: DocumentId;
   readonly from: ReplicaId;
-  /** Of the writer session that sent it: its client ids derive from it. */
+  /** The nonce of the sending writer session, from which its client ids are derived. */
   readonly nonce: Uint8Array;
   readonly update: Uint8Array;
 }

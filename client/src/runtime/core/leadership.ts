@@ -1,18 +1,19 @@
 /**
- * Which tab of a device leads: owns the network and applies entries to the shared read models. A Web
- * Lock picks one tab and passes on within moments of its end; an epoch in the database fences whoever
- * believes to lead still. A tab can also freeze with the lock in hand (its process stopped): visible
- * tabs ask the leader for a sign of life and take the lock away when none comes. The frozen one
- * wakes up robbed, and nothing it does has an effect.
+ * Elects the leader tab, which owns the network and applies entries to the shared read models. A
+ * Web Lock picks one tab, and passes on promptly when it closes. An epoch in the database fences
+ * off any former leader. A tab can also freeze while holding the lock, so visible tabs ping the
+ * leader and steal the lock if it does not reply. When the frozen tab resumes, its writes have no
+ * effect.
  *
  *   following ──lock granted──▶ claiming ──epoch taken──▶ leading
- *       ▲                          │ robbed                 │ robbed, fenced
+ *       ▲                          │ stolen                 │ stolen, fenced
  *       └──────────────────────────┴────────────────────────┘         any ── close ──▶ closed
  *
  * Invariants:
- *  1. `onLead` and `onFollow` alternate, beginning with `onLead`; each `onFollow` lets go of everything.
- *  2. A leader has an epoch greater than all before it.
- *  3. Only unanswered questions lead to a theft, never a clock: a laptop that slept robs nobody.
+ * 1. `onLead` and `onFollow` alternate, starting with `onLead`. Each `onFollow` releases
+ *    everything.
+ * 2. A leader's epoch is greater than all earlier ones.
+ * 3. Only unanswered pings cause a steal, never elapsed time, so waking from sleep does not.
  */
 import type { DeviceStore } from "@skein/shared/device/store.ts";
 import type { Observable } from "../../platform/observable.ts";
@@ -25,20 +26,23 @@ export interface LeadershipOptions {
   readonly tabs: TabChannel;
   readonly visible: Observable<boolean>;
   readonly onLead: (epoch: number) => void;
-  /** Must let go at once: another tab leads, or is about to. */
+  /** Must release everything immediately, because another tab leads or is about to. */
   readonly onFollow: () => void;
-  /** The database refused to make this tab the leader; tried again. Undefined when it did. */
+  /**
+   * Called with the error if the database refused the claim, which is then retried, and with
+   * undefined on success.
+   */
   readonly onTrouble: (error: unknown) => void;
 }
 
-/** A question each second, three without an answer: a leader is gone for about that long. */
+/** One ping per second. After three without a reply, the leader is considered gone. */
 const askEveryMs = 1_000;
 const unansweredMax = 3;
-/** After a claim that the database refused (it may be full). */
+/** The retry delay after the database refused a claim, for example because it is full. */
 const claimAgainMs = 5_000;
 
 type State =
-  /** `pending` takes back the request that waits for the lock. */
+  /** `pending` cancels the queued lock request. */
   | { readonly kind: "following"; readonly pending: AbortController }
   | { readonly kind: "claiming"; readonly release: () => void }
   | { readonly kind: "leading"; readonly release: () => void; readonly epoch: number }
@@ -73,14 +77,14 @@ export class Leadership {
     return this.#state.kind === "leading";
   }
 
-  /** All tabs that are open lead or wait for it, also those that sleep. */
+  /** Every open tab, even a throttled one, holds the lock or waits for it. */
   async countTabs(): Promise<number> {
     const { held = [], pending = [] } = await this.#options.locks.query();
     const isOurs = ({ name }: LockInfo) => name === this.#options.lockName;
     return Math.max(1, [...held, ...pending].filter(isOurs).length);
   }
 
-  /** A transaction found a newer epoch: another tab leads. */
+  /** Call this when a transaction finds a newer epoch, which means that another tab leads. */
   fenced(): void {
     if (this.#state.kind === "leading") this.#letGo(this.#state.release);
   }
@@ -123,7 +127,7 @@ export class Leadership {
     void locks
       .request(lockName, how, held)
       .catch(() => {
-        // Taken back by ourselves before it was granted, or robbed: the lock is gone either way.
+        // The request was cancelled or the lock was stolen. Either way this tab does not hold it.
       })
       .then(() => this.#letGo(release));
   }
@@ -147,7 +151,7 @@ export class Leadership {
     );
   }
 
-  /** @param release of the lock in question: another may have been granted since. */
+  /** @param release identifies the lock grant, since a newer one may have replaced it. */
   #letGo(release: () => void): void {
     const state = this.#state;
     if ((state.kind !== "claiming" && state.kind !== "leading") || state.release !== release)
@@ -158,7 +162,7 @@ export class Leadership {
     this.#watch();
   }
 
-  /** Asks only while somebody looks at this tab and another leads. */
+  /** Pings only while this tab is visible and another tab leads. */
   #watch(): void {
     const watches = this.#state.kind === "following" && this.#options.visible.get();
     if (watches === (this.#asking !== undefined)) return;

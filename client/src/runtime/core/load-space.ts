@@ -49,7 +49,7 @@ export async function loadSpace(
     });
   }
   await spaceRegisters.load(registers, memo);
-  // Without it the next start is only slower.
+  // A failed cache write only makes the next start slower.
   core.device.shown.then(() => writeOpeningCache(kv, core.tag, memo)).catch(() => {});
   return head;
 }

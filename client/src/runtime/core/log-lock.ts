@@ -1,13 +1,14 @@
 /**
- * The lock under which a tab appends to its device's log once another one was first, so that tabs wait for
- * one another rather than seal in vain again and again. A tab that froze while it held the lock is robbed after a while. That is safe: an
- * append checks what it was built on (device/store.ts), the lock only spares the second try.
+ * The lock that tabs take to append to the device's log after a conflict, so that they queue
+ * instead of repeatedly encrypting entries that lose the race. If a tab freezes while holding it,
+ * the lock is stolen after a timeout. That is safe because each append checks its base
+ * (device/store.ts); the lock only avoids retries.
  *
- * Nobody waits until the browser has let go of the lock: what was written can leave before that.
+ * The result resolves before the browser releases the lock, so the entry can be sent sooner.
  */
 import type { Lock } from "@skein/shared/device/writer.ts";
 
-/** Several times the slowest commit that was seen on a busy disk. */
+/** Several times the slowest commit observed on a busy disk. */
 const waitMsMax = 3_000;
 
 export function logLock(locks: LockManager, name: string): Lock {
@@ -27,10 +28,10 @@ export function logLock(locks: LockManager, name: string): Lock {
       locks
         .request(name, { signal: patience.signal }, inTurn)
         .catch((error: unknown) => {
-          // Robbed in the middle: its own result tells, whoever holds the lock by now.
+          // The lock was stolen while the body was running. The body's own result still decides.
           if (isRunning) return undefined;
           clearTimeout(timer);
-          // Waited in vain: take it.
+          // The wait timed out, so steal the lock.
           if (patience.signal.aborted) return locks.request(name, { steal: true }, run);
           throw error;
         })

@@ -31,7 +31,7 @@ export class NetworkSettings {
     try {
       await this.#settingsRecord.change({ relayOnly });
     } finally {
-      // Who wants to hide does so now, also if it cannot be remembered.
+      // This protects the user's address, so apply it even if it cannot be stored.
       this.relayOnly.set(relayOnly);
       this.#link.wish({ kind: "relay only", relayOnly });
     }

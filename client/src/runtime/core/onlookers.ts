@@ -1,6 +1,6 @@
 /**
- * Whether somebody is at any tab of this device: what the tabs say of their person, heard in the one that
- * leads. A tab that died without a word is forgotten after a while.
+ * Tracks in the leader tab whether the user is active in any tab of this device, from the tabs'
+ * reports. A tab that dies without notice is forgotten after a timeout.
  */
 import type { Clock } from "@skein/shared/env.ts";
 import { forgottenAfterMs } from "./attention-desk.ts";
@@ -9,11 +9,11 @@ import type { TabChannel } from "./tabs.ts";
 import type { Page } from "../../platform/ports.ts";
 
 export class Onlookers {
-  /** Somebody may be there who was not a moment ago. */
+  /** Fires when the user may have become active. */
   readonly onCome = new Events<void>();
   readonly #clock: Clock;
   readonly #page: Page;
-  /** When each tab said last that somebody is at it. */
+  /** When each tab last reported that the user is active. */
   readonly #activeAtMs = new Map<string, number>();
   readonly #undo: (() => void)[];
 

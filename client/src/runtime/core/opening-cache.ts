@@ -10,7 +10,7 @@ import type { SpaceTag } from "@skein/shared/id/id.ts";
 
 /** Raise the number when `verifyMembershipEntry` would give another verdict for the same entry. */
 const keyOf = (space: SpaceTag): readonly string[] => [space, "opened 1"];
-/** Fewer are computed faster than the row is written. */
+/** With fewer misses, recomputing is faster than writing the row. */
 const missesMin = 8;
 
 /** Empty if the row cannot be read. */

@@ -17,7 +17,7 @@ import { logLock } from "./log-lock.ts";
 import type { SpaceCore } from "./space-core.ts";
 import type { SentMarks } from "./status.ts";
 
-/** After the database failed: nothing is lost meanwhile, it waits in memory. */
+/** The retry delay after a database failure. Pending writes wait in memory. */
 const tryAgainMs = 3_000;
 const introducePollMs = 20;
 
@@ -25,12 +25,12 @@ export class OwnLog {
   readonly #core: SpaceCore;
   readonly #writer: Writer;
   #log: ReplicaId;
-  /** Which it was before. */
+  /** The logs that this device wrote to before a fork. */
   readonly #leftLogs = new Set<ReplicaId>();
   #retry: ReturnType<typeof setInterval> | undefined;
   #introduction: Promise<void> | undefined;
   #isLoaded = false;
-  /** Appendings that wait until this device has introduced itself. */
+  /** The number of appends that are waiting for this device's introduction entry. */
   #coming = 0;
   #closed = false;
 
@@ -88,7 +88,8 @@ export class OwnLog {
     const write = {};
     this.#core.device.troubles.startSaving(write);
     try {
-      // Who is in, and has nobody before them who is not, begins at once and not after what is drawn meanwhile.
+      // If the device is introduced and no earlier append is waiting, start synchronously, before
+      // the next render.
       if (!this.#isLoaded || !this.#core.isIntroduced || this.#coming > 0) {
         this.#coming++;
         try {
@@ -138,7 +139,7 @@ export class OwnLog {
 
   appendedElsewhere(head: LogHead): void {
     this.goesOnIn(head.replica);
-    // Told late, of a log that this device has left.
+    // A late notification about a log that this device no longer writes to.
     if (head.replica !== this.#log) return;
     this.#core.head.set(Math.max(this.#core.head.get(), head.to));
   }
@@ -158,7 +159,7 @@ export class OwnLog {
     clearInterval(this.#retry);
   }
 
-  /** Goes on for as long as the database fails, and this space is open. */
+  /** Retries until the step succeeds or the space is closed. */
   async #untilDone(step: () => Promise<void>): Promise<void> {
     for (;;) {
       try {
@@ -173,7 +174,7 @@ export class OwnLog {
     }
   }
 
-  /** The log's first entry; two tabs that open a new space at once write it once. */
+  /** Writes the log's first entry, only once even if two tabs open a new space concurrently. */
   async #introduce(): Promise<void> {
     const { device, tag, replica } = this.#core;
     const operations = await this.#core.admission();
@@ -185,7 +186,8 @@ export class OwnLog {
         return operations;
       };
       try {
-        // Who comes back does so after their leaving, which may stand in a register that moved no clock.
+        // A rejoin must be ordered after the departure, which may be in a register that did not
+        // advance the Lamport clock.
         const after = this.#core.hasLeft ? this.#core.membership.get().spokenAt : 0;
         await this.#writer.append(this.#core.documents.membership, build, { after });
         return;

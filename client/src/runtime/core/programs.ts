@@ -1,9 +1,12 @@
-/** Tells programs from people, by what their devices list in the `features` register. */
+/**
+ * Distinguishes programs from people, by the traits that their devices list in the `features`
+ * register.
+ */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import type { MemberId } from "@skein/shared/id/id.ts";
 import type { SpaceCore } from "./space-core.ts";
 
-/** A `send-only` device does not stay to receive, so ticks do not wait for it. */
+/** A `send-only` device does not stay to receive, so delivery receipts do not wait for it. */
 export type Trait = "program" | "send-only";
 
 const utf8 = new TextEncoder();

@@ -1,7 +1,7 @@
 /**
- * Whether this person tells others what they have read, space by space. It stands in the settings of their
- * personal space, so that it holds on all their devices; and so do, while they keep it to themselves, the
- * marks of how far they have read. leader-marks.ts is what honours it.
+ * The per-space setting for sharing read receipts. It is stored in the user's personal space, so it
+ * applies on all their devices. While sharing is off, their read marks are stored there too.
+ * leader-marks.ts enforces the setting.
  */
 import { type VersionVector, mergeVectors } from "@skein/shared/clock/version-vector.ts";
 import { alwaysShared, type Sharing } from "@skein/shared/device/register-values.ts";
@@ -13,23 +13,23 @@ import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 import { type Blocks, blocksIn } from "../../model/settings/blocking.ts";
 
 const kept = "off";
-/** What can never be applied keeps nobody away from the others. */
+/** A timeout, so that an entry that can never be applied does not block syncing. */
 const appliedWithinMs = 5_000;
 
 export class ReadPrivacy {
-  /** Changes with the switches and with the marks that are kept here. */
+  /** Increments when a setting or a private read mark changes. */
   readonly version = new Cell(0);
   /** The members that this user has blocked. */
   readonly blocks = new Cell<Blocks>(new Map());
   readonly #opened = Promise.withResolvers<void>();
   readonly #sharing = new Map<SpaceTag, Observable<Sharing | undefined>>();
-  /** Of conversations: the space that they belong to, whose switch is theirs. */
+  /** Maps each conversation to its enclosing space, whose setting it uses. */
   readonly #within = new Map<SpaceTag, SpaceTag>();
   #core: SpaceCore | undefined;
   #settings: PersonalSettings | undefined;
   #isRead = false;
 
-  /** The personal space is open. */
+  /** Called when the personal space is open. */
   begin(core: SpaceCore, settings: PersonalSettings): void {
     this.#core = core;
     this.#settings = settings;
@@ -58,7 +58,7 @@ export class ReadPrivacy {
     this.#within.set(conversation, within);
   }
 
-  /** Undefined while it is not known: then nobody is told anything. */
+  /** Undefined until the setting is loaded. No receipts are sent until then. */
   sharing(space: SpaceTag): Observable<Sharing | undefined> {
     return getOrInsert(this.#sharing, space, () =>
       derived([this.version], () => this.#read(space), sameValue),
@@ -72,7 +72,9 @@ export class ReadPrivacy {
     return sharing;
   }
 
-  /** The same, with what was set on this device right before the last leader died. */
+  /**
+   * Like `known`, but includes a change made on this device just before the previous leader died.
+   */
   async settled(space: SpaceTag): Promise<Sharing> {
     await this.#opened.promise;
     await this.#core?.untilApplied(this.#core.head.get(), appliedWithinMs);
@@ -80,13 +82,13 @@ export class ReadPrivacy {
     return this.known(space);
   }
 
-  /** Resolves once it is kept; honoured at once. */
+  /** Takes effect immediately, and resolves once it is stored. */
   async set(space: SpaceTag, shares: boolean): Promise<void> {
     if (this.#settings === undefined) throw new Error("settings before the first name");
     await this.#settings.set(this.#keyOf(space), shares ? "on" : kept);
   }
 
-  /** How far this person has read what is kept to themselves; `know` comes first. */
+  /** The user's private read position in a document. Call `know` first. */
   mark(document: DocumentId): VersionVector {
     let mark: VersionVector = new Map();
     for (const vector of this.#core?.board.readers(document).values() ?? []) {
@@ -95,7 +97,10 @@ export class ReadPrivacy {
     return mark;
   }
 
-  /** Makes marks for these documents readable. Nothing is there where everything was always told. */
+  /**
+   * Makes the private marks of these documents readable. There are none if sharing was never turned
+   * off.
+   */
   async know(space: SpaceTag, documents: readonly DocumentId[]): Promise<void> {
     if (this.#core === undefined || (await this.known(space)).since === 0) return;
     await this.#core.know(documents.map((document) => ({ kind: "read", document })));
