@@ -1,7 +1,7 @@
 /**
- * How far own entries of each space have come elsewhere, kept so that a reload without network tells the
- * same as before it. Relaxed: after a power cut it may know less, and learns it again from whoever holds
- * the entries and from everybody's registers.
+ * Stores how far this device's entries have been delivered in each space, so that receipts survive
+ * an offline reload. Writes use relaxed durability: after a power cut, the lost state is relearned
+ * from peers and their registers.
  */
 import type { Kv } from "@skein/shared/device/kv.ts";
 import { stores } from "@skein/shared/device/stores.ts";
@@ -9,9 +9,12 @@ import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { LedgerState } from "@skein/shared/receipt/ledger.ts";
 
 export interface ReceiptRow {
-  /** The own log as another durable party was last known to hold it; may go back. */
+  /**
+   * The last seq of this device's log that a durable relay or peer is known to hold. It can
+   * decrease.
+   */
   readonly storedTo: number;
-  /** What was ever known; only grows. */
+  /** Everything ever learned about delivery. It only grows. */
   readonly ledger: LedgerState;
 }
 
@@ -21,7 +24,10 @@ export async function readReceiptRow(kv: Kv, space: SpaceTag): Promise<ReceiptRo
   });
 }
 
-/** The leading tab alone writes it: one that was frozen meanwhile knows less, and changes nothing. */
+/**
+ * Only the current leader writes the row. A write from a former leader, whose state is stale, is
+ * ignored.
+ */
 export async function putReceiptRow(
   kv: Kv,
   leaderEpoch: number,

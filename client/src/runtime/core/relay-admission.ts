@@ -1,4 +1,7 @@
-/** Brings a space to a relay that does not know it, with the operator's token or as a member. */
+/**
+ * Registers a space with a relay that does not know it, using the operator's token or proof of
+ * membership in another space.
+ */
 import { concatBytes } from "@skein/shared/bytes/bytes.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
@@ -42,7 +45,10 @@ export const rememberedToken = async (
   relay: RelayOrigin,
 ): Promise<string | undefined> => (await new DeviceSettingsRecord(kv).read()).spaceTokens?.[relay];
 
-/** @param founding certificate 0 of the space that the relay is to take, or its whole chain. */
+/**
+ * Presents the operator's token. `founding` is certificate 0 of the space to register, or its whole
+ * chain.
+ */
 export const showToken = (
   device: Device,
   relay: RelayOrigin,
@@ -51,8 +57,8 @@ export const showToken = (
 ): Promise<RelayAnswer> => post(device, relay, `Bearer ${token}`, founding);
 
 /**
- * For a conversation or an anteroom. Other people keep its keys, so it comes as a dependant of its
- * parent even where the token is at hand.
+ * Registers a conversation or an anteroom (where join requests wait). Other people hold its keys,
+ * so it is registered as a dependant of its parent even if the token is available.
  */
 export async function bringWithin(
   device: Device,
@@ -71,7 +77,9 @@ export async function bringWithin(
   return showMembership(device, relay, space, parent, record);
 }
 
-/** For a space whose keys only this person has: their personal space, or where their devices link. */
+/**
+ * Registers a space whose keys only this user has: the personal space, or one used to link devices.
+ */
 export async function bringOwn(
   device: Device,
   relay: RelayOrigin,

@@ -1,6 +1,6 @@
 /**
- * What the person has set, in the *settings* document of their personal space, so that it reaches their
- * other devices: an operation-based map in which the last writer of a key wins.
+ * The user's settings: a last-writer-wins map in the *settings* document of their personal space,
+ * which syncs to their other devices.
  */
 import { LwwMap } from "@skein/shared/crdt/op/lww-map.ts";
 import type { Delivered, RawOperation, Stamp } from "@skein/shared/crdt/crdt.ts";
@@ -9,19 +9,19 @@ import { Cell, derived, type Observable } from "../../platform/observable.ts";
 import type { SpaceCore } from "./space-core.ts";
 
 export class PersonalSettings {
-  /** All that is set, by key. */
+  /** All settings, by key. */
   readonly all: Observable<ReadonlyMap<string, string>>;
   readonly #core: SpaceCore;
   readonly #settings = new LwwMap<Uint8Array>();
   readonly #version = new Cell(0);
   readonly changed: Observable<unknown> = this.#version;
   readonly #byKey = new Map<string, Observable<string | undefined>>();
-  /** Keys that this tab has set, also if that is not committed yet. */
+  /** Keys that this tab has set, including uncommitted writes. */
   readonly #setHere = new Set<string>();
   readonly #undo: (() => void)[];
   readonly ready: Promise<void>;
   #loading = Promise.resolve();
-  /** It has not begun yet. */
+  /** A load that is queued and has not started. */
   #nextLoad: Promise<void> | undefined;
 
   constructor(core: SpaceCore) {
@@ -68,7 +68,7 @@ export class PersonalSettings {
     return setting;
   }
 
-  /** With the Lamport time of when it was set; undefined if it never was. */
+  /** The value and the Lamport time of its write. Undefined if the key was never set. */
   written(key: string): { readonly value: string; readonly lamport: number } | undefined {
     const written = this.#settings.get(key);
     return written && { value: new TextDecoder().decode(written.value), lamport: written.lamport };
@@ -85,13 +85,13 @@ export class PersonalSettings {
     return [...this.#settings.state.keys()];
   }
 
-  /** Of a setting that is no text. */
+  /** Reads a binary setting. */
   bytesOf(key: string): Uint8Array | undefined {
     const value = this.#settings.get(key)?.value;
     return value?.length === 0 ? undefined : value;
   }
 
-  /** Of all such; a copy. */
+  /** A copy of all settings as bytes. */
   get bytes(): ReadonlyMap<string, Uint8Array> {
     return this.#settings.value;
   }
@@ -108,7 +108,10 @@ export class PersonalSettings {
     this.#changed();
   }
 
-  /** Of a key that is not set: it does not take the place of a value that is still on its way to the disk. */
+  /**
+   * Sets a default for an unset key, unless this tab has already set it, possibly in an uncommitted
+   * write.
+   */
   async setFirst(key: string, value: string): Promise<void> {
     if (!this.#setHere.has(key)) await this.set(key, value);
   }
@@ -117,7 +120,10 @@ export class PersonalSettings {
     for (const undo of this.#undo) undo();
   }
 
-  /** Takes in what the read models have now. Every space asks when a tab begins to lead: those who wait share a turn. */
+  /**
+   * Reloads from the read models. Every space calls this when a tab starts leading, so waiting
+   * callers share one load.
+   */
   load(): Promise<void> {
     this.#nextLoad ??= this.#loading.then(() => {
       this.#nextLoad = undefined;
@@ -136,7 +142,7 @@ export class PersonalSettings {
       this.#changed();
   }
 
-  /** A register takes the same write any number of times. */
+  /** Applying the same write again has no effect. */
   #take({ id, lamport }: Stamp, operation: RawOperation): void {
     const understood = understandSetting(operation);
     if (understood.kind !== "known") return;
@@ -144,7 +150,10 @@ export class PersonalSettings {
     this.#settings.apply(delivered);
   }
 
-  /** Once for all that came together: every space looks at its settings then, and years have thousands. */
+  /**
+   * Called once per batch, because every space then rereads its settings, and there can be
+   * thousands.
+   */
   #changed(): void {
     this.#version.set(this.#version.get() + 1);
   }

@@ -2,8 +2,8 @@
  * Gives services one handle on the state of a space in this tab.
  *
  * Invariants:
- *  1. Nothing is appended before the entry that says who we are (*introduce*) is committed.
- *  2. What views read here only grows: heads, applied versions, sent marks.
+ * 1. Nothing is appended until the entry that identifies this device (*introduce*) is committed.
+ * 2. The values that views read here only grow: heads, applied versions and sent marks.
  */
 import type { OrderKey } from "@skein/shared/chat/order-key.ts";
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
@@ -67,13 +67,16 @@ export interface HollowEntry {
   readonly document: DocumentId;
   readonly replica: ReplicaId;
   readonly seq: number;
-  /** Its messages, and those whose words it changed. */
+  /** The erased entry's messages, and the messages that it edited. */
   readonly messages: readonly OrderKey[];
-  /** Its files: nobody needs them any more. */
+  /** The erased entry's files, which are no longer needed. */
   readonly objects: readonly ObjectRef[];
 }
 
-/** Parts of a snapshot come by the hundred (`onFilled`): who reads all anew for them does so at most that often. */
+/**
+ * Snapshot parts arrive by the hundred (`onFilled`). Listeners that reload everything do so at most
+ * this often.
+ */
 export const partsEveryMs = 1_000;
 
 export class SpaceCore {
@@ -82,10 +85,13 @@ export class SpaceCore {
   readonly identity: () => OwnIdentity;
   readonly documents: KnownDocuments;
   readonly keyring: Keyring;
-  /** Filled in the tab that leads. */
+  /** Populated only in the leader tab. */
   readonly handed = new HandedKeys();
   readonly sealer: EntrySealer;
-  /** The same for every tab: what the replica asks before it lets an entry through. */
+  /**
+   * The membership check that the replica runs before applying an entry. It is the same in every
+   * tab.
+   */
   readonly gate: Gate;
   readonly board: RegisterBoard;
   readonly scope = new ReceiptScope();
@@ -96,49 +102,66 @@ export class SpaceCore {
 
   readonly record: Cell<SpaceRecord>;
   readonly membership: Cell<Membership>;
-  /** Own entries that are committed, by whichever tab. */
+  /** The seq of this device's last committed entry, from any tab. */
   readonly head = new Cell(0);
   /** See `Space.giveUpUnsent`. */
   readonly givesUp = new Cell(false);
   readonly vector = new Cell<VersionVector>(new Map());
   readonly sent = new Cell<SentMarks>({ sentTo: 0, storedTo: 0 });
-  /** Files of own messages, by name, that only this device has in whole. */
+  /** The ids of the user's attachments that only this device has in full. */
   readonly outgoing = new Cell<ReadonlySet<BlobId>>(new Set());
-  /** Changes with what the board and the ledger say. */
+  /** Increments when `board` (the decrypted registers) or `ledger` changes. */
   readonly registersVersion = new Cell(0);
 
-  /** The next entry of this tab takes an owner's keys away. */
+  /** Fires before this tab writes an entry that revokes an owner's keys. */
   readonly onNewKeys = new Events<void>();
-  /** What is written by now is in a backup, and cannot be taken back. */
+  /** Fires after a backup. Everything written so far can no longer be cancelled. */
   readonly onBackedUp = new Events<void>();
-  /** This tab has committed an entry. */
+  /** Fires when this tab has committed an entry. */
   readonly onWritten = new Events<WrittenEntry>();
-  /** A message is on its way to the disk, and shown already. */
+  /** Fires when an incoming message is displayed before it is stored. */
   readonly onArriving = new Events<ReadyEntry>();
-  /** Entries are in the read models. */
+  /** Fires when entries have been applied to the read models. */
   readonly onApplied = new Events<readonly ReadyEntry[]>();
-  /** Less counts as applied than before: a log was taken apart, and what it held is applied anew. */
+  /**
+   * Fires when the applied state goes backwards, because a forked log was split and its entries are
+   * being reapplied.
+   */
   readonly onAnew = new Events<void>();
-  /** More was applied than this tab was told of: what it keeps of the read models is read anew. */
+  /**
+   * Fires when this tab missed a notification of applied entries. Listeners must reload from the
+   * read models.
+   */
   readonly onMissed = new Events<void>();
-  /** What an entry said is gone: it was taken back before anybody else had it, or was to disappear. */
+  /**
+   * Fires when an entry's content is erased, because it was cancelled before sending or has
+   * expired.
+   */
   readonly onHollow = new Events<HollowEntry>();
-  /** A part of a snapshot has come, of this document. */
+  /** Fires when a snapshot part of this document has arrived. */
   readonly onFilled = new Events<DocumentId>();
-  /** More is known of what that note said earlier. */
+  /** Fires when more of a note's version history has arrived. */
   readonly onPast = new Events<DocumentId>();
-  /** All of a file, by its name, is on this device. */
+  /** Fires when a file has been fully downloaded. */
   readonly onFile = new Events<BlobId>();
-  /** Own entries wait for a database that refuses them; undefined once it takes them again. */
+  /**
+   * Fires with the error while the database refuses this device's entries, and with undefined once
+   * it recovers.
+   */
   readonly onTrouble = new Events<unknown>();
 
-  /** Whether nobody else is connected, as far as this tab was told. */
+  /** Whether no relay or peer is connected, as far as this tab knows. */
   isAlone: () => boolean = () => false;
 
-  /** Resolves once the database was read, and whoever is no newcomer is in. */
+  /**
+   * Resolves once the stored state is loaded and this device is introduced. A joiner introduces
+   * itself later.
+   */
   readonly ready: Promise<void>;
 
-  /** Of a conversation: the space that it belongs to, if that is open. Its members are called as they are there. */
+  /**
+   * For a conversation, returns the enclosing space if it is open. Member names come from there.
+   */
   outer: (() => SpaceCore | undefined) | undefined;
 
   readonly #records: SpaceRecords;
@@ -230,34 +253,43 @@ export class SpaceCore {
     return this.sealer.replica;
   }
 
-  /** Who this device's person is here. */
+  /** The user's member id. */
   get me(): MemberId {
     return this.identity().memberId;
   }
 
-  /** Whether this device has the keys to write here. Who has not appends nothing. */
+  /** Whether this device has write keys. Without them it cannot append. */
   get mayWrite(): boolean {
     const { seeds, removed } = this.record.get();
     return seeds.role !== "reader" && removed === undefined;
   }
 
-  /** Who was removed may not write either, and is told something else. */
+  /**
+   * True for a reader. False for a removed member, who cannot write either but sees a different
+   * message.
+   */
   get mayOnlyRead(): boolean {
     return !this.mayWrite && this.record.get().removed === undefined;
   }
 
-  /** By their own word, or by an owner's. */
+  /** Whether the user has left or was removed. */
   get hasLeft(): boolean {
     return this.membership.get().members.get(this.me)?.hasLeft === true;
   }
 
-  /** Before this device takes an owner's keys away: relays are to have the new ones before anybody reads why. */
+  /**
+   * Call this before revoking an owner's keys, so that relays get the new keys before anyone can
+   * read the removal.
+   */
   announceKeys(): void {
     this.device.tabs.post({ kind: "new keys", space: this.tag });
     this.onNewKeys.emit();
   }
 
-  /** To `to`, or to everybody present. The nonce is that of this tab's writer session. */
+  /**
+   * Encrypts an ephemeral message for `to`, or for everyone online, with the nonce of this tab's
+   * writer session.
+   */
   sealWhisper(
     plain: Uint8Array,
     to: ReplicaId | undefined,
@@ -267,7 +299,7 @@ export class SpaceCore {
     return sealWhisper(this.sealer, { to, nonce: this.nonce, counter, plain, epoch });
   }
 
-  /** Strict. The other tabs read it again. */
+  /** Updates the record with strict durability, and tells other tabs to reload it. */
   async changeRecord(change: (record: SpaceRecord) => SpaceRecord): Promise<void> {
     const kept = await this.#records.change(this.tag, change);
     if (kept === undefined) return;
@@ -278,24 +310,23 @@ export class SpaceCore {
   // Its log
 
   /**
-   * Where this device's own entries go on: the log of its replica, or where that has forked the branch
-   * that this device wrote.
+   * The log that this device appends to: its replica's log, or its own branch if that has forked.
    */
   get log(): ReplicaId {
     return this.#ownLog.log;
   }
 
-  /** Own operations that are not on the disk yet. */
+  /** The number of this tab's operations that are not committed yet. */
   get pending(): number {
     return this.#ownLog.pending;
   }
 
-  /** The nonce of this tab's writer session: what its peer ids derive from. */
+  /** The nonce of this tab's writer session, from which its peer ids are derived. */
   get nonce(): Uint8Array<ArrayBuffer> {
     return this.#ownLog.nonce;
   }
 
-  /** Resolves once the operations are committed, in the order of calls, however long that takes. */
+  /** Resolves once the operations are committed, in call order, with no timeout. */
   append(
     document: DocumentId,
     build: (position: WriterPosition) => readonly RawOperation[],
@@ -304,7 +335,7 @@ export class SpaceCore {
     return this.#ownLog.append(document, build, appending);
   }
 
-  /** @param more of the same entry. */
+  /** @param more further operations for the same entry. */
   appendMembership(
     operation: MembershipOperation,
     more: readonly RawOperation[] = [],
@@ -313,17 +344,18 @@ export class SpaceCore {
   }
 
   /**
-   * Says who we are, if nothing of ours is in the log yet. What others wrote was for those who were in
-   * by then (`membersAt`), so somebody who joins comes in when they know what there is, or when they
-   * write themselves: a first entry that knew of nothing would stand before all that was ever said.
+   * Writes the entry that identifies this device, if its log is empty. An entry's recipients are
+   * the members at its time (`membersAt`). So a joiner introduces itself only once it has the
+   * history, or when it first writes. Otherwise its join would be ordered before all existing
+   * messages.
    */
   introduce(): Promise<void> {
     return this.#ownLog.introduce();
   }
 
   /**
-   * Own entries go on there: seqs are counted on. How far they have come elsewhere is known anew, for what
-   * was said of the log before may have been another branch.
+   * Switches appends to `log`, continuing the seq numbering. Sent marks are reset, because the
+   * earlier ones may describe another branch.
    */
   goesOnIn(log: ReplicaId): void {
     this.#ownLog.goesOnIn(log);
@@ -333,7 +365,10 @@ export class SpaceCore {
     this.#ownLog.appendedElsewhere(head);
   }
 
-  /** Call it before `sentUpTo`, so that ticks are never drawn without the competing branches. */
+  /**
+   * Call it before `sentUpTo`, so that receipts are never shown without taking competing branches
+   * into account.
+   */
   learnScope(facts: ScopeFacts, sentTo = this.sent.get().sentTo): void {
     if (this.#registers.receipts.learnScope(facts, sentTo)) this.#registers.changed();
   }
@@ -342,37 +377,40 @@ export class SpaceCore {
     this.#ownLog.sentUpTo(marks);
   }
 
-  /** The log's first entry says who we are. Until it is there, nobody else counts us as a member. */
+  /**
+   * Whether the log's first entry, which identifies this device, exists. Until then others do not
+   * treat it as a member.
+   */
   get isIntroduced(): boolean {
     return this.head.get() > 0;
   }
 
-  /** What this device says when it comes in. */
+  /** The operations of this device's first entry. */
   admission(): Promise<readonly RawOperation[]> {
     return admissionOperations(this);
   }
 
-  /** Resolves once a durable party that can pass them on has the own entries up to `seq`. */
+  /**
+   * Resolves once a durable relay or peer that can forward them has this device's entries up to
+   * `seq`.
+   */
   untilSent(seq: number): Promise<void> {
     return until(this.sent, () => this.sent.get().storedTo >= seq);
   }
 
   // Members
 
-  /**
-   * Replicas that belong to this device's person, this one among them: their entries are nobody's
-   * unread ones.
-   */
+  /** The user's replicas, including this one. Their entries never count as unread. */
   ownReplicas(): ReadonlySet<ReplicaId> {
     return this.#members.ownReplicas();
   }
 
-  /** Whose log that is, or is a branch of. */
+  /** The replica that signs a log or branch. */
   signerOf(log: ReplicaId): ReplicaId {
     return this.#members.signerOf(log);
   }
 
-  /** Of one key: the replica's own, and branches of it. */
+  /** The logs signed by one replica: its original log and any branches. */
   logsOf(signer: ReplicaId): readonly ReplicaId[] {
     return this.#members.logsOf(signer);
   }
@@ -381,17 +419,20 @@ export class SpaceCore {
     return this.#members.memberOf(replica);
   }
 
-  /** Who is who, for receipts. */
+  /** The mapping between members and replicas that receipts need. */
   get roster(): Roster {
     return this.#members.roster;
   }
 
-  /** How a member is called now; empty if nobody knows. */
+  /** A member's current display name. Empty if unknown. */
   nameOf(member: MemberId): string {
     return this.#members.nameOf(member);
   }
 
-  /** The membership as it would be if that replica's log had come as far as these words. */
+  /**
+   * The membership that would result if these removals and role changes in the replica's log were
+   * applied.
+   */
   supposing(replica: ReplicaId, words: readonly UnheardWord[]): Promise<Membership> {
     return this.#members.rules.supposing(replica, words);
   }
@@ -402,14 +443,14 @@ export class SpaceCore {
     return this.#registers.know(topics);
   }
 
-  /** The most that was ever known of where own entries have come. */
+  /** The furthest delivery ever recorded for this device's entries. */
   get ledger(): ReceiptLedger {
     return this.#registers.receipts.ledger;
   }
 
   /**
-   * Somebody is called otherwise, by no register of this space: its own person, whose register may come much
-   * later, or anybody in the space that this conversation belongs to.
+   * Signals a name change that no register of this space announces: the user's own, whose register
+   * may be written much later, or one in the enclosing space.
    */
   namesChanged(): void {
     this.#registers.changed();
@@ -429,7 +470,7 @@ export class SpaceCore {
 
   // Applied entries
 
-  /** It is shown ahead of the disk, unless it is there by now. False if there are too many. */
+  /** Displays an entry before it is stored, unless it already is. False if too many are pending. */
   arriving(entry: ReadyEntry): boolean {
     return this.#entries.arriving(entry);
   }
@@ -438,22 +479,31 @@ export class SpaceCore {
     return this.#entries.applied(entries, state);
   }
 
-  /** Resolves once all that is shown now is on the disk, or after a second; undefined if it is. */
+  /**
+   * Resolves once all displayed entries are stored, or after a second. Undefined if they already
+   * are.
+   */
   untilSeen(): Promise<void> | undefined {
     return this.#entries.arrivals.untilSeen();
   }
 
-  /** Resolves once a message that is shown is on the disk; undefined if it is. */
+  /** Resolves once a displayed message is stored. Undefined if it already is. */
   untilKept(message: OpId): Promise<void> | undefined {
     return this.#entries.arrivals.untilKept(message);
   }
 
-  /** Resolves once own entries up to `seq` are in the read models, or after `msMax`: nobody may lead. */
+  /**
+   * Resolves once this device's entries up to `seq` are in the read models, or after `msMax`, since
+   * there may be no leader.
+   */
   untilApplied(seq: number, msMax?: number): Promise<void> {
     return untilApplied(this, seq, msMax);
   }
 
-  /** The next part of a snapshot that comes for the document, or the next leader, who knows nothing yet. */
+  /**
+   * Waits for the document's next snapshot part, or for a change of leader, after which the caller
+   * must request it again.
+   */
   untilFilled(document: DocumentId): { readonly once: Promise<void>; readonly stop: () => void } {
     return untilFilled(this, document);
   }
@@ -462,7 +512,7 @@ export class SpaceCore {
     this.onFilled.emit(document);
   }
 
-  /** The same for all tabs, by the one that leads. */
+  /** Like `filled`, in all tabs. The leader calls it. */
   tellFilled(document: DocumentId): void {
     this.device.tabs.post({ kind: "filled", space: this.tag, document });
     this.filled(document);
@@ -470,7 +520,10 @@ export class SpaceCore {
 
   // Files
 
-  /** As the database has it: whoever sends files may die before they tell that one was sent. */
+  /**
+   * Reloads `outgoing` from the database, since the uploading tab may die before it announces a
+   * finished upload.
+   */
   readOutgoing(): Promise<void> {
     return this.#files.readOutgoing();
   }

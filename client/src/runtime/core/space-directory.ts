@@ -37,7 +37,7 @@ export interface SpaceDirectory<Opened extends OpenSpace = OpenSpace> {
   stop(): void;
 }
 
-/** Throws until the user has given a name. */
+/** Throws until the user has entered a name. */
 export function personalSpace(held: SpaceDirectory): [SpaceCore, PersonalSettings] {
   const core = held.cores.get().find(({ record }) => record.get().kind === "personal");
   const settings = held.personal.get();

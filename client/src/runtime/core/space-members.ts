@@ -18,7 +18,7 @@ export class SpaceMembers {
   /** A log has forked. The event carries its signer. */
   readonly onBranch = new Events<ReplicaId>();
   readonly #core: SpaceCore;
-  /** Of each branch. */
+  /** The signer of each branch. */
   readonly #signers = new Map<ReplicaId, ReplicaId>();
 
   constructor(core: SpaceCore) {
@@ -123,7 +123,7 @@ export class SpaceMembers {
       self: this.#core.replica,
       signerOf: (log) => this.signerOf(log),
       replicasOf: (member) => this.#everyReplicaOf(member),
-      // Ticks wait for neither.
+      // Receipts wait for neither former members nor send-only programs.
       hasLeft: (member) =>
         members.get(member)?.hasLeft === true || hasTrait(this.#core, member, "send-only"),
       sharesReads: (member) => this.#core.board.sharesReads(replicasOf(member)),
@@ -132,7 +132,8 @@ export class SpaceMembers {
 
   nameOf(member: MemberId): string {
     if (member === this.#core.me) return this.#core.identity().name;
-    // Nobody takes another's name where that one is not there to be seen beside them.
+    // Use the name from the enclosing space. Otherwise a member could impersonate someone who is
+    // not in the conversation.
     if (this.#core.outer !== undefined && !hostsGuests(this.#core))
       return this.#core.outer()?.nameOf(member) || "Somebody";
     const outlined = this.#core.preview?.outline?.names.get(member);

@@ -1,4 +1,7 @@
-/** From what other devices tell, in registers and in whispers, to the ledger behind one tab's ticks. */
+/**
+ * Feeds other devices' clocks and read marks, from registers and ephemeral messages, into the
+ * ledger behind this tab's delivery receipts.
+ */
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { RegisterTopic } from "@skein/shared/device/register-board.ts";
 import type { ReceiptPart } from "@skein/shared/gossip/receipt-part.ts";
@@ -9,10 +12,10 @@ import type { ScopeFacts } from "@skein/shared/receipt/scope.ts";
 
 export class SpaceReceipts {
   readonly #core: SpaceCore;
-  /** Those whose registers can be read. */
+  /** The topics whose registers can be decrypted. */
   readonly #topics: () => Iterable<RegisterTopic>;
   #ledger: ReceiptLedger;
-  /** Devices of this person here. */
+  /** The number of the user's replicas in this space. */
   #ownCount = 1;
 
   constructor(core: SpaceCore, topics: () => Iterable<RegisterTopic>) {
@@ -25,12 +28,12 @@ export class SpaceReceipts {
     return this.#ledger;
   }
 
-  /** As the database has kept it. */
+  /** Restores the ledger from the database. */
   recall(state: LedgerState): void {
     this.#ledger = this.#ledgerOf(state);
   }
 
-  /** What somebody's register says about own entries. */
+  /** Records what a replica's register says about this device's entries. */
   note(topic: RegisterTopic, replica: ReplicaId): void {
     const core = this.#core;
     if (topic.kind === "clock")
@@ -39,7 +42,7 @@ export class SpaceReceipts {
       const { document } = topic;
       this.#noteMark(document, replica, core.board.readMark(document, replica));
     } else if (topic.kind === "receipts") {
-      // Marks may have come ahead of the word that they are told again.
+      // Read marks may have arrived before the register that turns read receipts back on.
       const member = core.memberOf(replica);
       const devices = member === undefined ? [] : core.roster.replicasOf(member);
       const reads = [...this.#topics()].filter(({ kind }) => kind === "read");
@@ -47,7 +50,7 @@ export class SpaceReceipts {
     }
   }
 
-  /** Returns whether ticks may change, beyond what a sent mark of `sentTo` changes anyway. */
+  /** Returns whether receipts may change, beyond what a sent mark of `sentTo` changes anyway. */
   learnScope(facts: ScopeFacts, sentTo: number): boolean {
     const { scope } = this.#core;
     const isMatched = facts.matchedTo > Math.max(sentTo, scope.matchedTo(facts.ownLog));
@@ -65,8 +68,8 @@ export class SpaceReceipts {
   }
 
   /**
-   * What others said of another device of this person's counts from when it is known to be one.
-   * Answers whether there is a new one.
+   * Re-evaluates the registers when another of the user's devices becomes known, since receipts for
+   * it count only from then. Returns whether there was a new one.
    */
   noteOwn(): boolean {
     const { size } = this.#core.ownReplicas();
@@ -76,10 +79,14 @@ export class SpaceReceipts {
     return true;
   }
 
-  /** What a device has whispered ahead of its registers. Answers whether any of it is news. */
+  /**
+   * Records receipts that a device sent ephemerally, ahead of its registers. Returns whether any
+   * was new.
+   */
   takeParts(from: ReplicaId, parts: readonly ReceiptPart[]): boolean {
     const core = this.#core;
-    // Of made-up logs a register holds so many and no more; whispers come without end.
+    // Ignore unknown logs. A register can hold only so many invented ones, but ephemeral messages
+    // are unlimited.
     const isKnown = (log: ReplicaId) =>
       core.memberOf(core.signerOf(core.scope.logOf(log))) !== undefined;
     let isNews = false;
@@ -93,7 +100,10 @@ export class SpaceReceipts {
     return isNews;
   }
 
-  /** A device that was offline when its person switched receipts off may tell once more before it hears of that. */
+  /**
+   * Ignores marks of members who turned read receipts off. A device that was offline may send one
+   * more before it learns of that.
+   */
   #noteMark(document: DocumentId, replica: ReplicaId, mark: VersionVector): void {
     const member = this.#core.memberOf(replica);
     if (mark.size === 0 || (member !== undefined && !this.#core.roster.sharesReads(member))) return;

@@ -1,7 +1,8 @@
 /**
- * What this device must keep of a space to open it again: keys, certificates, relays, and its own
- * replica there. Everything else in the database can be had from others; this cannot. Access seeds
- * and content keys are bytes, because members hand them on; the replica's secret is a handle.
+ * The record that this device needs to reopen a space: keys, certificates, relays and its own
+ * replica. Everything else in the database can be fetched from peers; this cannot. Access seeds and
+ * content keys are bytes, because members share them. The replica's secret is a non-extractable
+ * handle.
  */
 import type { AccessSeeds } from "@skein/shared/crypto/access-keys.ts";
 import { makeReplicaCertificate } from "@skein/shared/crypto/identity.ts";
@@ -19,22 +20,25 @@ import type { WebSuite } from "../crypto/web-suite.ts";
 
 export interface SpaceRecord extends Stay {
   readonly kind: SpaceKind;
-  /** As last known: for the list before anything else is read. */
+  /** The last known name, for listing the space before it is loaded. */
   readonly name: string;
   /** Access certificates, oldest first. */
   readonly certificates: readonly Uint8Array[];
-  /** Content keys, `K_0` first, the one that is written under last, though it is `K_0` again. */
+  /** Content keys. `K_0` is first and the write key is last, even if that repeats `K_0`. */
   readonly contentKeys: readonly Uint8Array[];
   readonly seeds: AccessSeeds;
-  /** So many of the last certificates relays have not asked for yet, and the seeds of before (key-record.ts). */
+  /**
+   * How many of the newest certificates relays have not asked for yet, and the seeds from before
+   * them (key-record.ts).
+   */
   readonly ahead?: { readonly certificates: number; readonly seeds: AccessSeeds } | undefined;
-  /** So many of them relays are to hear of from this device. */
+  /** How many of those certificates this device must deliver to relays. */
   readonly undelivered?: number | undefined;
-  /** Invites are revoked that a relay still keeps. */
+  /** Set while a relay still stores invites that were revoked. */
   readonly isToWithdraw?: boolean | undefined;
-  /** How many of them there were when a relay let this device in last. */
+  /** The number of certificates when a relay last accepted this device. */
   readonly entered?: number | undefined;
-  /** An owner has removed this person; by whom, as far as this device was told. */
+  /** Set if an owner removed the user. `by` is that owner, if known. */
   readonly removed?: { readonly by: MemberId | undefined } | undefined;
   /** Best first, never empty. */
   readonly relays: readonly RelayOrigin[];
@@ -43,12 +47,12 @@ export interface SpaceRecord extends Stay {
   /** The user's list of spaces, from which new devices take the address, does not have that move yet. */
   readonly isMoveUnlisted?: boolean | undefined;
   readonly replica: OwnReplica;
-  /** How this device came in: said again by the first entry of its log, until that is committed. */
+  /** How this device joined. The first entry of its log is built from this. */
   readonly admission: SpaceAdmission;
   readonly sinceMs: number;
-  /** Of a conversation: the space whose members have it. */
+  /** For a conversation, the space that it belongs to. */
   readonly within?: SpaceTag;
-  /** Of a conversation that others began: who handed over its keys. */
+  /** For a conversation that someone else started, the member who provided its keys. */
   readonly handedBy?: MemberId;
   /** Conversations offered in this space that need the user's consent. */
   readonly requests?: readonly {
@@ -56,23 +60,31 @@ export interface SpaceRecord extends Stay {
     readonly by: MemberId;
     readonly isAccepted: boolean;
   }[];
-  /** Of a direct one: this person wanted it here, so it is shown also before its first word. */
+  /**
+   * For a direct conversation: the user opened it on this device, so it is listed even while empty.
+   */
   readonly isAskedFor?: boolean;
-  /** Devices of members that are no news here (further-devices.ts). */
+  /** Members' devices that need no "new device" notice (further-devices.ts). */
   readonly knownDevices?: {
-    /** Another one where this record has come by a backup. */
+    /**
+     * The replica that wrote this. It differs from the current one if the record was restored from
+     * a backup.
+     */
     readonly by: ReplicaId;
-    /** Of who has several. */
+    /** The device counts of members who have several. */
     readonly counts: Readonly<Record<MemberId, number>>;
     readonly own: readonly DeviceId[];
     /** The other members' devices. Versions up to 0.3.0 stored only `counts`. */
     readonly others?: Readonly<Record<MemberId, readonly DeviceId[]>>;
   };
-  /** Left from another device: its rows and former record stay until then (retained-spaces.ts). */
+  /**
+   * Set if the user left from another device. The rows and former record are kept until `untilMs`
+   * (retained-spaces.ts).
+   */
   readonly retained?: { readonly untilMs: number; readonly record: SpaceRecord } | undefined;
   /** The primary owners that this device has accepted (leader-terms.ts). */
   readonly terms?: readonly KeptTerm[];
-  /** Links made on this device, which nobody else can show again. */
+  /** Invite links created on this device. No other device can show them again. */
   readonly links: readonly OwnLink[];
 }
 
@@ -82,7 +94,7 @@ export interface OwnReplica extends StoredPair {
 }
 
 export type SpaceAdmission =
-  /** `others`: whom the founder admits in the same breath. */
+  /** `others`: members that the founder admits in the same entry. */
   | { readonly kind: "founder"; readonly isRanked?: boolean; readonly others?: readonly MemberId[] }
   /** Somebody else admitted this member by name. */
   | { readonly kind: "named"; readonly isDone?: boolean }
@@ -93,23 +105,26 @@ export interface OwnLink {
   /** Public key of the invite, in hexadecimal. */
   readonly invite: string;
   readonly url: string;
-  /** What whoever joins by it signs with; links of earlier versions are without. */
+  /** The seed of the key that joiners sign with. Absent in links from earlier versions. */
   readonly seed?: Uint8Array;
-  /** Whoever uses it asks to come in. */
+  /** The link needs an owner's approval. */
   readonly asks?: boolean;
-  /** How many certificates the space had when it was put at the relay last; 0 if the relay lost it. */
+  /**
+   * The space's certificate count when the invite was last uploaded to the relay. 0 if the relay
+   * lost it.
+   */
   readonly underKeys?: number;
-  /** `inviteVersion` of what was put there. */
+  /** The `inviteVersion` of the uploaded invite. */
   readonly version?: string;
   /** Uses that the relay no longer counts, because it lost the invite. */
   readonly usedBefore?: number;
-  /** This device has taken it away at the relay, which is for good. */
+  /** This device has permanently deleted the invite at the relay. */
   readonly isWithdrawn?: boolean;
 }
 
 export const spaceRecords = (kv: Kv): Records<SpaceTag, SpaceRecord> => new Records(kv, "spaces");
 
-/** Everything but its record. */
+/** Deletes all rows of a space except its record. */
 export function deleteSpaceRows(tx: Writing, tag: SpaceTag): void {
   const kept: readonly string[] = [stores.meta, stores.spaces, stores.leadership];
   const { from, before } = beginningWith(tag);
@@ -133,8 +148,8 @@ export class SpaceRecords {
   }
 
   /**
-   * Keeps a new space; of two tabs that join at once the first one's record stays. One that this device had let go of
-   * is there again.
+   * Stores a new space. If two tabs join concurrently, the first record wins. The record of a space
+   * that was left or removed from this device is replaced.
    */
   async add(tag: SpaceTag, record: SpaceRecord): Promise<SpaceRecord> {
     // Retained rows belong to the former replica.
@@ -154,7 +169,7 @@ export class SpaceRecords {
     });
   }
 
-  /** Undefined if the space is not kept any more. */
+  /** Undefined if the space is no longer stored. */
   change(
     tag: SpaceTag,
     change: (record: SpaceRecord) => SpaceRecord,
@@ -174,7 +189,10 @@ export async function newReplica(
   return { ...storePair(suite, pair), certificate };
 }
 
-/** Of a space that is let go of nothing stays but the word that this is over, and the name of one that is away. */
+/**
+ * The record after a departure event. Once the space is gone, its keys are erased and only the
+ * status remains, plus the name if it was only removed from this device.
+ */
 export function recordAfter(record: SpaceRecord, event: Parting): SpaceRecord {
   const next = after(record, event);
   if (next === record || !isLetGo(next)) return next;

@@ -13,7 +13,7 @@ import { isAddressed } from "@skein/shared/log/addressed.ts";
 
 const drawnAfterMs = 50;
 
-/** What every device says of itself, whatever documents there are. */
+/** The registers that every device publishes, independent of documents. */
 export const deviceTopics: readonly RegisterTopic[] = [
   { kind: "clock" },
   { kind: "profile" },
@@ -31,9 +31,11 @@ export class SpaceRegisters {
   readonly #members: MembershipGate;
   readonly #topics = new Map<RegisterName, RegisterTopic>();
   readonly receipts: SpaceReceipts;
-  /** Numbers of the registers by which those are known who may only read. */
+  /** The version of each read-only device's introduction register that has been processed. */
   readonly #met = new Map<ReplicaId, number>();
-  /** All who are here tell of a message within a second or two: views are drawn anew for many at once. */
+  /**
+   * Batches view updates, since all online devices acknowledge a message within a second or two.
+   */
   readonly #receiptsHeard = Soon.after(drawnAfterMs, () => this.changed());
   #knowing: Promise<void> = Promise.resolve();
 
@@ -44,9 +46,13 @@ export class SpaceRegisters {
     this.receipts = new SpaceReceipts(core, () => this.#topics.values());
   }
 
-  /** Makes registers of these topics readable: their names alone tell nobody what they are about. */
+  /**
+   * Makes the registers of these topics readable. Register names are opaque, so they must be
+   * derived from the topics.
+   */
   know(topics: readonly RegisterTopic[]): Promise<void> {
-    // Whoever asks for what somebody else has just asked for waits for it, too.
+    // Calls are serialized, so that a second caller for the same topic also waits until it is
+    // readable.
     const known = this.#knowing.then(() => this.#know(topics));
     this.#knowing = known.catch(() => {});
     return known;
@@ -58,7 +64,7 @@ export class SpaceRegisters {
     const topic = this.#topics.get(register.name);
     if (topic?.kind === "introduction") await this.#meetReaders();
     if (topic !== undefined) this.receipts.note(topic, register.replica);
-    // Who was away gets those of all devices at once.
+    // After being offline, a device receives all devices' receipts at once.
     const isReceipt = topic?.kind === "clock" || topic?.kind === "read";
     if (isReceipt && this.#core.memberOf(register.replica) !== this.#core.me)
       this.#receiptsHeard.ask();
@@ -72,21 +78,22 @@ export class SpaceRegisters {
     this.#receiptsHeard.ask();
   }
 
-  /** Another device tells ahead of its registers how far it has, or has read, what was written here. */
+  /** Handles delivery and read receipts that another device sent ahead of its registers. */
   heardReceipts(from: ReplicaId, parts: readonly ReceiptPart[]): void {
     const take = () => {
       if (this.receipts.takeParts(from, parts)) this.#receiptsHeard.ask();
     };
     take();
     if (!this.#core.ownReplicas().has(from)) return;
-    // What is unread follows from these, also where this tab has not looked yet.
+    // Unread counts depend on the user's own marks, even for documents that this tab has not
+    // opened.
     const topics = parts.flatMap(({ document }) =>
       document ? [{ kind: "read", document } as const] : [],
     );
     this.know(topics).then(take, this.#core.device.onBug);
   }
 
-  /** All that the database has, whether this tab was told of it or not. */
+  /** Rereads all stored registers, including any that this tab was not notified of. */
   readRegisters(): void {
     this.#core.device.store
       .registers(this.#core.tag)
@@ -112,8 +119,9 @@ export class SpaceRegisters {
   }
 
   /**
-   * Others' clocks and read marks come after the first paint: in a space of hundreds they take longer than all else,
-   * and what they say of own messages the ledger has kept.
+   * Other members' clocks and read marks load after the first paint. With hundreds of members they
+   * dominate the load time, and the ledger already holds what they say about this device's
+   * messages.
    */
   async load(registers: readonly StoredRegister[], memo?: Memo): Promise<void> {
     const topics = deviceTopics.filter(({ kind }) => kind !== "clock");
@@ -133,7 +141,7 @@ export class SpaceRegisters {
           own.has(each.replica) === ofOwn ? [this.registered(each)] : [],
         ),
       );
-    // What is unread follows from these.
+    // Unread counts depend on the user's own marks.
     await take(true);
     const { shown, troubles } = this.#core.device;
     Promise.all([shown, this.#core.preview?.replaced])
@@ -141,7 +149,7 @@ export class SpaceRegisters {
       .catch((error: unknown) => troubles.storage(`registers ${this.#core.tag}`, error));
   }
 
-  /** Who may only read has no log that would say who they are. */
+  /** Read-only devices have no log, so they identify themselves in a register. */
   async #meetReaders(): Promise<void> {
     const meetings = [...this.#core.board.introductions].flatMap(([replica, { number, plain }]) => {
       if (this.#met.get(replica) === number) return [];
@@ -149,7 +157,7 @@ export class SpaceRegisters {
       return [this.#members.meet(replica, number, plain)];
     });
     await Promise.all(meetings);
-    // Once for all of them: it goes through everybody.
+    // Publish once for all of them, because this iterates over every member.
     this.#core.membership.set(this.#members.membership);
   }
 

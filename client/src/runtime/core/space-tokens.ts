@@ -1,7 +1,7 @@
 /**
- * Gets spaces admitted that their relay does not know, for the leading tab. A shared space needs the
- * operator's token, which is asked for once and remembered. Conversations and the personal space come
- * by membership of a shared space.
+ * In the leader tab, registers spaces with a relay that does not know them. A shared space needs
+ * the operator's token, which the user enters once. Conversations and the personal space are
+ * admitted by proof of membership in a shared space.
  */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
@@ -30,7 +30,7 @@ export interface SpaceTokensOptions {
   readonly settings: Pick<DeviceSettingsRecord, "read" | "change">;
   readonly transport: Pick<RelayTransport, "relayOf" | "connectNow"> &
     Partial<Pick<RelayTransport, "retry">>;
-  /** What `seen` says of a space is another thing now. */
+  /** The result of `seen` may have changed for some space. */
   readonly onChanged: () => void;
 }
 
@@ -38,14 +38,14 @@ type Refusal = Extract<RelayState, { kind: "refused" }>;
 
 interface Attempt {
   readonly refusal: Refusal;
-  /** What the user is told; undefined while admission may still be a moment away. */
+  /** The refusal to show the user. Undefined while admission may still succeed shortly. */
   shown?: Refusal | undefined;
   isAdmitted?: boolean;
   needsToken?: boolean;
   timer?: ReturnType<typeof setTimeout>;
 }
 
-/** Another member may bring the space at any time, and the relay does not announce that. */
+/** Another member may register the space at any time, and the relay does not announce that. */
 const retryMs = { first: 2_000, max: 60_000 };
 
 const unrootedChain = "the certificates do not lead to this space";
@@ -59,7 +59,10 @@ export class SpaceTokens {
     this.#options = options;
   }
 
-  /** How a space stands with its relay, where a refusal counts only after admission has failed. */
+  /**
+   * Maps a space's relay state to the one to display. A refusal is shown only after admission has
+   * failed.
+   */
   seen(tag: SpaceTag, state: RelayState): RelayState {
     if (state.kind !== "connected") this.#connected.delete(tag);
     else if (!this.#connected.has(tag)) this.#entered(tag);
@@ -75,7 +78,7 @@ export class SpaceTokens {
     }
     const isSame = known?.refusal.relay === state.relay && known.refusal.code === state.code;
     const { shown } = isSame ? known : this.#begin(tag, state);
-    // The keys may have changed instead, which the key service must hear at once.
+    // The keys may have changed instead, which the key service must learn immediately.
     if (state.code === codes.unproven) return state;
     return shown ?? { kind: "connecting", relay: state.relay };
   }
@@ -87,7 +90,7 @@ export class SpaceTokens {
     return { ...attempt.refusal, code: codes.unknownSpace };
   }
 
-  /** Something has changed: what did not help may help now. */
+  /** Forgets failed attempts, because circumstances have changed. */
   tryAgain(): void {
     for (const tag of this.#attempts.keys()) this.#forget(tag);
   }
@@ -96,7 +99,10 @@ export class SpaceTokens {
     this.tryAgain();
   }
 
-  /** Shows a relay a token that a person has entered, for this space; it helps the others, too. */
+  /**
+   * Presents a token that the user entered for this space. If accepted, it is stored and used for
+   * other spaces too.
+   */
   async enter(tag: SpaceTag, token: string): Promise<RelayAnswer> {
     const { device, settings, transport } = this.#options;
     const relay = transport.relayOf(tag);
@@ -159,7 +165,7 @@ export class SpaceTokens {
     else transport.retry(tag);
   }
 
-  /** Undefined if this device has nothing to show. */
+  /** Tries to register the space. Undefined if this device has no credentials to present. */
   async #bring(tag: SpaceTag): Promise<RelayAnswer | undefined> {
     const { device, settings, transport } = this.#options;
     const { spaceTokens } = await settings.read();

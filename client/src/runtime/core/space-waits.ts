@@ -2,7 +2,7 @@
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { SpaceCore } from "./space-core.ts";
 
-/** Who waits for a part of a snapshot asks for it again. */
+/** The interval at which a waiter requests a snapshot part again. */
 const wantAgainMs = 5_000;
 
 export async function untilApplied(core: SpaceCore, seq: number, msMax?: number): Promise<void> {
@@ -33,7 +33,7 @@ export function untilFilled(
       }),
       core.onMissed.on(() => stop()),
     ];
-    // A leader that took over meanwhile has not heard who waits.
+    // A new leader does not know what this tab is waiting for.
     const again = setInterval(() => stop(), wantAgainMs);
     stop = () => {
       clearInterval(again);

@@ -1,6 +1,6 @@
 /**
- * What the leading tab knows of the world and tells the others: sockets, what relays have stored,
- * who is here. It is derived, never kept, and small: it is sent whole whenever it changed.
+ * The status that the leader tab broadcasts to other tabs: connections, delivery progress and
+ * presence. It is derived, never stored, and small enough to be sent whole on every change.
  */
 import type { Transfer } from "@skein/shared/device/file-transfers.ts";
 import type { MemberId, ReplicaId, SpaceTag, BlobId } from "@skein/shared/id/id.ts";
@@ -15,7 +15,10 @@ import type { ScopeFacts } from "@skein/shared/receipt/scope.ts";
 export interface LeaderStatus {
   readonly network: Network;
   readonly spaces: ReadonlyMap<SpaceTag, SpaceStatus>;
-  /** Links by which one asks to come in, and who does; of spaces where this person is an owner. */
+  /**
+   * Invite links that need approval, with their pending join requests, in spaces where the user is
+   * an owner.
+   */
   readonly desks: ReadonlyMap<SpaceTag, readonly DeskFact[]>;
 }
 
@@ -28,38 +31,38 @@ export interface SpaceStatus {
   /** The space is new here and names this relay, which this page cannot use. */
   readonly elsewhere?: string | undefined;
   readonly sent: SentMarks;
-  /** Entries known to exist that are not here or not applied yet. */
+  /** The number of known entries that have not been received or applied yet. */
   readonly missing: number;
-  /** Somebody is there to compare with, and holds what we hold. */
+  /** A relay or peer is connected and holds the same entries as this device. */
   readonly equal: boolean;
   /** A relay holds the same entries. Absent if the leader runs an older version. */
   readonly equalsRelay?: boolean;
-  /** Logs whose author's device is not known. */
+  /** The number of logs from unknown devices. */
   readonly unknownDevices: number;
   /** Logs of which two versions exist. */
   readonly forks: readonly ForkFact[];
-  /** Where this device's own entries go on. */
+  /** The log that this device appends to. */
   readonly ownLog: ReplicaId;
   /** Absent if the leader runs an older version. */
   readonly scope?: ScopeFacts;
-  /** Entries that this device's disk has spoilt and nobody has brought again yet. */
+  /** Corrupted entries that have not been repaired yet. */
   readonly holes: readonly HoleFact[];
   readonly snapshots: SnapshotFacts;
   readonly presence: readonly PresenceFact[];
-  /** What others whispered and nothing was made of, since this tab leads. */
+  /** Counts of ignored ephemeral messages by reason, since this tab became the leader. */
   readonly ignored: ReadonlyMap<IgnoredBecause, number>;
   readonly peers: PeerFacts;
-  /** Files on their way, by name (`nameOfObject`). */
+  /** File transfers in progress, by file id (`nameOfObject`). */
   readonly transfers: ReadonlyMap<BlobId, Transfer>;
-  /** While a tab shows them. */
+  /** Filled only while a tab displays them. */
   readonly connections: readonly DeviceConnections[];
-  /** Of what devices show, the last time that somebody asked. */
+  /** The latest comparison of device states. */
   readonly comparison: Comparison | undefined;
 }
 
 /**
- * Why a whisper was ignored. That one comes again is nobody's fault where it has several ways; a newcomer's may
- * come before anybody knows that they are a member, and is looked at again then.
+ * Why an ephemeral message was ignored. Duplicates are normal when there are several routes. A
+ * newcomer's message may arrive before their membership is known, and is then processed again.
  */
 export type IgnoredBecause =
   | RefusalFault
@@ -73,18 +76,21 @@ export type IgnoredBecause =
 /** Other devices that are reached without a relay. */
 export interface PeerFacts {
   readonly direct: readonly ReplicaId[];
-  /** Why others were let go of, newest last. */
+  /** Peers that were disconnected, with the reasons, newest last. */
   readonly dropped: readonly DroppedPeer[];
 }
 
 export interface SnapshotFacts {
-  /** How far this device has come in: `settled` when nothing is missing that a snapshot would bring. */
+  /** The progress of loading a snapshot. `settled` means that no snapshot would add anything. */
   readonly phase: "deciding" | "loading" | "filling" | "settled";
-  /** Parts of a snapshot that are still to come. */
+  /** The number of snapshot parts still to download. */
   readonly coming: number;
-  /** Whose snapshot was taken in since this tab leads, and how many others had confirmed it. */
+  /**
+   * The author of the snapshot loaded since this tab became the leader, and how many others
+   * confirmed it.
+   */
   readonly arrived: { readonly author: ReplicaId; readonly witnesses: number } | undefined;
-  /** Whose snapshots do not say what the entries say that are held here. */
+  /** The authors of snapshots that do not match the entries stored here. */
   readonly disputed: readonly ReplicaId[];
   readonly offers: readonly {
     readonly author: ReplicaId;
@@ -98,15 +104,18 @@ export interface HoleFact {
   readonly replica: ReplicaId;
   readonly first: number;
   readonly last: number;
-  /** Their effects are in what this device shows; only the entries themselves are gone. */
+  /** The corrupted entries were already applied, so their effects are still displayed. */
   readonly applied: boolean;
 }
 
-/** How far the own log has come. */
+/** The delivery progress of this device's log. */
 export interface SentMarks {
-  /** Another durable party was known to hold entries up to here: a tick never goes back. */
+  /**
+   * The highest seq ever known to be held by a durable relay or peer. It never decreases, so
+   * receipts do not either.
+   */
   readonly sentTo: number;
-  /** The same, as far as it is known now: a relay that lost its store takes it back. */
+  /** The highest seq currently known to be held. It decreases if a relay loses its data. */
   readonly storedTo: number;
 }
 
@@ -126,9 +135,9 @@ export interface DeskFact {
 }
 
 export interface ForkFact {
-  /** Whose log it is. */
+  /** The replica whose log forked. */
   readonly replica: ReplicaId;
-  /** Both branches are held here, and reach everybody. */
+  /** This device stores both branches, and both sync to everyone. */
   readonly healed: boolean;
   /** The relay has pruned the entries needed to heal this device's own fork. */
   readonly isStranded?: boolean;

@@ -1,6 +1,6 @@
 /**
- * What the browser says of the room it gives us: how much, whether it keeps it, and whether it erased
- * something while nobody looked. The last is told by a mark outside the database: it says that there was one.
+ * Tracks the browser's storage quota and persistence, and detects eviction. A flag outside the
+ * database records that a database existed, so a missing one means that the browser erased it.
  */
 import type { StorageState } from "../api/app.ts";
 import { Cell, sameValue } from "../../platform/observable.ts";
@@ -23,7 +23,7 @@ export class StorageWatch {
     this.#mark = `${database}/kept`;
   }
 
-  /** A database of this name held somebody's identity once. */
+  /** Whether a database of this name once held an identity. */
   get wasKept(): boolean {
     try {
       return this.#platform.marks?.getItem(this.#mark) === "1";
@@ -36,7 +36,7 @@ export class StorageWatch {
     try {
       this.#platform.marks?.setItem(this.#mark, "1");
     } catch {
-      // Without the mark an eviction merely looks like a first visit.
+      // Without the flag, an eviction just looks like a first visit.
     }
   }
 

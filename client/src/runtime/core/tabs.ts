@@ -1,7 +1,7 @@
 /**
- * What tabs of one device say to each other, over a BroadcastChannel named after its database. A tab
- * hears all others and never itself. Tabs may run different versions of the app for a while: a
- * message of another version is not read, and asks the person to reload the older tab.
+ * Messages between the tabs of one device, over a BroadcastChannel named after its database. A tab
+ * receives from all other tabs, never from itself. Tabs may run different app versions for a while.
+ * Messages of another version are ignored, and the older tab asks the user to reload.
  */
 import type { Rebased } from "@skein/shared/device/snapshot/unsent.ts";
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
@@ -17,7 +17,7 @@ import type { RelayOrigin } from "../../transport/address.ts";
 import type { HollowEntry } from "./space-core.ts";
 import type { LeaderStatus } from "./status.ts";
 
-/** Raised with every change of a message's form. */
+/** Increment this whenever a message format changes. */
 export const tabsVersion = 14;
 
 export type TabMessage =
@@ -26,74 +26,88 @@ export type TabMessage =
   | { readonly kind: "pong" }
   /** A new tab asks the leader for its status. */
   | { readonly kind: "here" }
-  /** The leader's picture of the network, spaces and presence. */
+  /** The leader's view of the network, spaces and presence. */
   | { readonly kind: "status"; readonly status: LeaderStatus }
-  /** The identity, or the record of a space, was written: read it again. */
+  /** The identity or a space record was written, and must be reloaded. */
   | { readonly kind: "records" }
-  /** What is written by now is in a backup, and cannot be taken back. */
+  /** A backup has finished. Everything written so far can no longer be cancelled. */
   | { readonly kind: "backed up" }
-  /** The next own entry takes an owner's keys away. */
+  /** This device's next entry revokes an owner's keys. */
   | { readonly kind: "new keys"; readonly space: SpaceTag }
-  /** An own entry is committed. */
+  /** An entry of this device was committed. */
   | { readonly kind: "appended"; readonly space: SpaceTag; readonly head: LogHead }
-  /** A message is on its way to the disk, and shown already. */
+  /** An incoming message is being stored, and can already be displayed. */
   | { readonly kind: "arriving"; readonly space: SpaceTag; readonly entry: ReadyEntry }
-  /** Entries are in the read models, in this order. Updates of notes and of the catalog come without payload. */
+  /**
+   * These entries were applied to the read models, in this order. Updates of notes and the catalog
+   * omit their payload.
+   */
   | {
       readonly kind: "applied";
       readonly space: SpaceTag;
       readonly entries: readonly ReadyEntry[];
       readonly state: AppliedState;
     }
-  /** A register was kept. */
+  /** A register was stored. */
   | { readonly kind: "register"; readonly space: SpaceTag; readonly register: StoredRegister }
-  /** Another device has whispered parts of its clock and read marks. */
+  /** Another device sent parts of its clock and read marks in an ephemeral message. */
   | {
       readonly kind: "receipts";
       readonly space: SpaceTag;
       readonly from: ReplicaId;
       readonly parts: readonly ReceiptPart[];
     }
-  /** What an own entry said was taken back: it does nothing any more. */
+  /** An entry's content was erased, and it no longer has any effect. */
   | { readonly kind: "hollow"; readonly space: SpaceTag; readonly entry: HollowEntry }
-  /** A part of a snapshot has come, or earlier answers have got their rows: what shows the document reads it again. */
+  /**
+   * A snapshot part has arrived, or earlier replies were indexed. Views of the document must reload
+   * it.
+   */
   | { readonly kind: "filled"; readonly space: SpaceTag; readonly document: DocumentId }
   | { readonly kind: "rebased"; readonly space: SpaceTag; readonly rebased: Rebased }
   /** A newcomer's early posts were written again below the history. */
   | { readonly kind: "copied"; readonly space: SpaceTag; readonly moves: Rebased["moves"] }
-  /** More is known of what a note said earlier. */
+  /** More of a note's version history has arrived. */
   | { readonly kind: "past"; readonly space: SpaceTag; readonly note: DocumentId }
-  /** A file, by its name, has come in whole; or another party has all of one that only this device had. */
+  /**
+   * `in`: a file was fully downloaded. `out`: a file that only this device had was fully uploaded.
+   */
   | {
       readonly kind: "file moved";
       readonly space: SpaceTag;
       readonly file: BlobId;
       readonly way: "in" | "out";
     }
-  /** Files, by their names, are on this device no more. */
+  /** These files were deleted from this device. */
   | { readonly kind: "files freed"; readonly space: SpaceTag; readonly files: readonly BlobId[] }
-  /** A draft has other files, or its words were sent: read it again. */
+  /** A draft's files changed or its text was sent, so it must be reloaded. */
   | { readonly kind: "draft"; readonly space: SpaceTag; readonly channel: DocumentId }
-  /** A deletion is noted beside the database, by a page that may not live to write it. */
+  /**
+   * A pending deletion was recorded outside the database, by a page that may close before
+   * committing it.
+   */
   | { readonly kind: "removing"; readonly space: SpaceTag }
-  /** The catalog's read model was written anew. */
+  /** The catalog's read model was rewritten. */
   | { readonly kind: "catalog"; readonly space: SpaceTag }
-  /** How it goes with the published notes that this device carries. */
+  /** The sync states of the published notes that this device is the carrier of. */
   | {
       readonly kind: "carriers";
       readonly space: SpaceTag;
       readonly carriers: ReadonlyMap<DocumentId, CarrierState>;
     }
-  /** What a person said of what is gone from a published note's room: for the tab that carries it. */
+  /**
+   * The user's decision about content missing from a published note's room, for the tab that syncs
+   * it.
+   */
   | {
       readonly kind: "settle";
       readonly space: SpaceTag;
       readonly note: DocumentId;
       readonly loss: Loss;
     }
-  /** What a follower wants the leader to do. */
+  /** A command from a follower to the leader. */
   | { readonly kind: "wish"; readonly wish: Wish }
-  /** A question to the leader, and its answer. */
+  /** A request to the leader, and its reply. */
   | { readonly kind: "ask"; readonly id: string; readonly question: Question }
   | { readonly kind: "answer"; readonly id: string; readonly answer: Answer }
   /** An awareness update of an editor in another tab, or (from the leader) of another device. */
@@ -101,11 +115,11 @@ export type TabMessage =
       readonly kind: "awareness";
       readonly space: SpaceTag;
       readonly document: DocumentId;
-      /** This device's, if another tab of it sends it. */
+      /** This device's replica, if the sender is another of its tabs. */
       readonly from: ReplicaId;
-      /** Of the writer session that sent it: its client ids derive from it. */
+      /** The nonce of the sending writer session, from which its client ids are derived. */
       readonly nonce: Uint8Array;
-      /** As y-protocols encodes it. */
+      /** In the y-protocols encoding. */
       readonly update: Uint8Array;
     };
 
@@ -121,75 +135,75 @@ export type Wish =
       readonly space: SpaceTag;
       readonly attention: Attention;
     }
-  /** Somebody waits for a document that is still to come. */
+  /** Prioritize a document that the user is waiting for. */
   | { readonly kind: "want"; readonly space: SpaceTag; readonly document: DocumentId }
-  /** The tab has found that this entry cannot be read. */
+  /** Repair this entry, which the tab could not read. */
   | {
       readonly kind: "mend";
       readonly space: SpaceTag;
       readonly replica: ReplicaId;
       readonly seq: number;
     }
-  /** Files of a message, by name, lie on the disk to go out. */
+  /** Upload these files, which are stored locally. */
   | {
       readonly kind: "send files";
       readonly space: SpaceTag;
       readonly files: readonly BlobId[];
     }
-  /** Somebody looks at a file, or has given up waiting for it. */
+  /** Start or cancel the download of a file. */
   | {
       readonly kind: "fetch file" | "leave file";
       readonly space: SpaceTag;
       readonly object: ObjectRef;
     }
-  /** The tab is closed. */
+  /** The tab is closing. */
   | { readonly kind: "gone" }
-  /** Sealed by the tab itself, under its own writer session. */
+  /** Send an ephemeral message, which the tab encrypted with its own writer session. */
   | { readonly kind: "whisper"; readonly space: SpaceTag; readonly sealed: Uint8Array }
-  /** The person has another name: for the profile in every space. */
+  /** Update the user's name in the profile of every space. */
   | { readonly kind: "name"; readonly name: string }
   | { readonly kind: "connect now" }
   /** The user has returned to a tab. The system may have cut the connection silently. */
   | { readonly kind: "check connection" }
   | { readonly kind: "compare"; readonly space: SpaceTag }
-  /** The tab shows who is connected with whom; said again as long as it does. */
+  /** The tab displays the connections between devices. It repeats this for as long as it does. */
   | { readonly kind: "watch connections"; readonly space: SpaceTag }
-  /** Somebody wants to know whether all show the same, or still waits for that. */
+  /** Start comparing device states, or keep a running comparison alive. */
   | { readonly kind: "compare states"; readonly space: SpaceTag; readonly isNew: boolean }
   | { readonly kind: "offline"; readonly offline: boolean }
   | { readonly kind: "relay only"; readonly relayOnly: boolean };
 
-/** Where the person in one tab is. */
+/** The user's focus and activity in one tab. */
 export interface Attention {
   readonly where: DocumentId | undefined;
   readonly typing: boolean;
-  /** Somebody is at it. */
+  /** The user is actively using the tab. */
   readonly active: boolean;
-  /** It is in view, whoever looks. */
+  /** The tab is visible, whether or not the user is active. */
   readonly visible: boolean;
 }
 
 export type Question =
   | RelayQuestion
-  /** Of a direct connection that people set up: a new code, or one to take. */
+  /** For a manual direct connection: submits a code, or requests a new one. */
   | { readonly kind: "hand"; readonly space: SpaceTag; readonly code: string | undefined }
-  /** Which texts have these words? Only the leader has an index. */
+  /** Full-text search. Only the leader has an index. */
   | { readonly kind: "search"; readonly space: SpaceTag; readonly query: TextQuery }
-  /** Which notes link to this one, or say its title? */
+  /** Finds the notes that link to this one or contain its title. */
   | {
       readonly kind: "mentions";
       readonly space: SpaceTag;
       readonly note: DocumentId;
       readonly title: string;
     }
-  /** Somebody who asks to come in is answered. */
+  /** Accepts or declines a join request. */
   | {
       readonly kind: "answer asker";
       readonly space: SpaceTag;
       readonly asker: ReplicaId;
       readonly letsIn: boolean;
     }
-  /** Which of these files does a relay have? They go from this device. */
+  /** Deletes the local copies of those files that a relay has. */
   | {
       readonly kind: "free files";
       readonly space: SpaceTag;
@@ -207,21 +221,21 @@ export type RelayQuestion =
       readonly keys: Uint8Array;
     }
   | { readonly kind: "uninvite"; readonly space: SpaceTag; readonly codeHash: Uint8Array }
-  /** Will the relay take the space, now that somebody has its operator's token? */
+  /** Presents the operator's token to the space's relay. */
   | { readonly kind: "token"; readonly space: SpaceTag; readonly token: string };
 
 export type Answer =
   | RelayAnswer
   | { readonly kind: "hand"; readonly answer: HandAnswer }
   | { readonly kind: "answered asker"; readonly isTold: boolean }
-  /** Undefined if they cannot be searched. */
+  /** Undefined if the search could not run. */
   | { readonly kind: "found"; readonly found: FoundTexts | undefined }
   | { readonly kind: "mentioned"; readonly found: FoundMentions | undefined }
   /** Undefined if no relay has answered. */
   | { readonly kind: "freed"; readonly files: readonly BlobId[] | undefined };
 
 export type RelayAnswer =
-  /** @property relay where it was done. */
+  /** @property relay the relay that performed the request. */
   | { readonly kind: "done"; readonly relay: RelayOrigin }
   | { readonly kind: "refused"; readonly code: number; readonly detail: string };
 
@@ -237,9 +251,12 @@ interface Envelope {
 
 export interface TabChannelOptions {
   readonly channel: BroadcastChannel;
-  /** Of this tab, unlike any other's. */
+  /** This tab's unique id. */
   readonly id: string;
-  /** Another tab runs a newer version of the app. An older one sees ours. */
+  /**
+   * Called when another tab runs a newer version of the app. An older tab detects the mismatch
+   * itself.
+   */
   readonly onNewerVersion: () => void;
 }
 
@@ -284,6 +301,9 @@ export class TabChannel {
   }
 }
 
-/** Other code of this origin may use the name too; only the version is trusted to tell the form. */
+/**
+ * Other code on this origin may use the same channel name. The version field alone determines the
+ * format.
+ */
 const isEnvelope = (data: unknown): data is Envelope =>
   typeof data === "object" && data !== null && "skein" in data && typeof data.skein === "number";

@@ -1,7 +1,7 @@
 /**
- * What is wrong with this tab, as a list for people: one trouble of each kind and subject at a time, newest
- * last, gone when it is over. Also where storage failures from all corners meet, because they have one cause
- * and one cure.
+ * The list of this tab's current problems, for display: one per kind and subject, newest last, each
+ * removed when resolved. Storage failures from all services are merged here, because they share a
+ * cause and a fix.
  */
 import { KvFailure } from "@skein/shared/device/kv.ts";
 import { NewerRecord } from "@skein/shared/device/records.ts";
@@ -13,12 +13,15 @@ import { Cell, type Observable, sameValue } from "../../platform/observable.ts";
 export class Troubles {
   /** Text that is not committed yet, by the note, draft or message that holds it. */
   readonly pendingText = new Map<object, () => string>();
-  /** Whether a change is on its way to the disk. Drafts have a copy outside the database. */
+  /**
+   * Whether a change is being committed. Drafts do not count, since they have a copy outside the
+   * database.
+   */
   readonly saving = new Cell(false);
   readonly #saving = new Set<object>();
   readonly #clock: Clock;
   readonly #cell = new Cell<readonly Trouble[]>([]);
-  /** Whose storage fails now: it is over when the last one works again. */
+  /** Current storage failures, by source. The problem ends when the last source recovers. */
   readonly #failing = new Map<string, Trouble>();
   readonly #unwritten = new Set<string>();
   readonly #unsaved = new Cell(false);
@@ -31,12 +34,15 @@ export class Troubles {
     return this.#cell;
   }
 
-  /** Whether this tab holds words of a person that could not be stored. */
+  /** Whether this tab holds user text that could not be stored. */
   get unsaved(): Observable<boolean> {
     return this.#unsaved;
   }
 
-  /** One of the same kind and subject stays as it was, with its time, but for what changes as it lasts. */
+  /**
+   * Adds a problem. An existing one of the same kind and subject keeps its time, and is updated
+   * only if its kind is in `changing`.
+   */
   raise(trouble: Trouble): void {
     const before = this.#cell.get();
     const known = before.find((each) => subject(each) === subject(trouble));
@@ -66,7 +72,7 @@ export class Troubles {
     this.saving.set(this.#saving.size > 0);
   }
 
-  /** As `storage`, of one who stores what a person wrote. */
+  /** Like `storage`, for a source that stores user content. It also sets `unsaved`. */
   writing(who: string, error: unknown): void {
     if (error === undefined) this.#unwritten.delete(who);
     else this.#unwritten.add(who);
@@ -74,7 +80,7 @@ export class Troubles {
     this.storage(who, error);
   }
 
-  /** @param who cannot use the storage, and with which error; undefined once they can again. */
+  /** Reports a storage error from the source `who`. Pass undefined once that source works again. */
   storage(who: string, error: unknown): void {
     const trouble = error === undefined ? undefined : this.troubleOf(error);
     if (trouble === undefined) this.#failing.delete(who);
@@ -84,7 +90,10 @@ export class Troubles {
     for (const each of this.#failing.values()) this.raise(each);
   }
 
-  /** @param error why a conversation cannot be opened; undefined once it is, or is none of this device's any more. */
+  /**
+   * @param error why a conversation cannot be opened. Undefined once it opens or is removed from
+   * this device.
+   */
   opening(space: SpaceTag, error: unknown): void {
     const trouble = error === undefined ? undefined : this.troubleOf(error);
     const isItsOwn = trouble?.kind === "storage failed";
@@ -94,8 +103,8 @@ export class Troubles {
   }
 
   /**
-   * What an error of the database means for a person. Undefined where it was closed: why it was has
-   * been told by whoever closed it, and is not to be hidden behind what follows from it.
+   * Maps a database error to a problem for display. Undefined if the database was closed: the code
+   * that closed it has reported the cause, which a follow-up error must not hide.
    */
   troubleOf(error: unknown): Trouble | undefined {
     const atMs = this.#clock.now();

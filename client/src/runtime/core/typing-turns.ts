@@ -1,16 +1,16 @@
 /**
- * Storing and showing what others write takes the same thread as the keys of whoever types here. So while
- * somebody types, what comes meanwhile waits for a turn and is stored, opened and drawn together: right after a key,
- * when the next one is furthest away. What can wait longer waits for a pause.
+ * Schedules background work around the user's typing, since both use the main thread. While the
+ * user types, incoming entries are batched, then stored, decrypted and rendered right after a
+ * keystroke, when the next one is furthest away. Less urgent work waits for a pause.
  */
 import type { Clock } from "@skein/shared/env.ts";
 
 const everyMs = 250;
-/** After the last key. */
+/** The user counts as typing for this long after the last keystroke. */
 const typingMs = 1_000;
-/** Whoever types fluently presses the next key within that. */
+/** The longest gap between keystrokes in fluent typing. */
 const nextKeyMs = 150;
-/** By then a key's letter is on the screen. */
+/** The time for a typed character to be painted. */
 const drawnMs = 16;
 
 export class TypingTurns {
@@ -28,24 +28,24 @@ export class TypingTurns {
     this.#onKey?.();
   }
 
-  /** Resolves for all who wait when it is their turn; undefined is now. */
+  /** Resolves for all waiters at the next slot. Undefined means that the work can run now. */
   next(): Promise<void> | undefined {
     if (this.#coming === undefined && this.#quietMs >= typingMs) return undefined;
     this.#coming ??= this.#turn();
     return this.#coming;
   }
 
-  /** For what takes little, but would be done anew with every entry. */
+  /** For cheap work that would otherwise repeat for every entry. */
   shortPause(): Promise<void> {
     return this.#pause(2 * nextKeyMs, 1_000);
   }
 
-  /** For what keeps the thread for longer than a key may take. */
+  /** For work that blocks the thread long enough to delay a keystroke. */
   longPause(): Promise<void> {
     return this.#pause(3_000, 5 * 60_000);
   }
 
-  /** Resolves once nobody has typed for `quietMs`, or after `withinMs` if somebody goes on. */
+  /** Resolves after `quietMs` without typing, or after `withinMs` at the latest. */
   async #pause(quietMs: number, withinMs: number): Promise<void> {
     for (let leftMs = withinMs; leftMs > 0 && this.#quietMs < quietMs;) {
       const waitMs = Math.min(leftMs, quietMs - this.#quietMs);

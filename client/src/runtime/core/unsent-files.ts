@@ -5,7 +5,7 @@ import type { SpaceCore } from "./space-core.ts";
 
 export class UnsentFiles {
   readonly #core: SpaceCore;
-  /** Counts what was heard of own files, which may be newer than what is read meanwhile. */
+  /** Counts upload events, so that a database read that overlaps one is repeated. */
   #filesHeard = 0;
 
   constructor(core: SpaceCore) {

@@ -1,11 +1,11 @@
-/** For whoever is about to let go of a space, or of the page. */
+/** Waits for pending writes before a space or the page is closed. */
 import type { SpaceCore } from "./space-core.ts";
 
 const handedOnWithinMs = 600;
 
 /**
- * Resolves once all that people wrote is on the disk. A note hands on what was typed a moment later
- * (`shared/note/note-session.ts`), so that is waited for first.
+ * Resolves once all user input is on disk, or after `msMax`. A note flushes typed text with a short
+ * delay (`shared/note/note-session.ts`), so this waits for that first.
  */
 export async function untilWritten(cores: readonly SpaceCore[], msMax: number): Promise<void> {
   const pauseMs = 100;

@@ -1,7 +1,8 @@
 /**
- * The page's side of the bulk worker (worker/bulk-worker.ts). Nobody ever waits for the worker: until
- * it says that it is there, when a policy or a lack of memory keeps it away, and from the moment it
- * fails, whoever asks does the work themselves, and what was on its way is done here.
+ * The page's side of the worker that verifies and decrypts entries in bulk (worker/bulk-worker.ts).
+ * Callers never wait for the worker to be available. Before it is ready, if it cannot start
+ * (because of a policy or low memory), and after it fails, callers do the work themselves, and
+ * pending requests finish on this thread.
  */
 import { openBodies } from "@skein/shared/crypto/seal.ts";
 import type {
@@ -27,13 +28,16 @@ import {
 // oxlint-disable-next-line import/default -- Vite makes it of the query.
 import workerAddress from "../../worker/bulk-worker.ts?worker&url";
 
-/** An idle worker is a few megabytes for nothing. */
+/** An idle worker wastes a few megabytes. */
 const idleMsMax = 60_000;
 
 export class BulkThread implements Bulk {
   readonly #suite: Suite;
   readonly #newWorker: () => Worker;
-  /** By message. They take its answer, or none: then the work is done here. */
+  /**
+   * Pending requests by id. Each callback gets the reply, or undefined to do the work on this
+   * thread.
+   */
   readonly #asked = new Map<number, (answer: FromBulk | undefined) => void>();
   #worker: Worker | undefined;
   #isReady = false;
@@ -41,7 +45,10 @@ export class BulkThread implements Bulk {
   #lastId = 0;
   #idle: ReturnType<typeof setTimeout> | undefined;
 
-  /** @param suite for what the worker does not do; without a bulk of its own. */
+  /**
+   * @param suite the fallback for work that the worker does not do. It must have no `bulk` of its
+   * own.
+   */
   constructor(suite: Suite, newWorker = startWorker) {
     this.#suite = suite;
     this.#newWorker = newWorker;
@@ -65,7 +72,7 @@ export class BulkThread implements Bulk {
     );
   }
 
-  /** What is on its way is done here. */
+  /** Stops the worker. Pending requests are completed on this thread. */
   close(): void {
     this.#isBroken = true;
     this.#stop();
@@ -95,7 +102,7 @@ export class BulkThread implements Bulk {
       worker.addEventListener("message", ({ data }: MessageEvent<FromBulk>) => this.#hear(data));
       for (const failure of ["error", "messageerror"] as const) {
         worker.addEventListener(failure, (event) => {
-          // It is dealt with here; a page without this worker is no worse off.
+          // The error is handled here, and the page works without the worker.
           event.preventDefault();
           this.close();
         });

@@ -1,4 +1,7 @@
-/** Loads what long runs are checked and opened with (bulk-thread.ts) when the first one comes. */
+/**
+ * Lazily loads the worker that verifies and decrypts long runs of entries (bulk-thread.ts), when
+ * the first one arrives.
+ */
 import type { Bulk, Suite } from "@skein/shared/crypto/suite.ts";
 
 export function lazyBulk(suite: Suite): Bulk {
@@ -9,7 +12,7 @@ export function lazyBulk(suite: Suite): Bulk {
       ({ BulkThread }) => {
         bulk = new BulkThread(suite);
       },
-      // Not reachable, and not needed either.
+      // The worker is optional, so a failed load is ignored.
       () => undefined,
     );
     return bulk;

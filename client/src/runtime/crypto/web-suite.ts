@@ -1,8 +1,8 @@
 /**
- * Suite 1 on WebCrypto: native, off the main thread, and with secrets the page itself cannot read.
- * Browsers before 2025 lack Ed25519 or X25519; there, and only for those operations, JavaScript
- * steps in, which is loaded for the purpose and keeps its secrets as bytes. Both ways give the same
- * bytes and the same answers on every input.
+ * Cipher suite 1 on WebCrypto, which runs natively, off the main thread, with secrets that the page
+ * cannot read. Browsers before 2025 lack Ed25519 or X25519. For those operations only, a JavaScript
+ * fallback is loaded on demand, which holds its secrets as bytes. Both implementations give
+ * identical results for every input.
  */
 import { concatBytes, fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
 import { fromBase64Url } from "@skein/shared/bytes/base64url.ts";
@@ -21,15 +21,18 @@ import type {
 import { passesStrictRules } from "@skein/shared/log/strict-signature.ts";
 import { labelled } from "@skein/shared/log/suite.ts";
 
-/** A secret as IndexedDB keeps it: a handle that never shows its bytes, or a 32-byte seed. */
+/** A secret as stored in IndexedDB: a non-extractable key, or a 32-byte seed. */
 export type StorableKey = CryptoKey | Uint8Array<ArrayBuffer>;
 
 export interface WebSuite extends Suite {
-  /** True where secrets stay inside the browser; else they are bytes in our database. */
+  /** True if secrets are non-extractable. Otherwise they are stored as bytes in the database. */
   readonly keepsSecrets: boolean;
-  /** What `put` may take, by structured clone. */
+  /** Converts a key to a value that structured clone can store. */
   storable(key: SigningKey | AgreementKey): StorableKey;
-  /** The keys that were stored; a seed moves into the browser's keeping where it can by now. */
+  /**
+   * Restores a stored key. A seed is imported as a native key if the browser now supports the
+   * curve.
+   */
   restoreSigningKey(stored: StorableKey): Promise<SigningKey>;
   restoreAgreementKey(stored: StorableKey): Promise<AgreementKey>;
 }
@@ -37,20 +40,20 @@ export interface WebSuite extends Suite {
 type Curves = typeof NobleCurves;
 type CurveName = "Ed25519" | "X25519";
 
-/** Imported public keys kept at a time; a device meets a few replicas per member. */
+/** The cache size for imported public keys. A device sees a few replicas per member. */
 const publicKeysMax = 2_048;
 const secretBytes = 32;
 const tagBytes = 16;
 
-/** PKCS #8 of a private key (RFC 8410) up to its 32 bytes. */
+/** The PKCS #8 prefix (RFC 8410) that precedes a private key's 32 bytes. */
 const privateKeyPrefix: Record<CurveName, Uint8Array<ArrayBuffer>> = {
   Ed25519: fromHex("302e020100300506032b657004220420"),
   X25519: fromHex("302e020100300506032b656e04220420"),
 };
 
 /**
- * @param platform the page's `crypto`; its `subtle` exists on HTTPS and localhost only.
- * @param newBulk makes what long runs are handed to, given the suite without it.
+ * @param platform the page's `crypto`. Its `subtle` exists only on HTTPS and localhost.
+ * @param newBulk creates the handler for long runs of entries, given the suite without it.
  */
 export async function webSuite(
   platform: Crypto = crypto,
@@ -174,7 +177,7 @@ function nativeAgreement(subtle: SubtleCrypto): Agreement {
       if (theirs === undefined) return undefined;
       const mine = key as unknown as CryptoKey;
       const agreed = subtle.deriveBits({ name: "X25519", public: theirs }, mine, 256);
-      // The browser refuses a secret of zeros, which is what small order leads to.
+      // The browser rejects an all-zero secret, which results from a small-order point.
       const shared = await unless("OperationError", agreed);
       return shared === undefined ? undefined : new Uint8Array(shared);
     },
@@ -235,15 +238,16 @@ function sealing(subtle: SubtleCrypto): Sealing {
     open(key, nonce, sealed, aad) {
       if (sealed.length < tagBytes) return Promise.resolve(undefined);
       const handle = key as unknown as CryptoKey;
-      // Called for every entry: each `async` on the way is three more promises.
+      // This runs for every entry, and each `async` wrapper would add three promises.
       return subtle.decrypt(gcm(nonce, aad), handle, source(sealed)).then(bytesIn, refusedTag);
     },
   };
 }
 
 /**
- * Whether the browser has the curve, and keeps its keys through the clone that storing them is, which WebKit does
- * not for X25519. The secret begins with a zero: WebKitGTK can neither import nor make those, one in 256.
+ * Whether the browser supports the curve and can structured-clone its keys for storage, which
+ * WebKit cannot for X25519. The test secret starts with a zero byte, because WebKitGTK can neither
+ * import nor generate such keys (one in 256).
  */
 async function isNative(subtle: SubtleCrypto, curve: CurveName): Promise<boolean> {
   try {
@@ -273,7 +277,7 @@ function importSecret(
   return subtle.importKey("pkcs8", pkcs8, curve, extractable, usages);
 }
 
-/** WebCrypto computes a public key nowhere but in an exported JWK. */
+/** WebCrypto exposes the public key of a secret only in an exported JWK. */
 async function publicKeyOf(
   subtle: SubtleCrypto,
   curve: CurveName,
@@ -299,7 +303,7 @@ const agreementPair = (publicKey: Uint8Array<ArrayBuffer>, secret: StorableKey):
 
 function seedOf(key: StorableKey): Uint8Array<ArrayBuffer> {
   if (key instanceof Uint8Array) return key;
-  // Only a browser that forgot a curve it had could come here.
+  // Reachable only if a browser drops support for a curve.
   throw new Error(`this browser cannot use its own ${key.algorithm.name} key`);
 }
 
@@ -324,5 +328,5 @@ function required<T>(value: T | undefined): T {
   return value;
 }
 
-/** Nothing here lives in shared memory, which is all that the type of the platform excludes. */
+/** A safe cast: WebCrypto's types exclude only shared memory, which is never used here. */
 const source = (bytes: Uint8Array) => bytes as Uint8Array<ArrayBuffer>;

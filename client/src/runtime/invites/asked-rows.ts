@@ -1,4 +1,4 @@
-/** What this person has asked, as they see it listed. What does the asking loads later (asked.ts). */
+/** Lists the user's own join requests. The code that sends them (asked.ts) loads later. */
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { type Asked, codeHashOfAsked, decodeAsked } from "@skein/shared/space/asked.ts";
 import type { AskedRow } from "../api/invites.ts";

@@ -1,6 +1,7 @@
 /**
- * Asking to come into a space, from the side of who asks (docs/protocol.md section 10.4). What was asked stands among
- * the person's own settings, so that each of their devices waits for the answer, and finds it whenever it is given.
+ * The requester's side of join requests (docs/protocol.md section 10.4). A request is posted in an
+ * anteroom, a small separate space on the relay. It is also stored in the user's settings, so that
+ * each of their devices waits for the answer and finds it whenever it is given.
  */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import { introductionPayload, makeReplicaCertificate } from "@skein/shared/crypto/identity.ts";
@@ -29,7 +30,7 @@ import { type Observable, Soon } from "../../platform/observable.ts";
 import type { PersonalSettings } from "../core/settings.ts";
 import { trackTask } from "../core/pending-work.ts";
 
-/** Writes down that this person asks; the tab that leads does the rest. */
+/** Stores a join request. The leader tab sends it. */
 export async function ask(
   device: Device,
   personal: PersonalSettings,
@@ -50,7 +51,7 @@ export interface AskingOptions {
   readonly personal: Observable<PersonalSettings | undefined>;
   readonly me: () => OwnIdentity;
   readonly transport: Pick<RelayTransport, "add" | "remove">;
-  /** Somebody has let this person in. */
+  /** Called when a request is accepted. */
   readonly enter: (entrance: Entrance) => Promise<void>;
 }
 
@@ -59,14 +60,14 @@ interface Waiting {
   readonly room: Anteroom;
   readonly answerSecret: Uint8Array;
   readonly relay: RelayOrigin;
-  /** Nobody will answer any more; whether somebody has, the relay is asked once more. */
+  /** No answer can come any more. The relay is checked once more for an existing one. */
   isClosing: boolean;
 }
 
 const lookEveryMs = 100;
-/** A request that is taken back has so long to reach the relay. */
+/** The time allowed for a cancellation to reach the relay. */
 const farewellMs = 10_000;
-/** Whether the link still stands. */
+/** How often to check that the invite link is still valid. */
 const readLinkEveryMs = 3_600_000;
 
 export class Asking {
@@ -104,7 +105,7 @@ export class Asking {
 
   async #run(): Promise<void> {
     const personal = this.#options.personal.get();
-    // A revoked device cannot write there, and must not join.
+    // A revoked device cannot write to the personal space, and must not join.
     if (this.#closed || personal?.core.mayWrite !== true) return;
     const { troubles } = this.#options.device;
     try {
@@ -121,7 +122,8 @@ export class Asking {
     const all = new Map(allAsked(personal.bytes).filter(([, asked]) => isOpen(asked)));
     for (const [key, waiting] of this.#waiting) {
       const asked = all.get(key);
-      // Asked anew, or the link leads to another anteroom since keys have changed.
+      // The request ended or was renewed, or the link leads to another anteroom after a key
+      // rotation.
       if (asked === undefined || !isSame(asked, waiting.asked)) {
         await this.#leave(key, waiting);
       }
@@ -159,11 +161,12 @@ export class Asking {
       { name, answerSecret, introduction: introductionPayload(deviceCertificate, certificate) },
     );
     if (request === undefined) return undefined;
-    // Under the time of when it was asked: each device of the person says the same once.
+    // The request time is the register version, so all of the user's devices publish the same
+    // request.
     await room.put(requestTopic, request, asked.atMs);
     const waiting = { asked, room, answerSecret, relay, isClosing: false };
     this.#waiting.set(key, waiting);
-    // One that was taken back a moment ago may be there still.
+    // A recently cancelled request may still be registered.
     transport.remove(space.tag);
     transport.add(room.access, [relay]);
     return waiting;
@@ -173,7 +176,7 @@ export class Asking {
     const { device, enter } = this.#options;
     const { asked, room, answerSecret } = waiting;
     const place = { anteroom: room.access.tag, asker: room.replica };
-    // Asked first: an answer may come while the others are read.
+    // Check this first, because an answer may arrive while the others are being read.
     const isOver = waiting.isClosing && (await room.hasAll(answerTopic(room.replica)));
     for (const { plain } of await room.read(answerTopic(room.replica))) {
       const answer = await openAnswer(device.suite, place, answerSecret, plain);
@@ -191,8 +194,9 @@ export class Asking {
   }
 
   /**
-   * Who was let in while they were away comes in, whatever has become of the link. By a new session: the one that
-   * there is may have died in their sleep.
+   * Checks once more for an answer, since a request accepted while the user was offline is valid
+   * even if the link is not. It opens a new session, because the current one may have died during
+   * sleep.
    */
   #beginClosing(waiting: Waiting): void {
     const { transport } = this.#options;
@@ -203,7 +207,7 @@ export class Asking {
     transport.add(room.access, [relay]);
   }
 
-  /** It may have been revoked, or lead elsewhere. */
+  /** Rechecks the invite link, which may have been revoked or now lead to another anteroom. */
   async #readLink(personal: PersonalSettings, key: string, waiting: Waiting): Promise<void> {
     const { device } = this.#options;
     const { asked } = waiting;

@@ -1,7 +1,8 @@
 /**
- * Who asks to come in, for the tab that leads on an owner's device (docs/protocol.md section 10.4): it waits in the
- * anteroom of each link by which one asks, and leaves the answers there. What is open follows from the space's log
- * and from the anteroom, so another tab, or another owner, goes on where this one ends.
+ * Receives and answers join requests, in the leader tab of an owner's device (docs/protocol.md
+ * section 10.4). Each link that needs approval has an anteroom, a small separate space where
+ * requests and answers are posted. Pending requests are derived from the space's log and the
+ * anteroom, so another tab or owner can take over.
  */
 import { type Malformed, isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { type Role, seedBytes, seedsForRole } from "@skein/shared/crypto/access-keys.ts";
@@ -35,7 +36,7 @@ import { trackTask } from "../core/pending-work.ts";
 /** @public */
 export type { AskerFact, DeskFact } from "../core/status.ts";
 
-/** A request that nobody has answered is over then, for both sides. */
+/** An unanswered request expires after this time, for both sides. */
 export const requestLifeMs = 30 * 86_400_000;
 
 export interface FrontDeskOptions {
@@ -56,7 +57,10 @@ interface OpenDesk {
 }
 
 const lookEveryMs = 50;
-/** Of one link. Whoever floods it hides nobody for ever: those who came first stand first. */
+/**
+ * The limit per link. The oldest requests are listed first, so a flood cannot hide anyone
+ * permanently.
+ */
 const askersMax = 200;
 
 export class FrontDesk {
@@ -74,7 +78,7 @@ export class FrontDesk {
     this.#follow();
   }
 
-  /** All links by which one asks to come in there, with who does. */
+  /** The space's links that need approval, each with its pending requests. */
   facts(space: SpaceTag): readonly DeskFact[] {
     return [...this.#desks.values()]
       .filter(({ core }) => core.tag === space)
@@ -84,7 +88,10 @@ export class FrontDesk {
       }));
   }
 
-  /** False where it could not be told now: then they go on asking. */
+  /**
+   * Accepts or declines a request. False if the answer could not be delivered; the request then
+   * stays pending.
+   */
   async answer(space: SpaceTag, asker: ReplicaId, letsIn: boolean): Promise<boolean> {
     const { device, transport } = this.#options;
     for (const { core, room, requests, invite } of this.#desks.values()) {
@@ -150,7 +157,7 @@ export class FrontDesk {
     }
   }
 
-  /** Opens the anterooms of links that stand, and lets go of all others. */
+  /** Opens the anterooms of valid links, and closes all others. */
   async #open(): Promise<void> {
     const { device, transport } = this.#options;
     const standing = new Set<InviteId>();
@@ -212,7 +219,7 @@ export class FrontDesk {
   }
 }
 
-/** An invite for one, at no relay. */
+/** Logs a single-use invite, which no relay stores, and returns its keys. */
 async function keysFor(core: SpaceCore, role: Role) {
   const { suite, env } = core.device;
   const inviteSeed = env.random.bytes(seedBytes);
@@ -227,7 +234,10 @@ async function keysFor(core: SpaceCore, role: Role) {
   };
 }
 
-/** Of links that stand, where this device may answer; each as its author has said it last. */
+/**
+ * The valid links that this device may answer for, each with the latest request keys (`Desk`) that
+ * its creator published.
+ */
 async function desksOf(core: SpaceCore): Promise<readonly (readonly [Invite, Desk])[]> {
   const { device, tag, documents } = core;
   const { seeds, removed, left } = core.record.get();

@@ -1,4 +1,7 @@
-/** The invites of a space, as people see them listed. What makes and uses them loads when it is asked for. */
+/**
+ * Lists a space's invites and join requests. The code that creates and redeems invites loads on
+ * demand.
+ */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import { isSpent } from "@skein/shared/space/closing.ts";
 import type { Invite } from "@skein/shared/space/membership.ts";
@@ -8,7 +11,10 @@ import { shownMs } from "../core/shown-ms.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { LeaderStatus } from "../core/status.ts";
 
-/** Stands for the code of an invite that is at no relay: it was given to one person, who had asked. */
+/**
+ * The placeholder code hash of an invite that no relay stores, because it was issued to one
+ * approved requester.
+ */
 export const codeOfGiven = new Uint8Array(16);
 
 export const isGiven = ({ codeHash }: Pick<Invite, "codeHash">): boolean =>

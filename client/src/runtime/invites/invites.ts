@@ -1,7 +1,7 @@
 /**
- * Invites, from both ends: making a link and putting its sealed bundle at the relay; reading a link
- * without using it up; and joining with the keys it leads to. Requests carry the hash of the link's code
- * and never its secret; nothing of a link is logged.
+ * Creates and redeems invites: creating a link and uploading its encrypted bundle to the relay,
+ * previewing a link without using it up, and joining with its keys. Requests carry the hash of the
+ * link's code, never its secret. No part of a link is logged.
  */
 import { equalBytes, fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
@@ -63,9 +63,9 @@ import {
 } from "../core/relay-admission.ts";
 import { shownMs } from "../core/shown-ms.ts";
 
-/** What relays take, less what two clocks may differ. */
+/** The relay's maximum lifetime, less a day for clock skew. */
 const relayLifeMsMax = limits.inviteLifeMsMax - 86_400_000;
-/** A relay that is there answers within moments. */
+/** A reachable relay replies well within this time. */
 const fetchWithinMs = 10_000;
 const waitMs = { unstated: 10_000, max: 300_000, spread: 2_000 };
 
@@ -73,7 +73,7 @@ const onlyOwners = "only owners can invite to this space";
 
 type Failed = { readonly kind: "failed"; readonly detail: string };
 
-// Making
+// Creating invites
 
 export async function createInvite(
   core: SpaceCore,
@@ -93,12 +93,13 @@ export async function createInvite(
   // An ordinary owner's link admits an editor, whom the primary owner can promote.
   const role = options.role === "owner" ? greatest : options.role;
   const { expiresMs, asks = false } = options;
-  // People decide about each who asks.
+  // An owner approves each requester, so there is no use limit.
   const uses = asks ? undefined : options.uses;
   const sealed = await sealInvite(core, role, expiresMs, { asks });
   const { token, inviteSeed: seed, codeHash, publicKey, preview, keys, desk } = sealed;
   const underKeys = core.record.get().certificates.length;
-  // The relay first: without it the link would lead nowhere, and nothing has been said yet.
+  // Upload first: the link is useless without the relay, and a failure then leaves nothing in the
+  // log.
   const answer = await link.ask({
     kind: "invite",
     space: tag,
@@ -130,7 +131,7 @@ export async function createInvite(
   }
   await core.appendMembership({ kind: "invite", publicKey, role, expiresMs, uses, codeHash });
   const url = formatInviteLink(answer.relay, token);
-  // Nobody comes in by the link itself where one asks.
+  // A link that needs approval admits nobody by itself, so its seed is not kept.
   const made = {
     invite: id,
     url,
@@ -142,13 +143,16 @@ export async function createInvite(
   return { kind: "link", id, url };
 }
 
-/** Other owners' devices hear of who asks by it, too. */
+/** Publishes a link's request keys, so that other owners' devices receive its join requests too. */
 export const tellOfDesk = (core: SpaceCore, invite: InviteId, desk: Desk) =>
   core.append(core.documents.settings, () => [
     encodeSetting({ key: deskKey(invite), value: encodeDesk(desk) }),
   ]);
 
-/** On a private relay, whoever asks to join cannot bring the anteroom. @param parent the space they ask for. */
+/**
+ * Registers a link's anteroom (where join requests wait), which requesters cannot do on a private
+ * relay. `parent` is the space that they ask to join.
+ */
 export async function bringAnteroom(
   device: Device,
   relay: RelayOrigin,
@@ -161,13 +165,15 @@ export async function bringAnteroom(
     : bringWithin(device, relay, anteroom, parent.tag, parent.record.get());
 }
 
-/** A relay keeps nothing for ever; what never expires here is to be made anew after a year. */
+/** A relay stores no invite forever. One without an expiry must be recreated after a year. */
 export const expiryAtRelay = ({ clock }: Env, expiresMs: number | undefined): number =>
   Math.min(expiresMs ?? Number.POSITIVE_INFINITY, clock.now() + relayLifeMsMax);
 
 const byHandLifeMs = 3_600_000;
 
-/** For one person who is near, where no relay can keep a link. They answer it with a code. */
+/**
+ * Creates a single-use invite to pass on by hand, without a relay. The invitee replies with a code.
+ */
 export async function inviteByHand(core: SpaceCore, link: LeaderLink): Promise<HandAnswer> {
   await core.ready;
   const membership = core.membership.get();
@@ -189,16 +195,16 @@ export async function inviteByHand(core: SpaceCore, link: LeaderLink): Promise<H
 }
 
 export interface SealedAnew {
-  /** Of one that is put again. */
+  /** The existing token, when an invite is uploaded again. */
   readonly token?: InviteToken;
   readonly inviteSeed?: Uint8Array | undefined;
-  /** Whoever uses it asks, and is given no key. */
+  /** The link needs approval, and contains no keys. */
   readonly asks?: boolean;
-  /** Content keys that are left out. */
+  /** Content keys to omit. */
   readonly without?: readonly Uint8Array[];
 }
 
-/** An invite's keys, and all that opens the space, sealed under its secret. */
+/** Encrypts an invite's preview and the space's keys with the invite's secret. */
 export async function sealInvite(
   core: SpaceCore,
   role: Role,
@@ -261,19 +267,19 @@ export async function revokeInvite(
   return { kind: "done" };
 }
 
-// Using
+// Redeeming invites
 
 export interface FoundInvite {
   readonly preview: InvitePreview;
   readonly link: ParsedLink;
   readonly relay: RelayOrigin;
-  /** Of an invite that was carried by hand, and is at no relay. */
+  /** The encrypted keys of a manual invite, which no relay stores. */
   readonly keys?: Uint8Array;
-  /** Where one asks to come in. */
+  /** Where to send a join request, if the link needs approval. */
   readonly asking?: AskingAt | undefined;
 }
 
-/** Looks at what a link leads to. Uses nothing up. */
+/** Previews an invite without using it up. */
 export async function findInvite(
   device: Device,
   cores: readonly SpaceCore[],
@@ -309,13 +315,13 @@ async function readCarried(
   cores: readonly SpaceCore[],
   { token, preview, keys, offer }: HandInvite,
 ): Promise<FoundInvite | InviteRefusal> {
-  // The preview opens also where the end of the text is missing: there stands what connects.
+  // The preview decrypts even if the text is truncated, so check the connection offer at its end.
   const code = decodeHandCode(offer);
   if (typeof code === "string") return refusal(code, "");
   if (isMalformed(parseWhisper(code.whisper))) return refusal("damaged", "its end is missing");
   const opened = await openPreview(device.suite, token, preview);
   if (typeof opened === "string") return refusalOfBundle(opened);
-  // No relay counts this one.
+  // No relay enforces this invite's expiry.
   if ((opened.expiresMs ?? Number.POSITIVE_INFINITY) < device.env.clock.now()) {
     return refusal("expired or used up", "");
   }
@@ -325,7 +331,7 @@ async function readCarried(
   return { preview: { ...previewOf(opened, mine, relay), relay: undefined }, link, relay, keys };
 }
 
-/** The record of a space that this device has not kept yet, without its replica. */
+/** The record of a space that this device is about to join, without its replica. */
 export interface Entrance {
   readonly tag: SpaceTag;
   readonly record: Omit<SpaceRecord, "replica">;
@@ -342,13 +348,13 @@ export async function redeemInvite(
   if (!(sealed instanceof Uint8Array)) return sealed;
   const keys = await openKeys(suite, link, sealed);
   if (typeof keys === "string") return refusalOfBundle(keys);
-  // No relay served a code that was carried by hand, so nothing says that the members use this page's.
+  // No relay served a manual invite, so the members may not use this page's relay.
   const isElsewhere = carried !== undefined && !keys.addresses.includes(relay);
   const theirs = isElsewhere ? relayOrigin(keys.addresses[0] ?? "") : undefined;
   return entranceOf(device, keys, theirs ?? relay, preview.space);
 }
 
-/** @param relay that is known to be reachable from here. */
+/** @param relay one that is known to be reachable from this device. */
 export async function entranceOf(
   device: Device,
   keys: InviteKeys,
@@ -362,7 +368,7 @@ export async function entranceOf(
   if (!(await fits(device, keys, chain.newest))) {
     return refusal("damaged", "its keys do not open the space");
   }
-  // Bundles are views of what was fetched; a record keeps copies.
+  // The bundle's arrays are views of the response buffer, so the record stores copies.
   const copies = (list: readonly Uint8Array[]) => list.map((bytes) => bytes.slice());
   return {
     tag: chain.space,
@@ -417,14 +423,14 @@ async function request(
   try {
     const response = await platform.fetch(inviteAddress(relay, toHex(codeHash)), {
       method,
-      // Nothing that would tell the relay more than it must know.
+      // Reveal as little as possible to the relay.
       credentials: "omit",
       referrerPolicy: "no-referrer",
       cache: "no-store",
       signal: AbortSignal.timeout(fetchWithinMs),
     });
     const seconds = Number(response.headers.get("retry-after"));
-    // The random part keeps a roomful of devices from returning at the same moment.
+    // Jitter keeps a group of devices from retrying at the same moment.
     const retryAfterMs = (): number =>
       (seconds > 0 ? Math.min(seconds * 1_000, waitMs.max) : waitMs.unstated) +
       env.random.fraction() * waitMs.spread;
@@ -444,7 +450,7 @@ async function request(
         return refusal("relay unreachable", `it answered ${response.status}`);
     }
   } catch (error) {
-    // A page may speak with relays that its own host names in the content security policy, no others.
+    // The content security policy lets the page reach only the relays that its host lists.
     if (relay !== own) return refusal("other host unreachable", relayName(relay));
     return refusal("relay unreachable", error instanceof Error ? error.message : String(error));
   }
@@ -453,7 +459,10 @@ async function request(
 const refusalOfBundle = (fault: BundleRefusal): InviteRefusal =>
   refusal(fault, fault === "damaged" ? "its secret does not fit" : "");
 
-/** Keys that do not belong together would leave the device with a space that it cannot open. */
+/**
+ * Whether the seeds match the newest certificate. Otherwise the device would store a space that it
+ * cannot open.
+ */
 export const fits = (
   { suite }: Device,
   { seeds }: InviteKeys,
@@ -468,7 +477,10 @@ export function copySeeds(seeds: InviteKeys["seeds"]): InviteKeys["seeds"] {
   return { role: "owner", read, write, admin: seeds.admin.slice() };
 }
 
-/** The one that served the link is known to be reachable from here; others may be somebody's own host. */
+/**
+ * The relay that served the link goes first, since it is known to be reachable. Others may be
+ * private hosts.
+ */
 function relaysOf(served: RelayOrigin, addresses: readonly string[]): RelayOrigin[] {
   const relays = new Set([served]);
   for (const address of addresses) {

@@ -1,7 +1,7 @@
 /**
- * Links that outlive a change of keys: those made on this device are put at the relay again, with the keys that
- * open the space now. What was used of them stays used. Those that somebody who was removed may have kept are taken
- * away there, by who has removed them and by who has made them.
+ * Keeps invite links working after a key rotation. Links created on this device are uploaded again
+ * with the current keys, and keep their use counts. Links that a removed member may have kept are
+ * deleted at the relay, both by the removing owner and by their creator.
  */
 import type { Answer, RelayRequest } from "@skein/shared/device/link.ts";
 import { inviteVersion } from "@skein/shared/protocol/relay-reports.ts";
@@ -17,9 +17,11 @@ import type { OwnLink } from "../core/space-records.ts";
 type Ask = (request: RelayRequest) => Promise<Answer>;
 
 /**
- * False if some have to wait.
- * @param knowsWhy whether this device has read why the newest keys were made: perhaps against who has the link.
- * @param aside the same of keys from entries that it sets aside. Who comes by the link and may have them asks.
+ * Returns false if some links must wait.
+ * @param knowsWhy whether this device has read the reason for the newest keys, which may be meant
+ * to exclude a holder of the link.
+ * @param aside the same for keys from unapplied entries. A joiner who is entitled to those requests
+ * them.
  */
 export async function renewInvites(
   core: SpaceCore,
@@ -29,7 +31,7 @@ export async function renewInvites(
 ): Promise<boolean> {
   for (const link of core.record.get().links) {
     const { invite, url, seed: inviteSeed, asks = false, underKeys: before = 1 } = link;
-    // Anew for each: nothing is waited for from here until the keys are read that go into it.
+    // Read for each link. Nothing is awaited between here and reading the keys that go into it.
     const { certificates, seeds } = core.record.get();
     const underKeys = certificates.length;
     const token = parseInviteLink(url);
@@ -45,7 +47,8 @@ export async function renewInvites(
     if (!mayInvite(seeds.role, role)) continue;
     if ((expiresMs ?? Number.POSITIVE_INFINITY) <= env.clock.now()) continue;
     if (!knowsWhy()) return false;
-    // Who has gone is not to read who asks from now on: they ask elsewhere.
+    // A link that needs approval gets a new anteroom, so that former members cannot read new
+    // requests.
     const made = { token, inviteSeed, asks, without: keptFromLinks(aside()) };
     const { codeHash, preview, keys, desk } = await sealInvite(core, role, expiresMs, made);
     const relay = token.origin === undefined ? undefined : relayOrigin(token.origin);
@@ -64,8 +67,9 @@ export async function renewInvites(
 }
 
 /**
- * Those of who was removed, and by which they came. They lead to the keys of before alone, and that whoever joins by
- * one is no member says the log: so this comes after the new keys. False if the relay is to be told again.
+ * Deletes the invites that removed members created or joined with. Those hold only old keys, and
+ * the log rejects joins through them, so this can run after the new keys are delivered. False if it
+ * must be retried.
  */
 export async function withdrawInvites(core: SpaceCore, request: Ask): Promise<boolean> {
   const membership = core.membership.get();
@@ -75,7 +79,7 @@ export async function withdrawInvites(core: SpaceCore, request: Ask): Promise<bo
   return true;
 }
 
-/** The same of those made on this device, for whoever has removed somebody may never get that far. */
+/** The same for links created on this device, since the removing owner may never get that far. */
 export async function withdrawOwnInvites(core: SpaceCore, request: Ask): Promise<boolean> {
   for (const link of core.record.get().links) {
     const offered = link.isWithdrawn === true ? undefined : offerOf(core, link);

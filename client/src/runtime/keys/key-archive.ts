@@ -101,7 +101,10 @@ export class KeyArchive implements LeaderService {
     }
   }
 
-  /** Of all devices, newest first: a full page stays encrypted under a key in the next one. */
+  /**
+   * The archive pages of all devices, newest first, because a full page stays encrypted with a key
+   * from the next one.
+   */
   async #pages(): Promise<StoredRegister[]> {
     const { core, replica } = this.#options;
     const pages: StoredRegister[] = [];
@@ -167,7 +170,8 @@ export class KeyArchive implements LeaderService {
     const old = contentKeys.slice(0, archivedCount(contentKeys.length));
     const joined = concatBytes(...old);
     if (equalBytes(joined, this.#published)) return;
-    // Only under the newest key, and knowing whom it excludes. Former members hold the others.
+    // Publish only under the newest key, and only once it is known whom that excludes. Former
+    // members hold the other keys.
     const certificate = certificates.at(-1);
     const newest = certificate && contentKeyOf(suite, certificate, contentKeys);
     if (newest === undefined || epochIdOf(suite, newest) !== core.keyring.current) return;

@@ -1,7 +1,8 @@
 /**
- * New keys for a space, as an owner's device makes them: in one entry with whatever makes them necessary,
- * sealed to the devices of everybody who stays. From that entry on this device writes under the new content
- * key. Relays hear of the new access keys from the tab that leads (leader-keys.ts).
+ * Rotates a space's keys on an owner's device. The new keys go into the same entry as the change
+ * that requires them, encrypted to the devices of all remaining members. From that entry on, this
+ * device writes with the new content key. The leader tab delivers the new access keys to relays
+ * (leader-keys.ts).
  */
 import { fromHex } from "@skein/shared/bytes/bytes.ts";
 import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
@@ -34,10 +35,10 @@ import { hashOf, withKeysAhead } from "../core/key-record.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { recipientsOf, revocationPlan } from "./revocation-plan.ts";
 
-/** What an owner says of another member. */
+/** An owner's removal of a member, or change of their role. */
 export type MemberChange = Extract<MembershipOperation, { kind: "remove" | "role" }>;
 
-/** All that the log has said of keys. */
+/** Reads all key rotations from the log. */
 export async function readEpochs({ device, tag, documents }: SpaceCore): Promise<Epochs> {
   const epochs = new Epochs(device.suite);
   for (const operation of await device.models.operations(tag, documents.membership)) {
@@ -47,8 +48,9 @@ export async function readEpochs({ device, tag, documents }: SpaceCore): Promise
 }
 
 /**
- * Says it, with new keys if anybody then holds some that are not theirs, or with what somebody lacks. False if
- * there was nothing to do, or this device has no owner's keys.
+ * Writes the change. It rotates the keys if anyone would hold keys that they are not entitled to,
+ * and otherwise grants missing keys. False if there was nothing to do, or this device has no owner
+ * keys.
  * @param excludes members whose devices get no keys until they support revocation.
  */
 export const changeMember = (
@@ -57,7 +59,7 @@ export const changeMember = (
   isApart = false,
   excludes: readonly MemberId[] = [],
 ): Promise<boolean> =>
-  // Two tabs would each change them.
+  // The lock keeps two tabs from each rotating the keys.
   core.device.platform.locks.request(`${core.device.name}/keys/${core.tag}`, async () => {
     const { suite, env } = core.device;
     const { certificates, seeds, contentKeys } = core.record.get();
@@ -67,11 +69,13 @@ export const changeMember = (
     const after = withChange(core.membership.get(), change);
     const epoch = (await readEpochs(core)).get(hashOf(suite, newest));
     const { gone, above, isOwners, lacking } = holdingOf(after, epoch);
-    // Who holds none of the keys may be given them by another owner, who has not heard of the removal.
+    // Always rotate on removal: an owner who has not seen it yet may still grant the member the
+    // current keys.
     const isRemoval = change?.kind === "remove";
     const plan = revocationPlan(core, after, epoch, excludes);
     if (gone.length + above.length === 0 && !isRemoval && !isApart && !plan.needsRotation) {
-      // Why keys that came by a relay were made the log has yet to tell: perhaps to keep somebody out.
+      // Do not share keys that came from a relay until the log explains them. They may be meant to
+      // exclude someone.
       const isUntold = epoch === undefined && certificates.length > 1;
       const recipients = isUntold ? [] : lacking.filter(({ device }) => !plan.excluded.has(device));
       const contentKey = contentKeyOf(suite, newest, contentKeys);
@@ -93,7 +97,8 @@ export const changeMember = (
       recipientsOf(after, plan),
       plan.denials,
     );
-    // Nobody else could bring keys of their own, and all others read in the log who has removed them.
+    // The relay must get these keys first only if someone else holds the admin key and could submit
+    // competing ones.
     if (takesAdminKey) core.announceKeys();
     const revocations = revocationsFor(core.membership.get(), change);
     const sight =
@@ -107,8 +112,8 @@ export const changeMember = (
   });
 
 /**
- * Says that this person leaves, if they have not yet. Where no other owner is left somebody else becomes one by it,
- * whom nobody but the device that leaves can give an owner's keys.
+ * Writes the user's departure, if it is not written yet. If no other owner remains, another member
+ * becomes one, and only the departing device can grant them the owner keys.
  */
 export const leave = (core: SpaceCore): Promise<void> =>
   core.device.platform.locks.request(`${core.device.name}/keys/${core.tag}`, async () => {
@@ -132,8 +137,9 @@ export const leave = (core: SpaceCore): Promise<void> =>
   });
 
 /**
- * Who has an owner's keys and is no owner any more brings others to the relay, for those who are: what they say in the
- * log does not count. An owner's device finds no word of these there, and makes its own.
+ * For a device that has owner keys but is no longer an owner: rotates the keys at the relay for the
+ * remaining members, since its log entries would be ignored. An owner's device finds no record of
+ * that rotation in the log, and makes its own.
  */
 export async function handBack(
   { device, tag, record, membership }: SpaceCore,
@@ -156,7 +162,9 @@ export async function handBack(
   }
 }
 
-/** Links outlive a change of keys, and whoever is removed may have kept those by which they came. */
+/**
+ * Links survive a key rotation, and a removed member may have kept the one that they joined with.
+ */
 function revocationsFor(
   membership: Membership,
   change: MemberChange | undefined,
@@ -176,10 +184,10 @@ function revocationsFor(
     .map(({ invite }) => encodeMembershipOperation({ kind: "revoke", publicKey: fromHex(invite) }));
 }
 
-/** So many fit into an entry beside the keys. A `close` follows for all of them. */
+/** This many revocations fit into an entry beside the keys. A `close` follows for all of them. */
 const exposedMax = 64;
 
-/** Operations, each of which fits into an entry. */
+/** Builds the epoch operations that carry the grants, each small enough for one entry. */
 async function epochsFor(
   { device, tag }: SpaceCore,
   certificates: readonly Uint8Array[],
@@ -199,7 +207,10 @@ async function epochsFor(
   return epochs.map((payload) => ({ kind: membershipKinds.epoch, payload }));
 }
 
-/** In one entry, or as few as it takes: what is short goes with the first that is not. */
+/**
+ * Appends the change and the epoch operations in as few entries as possible. Short operations share
+ * an entry with the first long one.
+ */
 async function say(
   core: SpaceCore,
   change: MembershipOperation | undefined,
@@ -207,7 +218,7 @@ async function say(
 ): Promise<void> {
   const longAt = epochs.findIndex(({ payload }) => payload.length > shortBytesMax);
   const together = longAt < 0 ? epochs : epochs.slice(0, longAt + 1);
-  // By its time everybody sees that whoever makes these keys has heard of all removals (writing-key.ts).
+  // The Lamport time proves that the author of these keys has seen all removals (writing-key.ts).
   const after = core.membership.get().spokenAt;
   const append = (operations: readonly RawOperation[]) =>
     core.append(core.documents.membership, () => operations, { after });
@@ -217,10 +228,12 @@ async function say(
 }
 
 const shortBytesMax = 1_024;
-/** Without a leading tab it stays undone until the app is opened again. */
+/** Without a leader tab nothing is applied, and the work waits until the app is next opened. */
 const appliedMsMax = 10_000;
 
-/** The record as it will be: to whom new keys are sealed must be known before it is said. */
+/**
+ * The membership after the change. The recipients of new keys must be known before it is written.
+ */
 function withChange(membership: Membership, change: MemberChange | undefined): Membership {
   const member = change && membership.members.get(change.member);
   if (change === undefined || member === undefined) return membership;

@@ -6,27 +6,27 @@ import { type LeaderKeysOptions, turnMs, soonMs, never } from "./key-options.ts"
 import { recoveryRecipients } from "./recovery-grants.ts";
 
 const deliverAgainMs = 10_000;
-/** Whoever has made new keys tells the relay within moments, or may never come back to do so. */
+/** The author of new keys delivers them within seconds, or may never reconnect to do so. */
 const takeOverMs = 15_000;
-/** A relay that has not taken new keys by then may be too old for them. */
+/** A relay that has not accepted new keys by then may be too old to support them. */
 const relayFirstMs = 3_000;
 
 export class KeyDelivery {
   readonly #options: LeaderKeysOptions;
   readonly #isAtRelay: () => boolean;
   #deliverAtMs = 0;
-  /** Resolves when the relay has the keys that this device has made, or has had its time. */
+  /** Resolves when the relay has this device's new keys, or on timeout. */
   #relayFirst:
     | {
         readonly waiting: PromiseWithResolvers<void>;
-        /** When more certificates than these are there. */
+        /** The wait ends when the relay has more certificates than this. */
         readonly known: number;
         readonly timer: ReturnType<typeof setTimeout>;
       }
     | undefined;
-  /** The newest certificate for which that was so, by its hash. */
+  /** The hash of the newest certificate that has already been waited for. */
   #wasFirst = "";
-  /** When this device tells the relay of another owner's keys. */
+  /** When this device delivers another owner's keys to the relay. */
   #takeOverAtMs = never;
 
   constructor(options: LeaderKeysOptions, isAtRelay: () => boolean) {
@@ -45,8 +45,9 @@ export class KeyDelivery {
   }
 
   /**
-   * The next own entry says that keys change, which somebody could prevent who has an owner's.
-   * @param known so many certificates the relay may have without these.
+   * Holds back this device's entries, because the next one announces a rotation that a holder of
+   * the owner keys could preempt.
+   * @param known the number of certificates before that rotation.
    */
   expectKeys(known = this.#options.core.record.get().certificates.length): void {
     if (this.#options.hasRelay?.() !== true) return;
@@ -57,13 +58,13 @@ export class KeyDelivery {
   }
 
   /**
-   * Own entries are about to go out. An owner who is removed by one of them could put keys of their own in the place
-   * of the new ones at the relay: it hears of these first, and nobody reads why before it has them.
+   * Called before this device's entries are sent. An owner whom they remove could submit competing
+   * keys to the relay. So the relay must get the new keys before anyone can read the removal.
    */
   beforeLending(): Promise<void> | undefined {
     const { core } = this.#options;
     const { undelivered = 0, certificates } = core.record.get();
-    // There are two where somebody had an owner's keys who is not to have them any more.
+    // A rotation has two certificates when it revokes someone's owner keys.
     if (undelivered > 1 && this.#relayFirst === undefined) {
       const newest = hashOf(core.device.suite, certificates.at(-1));
       if (newest !== this.#wasFirst) this.expectKeys(certificates.length - undelivered);
@@ -77,14 +78,17 @@ export class KeyDelivery {
     const { timer, waiting } = this.#relayFirst;
     this.#relayFirst = undefined;
     clearTimeout(timer);
-    // One that went away meanwhile has not had its turn.
+    // If the relay disconnected, it has not had its chance, so wait again next time.
     if (hasRelay?.() === true) {
       this.#wasFirst = hashOf(core.device.suite, core.record.get().certificates.at(-1));
     }
     waiting.resolve();
   }
 
-  /** The maker of the newest keys has told other members, and not the relay: so who was away finds nothing there. */
+  /**
+   * Takes over delivery if the author of the newest keys reached other members but not the relay,
+   * where offline devices look for them.
+   */
   async takeOver(): Promise<void> {
     const { core, othersFirst } = this.#options;
     const { ahead, undelivered = 0, seeds } = core.record.get();
@@ -101,7 +105,7 @@ export class KeyDelivery {
     }));
   }
 
-  /** Relays hear of new keys from who has made them, and keep them for who comes later. */
+  /** Delivers new keys to the relay, which stores them for devices that connect later. */
   async deliver(epochs: Epochs): Promise<void> {
     const { core, request } = this.#options;
     const { suite, env } = core.device;
@@ -127,7 +131,8 @@ export class KeyDelivery {
     const handed = { grants: [...epoch.grants, ...forRecovery], gone, older: [] };
     for (const order of await sealRotation(suite, env.random, core.tag, before, by, handed)) {
       if ((await request({ type: "truncate", order })).kind !== "refused") continue;
-      // It may be back before anybody has said that it was away, and entries wait for it only so long.
+      // Retry soon: the relay may reconnect before its absence is reported, and entries are held
+      // back only briefly.
       if (this.#options.hasRelay?.() !== true) this.#deliverAtMs = this.#now + soonMs;
       return;
     }
@@ -136,7 +141,7 @@ export class KeyDelivery {
       ...withDelivered(record, certificates.length, seeds),
       isToWithdraw: true,
     }));
-    // Others may have been announced since.
+    // Another rotation may have been announced since.
     if (this.#relayFirst !== undefined && certificates.length > this.#relayFirst.known)
       this.release();
   }

@@ -34,7 +34,7 @@ import type { SpaceRecord } from "../core/space-records.ts";
 export class KeyIntake {
   readonly #core: SpaceCore;
   readonly #signed: SignedEpochs;
-  /** Grants that were tried of each epoch, by its hash. */
+  /** The number of grants tried for each epoch, by its hash. */
   readonly #tried = new Map<string, number>();
 
   constructor(core: SpaceCore, signed: SignedEpochs) {
@@ -62,7 +62,7 @@ export class KeyIntake {
       const isTried = this.#tried.get(epoch.hash) === epoch.grants.length;
       if (given === undefined || isTried || (isKnown && !isMore && !this.#follows(epoch))) continue;
       this.#tried.set(epoch.hash, epoch.grants.length);
-      // Whoever invents keys would have some write under them whom others could not read.
+      // Ignore forged epochs. Otherwise some devices would write with keys that others cannot read.
       if ((await this.#signed.isSigned(epochs, epoch)) === false) continue;
       const grant = await this.#open(epoch);
       if (grant === undefined) continue;
@@ -78,13 +78,16 @@ export class KeyIntake {
     return typeof opened === "string" ? undefined : opened;
   }
 
-  /** Whether it may go on where this device's certificates end. */
+  /** Whether the epoch may extend this device's certificate chain. */
   #follows({ n }: Epoch): boolean {
     const core = this.#core;
     return n > knownCertificate(core.device.suite, core.record.get().certificates.at(-1)).n;
   }
 
-  /** Its keys are the newest if its certificate leads on from ours; else they only open what was written. */
+  /**
+   * Adopts the epoch's keys as the newest if its certificate extends this device's chain. Otherwise
+   * stores them for decryption only.
+   */
   async #goOn(epochs: Epochs, epoch: Epoch, { seeds, contentKey }: EpochGrant): Promise<void> {
     const core = this.#core;
     const { suite } = core.device;
@@ -106,12 +109,13 @@ export class KeyIntake {
     });
   }
 
-  /** Under what this device writes, and others may have written. */
+  /** Chooses the write key, and derives the combined keys that others may have written with. */
   async choose(epochs: Epochs, isAtRelay: boolean): Promise<void> {
     const core = this.#core;
     const { suite } = core.device;
     const { certificates, contentKeys } = core.record.get();
-    // What came by a relay, and the log has not told of yet, anybody may hold who has gone.
+    // Keys that came from a relay and are not in the log yet must be assumed known to every former
+    // member.
     const told = await this.#signed.among(epochs, isAtRelay);
     const chain = [...told, ...untoldEpochs(suite, certificates, told)];
     // An invite omits old certificates. Until the log has filled that gap, keys before it would look like rivals
@@ -127,7 +131,7 @@ export class KeyIntake {
     const last = contentKeys.at(-1);
     if (wanted === undefined || last === undefined) return;
     if (equalBytes(wanted, last) && news.length === 0) return;
-    // Newer keys may have come meanwhile: this is looked at again then.
+    // Newer keys may have arrived in the meantime, which triggers another run.
     const isSame = (record: SpaceRecord) =>
       hashOf(suite, record.certificates.at(-1)) === hashOf(suite, certificates.at(-1));
     await core.changeRecord((record) =>
@@ -163,7 +167,7 @@ export class KeyIntake {
     const from = known[at];
     const before = from && contentKeyOf(suite, from.bytes, record.contentKeys);
     const newest = hashOf(suite, certificates.at(-1));
-    // What the log has brought already is only to be shown now.
+    // If the log already supplied these keys, they only need to be presented to the relay.
     const isHere = known.some(({ bytes: each }) => hashOf(suite, each) === newest);
     if (from === undefined || before === undefined || isHere) return;
     const judged = await checkCertificates(suite, core.tag, certificates, from);
@@ -181,8 +185,8 @@ export class KeyIntake {
     if (recovery) grant = await openGrants(suite, core.tag, recovery, last, handed.grants);
     if (typeof grant === "string") {
       if (!isRevoked && !handed.gone.includes(core.me)) return;
-      // Whoever made these keys may not have heard what this device has said of them. With the answer to its plea
-      // nobody is given any.
+      // The author of these keys may not have seen this device's removal or demotion of them. A
+      // refused key request has no grants at all.
       if (handed.grants.length > 0 && (await unheardWords(core)).length > 0) return;
       await core.changeRecord((each) => ({ ...each, removed: each.removed ?? { by: undefined } }));
       return;

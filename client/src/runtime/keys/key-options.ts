@@ -7,26 +7,29 @@ import type { SpaceCore } from "../core/space-core.ts";
 import type { RevocationDelivery } from "./revocation-delivery.ts";
 
 export interface LeaderKeysOptions extends LackingKeysOptions {
-  /** Of a conversation: the space that it belongs to. */
+  /** For a conversation, the space that it belongs to. */
   readonly parent: SpaceCore | undefined;
-  /** Other keys open the space at relays, or there is something to say to who may give some. */
+  /** The access keys have changed, or there is a key request to send. */
   readonly onAccess: () => void;
-  /** What was sealed may be readable now. */
+  /** Retries entries that could not be decrypted before. */
   readonly reconsider: () => void;
-  /** Of owners' devices that are here, but for these members', how many see to the keys before this one does. */
+  /**
+   * How many online owner devices, excluding those of `but`, get a turn to rotate the keys before
+   * this one.
+   */
   readonly othersFirst: (but: readonly MemberId[]) => number;
-  /** Owners of whom a device is here. */
+  /** The owners with a device online. */
   readonly ownersHere: () => ReadonlySet<MemberId>;
-  /** Whether somebody has written of whom this device does not know who they are. */
+  /** Whether there are logs from unknown devices. */
   readonly hasStrangers: () => boolean;
   readonly request: (request: RelayRequest) => Promise<Answer>;
-  /** Whether this device speaks with a relay. */
+  /** Whether this device is connected to a relay. */
   readonly hasRelay?: () => boolean;
-  /** The space stands otherwise with its relay. */
+  /** The space's relay state has changed. */
   readonly onChanged: () => void;
-  /** `wakeAtMs` may be sooner. */
+  /** `wakeAtMs` may be earlier. */
   readonly onDue: () => void;
-  /** Calls back in a moment, where time is not the browser's. */
+  /** Schedules a callback shortly, for environments with simulated time. */
   readonly soon?: (run: () => void) => void;
   /** Ticked and closed with the key service. */
   readonly revocations?: RevocationDelivery;
@@ -34,12 +37,12 @@ export interface LeaderKeysOptions extends LackingKeysOptions {
   readonly recoverySuite?: Suite;
 }
 
-/** Whoever is first among the owners' devices has so long before the next one sees to it. */
+/** The time that each owner device gets to act before the next one does. */
 export const turnMs = 4_000;
-/** Changes that this device makes by itself: somebody may go on giving reasons. */
+/** The rate limit for automatic rotations, since another member could keep provoking them. */
 export const changes = { atOnce: 8, perSecond: 1 / 60 };
 export const pleaMsMax = 60_000;
 export const changeAgainMs = 3_000;
-/** What this tab has just written comes back by then. */
+/** The time for this tab's own write to be applied. */
 export const soonMs = 500;
 export const never = Number.POSITIVE_INFINITY;

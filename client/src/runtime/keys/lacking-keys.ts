@@ -1,11 +1,12 @@
 /**
- * Logs that this device holds and cannot read on, because they go on under a content key that nobody has given
- * it. Owners who change keys apart from each other hand them to whom they know and have not removed; what was
- * written until they heard of each other is for everybody who is a member in the end. So a device says what it
- * lacks to whoever is there, and who has the key, and finds a member asking, gives it.
+ * Requests and supplies missing content keys. Owners who rotate keys concurrently each grant them
+ * only to the members that they know of and have not removed. Everyone who ends up a member may
+ * read what was written in between. So a device that cannot decrypt a log broadcasts which keys it
+ * lacks, and a holder replies if the requester is a member.
  *
- * Questions and answers are sealed under the space's first key, for there may be no newer one that both have. They
- * name no more than epochs; the keys themselves are sealed to the device that asks.
+ * Requests and replies are encrypted with the space's first key, since the two devices may share no
+ * newer one. They reveal only epoch ids. The keys themselves are encrypted to the requesting
+ * device.
  */
 import { concatBytes, equalBytes } from "@skein/shared/bytes/bytes.ts";
 import { contentKeyBytes, epochIdOf } from "@skein/shared/crypto/keyring.ts";
@@ -23,27 +24,29 @@ import { revocationPlan } from "./revocation-plan.ts";
 
 export interface LackingKeysOptions {
   readonly core: SpaceCore;
-  /** Logs whose next entry this device cannot open, each with the epoch of that entry. */
+  /** Logs whose next entry this device cannot decrypt, each with that entry's epoch. */
   readonly locked: () => ReadonlyMap<ReplicaId, EpochId>;
-  /** Whether this device has all that there is, and has read what it has the keys and the past of. */
+  /** Whether this device is in sync, and has read every entry whose key and dependencies it has. */
   readonly isLevel: () => boolean;
-  /** How many others are here. */
+  /** The number of other devices online. */
   readonly othersHere: () => number;
-  /** Under the space's first key. */
+  /** Sends an ephemeral message, encrypted with the space's first key. */
   readonly whisper: (to: ReplicaId | undefined, content: KeyContent) => void;
 }
 
-/** Mostly the key comes by the log in a moment. */
+/** The key usually arrives through the log within this time. */
 const firstAskMs = 2_000;
 const askMsMax = 60_000;
 const logsMax = 64;
-/** So many answer, about, once the author of a log has not. */
+/** About this many devices reply if the log's author has not. */
 const answersMin = 4;
-/** Changes apart from each other whose keys are tried together: some two thousand hashes. */
+/**
+ * The most concurrent rotations whose key combinations are tried, which costs about 2,000 hashes.
+ */
 const triedTogetherMax = 16;
-/** By then somebody has answered, if anybody is here who can. */
+/** After this many attempts, any online device that can reply has done so. */
 const patienceAttempts = 3;
-/** Somebody may seal each entry under another key that they give to nobody. */
+/** A time limit, since an author could encrypt each entry with a different key that nobody gets. */
 const patienceMs = 60_000;
 
 const never = Number.POSITIVE_INFINITY;
@@ -52,9 +55,9 @@ export class LackingKeys {
   readonly #options: LackingKeysOptions;
   #attempts = 0;
   #askAtMs = never;
-  /** By log, since when there was always something in it that it could not read. */
+  /** Since when each log has continuously had an undecryptable entry. */
   #lockedSinceMs: ReadonlyMap<ReplicaId, number> = new Map();
-  /** What was lacking when it began to ask. */
+  /** The keys that were missing when the current round of requests began. */
   #asked: ReadonlyMap<ReplicaId, EpochId> = new Map();
 
   constructor(options: LackingKeysOptions) {
@@ -67,8 +70,8 @@ export class LackingKeys {
   }
 
   /**
-   * Whether nothing more is to be read, as far as anybody here can help. Somebody may have sealed entries under a key
-   * that they give to nobody, or be kept out until this device has judged what it can read.
+   * Whether to stop waiting, because no online device can supply the keys. An author may have
+   * withheld them, or may be locked out until this device has evaluated what it can read.
    */
   get isOver(): boolean {
     return [...this.#options.locked()].every(
@@ -78,12 +81,12 @@ export class LackingKeys {
     );
   }
 
-  /** Something is lacking that it has not begun to ask for. */
+  /** Whether a key is missing that has not been requested yet. */
   get #hasNew(): boolean {
     return [...this.#options.locked()].some(([log, epoch]) => this.#asked.get(log) !== epoch);
   }
 
-  /** @param epochs what the log has told of keys. */
+  /** @param epochs the key rotations in the log. */
   async tick(epochs: Epochs | undefined): Promise<void> {
     const locked = this.#options.locked();
     this.#lockedSinceMs = new Map(
@@ -102,7 +105,7 @@ export class LackingKeys {
     if (epochs !== undefined && (await this.#keep(this.#derivable(epochs)))) return;
     if (await this.#keep(await this.#handed())) return;
     this.#askAtMs = this.#now + Math.min(firstAskMs * 2 ** this.#attempts, askMsMax);
-    // In turn: anybody may bring so many that nobody opens.
+    // Rotate through the logs, since anyone can add more undecryptable ones than a request holds.
     const from = ((this.#attempts - 1) % Math.ceil(locked.size / logsMax)) * logsMax;
     const logs = [...locked]
       .slice(from, from + logsMax)
@@ -111,9 +114,10 @@ export class LackingKeys {
   }
 
   /**
-   * Gives what a member asks for. @param epochs what the log has told of keys. Why they were changed stands beside
-   * them there: who has not read that of the newest may not know whom they are not for, and says nothing.
-   * @param signed those that nobody has invented.
+   * Replies to a member's key request. A device that has not read the newest rotation in the log
+   * stays silent, since it does not know whom that excludes.
+   * @param epochs the key rotations in the log.
+   * @param signed those of them that are authentic.
    */
   async answer(
     from: ReplicaId,
@@ -131,7 +135,7 @@ export class LackingKeys {
     const asking = member && member.replicas.find(({ replica }) => replica === from);
     if (asking === undefined || member === undefined || member.hasLeft) return;
     if (revocationPlan(core, core.membership.get(), newest).excluded.has(asking.device)) return;
-    // Whoever has written it has the key.
+    // The log's author certainly has the key, and replies first.
     const isOurs = logs.some(({ replica }) => replica === core.replica);
     if (!isOurs && (attempt < 2 || env.random.fraction() * othersHere() > answersMin)) return;
     const asked = new Set(logs.map(({ epoch }) => epoch));
@@ -143,7 +147,10 @@ export class LackingKeys {
     if (sealed !== undefined) whisper(from, { kind: "keys", ...sealed });
   }
 
-  /** Takes in what it has asked for, from whomever it comes: a key proves itself by its epoch's name. */
+  /**
+   * Accepts requested keys from any sender. The epoch id is derived from the key, which
+   * authenticates it.
+   */
   async take({ ephemeral, sealed }: Extract<KeyContent, { kind: "keys" }>): Promise<void> {
     const { core } = this.#options;
     const { suite } = core.device;
@@ -156,7 +163,7 @@ export class LackingKeys {
     await this.#keep(Array.from({ length: count }, keyAt));
   }
 
-  /** In logs that are set aside, too. */
+  /** Keys granted to this device, including in unapplied logs. */
   #handed(): Promise<readonly Uint8Array[]> {
     const { device, tag, handed, identity, record } = this.#options.core;
     const { device: keys, deviceId } = identity();
@@ -174,7 +181,7 @@ export class LackingKeys {
     return [...this.#all(epochs), ...joined];
   }
 
-  /** Those that this device has, and what follows from them. */
+  /** The keys that this device has, and those derived from them. */
   #all(epochs: Epochs): readonly Uint8Array[] {
     const { core } = this.#options;
     const { contentKeys } = core.record.get();
@@ -185,8 +192,8 @@ export class LackingKeys {
   }
 
   /**
-   * Those under which nobody writes any more who knows of the newest. Who holds the newest ones must stand in the
-   * log, or nobody would change them when that member goes: only owners hand them out.
+   * The superseded keys that may be shared. Only owners share the current ones: their holders must
+   * be recorded in the log, or nobody would rotate them when a holder leaves.
    */
   #past(epochs: Epochs, signed: readonly Epoch[], asking: MemberId): readonly Uint8Array[] {
     const { core } = this.#options;
@@ -202,15 +209,15 @@ export class LackingKeys {
     const isLevel = this.#options.isLevel();
     const { keys, against } = keysAside(core, epochs, isLevel);
     const allowed = against.has(asking) ? releasedKeys(core, epochs, asking, keys) : keys;
-    // Whom they are against may stand in what is still to be read.
+    // Entries that are still unread may say whom these keys exclude.
     const setAside = isLevel && this.isOver ? keys.filter((key) => !allowed.includes(key)) : keys;
     const kept = [...inUse, ...setAside];
     return this.#all(epochs).filter((key) => !kept.some((each) => equalBytes(each, key)));
   }
 
   /**
-   * The only owner who is left, without an owner's keys: whoever had those has left before they knew. Nobody can
-   * change keys any more, whoever holds them.
+   * Whether the user is the only remaining owner but has no owner keys, because their holder left
+   * without passing them on. Nobody can rotate the keys then, so withholding them is pointless.
    */
   get #isStuck(): boolean {
     const { core } = this.#options;
@@ -221,7 +228,7 @@ export class LackingKeys {
     return isAlone && core.record.get().seeds.role !== "owner";
   }
 
-  /** Those that open something. Answers whether any does. */
+  /** Stores the keys that decrypt a blocked log. Returns whether there were any. */
   async #keep(keys: readonly Uint8Array[]): Promise<boolean> {
     const { core, locked } = this.#options;
     const lacking = new Set(locked().values());

@@ -1,10 +1,11 @@
 /**
- * The keys of one space in the leading tab: takes in what the log and relays have of new ones, sees to it that
- * nobody keeps keys who is not to have them, and gets back in where the old ones open nothing any more.
+ * Manages one space's keys in the leader tab. It accepts new keys from the log and relays, rotates
+ * keys held by anyone not entitled to them, and regains access when the relay no longer accepts
+ * this device's keys.
  *
- *   at the relay ──"keys have changed"──▶ shut out ──keys that came by the log, or with the refusal──▶ at the relay
- *                                             └──none for this device──▶ pleading ──an owner's device answers──▶ …
- *                                             └──this person was removed──▶ over
+ *   connected ──"keys have changed"──▶ locked out ──keys from the log, or with the refusal──▶ connected
+ *                                          └──none for this device──▶ requesting keys ──an owner's device replies──▶ …
+ *                                          └──the user was removed──▶ ended
  */
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
@@ -49,14 +50,19 @@ import { hasVoidRecipient, revocationPlan } from "./revocation-plan.ts";
 export type { LeaderKeysOptions } from "./key-options.ts";
 
 const lookEveryMs = 20;
-/** Without a relay it may take long until there is anything to read. */
+/** The retry delay without a relay, when missing entries may take long to arrive. */
 const readAgainMs = 15_000;
-/** Whoever has just come in is known by then; a stranger never will be. */
+/**
+ * A new member's device is identified within this time. One that is still unknown is not a
+ * member's.
+ */
 const strangersMs = 60_000;
 const tryAgainMs = 3_000;
-/** The log tells within moments who has made the keys that a relay gives, and for whom. */
+/** The log normally explains a relay's keys (who made them, and for whom) well within this time. */
 const toldWithinMs = 30_000;
-/** An owner who is shut out asks at least so often, and is told by whoever has an owner's keys. */
+/**
+ * A locked-out owner requests keys at least this often, and any holder of the owner keys replies.
+ */
 const askedWithinMs = 2 * pleaMsMax;
 
 export class LeaderKeys {
@@ -73,22 +79,22 @@ export class LeaderKeys {
   readonly #look: Soon;
   readonly #undo: (() => void)[];
   #epochs: Promise<Epochs> | undefined;
-  /** What relays have told is taken in one after the other. */
+  /** Serializes the processing of rotations from relays. */
   #taking: Promise<void> = Promise.resolve();
   #running = false;
   #again = false;
   #isAtRelay = false;
-  /** Since when the log does not tell of the keys that the relay has given. */
+  /** Since when the relay's keys have been missing from the log. */
   #untoldSinceMs = never;
-  /** It had been so for too long at the last look: there is nothing to wake up for any more. */
+  /** Whether that had timed out at the last check, so that no further wake-up is needed. */
   #wasNobodys = false;
-  /** Since when there is something for an owner to do. */
+  /** Since when an owner action has been due. */
   #dueSinceMs = never;
-  /** After something that could not be stored, or read. */
+  /** The retry time after a storage error. */
   #tryAgainAtMs = never;
-  /** When this device closes links that somebody may have kept who was removed. */
+  /** When this device closes invite links that a removed member may have kept. */
   #closeAtMs = never;
-  /** Since when there are any. */
+  /** Since when such links have existed. */
   #openSinceMs = never;
   #closed = false;
 
@@ -123,7 +129,7 @@ export class LeaderKeys {
         look();
       }),
       core.record.subscribe(() => {
-        // Nothing is kept of what was left.
+        // The record of a space that was left has no keys.
         if (isLetGo(core.record.get())) return;
         const [before, count] = [shown, contentKeys];
         shown = this.#entry.shown;
@@ -136,12 +142,15 @@ export class LeaderKeys {
     look();
   }
 
-  /** Said to whoever is there while no key opens the space. */
+  /** The key request to broadcast while the relay accepts none of this device's keys. */
   get plea(): Uint8Array | undefined {
     return this.#entry.plea;
   }
 
-  /** How the space stands with its relay. Answers with how it is to be told: new keys are mostly there in a moment. */
+  /**
+   * Takes the space's relay state and returns the one to display. A refusal is hidden at first,
+   * since new keys usually arrive quickly.
+   */
   seen(network: Network): Network {
     const wasAtRelay = this.#isAtRelay;
     this.#isAtRelay = network.kind === "connected";
@@ -154,12 +163,12 @@ export class LeaderKeys {
     return this.#entry.seen(network);
   }
 
-  /** A person asks: somebody may have let them in again. */
+  /** The user asked to retry, and may have been readmitted. */
   tryAgain(): void {
     this.#entry.pleas = 0;
   }
 
-  /** Somebody lacks keys, and this device may be the one to give them. */
+  /** Handles another device's key request, if this device is able to. */
   answer(from: ReplicaId, plea: Plea): void {
     const answered = async (): Promise<void> => {
       const epochs = await this.#epochs;
@@ -171,7 +180,7 @@ export class LeaderKeys {
     answered().catch((error: unknown) => this.#failed(error));
   }
 
-  /** Somebody cannot read on, or gives what this device needs for it. */
+  /** Handles a request for missing content keys, or a reply to this device's request. */
   hear(from: ReplicaId, content: KeyContent): void {
     const heard = async (): Promise<void> => {
       if (content.kind === "keys") return this.#lacking.take(content);
@@ -187,7 +196,7 @@ export class LeaderKeys {
     heard().catch((error: unknown) => this.#failed(error));
   }
 
-  /** What a relay has of a change, for whoever holds the keys of before. */
+  /** Processes a rotation record from a relay, which holders of the previous keys can decrypt. */
   take(rotation: Uint8Array): void {
     this.#taking = this.#taking
       .then(() => this.#intake.take(rotation))
@@ -238,8 +247,8 @@ export class LeaderKeys {
   }
 
   /**
-   * Of the newest keys the log will not tell any more. They may be those of somebody whose words do not count, and who
-   * would hold them for ever, or were handed back.
+   * Whether the log is not expected to explain the newest keys any more. They may come from a
+   * device whose entries are ignored and that would hold them forever, or from `handBack`.
    */
   get #isNobodys(): boolean {
     return this.#now >= this.#untoldSinceMs + toldWithinMs;
@@ -254,7 +263,10 @@ export class LeaderKeys {
     return this.#options.isLevel() && this.#lacking.isOver;
   }
 
-  /** Why keys were changed stands beside them in the log: who has not read that may not know who was removed. */
+  /**
+   * Whether the newest rotation is in the log. A device that has not read it may not know who was
+   * removed.
+   */
   #isTold(epochs: Epochs): boolean {
     const { core } = this.#options;
     const { certificates } = core.record.get();
@@ -262,13 +274,15 @@ export class LeaderKeys {
     return epochs.get(hashOf(core.device.suite, certificates.at(-1))) !== undefined;
   }
 
-  /** Whether the newest keys open the space at the relay, and this device knows all whom they are not for. */
+  /**
+   * Whether the relay accepts the newest keys, and this device knows everyone whom they exclude.
+   */
   #knowsWhy(epochs: Epochs): boolean {
     const isShown = this.#isAtRelay && this.#options.core.record.get().ahead === undefined;
     return isShown && this.#isTold(epochs) && this.#hasReadAll;
   }
 
-  /** When this device sees to what is due, if nobody else has. */
+  /** When this device performs the due action, unless another owner has. */
   get #actAtMs(): number {
     if (this.#dueSinceMs === never) return never;
     return this.#dueSinceMs + turnMs * this.#options.othersFirst(this.#goneOutside.due(this.#now));
@@ -336,7 +350,7 @@ export class LeaderKeys {
     await core.changeRecord((record) => ({ ...record, removed: by && { by } }));
   }
 
-  /** With what the relay let this device in: there it knows the certificates up to that one. */
+  /** Records how many certificates the relay accepted this device with, and therefore knows. */
   async #noteEntrance(): Promise<void> {
     const { core } = this.#options;
     const record = core.record.get();
@@ -345,15 +359,15 @@ export class LeaderKeys {
     await core.changeRecord((each) => ({ ...each, entered }));
   }
 
-  // What is an owner's to do
+  // Owner duties
 
-  /** Under the new keys: with these the session ended in which the relay took them. */
+  /** Runs in a session with the new keys, because delivering them ended the previous session. */
   async #seeToInvites(epochs: Epochs): Promise<void> {
     const { core, request } = this.#options;
     const { ahead, isToWithdraw } = core.record.get();
     if (!this.#isAtRelay || ahead !== undefined) return;
     if (isToWithdraw === true) {
-      // Who may only read now takes away nothing.
+      // A device that is now read-only cannot withdraw invites.
       if (!core.mayWrite || (await withdrawInvites(core, request))) {
         await core.changeRecord((record) => ({ ...record, isToWithdraw: undefined }));
       } else this.#tryAgainAtMs = this.#now + tryAgainMs;
@@ -362,13 +376,15 @@ export class LeaderKeys {
     if (!(await withdrawOwnInvites(core, request))) this.#tryAgainAtMs = this.#now + tryAgainMs;
     const aside = () => keysAside(core, epochs, true);
     const isRenewed = await renewInvites(core, request, () => this.#knowsWhy(epochs), aside);
-    // Nothing says when the last entry has come; that the log tells of the keys does.
+    // No event signals that all entries have arrived, so poll. A rotation reaching the log triggers
+    // a run by itself.
     if (!isRenewed && this.#isTold(epochs)) this.#tryAgainAtMs = this.#now + soonMs;
   }
 
   async #seeTo(epochs: Epochs): Promise<void> {
     const { core } = this.#options;
-    // Its devices hold editor keys on purpose, and only the seed rotates it (personal-keys.ts).
+    // A personal space's devices hold editor keys on purpose, and only the seed rotates it
+    // (personal-keys.ts).
     if (core.record.get().kind === "personal") return;
     const { certificates, seeds, removed: isOver, left, ahead } = core.record.get();
     const epoch = epochs.get(hashOf(core.device.suite, certificates.at(-1)));
@@ -380,7 +396,8 @@ export class LeaderKeys {
     const entitled = lacking.filter(({ device }) => !excluded.has(device));
     const count = gone.length + above.length + entitled.length + removed.length;
     const { n, hash } = knownCertificate(core.device.suite, certificates.at(-1));
-    // Those that the relay knows go on; whoever is not there would only run a race with them.
+    // Rotate only from keys that the relay has. A disconnected device would just create a competing
+    // rotation.
     const isNewest = this.#isAtRelay && ahead === undefined;
     const told = isNewest ? await this.#signed.among(epochs, this.#isAtRelay) : [];
     const isApart = isNewest && isSplit(core.membership.get(), told, { n, hash: toHex(hash) });
@@ -389,10 +406,10 @@ export class LeaderKeys {
     const isNobodys = this.#isNobodys;
     this.#wasNobodys = isNobodys;
     const isDue = isUntold ? isNobodys : count > 0 || isApart || needsRotation || isVoided;
-    // Whoever is no owner any more would hold the keys that they make, and make others for it.
+    // A former owner must not rotate: it would hold the new keys, and so need to rotate again.
     const me = core.membership.get().members.get(core.me);
     const isOwner = seeds.role === "owner" && me?.role === "owner" && !me.hasLeft;
-    // Who leaves has handed them on in the log (key-change.ts).
+    // A departing owner has already passed the keys on in the log (key-change.ts).
     const mayHandBack =
       isNewest && !isUntold && !isOwner && seeds.role === "owner" && left === undefined;
     const waitsForOwnersMs = mayHandBack ? this.#waitsForOwnersMs(lacking) : never;
@@ -405,9 +422,10 @@ export class LeaderKeys {
       this.#dueSinceMs = this.#now + (isToHandBack ? waitsForOwnersMs : 0);
     }
     if (this.#now < this.#actAtMs) return;
-    // The log tells of it in a moment; what is still to do then is tried again.
+    // The change reaches the log shortly. Any remaining work is retried then.
     this.#dueSinceMs = this.#now + changeAgainMs;
-    // Others write under these keys who may have removed them: that stands in what is still to be read.
+    // Grant existing keys only after reading everything, since an unread entry may remove the
+    // recipient.
     const isNew =
       needsRotation || isApart || isNobodys || gone.length + above.length + removed.length > 0;
     if (!isToHandBack && !isNew && !this.#hasReadAll) {
@@ -425,8 +443,9 @@ export class LeaderKeys {
   }
 
   /**
-   * How long to keep an owner's keys where no owner has any, because those who had them were removed or lowered by
-   * somebody of whom they had not heard when they last changed them. For ever if an owner has some, or none is here.
+   * How long a former owner waits before `handBack` when no current owner has owner keys. That
+   * happens if their holders were removed or demoted concurrently with their last rotation.
+   * Infinite if an owner has the keys, or none is online.
    */
   #waitsForOwnersMs(lacking: readonly Recipient[]): number {
     const { core, ownersHere } = this.#options;
@@ -441,7 +460,10 @@ export class LeaderKeys {
     return here.size === owners.length ? 0 : askedWithinMs;
   }
 
-  /** Only who has read everything knows all who came in by them: whom a closing forgets is out. */
+  /**
+   * Closes exposed invite links. This needs all entries, because a joiner whom the closing omits
+   * loses membership.
+   */
   async #closeLinks(): Promise<void> {
     const { core, hasStrangers, othersFirst } = this.#options;
     const membership = core.membership.get();

@@ -5,7 +5,7 @@ import type { Role } from "../api/members.ts";
 import { prepareRuling } from "../core/rulings.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
-/** Whoever has just become an owner is given them in a moment. */
+/** A newly appointed owner receives the owner keys shortly. */
 const noKeys = (): Error => new Error("this device has no owner's keys yet");
 
 async function prepare(core: SpaceCore, member: MemberId, role?: Role): Promise<void> {

@@ -1,11 +1,13 @@
 /**
- * Who was not given the newest keys of a space, though they are in it: a newcomer whom nobody had heard of yet
- * when keys changed, a device that was forgotten, or away for longer than relays keep such things. It says who
- * it is to whoever is there, under the space's first key, and an owner's device leaves the keys at the relay.
+ * Key requests from members who did not get a space's newest keys: a newcomer who was unknown at
+ * the rotation, an overlooked device, or one that was offline for longer than relays store
+ * rotations. The device identifies itself to everyone online, encrypted with the space's first key.
+ * An owner's device then leaves the keys at the relay.
  *
- * Of two owners who remove each other apart from each other the relay hears one alone, and not always the one who
- * stays an owner. So who was shut out also says what they had said of others. Should that have an effect by the
- * rules of the log, an owner's device lets them in again, for everybody to read; all else follows from their log.
+ * If two owners remove each other concurrently, the relay accepts only one, and not always the
+ * rightful winner. So a locked-out device includes its unsent removals and role changes in the
+ * request. If the log's rules would make it a member, an owner's device readmits it in the log.
+ * Everything else follows once its own log syncs.
  */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import type { Answer, RelayRequest } from "@skein/shared/device/link.ts";
@@ -39,9 +41,12 @@ import { firstAndNewest, hashOf, knownCertificate } from "../core/key-record.ts"
 import type { SpaceCore } from "../core/space-core.ts";
 import { revocationPlan } from "./revocation-plan.ts";
 
-/** Who has used a link in time may have come no further, and their clock may be wrong. */
+/**
+ * A grace period: a joiner may have used a link in time and then gone offline, or have a wrong
+ * clock.
+ */
 const lateMs = 24 * 60 * 60_000;
-/** Some fifty words; a whisper holds twice as much. */
+/** Room for about fifty operations, which is half of an ephemeral message. */
 const unheardBytesMax = 8_192;
 /** An excluded device cannot publish its `features` register, so its request says that it has updated. */
 const supportsRevocation: RawOperation = { kind: 0x03, payload: new Uint8Array() };
@@ -49,7 +54,7 @@ const supportsRevocation: RawOperation = { kind: 0x03, payload: new Uint8Array()
 export async function sealPlea(core: SpaceCore): Promise<Uint8Array> {
   const { suite } = core.device;
   const { certificates: known, contentKeys } = core.record.get();
-  // Between those whose keys somebody was given there may be others: the answer is to follow what they can open.
+  // List only certificates whose content key this device has, so that it can decrypt the reply.
   const held = known.filter((each) => contentKeyOf(suite, each, contentKeys) !== undefined);
   const certificates = firstAndNewest(held, limits.certificatesMax)
     .toReversed()
@@ -61,11 +66,14 @@ export async function sealPlea(core: SpaceCore): Promise<Uint8Array> {
   ];
   const [firstKey = new Uint8Array()] = contentKeys;
   const plea = encodeWhisperContent({ kind: "plea", certificates, operations });
-  // Which others they have nobody outside can tell.
+  // Use the first key, since a locked-out device cannot know which others the recipients have.
   return core.sealWhisper(plea, undefined, epochIdOf(suite, firstKey));
 }
 
-/** What this device has said of other members' roles and nobody else has: the newest, for more than fit never matter. */
+/**
+ * This device's removals and role changes that nobody else has yet, newest first. Those that do not
+ * fit never matter.
+ */
 export async function unheardWords(core: SpaceCore): Promise<readonly RawOperation[]> {
   const { device, tag, documents, log } = core;
   const { storedTo } = core.sent.get();
@@ -90,7 +98,10 @@ export async function unheardWords(core: SpaceCore): Promise<readonly RawOperati
   return words;
 }
 
-/** A word about somebody stands first in its entry, and then what its author had seen (membership-sight.ts). */
+/**
+ * A removal or role change is first in its entry, followed by what its author had seen
+ * (membership-sight.ts).
+ */
 const wordKinds: ReadonlySet<number> = new Set([
   membershipKinds.remove,
   membershipKinds.role,
@@ -99,12 +110,15 @@ const wordKinds: ReadonlySet<number> = new Set([
 
 export interface PleaDesk {
   readonly core: SpaceCore;
-  /** Of a conversation: the space that it belongs to. */
+  /** For a conversation, the space that it belongs to. */
   readonly parent: SpaceCore | undefined;
   readonly request: (request: RelayRequest) => Promise<Answer>;
 }
 
-/** Leaves at the relay what they lack, or that they are no member any more; false if it is not ours to say. */
+/**
+ * Leaves the requested keys at the relay, or a notice that the requester is no longer a member.
+ * False if this device cannot decide.
+ */
 export async function answerPlea(
   { core, parent, request }: PleaDesk,
   epochs: Epochs,
@@ -116,7 +130,7 @@ export async function answerPlea(
   if (seeds.role !== "owner" || ahead !== undefined) return false;
   const known = certificates.map((each) => knownCertificate(suite, each));
   const keyOf = ({ bytes }: KnownCertificate) => contentKeyOf(suite, bytes, contentKeys);
-  // This device may never have been given the keys of the last one that both know.
+  // Find the last shared certificate whose content key this device has. It may lack some.
   const at = known.findLastIndex(
     (each) => plea.certificates.some((one) => equalBytes(one, each.hash)) && keyOf(each),
   );
@@ -146,7 +160,7 @@ export async function answerPlea(
   const recipients: Recipient[] = role ? [{ device: introduced.deviceId, agreement, role }] : [];
   const isGone = !role && core.membership.get().members.get(memberId)?.hasLeft === true;
   if (!role && !isGone) return false;
-  // Of others this device has not read why they were made: perhaps to keep somebody out.
+  // Share only keys that the log explains. Others may be meant to exclude someone.
   const older = epochs.all.flatMap(({ n, certificate }) =>
     n === 0 ? [] : (contentKeyOf(suite, certificate, contentKeys) ?? []),
   );
@@ -162,8 +176,9 @@ export async function answerPlea(
 }
 
 /**
- * Lets somebody in again whom the log would keep if it held what they have said. Whoever holds keys has to stand
- * there, and what is only in a plea may never come to: so this device says it, for everybody to read.
+ * Readmits a removed requester who would be a member if their unsent operations were in the log.
+ * Every key holder must appear in the log, and those operations may never arrive, so this device
+ * writes the role itself.
  */
 async function letInByTheirWords(
   core: SpaceCore,
@@ -183,12 +198,13 @@ async function letInByTheirWords(
 }
 
 /**
- * Whether everybody who has removed them, since they were let in last, is less senior an owner than they are; or nobody
- * has, and whoever had let them in was removed for a while by somebody who had not heard of it.
+ * Whether every owner who removed the member since their last admission is junior to them. Also
+ * true if nobody removed them, and they are out only because their admitter was concurrently
+ * removed.
  */
 function outranksRemovers({ events, owners, members }: Membership, member: MemberId): boolean {
   const theirs = events.filter((event) => event.member === member);
-  // What somebody said of them later who had not heard of it has not let them in.
+  // A later role change by someone who had not seen the removal is not a readmission.
   const last = theirs.findLastIndex(({ kind }) => kind === "removed");
   const before = theirs.slice(0, last + 1);
   const since = before.findLastIndex((event) => event.kind === "founded" || "role" in event);
@@ -218,7 +234,10 @@ async function claimsOf(
   return facts.map(({ op }) => op);
 }
 
-/** As what they are in, or would come in by an invite that nobody has revoked, also anew after they have left. */
+/**
+ * The requester's current role, or the one that a valid invite would give them, including a rejoin
+ * after leaving.
+ */
 function roleOf(
   core: SpaceCore,
   from: ReplicaId,
@@ -230,7 +249,8 @@ function roleOf(
   const known = members.get(member);
   if (known?.hasLeft === false)
     return core.record.get().kind === "personal" ? "editor" : known.role;
-  // Who was removed themselves, and not somebody who had named them: they may have come by a link as well.
+  // Only a direct removal counts. A member whose admitter was removed may still have joined by a
+  // link.
   const isRemoved = events.some((event) => event.kind === "removed" && event.member === member);
   if (isRemoved || memberByReplica.has(from)) return undefined;
   const joined = claims.find((claim) => claim.kind === "joined")?.invite;

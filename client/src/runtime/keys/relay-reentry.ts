@@ -17,12 +17,12 @@ const toldAfterMs = 5_000;
 export class RelayReentry {
   readonly #options: LeaderKeysOptions;
   #isShutOut = false;
-  /** Since when no relay has let this device in. */
+  /** Since when relays have been refusing this device. */
   #outSinceMs = never;
   #isUntold = false;
   pleas = 0;
   #getInAtMs = never;
-  /** What the relay was shown when it refused. */
+  /** The keys that were presented when the relay refused. */
   #refused = "";
   #isOutdated = false;
   /** The keys that the relay called outdated before the last key request. */
@@ -47,7 +47,8 @@ export class RelayReentry {
     if (network.kind === "connected") this.#outSinceMs = never;
     else if (this.#isShutOut) this.#outSinceMs = Math.min(this.#outSinceMs, this.#now);
     this.#isUntold = this.#isShutOut && this.#now < this.#tellAtMs;
-    // Also for who leaves: they give up what is unsent as soon as they are told (leaving.ts).
+    // This also hides the refusal during a departure, which would discard unsent entries on seeing
+    // it (leaving.ts).
     const { removed } = this.#options.core.record.get();
     const isComing = removed === undefined && this.#now < this.#tellAtMs;
     return isShutOut && isComing ? { kind: "connecting", relay: network.relay } : network;
@@ -68,19 +69,19 @@ export class RelayReentry {
     if (isDue) await this.#getIn(taking);
   }
 
-  /** From when on people are told that this device does not get in. */
+  /** When the user is told that this device is locked out. */
   get #tellAtMs(): number {
     return this.#outSinceMs + toldAfterMs;
   }
 
-  /** By which keys the space is opened at relays. */
+  /** Identifies the keys currently presented to relays. */
   get shown(): string {
     const { core } = this.#options;
     const { certificates, seeds } = shownKeys(core.record.get());
     return `${hashOf(core.device.suite, certificates.at(-1))} ${seeds.role}`;
   }
 
-  /** Who was removed asks, in case it is no longer true, looks for an answer, and is silent then. */
+  /** A removed device makes a few requests, in case it was readmitted, and then stops. */
   get #mayPlead(): boolean {
     const record = this.#options.core.record.get();
     const { removed } = record;
@@ -96,7 +97,8 @@ export class RelayReentry {
       this.#options.onChanged();
       return;
     }
-    // Keys that the log has brought: the relay asks for newer ones now. Of too many it would find none that it knows.
+    // Present the newer keys from the log, unless there are so many that the relay would recognize
+    // none in the hello.
     const { ahead, certificates, entered = 1 } = core.record.get();
     if (ahead !== undefined && certificates.length - entered < limits.certificatesMax) {
       await core.changeRecord((record) => ({ ...record, ahead: undefined }));

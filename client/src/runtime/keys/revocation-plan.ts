@@ -27,7 +27,7 @@ const noPlan: RevocationPlan = {
 };
 
 /**
- * @param epoch that of the newest certificate.
+ * @param epoch the epoch of the newest certificate.
  * @param excludes members whose older devices are excluded from now on.
  */
 export function revocationPlan(

@@ -1,4 +1,4 @@
-/** How far the revocations in one space have come. */
+/** Tracks the progress of device revocations in one space. */
 import type { DeviceId, MemberId } from "@skein/shared/id/id.ts";
 import { devicesToDeny, protectionFrom } from "@skein/shared/space/denials.ts";
 import type { Epoch, Epochs } from "@skein/shared/space/epochs.ts";

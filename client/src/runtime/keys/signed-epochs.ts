@@ -1,6 +1,6 @@
 /**
- * Which of the changes of keys that a log tells of are real. Anybody who may write can say that there is one; it is
- * real where a row of signatures leads to its certificate from one that this device has.
+ * Determines which key rotations in the log are authentic. Any writer can announce one. It is
+ * authentic if a chain of signatures leads to its certificate from one that this device has.
  */
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
@@ -11,7 +11,7 @@ import type { SpaceCore } from "../core/space-core.ts";
 
 export class SignedEpochs {
   readonly #core: SpaceCore;
-  /** Whether certificates hold that others changed keys by, by hash. */
+  /** Verification results by certificate hash. Undefined means that no chain was found. */
   readonly #verdicts = new Map<string, boolean | undefined>();
   #certificates:
     | { readonly of: readonly Uint8Array[]; readonly byHash: ReadonlyMap<string, Uint8Array> }
@@ -22,9 +22,10 @@ export class SignedEpochs {
   }
 
   /**
-   * Without certificates that only say that they come after the newest ones: whoever invents some would have keys
-   * changed for ever, and others write under theirs. Who is not at a relay may lack what leads to the real ones,
-   * and takes the word of who is an owner or was one. Of anybody else nothing counts without the signatures.
+   * Returns the epochs to trust. It omits those that merely claim to follow the newest, since
+   * forged ones would cause endless rotations and make others write with the forger's keys. Without
+   * a relay the chain may be incomplete, so a current or former owner's epochs are trusted then.
+   * Anyone else's always need signatures.
    */
   async among(epochs: Epochs, isAtRelay: boolean): Promise<readonly Epoch[]> {
     const core = this.#core;
@@ -44,8 +45,8 @@ export class SignedEpochs {
   }
 
   /**
-   * Whether a row of signatures leads there from a certificate that this device has; undefined without a row. Each is
-   * looked at once: anybody may invent thousands.
+   * Whether a valid signature chain leads to the epoch from a certificate that this device has.
+   * Undefined if there is no chain. Results are cached, since anyone can forge thousands.
    */
   async isSigned(epochs: Epochs, epoch: Epoch): Promise<boolean | undefined> {
     const core = this.#core;
@@ -72,7 +73,7 @@ export class SignedEpochs {
     return isSigned;
   }
 
-  /** By hash. What had no row may have one with others than before. */
+  /** By hash. When they change, epochs that had no chain are checked again. */
   get #ownCertificates(): ReadonlyMap<string, Uint8Array> {
     const core = this.#core;
     const { certificates } = core.record.get();
@@ -84,7 +85,7 @@ export class SignedEpochs {
     return this.#certificates.byHash;
   }
 
-  /** The log has told of more. */
+  /** Forgets the "no chain" results, because new rotations may complete a chain. */
   forgetRootless(): void {
     for (const [hash, verdict] of this.#verdicts) {
       if (verdict === undefined) this.#verdicts.delete(hash);

@@ -19,7 +19,9 @@ interface AnswerSources {
   readonly searches: Searches;
   readonly tokens: SpaceTokens;
   readonly frontDesk: FrontDesk;
-  /** Also of a space that is idle or not led yet: searching needs only the database. */
+  /**
+   * Also returns a space that is idle or not started yet, since searching needs only the database.
+   */
   coreOf(space: SpaceTag): SpaceCore | undefined;
 }
 

@@ -22,7 +22,7 @@ export async function isDeletionDue({ network, spaces }: Sources, tag: SpaceTag)
   return coming.length === 0 && ending !== undefined && device.env.clock.now() >= ending.atMs;
 }
 
-/** False if the space's relay could not be told: it is tried again. */
+/** False if the request did not reach the space's relay. The caller retries. */
 export async function deleteAtRelay(
   { network, spaces }: Sources,
   space: SpaceTag,

@@ -25,10 +25,10 @@ interface SummaryOptions {
   readonly epoch: number;
 }
 
-/** After the last change. The wait doubles for as long as work is left. */
+/** The delay after the last change. It doubles while work remains. */
 const quietMs = { first: 500, max: 60_000 };
 
-/** Returns its own undo. */
+/** Returns a function that stops it. */
 export function maintainSummary(options: SummaryOptions): () => void {
   const { space, parent, settings, epoch } = options;
   const { core, tag } = space;
@@ -141,7 +141,7 @@ function isIdle({ space, parent, led }: SummaryOptions): boolean {
   );
 }
 
-/** By the database; 0 if there is work now. */
+/** When the conversation next has work, according to the database. 0 if it has some now. */
 async function nextWorkMs({ space: { core, tag }, led, epoch }: SummaryOptions): Promise<number> {
   const { kv } = core.device;
   const [{ hasWork, hasLeases }, told, doubt, hasPushes, expiryMs, [left]] = await Promise.all([

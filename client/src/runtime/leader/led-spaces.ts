@@ -13,7 +13,7 @@ import type { LedSpace } from "./led-space.ts";
 
 const pollMs = 50;
 const arrivesWithinMs = 5_000;
-/** After the database failed while a space was opened. */
+/** The retry delay after a database failure while opening a space. */
 const beginAgainMs = 3_000;
 
 interface LedSpacesOptions<Space> {
@@ -124,7 +124,8 @@ export class LedSpaces<Space extends LedSpace = LedSpace> {
     for (const core of cores.get()) {
       const { tag } = core;
       const { within, left } = core.record.get();
-      // One that is left with its space may still have something to send when that is gone.
+      // A conversation being left with its space may still have entries to send after the space is
+      // gone.
       const isLater = within !== undefined && left === undefined && !this.#spaces.has(within);
       if (this.#beginning.has(tag) || isLater) continue;
       this.#beginning.add(tag);
@@ -146,7 +147,7 @@ export class LedSpaces<Space extends LedSpace = LedSpace> {
     const space = await this.#options.begin(core);
     if (this.#closed) space.close();
     try {
-      // What nobody is to know is taken back before anybody can ask.
+      // Withdraw private read marks before any peer can request them.
       await space.marks.begin();
     } catch (error) {
       space.close();
@@ -162,11 +163,11 @@ export class LedSpaces<Space extends LedSpace = LedSpace> {
     if (!cores.get().includes(core)) return space.close();
     this.#spaces.set(tag, space);
     this.#stops.set(tag, this.#options.onStarted(space));
-    // The last leader may have died between applying and telling.
+    // The previous leader may have died between applying entries and announcing them.
     const { applied } = space.replica;
     device.tabs.post({ kind: "applied", space: tag, entries: [], state: applied });
     this.#effects.start(core.applied([], applied), () => this.#options.onChanged());
-    // A tab may have appended, or said files, while the database was read.
+    // A tab may have appended entries or queued files while the database was being read.
     space.moveFiles({ kind: "send files", space: tag, files: [] });
     this.#effects.start(device.store.writerBase(tag, core.log), ({ head }) => {
       if (head !== undefined) space.replica.ownAppended(head);

@@ -95,7 +95,7 @@ export class StatusPublisher {
     return { network: this.#network(spaces), spaces, desks };
   }
 
-  /** Of the device: the best that any of its spaces has. */
+  /** The device's network state: the best state among its spaces. */
   #network(spaces: ReadonlyMap<SpaceTag, SpaceStatus>): Network {
     if (this.#sources.network.isOffline) return { kind: "off" };
     const networks = [...spaces.values()].map(({ network }) => network);

@@ -1,10 +1,10 @@
 /**
- * The passphrase of a device. Every row of its database is sealed under a random key (shared/device/sealed-kv.ts),
- * and that under the passphrase; which rows there are stays to be seen. Tabs give the key to each other, so it is
- * asked for once, and let go of it together.
+ * The device passphrase. Every database row is encrypted with a random key
+ * (shared/device/sealed-kv.ts), and that key with the passphrase. Row keys remain visible. Tabs
+ * share the key, so the user enters the passphrase once, and they all lock together.
  *
- *   none ──a passphrase is set──▶ open ──locked, by a person or by silence──▶ locked ──the passphrase──▶ open
- *                                  └──taken away: the key lies beside the rows──▶ none
+ *   none ──passphrase set──▶ open ──locked by the user or when idle──▶ locked ──passphrase──▶ open
+ *                             └──passphrase removed: the key is stored in the clear──▶ none
  */
 import type { Key, Kv, Writing } from "@skein/shared/device/kv.ts";
 import { Records } from "@skein/shared/device/records.ts";
@@ -26,11 +26,11 @@ export type { LockedDoor } from "../api/devices.ts";
 
 interface StoredLock {
   readonly sealed?: KeysUnderPassphrase;
-  /** Without a passphrase. Rows stay sealed, and it lies beside them. */
+  /** The keys in the clear, after the passphrase was removed. Rows stay encrypted. */
   readonly keys?: readonly Uint8Array[];
-  /** Every row is sealed under the newest key. */
+  /** Every row is encrypted with the newest key. */
   readonly isWhole: boolean;
-  /** Locks by itself when nobody has touched any tab for so long; undefined: never. */
+  /** The device locks after this many minutes without input in any tab. Undefined disables that. */
   readonly idleMinutes?: number | undefined;
 }
 
@@ -43,53 +43,55 @@ export interface DeviceLockOptions {
   readonly platform: Platform;
   readonly name: string;
   readonly kv: Kv;
-  /** Somebody has to give the passphrase. Resolves once the door is open. */
+  /** Shows the lock screen. Resolves once the device is unlocked. */
   readonly unlock: (door: LockedDoor) => Promise<void>;
   /** The screen must be cleared at once. `onLocked` or `onErased` follows. */
   readonly onHide?: () => void;
-  /** This tab must begin anew: nothing that it has read may stay in its memory. */
+  /** The tab must reload, so that no decrypted data stays in memory. */
   readonly onLocked: () => void;
-  /** Likewise: nothing is stored here any more, and nothing can be written until then. */
+  /** The device was erased, and the tab must reload. Nothing can be written until then. */
   readonly onErased: () => void;
-  /** Rows that were to be sealed are not, for this reason; undefined once they are. */
+  /** Called with the error if encrypting existing rows failed, and with undefined on success. */
   readonly onUnsealed: (error: unknown) => void;
 }
 
 type Message =
   | { readonly kind: "ask" }
   | { readonly kind: "keys"; readonly keys: readonly Uint8Array[] }
-  /** Let go of everything: `locked`, or the keys are others now. */
+  /** Drop all state and reload, because the device was locked or the keys changed. */
   | { readonly kind: "begin anew" }
-  /** Everything is taken away, also from tabs that have no key. */
+  /** The device is being erased. This also applies to tabs that have no key. */
   | { readonly kind: "erasing" }
-  /** What is set has changed. */
+  /** The lock settings have changed. */
   | { readonly kind: "read again" }
   | { readonly kind: "touched"; readonly atMs?: number };
 
 const sealedMark = "sealed:";
 const recordKey = "lock";
-/** What says how the other rows are opened. */
+/** The lock record itself is stored unencrypted. */
 const isClearRow = (store: string, key: Key): boolean => store === stores.meta && key === recordKey;
-/** Of what is about to be erased nothing is read or written, and nobody is told of a fault. */
+/**
+ * Replaces the database during an erase. Reads and writes never settle, so no errors are reported.
+ */
 const silent: Omit<Kv, "close"> = {
   read: () => new Promise(() => {}),
   write: () => new Promise(() => {}),
 };
 const stopsWithinMs = 50;
 const clearsWithinMs = 1_000;
-/** Other tabs answer at once, if they are awake. */
+/** Other tabs reply within this time, unless they are suspended. */
 const answersWithinMs = 250;
 const keysFreshMs = 5_000;
 
 export class DeviceLock {
   readonly state = new Cell<LockState>({ hasPassphrase: false, idleMinutes: undefined });
-  /** Rows as everybody above reads them. */
+  /** The database for all other code, with transparent encryption. */
   readonly kv: Kv;
   readonly #options: DeviceLockOptions;
   readonly #records: Records<string, StoredLock>;
   readonly #channel: BroadcastChannel;
   readonly #opened = Promise.withResolvers<void>();
-  /** Opens and seals the rows of another connection to the same database. */
+  /** Wraps another connection to the same database with the same encryption. */
   over = (kv: Kv): Kv => kv;
   #stored: StoredLock | undefined;
   #rows: Omit<Kv, "close">;
@@ -131,7 +133,10 @@ export class DeviceLock {
     this.#channel.onmessage = ({ data }: MessageEvent<Message>) => this.#hear(data);
   }
 
-  /** What lies beside the database when a page goes away in a hurry is sealed as well. */
+  /**
+   * The platform's `localStorage`, with values encrypted like the rows. A closing page stores
+   * drafts there.
+   */
   get marks(): Marks | undefined {
     const { marks } = this.#options.platform;
     if (marks === undefined) return undefined;
@@ -148,12 +153,12 @@ export class DeviceLock {
         try {
           return (this.#seal?.open("marks", key, row) as string | undefined) ?? null;
         } catch {
-          // From before the key was another one.
+          // The value was encrypted with a former key.
           return null;
         }
       },
       setItem: (key, value) => {
-        // A page that is erased goes away in a hurry too.
+        // A page that closes because of an erase must not store its drafts.
         if (this.#rows === silent) return;
         const row = this.#seal?.seal("marks", key, value);
         marks.setItem(key, row === undefined ? value : sealedMark + toHex(row.bytes));
@@ -161,13 +166,13 @@ export class DeviceLock {
     };
   }
 
-  /** Sets one, or another one. Everything that is stored is sealed before it resolves. */
+  /** Sets or changes the passphrase. Resolves once all stored data is encrypted. */
   async setPassphrase(passphrase: string, cost?: Cost): Promise<void> {
     const { platform } = this.#options;
     const [{ sealKeys }, { rowKeyBytes }] = await Promise.all([loadPassphrase(), loadSealed()]);
     const held = await this.#records.get(recordKey);
     const before = this.#keys ?? held?.keys ?? [];
-    // The one that lay beside the rows until now opens nothing that is written from now on.
+    // Add a new key, so that one previously stored in the clear cannot decrypt future writes.
     const isNew = held?.sealed === undefined;
     const keys = isNew ? [...before, platform.env.random.bytes(rowKeyBytes)] : before;
     const sealed = await sealKeys(platform.env.random, passphrase, keys, cost);
@@ -179,16 +184,16 @@ export class DeviceLock {
     this.#tellState({ hasPassphrase: true, idleMinutes: held?.idleMinutes });
     if (!isNew) return this.#post({ kind: "read again" });
     this.#post({ kind: "begin anew" });
-    // A tab that sleeps may write a row or two before it hears of it: the next start looks once more.
+    // A suspended tab may write a few rows before it is notified, so the next start checks again.
     await this.#sealRest(false);
   }
 
-  /** Gives a database that the browser has erased the same passphrase again. */
+  /** Restores the same passphrase in a database that the browser has erased. */
   copyInto(tx: Writing): void {
     if (this.#stored !== undefined) this.#records.put(tx, recordKey, this.#stored);
   }
 
-  /** Whether that is the one. */
+  /** Checks a passphrase. */
   async isPassphrase(passphrase: string): Promise<boolean> {
     const stored = await this.#records.get(recordKey);
     if (stored?.sealed === undefined) return false;
@@ -215,7 +220,7 @@ export class DeviceLock {
     this.#post({ kind: "read again" });
   }
 
-  /** In all tabs. What notifications say is taken from the screen. */
+  /** Locks all tabs and clears notifications. */
   async lockNow(): Promise<void> {
     if (!this.state.get().hasPassphrase) return;
     this.#post({ kind: "begin anew" });
@@ -232,7 +237,7 @@ export class DeviceLock {
     this.#rows = silent;
     this.#timer.stop();
     this.#options.onHide?.();
-    // Also if the tab that does it dies over it: what is left is there again then.
+    // This also runs if the erasing tab dies. The reload then finds whatever data remains.
     void this.#options.platform.locks.request(this.#erasing, () => this.#options.onErased());
   }
 
@@ -276,8 +281,8 @@ export class DeviceLock {
   }
 
   /**
-   * Takes away all that is stored here, in all tabs, and their memory with it.
-   * @param begin writes what the next start is to find, in the same transaction.
+   * Deletes all stored data, and makes all tabs reload.
+   * @param begin writes the initial state for the next start, in the same transaction.
    */
   async erase(begin: (tx: Writing) => void = () => {}): Promise<void> {
     const { kv, platform, name, onErased } = this.#options;
@@ -298,9 +303,9 @@ export class DeviceLock {
         for (const key of marks === undefined ? [] : keysOf(marks)) {
           if (key.startsWith(`${name}/`) || isPlaceKey(key)) marks?.removeItem(key);
         }
-        // A tab that was opened meanwhile has read what was there.
+        // Repeat for any tab that opened in the meantime and read the old data.
         this.#post({ kind: "erasing" });
-        // Those of an earlier version know this word alone.
+        // Tabs of an earlier version understand only this message.
         this.#post({ kind: "begin anew" });
       });
     } catch (error) {
@@ -311,12 +316,12 @@ export class DeviceLock {
     onErased();
   }
 
-  /** Held as long as it takes. */
+  /** The name of the Web Lock that is held during an erase. */
   get #erasing(): string {
     return `${this.#options.name}/erasing`;
   }
 
-  /** What notifications say. */
+  /** Closes notifications and clears the badge. */
   async #clearScreen(endsPush = false): Promise<void> {
     const clear = async () => {
       const port = await this.#options.platform.loadNotifications?.();
@@ -324,7 +329,7 @@ export class DeviceLock {
       port?.badge(0);
       if (endsPush) await port?.push?.forget(this.#options.name);
     };
-    // The service worker, which knows them, may hang.
+    // The service worker, which owns the notifications, may hang.
     const late = new Promise((done) => setTimeout(done, clearsWithinMs));
     await Promise.race([clear().catch(() => {}), late]);
   }
@@ -347,7 +352,7 @@ export class DeviceLock {
     return new Seal(keys, this.#random);
   }
 
-  /** Rows from before, also those that another tab has written while it had not heard yet. */
+  /** Encrypts existing rows, including any that another tab wrote before it was notified. */
   async #sealRest(isWhole: boolean): Promise<void> {
     const keys = this.#keys;
     const { platform, name, kv } = this.#options;
@@ -361,7 +366,7 @@ export class DeviceLock {
     });
   }
 
-  /** A draft lies beside the database until its channel is opened again. */
+  /** Encrypts the drafts in `localStorage`, which stay there until their channel is reopened. */
   #sealMarks(): void {
     const { marks } = this;
     if (marks === undefined) return;

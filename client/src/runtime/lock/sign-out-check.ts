@@ -42,7 +42,7 @@ export function checkSignOutOnReturn(
     reveal?.();
   };
   const close = page.visible.subscribe(() => {
-    // Erasing removes the mark, which can be read without waiting.
+    // Erasing removes the `localStorage` flag, which can be read synchronously.
     if (page.visible.get() && wasKept && !storage.wasKept) void check();
     wasKept = storage.wasKept;
   });

@@ -1,6 +1,7 @@
 /**
- * A profile that was put back from a copy has taken something back that had left before. Others have it, and
- * have sent it again: it is to do here what it does there. Loaded when that happens.
+ * Restores entries that were cancelled here but had already been sent, which can happen when a
+ * browser profile is restored from a copy. Peers have resent them, and they must have the same
+ * effect here as elsewhere. Loaded on demand.
  */
 import { readyOf } from "@skein/shared/device/delivery.ts";
 import { canBeHollow, type Doubt, settleDoubt } from "@skein/shared/device/hollowing.ts";
@@ -10,7 +11,7 @@ import { stores } from "@skein/shared/device/stores.ts";
 import { openOwn } from "./own-entries.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
-/** Answers with what views are to be told. What did its work already does nothing. */
+/** Reapplies the entries and returns them, for notifying views. Idempotent. */
 export async function bringBack(
   { device, tag, keyring }: SpaceCore,
   { log, from, to }: Doubt,
@@ -34,7 +35,7 @@ export async function bringBack(
   await device.kv.write(scope, "strict", async (tx) => {
     const clock = await tx.get(stores.clocks, [tag, log]);
     await project(tx, tag, entries);
-    // Later entries have told a later time.
+    // Keep the log's clock, which later entries have advanced.
     if (clock !== undefined) tx.put(stores.clocks, [tag, log], clock);
     if (isWhole) settleDoubt(tx, tag);
   });

@@ -2,7 +2,7 @@
 import { namesBeside } from "../core/beside-database.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
-/** Starts the names of deletions that are noted beside the database. */
+/** The name prefix of pending deletions that are recorded in `localStorage`. */
 export const deletionMark = "deleted ";
 
 const pollMs = 50;
@@ -13,7 +13,7 @@ const lockOf = ({ device, tag }: SpaceCore): string => `${device.name}/deleting/
 
 const releases = new WeakMap<SpaceCore, Set<() => void>>();
 
-/** For a space that closes. Whoever opens it next finishes the noted deletions. */
+/** Called when a space closes. The next tab to open it finishes the recorded deletions. */
 export function releaseHolds(core: SpaceCore): void {
   for (const release of releases.get(core) ?? []) release();
 }

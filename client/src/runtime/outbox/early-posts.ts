@@ -1,6 +1,7 @@
 /**
- * What a new member posts before reaching anybody has a Lamport time below the whole history. Before it leaves the
- * device, it is written again with a later time, and the originals are cancelled.
+ * Messages that a new member posts before reaching any peer have Lamport times below the whole
+ * history. Before they leave the device, they are rewritten with later times, and the originals are
+ * cancelled.
  */
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { amendmentOf } from "@skein/shared/chat/amendment.ts";
@@ -91,7 +92,7 @@ async function copy(core: SpaceCore, entries: OpenedEntry[]): Promise<Map<number
 const hasText = (operation: RawOperation): boolean =>
   operation.kind === postKind || amendmentOf(operation)?.kind === "edit";
 
-/** Those in the general channel, the only one that a newcomer knows. */
+/** This device's entries in the general channel, the only one that a newcomer knows. */
 async function chatEntries(core: SpaceCore): Promise<OpenedEntry[]> {
   const all: OpenedEntry[] = [];
   while (all.length < core.head.get()) {

@@ -1,16 +1,16 @@
 /**
- * When own entries of one space may have left this device (shared/device/hollowing.ts has the row that says
- * so), for what was written and never left can be taken back.
+ * Tracks whether this device's entries in a space may have been sent, because only unsent entries
+ * can be cancelled. A database row marks the unsent range (shared/device/hollowing.ts).
  *
- * The row alone is not enough: a tab that was frozen while it led may wake up with its connections and go
- * on reading entries to send. So whoever is about to read any holds a Web Lock, shared, which nobody can
- * take away, until it has no connection left; and taking back needs that lock alone.
+ * The row alone is not enough: a frozen leader tab may resume with its connections and keep
+ * sending. So a tab holds a shared Web Lock, which is never stolen, from before it reads entries to
+ * send until its last connection closes. Cancelling needs that lock exclusively.
  *
- *   away ──an entry is to be read for somebody──▶ handing ──no connection is left──▶ away
+ *   away ──an entry is about to be sent──▶ handing ──no connection is left──▶ away
  *
  * Invariants:
- *  1. `handing` begins with the lock, and with the row gone from the disk.
- *  2. The row comes back only while no tab of this device hands anything.
+ * 1. `handing` starts only once the lock is held and the row is deleted from disk.
+ * 2. The row is written again only while no tab of this device is sending.
  */
 import { beginHanding, type Doubt, endHanding, readDoubt } from "@skein/shared/device/hollowing.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
@@ -21,8 +21,9 @@ import { moveEarlyPosts } from "./early-posts.ts";
 export const handingLock = ({ device, tag }: SpaceCore): string => `${device.name}/handing/${tag}`;
 
 /**
- * Runs `body` while no tab of this device hands anything, and none begins to; undefined where one may be. Who
- * comes at the same time waits: nobody is to be told that an entry may have left because another is taken back.
+ * Runs `body` while no tab of this device is sending or can start to. Resolves with undefined if
+ * one may be sending. Concurrent callers queue, so that one cancellation is not mistaken for
+ * sending by another.
  */
 export const whileAway = <T>(core: SpaceCore, body: () => Promise<T>): Promise<T | undefined> => {
   const { locks } = core.device.platform;
@@ -34,7 +35,7 @@ export const whileAway = <T>(core: SpaceCore, body: () => Promise<T>): Promise<T
 
 interface Held {
   readonly release: () => void;
-  /** The lock is given back a moment after `release`. Never rejects. */
+  /** Resolves when the browser has released the lock, shortly after `release`. Never rejects. */
   readonly released: Promise<unknown>;
   readonly ready: Promise<void>;
   isReady: boolean;
@@ -42,15 +43,18 @@ interface Held {
 
 export class Handing {
   readonly #core: SpaceCore;
-  /** Who might be given entries. */
+  /** The sessions that entries could be sent to. */
   readonly #sessions: () => Iterable<Session>;
   #held: Held | undefined;
-  /** Of the lock that was let go of last. */
+  /** The `released` promise of the most recent lock. */
   #released: Promise<unknown> | undefined;
-  /** The row is there, as far as this tab knows. */
+  /** Whether the row exists, as far as this tab knows. */
   #isAway = false;
   #ending = false;
-  /** Somebody looked while lock or disk were waited for: once all have gone nothing else makes anybody look. */
+  /**
+   * `look` was called while waiting for the lock or the disk. It must be repeated, since nothing
+   * else calls it after the last disconnect.
+   */
   #isToLook = false;
   #closed = false;
 
@@ -59,7 +63,10 @@ export class Handing {
     this.#sessions = sessions;
   }
 
-  /** Before an own entry is read for somebody else. Undefined: it may be read. */
+  /**
+   * Call this before reading one of this device's entries for a peer. Undefined means that it can
+   * be read now.
+   */
   begin(): Promise<void> | undefined {
     if (this.#held?.isReady === true) return undefined;
     this.#held ??= this.#hold();
@@ -67,9 +74,10 @@ export class Handing {
   }
 
   /**
-   * Somebody has said what they hold. Answers with what they should not have, if there is such.
+   * Called when a peer has listed its logs. Resolves with any range that it holds although this
+   * device considered it unsent.
    *
-   * They are given whatever is written next, which then need not wait for the lock and the disk.
+   * The peer will be sent the next entries, so the lock is taken now and they need not wait for it.
    */
   async compared(): Promise<Doubt | undefined> {
     const { device, tag } = this.#core;
@@ -77,7 +85,7 @@ export class Handing {
     return readDoubt(device.kv, tag);
   }
 
-  /** Somebody has gone, or could not be reached. */
+  /** Called when a peer disconnects or cannot be reached. */
   look(): void {
     const [someone] = this.#sessions();
     this.#isToLook = this.#ending || this.#held?.isReady === false;
@@ -89,7 +97,7 @@ export class Handing {
       this.#ending = false;
       this.#lookAgain();
     };
-    // Where the disk refuses nothing can be taken back until it does not, and the next look tries again.
+    // After a storage error nothing can be cancelled until a later `look` succeeds.
     this.#end().then(ended, ended);
   }
 
@@ -102,7 +110,7 @@ export class Handing {
     if (this.#isToLook) this.look();
   }
 
-  /** How far others have the own log. */
+  /** The highest seq of this device's log that a connected peer holds. */
   #heldTo(): number {
     const { log } = this.#core;
     return Math.max(0, ...[...this.#sessions()].map((session) => session.holdsTo(log)));
@@ -144,7 +152,7 @@ export class Handing {
     ready.then(
       () => this.#lookAgain(),
       () => {
-        // Whoever wanted to read tries again.
+        // The caller of `begin` retries.
         if (this.#held === held) this.#letGo();
         this.#lookAgain();
       },
@@ -158,10 +166,10 @@ export class Handing {
     this.#held = undefined;
   }
 
-  /** Another tab that may be handing still leaves everything as it is. */
+  /** Writes the row again, unless another tab may still be sending. */
   async #end(): Promise<void> {
     const { device, tag, log } = this.#core;
-    // Else this tab's own lock may be taken for another's.
+    // Otherwise this tab's own lock could be mistaken for another tab's.
     await this.#released;
     await whileAway(this.#core, async () => {
       await endHanding(device.kv, tag, log);

@@ -1,4 +1,4 @@
-/** Tells this tab and the others of entries that say nothing any more. */
+/** Notifies this tab and the others that entries were erased. */
 import { amendmentOf } from "@skein/shared/chat/amendment.ts";
 import { fileKind, fileOf, objectsOf } from "@skein/shared/chat/file.ts";
 import { orderKey } from "@skein/shared/chat/order-key.ts";
@@ -7,7 +7,7 @@ import { isRewording } from "@skein/shared/crdt/op/amendment.ts";
 import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
 import type { HollowEntry, SpaceCore } from "../core/space-core.ts";
 
-/** @param entries as they were before. */
+/** @param entries with their content from before the erasure. */
 export function tellHollow(core: SpaceCore, entries: readonly OpenedEntry[]): void {
   for (const { replica, seq, plain } of entries) {
     if (plain === undefined) continue;

@@ -46,7 +46,7 @@ export class LeaderOutbox {
       if (doubt === undefined || !session.mayLend(doubt.log, doubt.to)) return;
       replica.exchange.askAgain(session, doubt.log, doubt.from, doubt.to);
     };
-    // Where the disk refuses, the next comparison tries again.
+    // After a storage error, the next comparison tries again.
     effects.start(handing.compared(), compared, () => {});
   }
 

@@ -1,6 +1,6 @@
 /**
- * What only this device has: own entries beyond what any other durable party is known to hold. A question
- * asked of the log, never a second queue, so it survives everything that the log survives.
+ * Lists this device's unsent entries: those beyond what any durable relay or peer is known to hold.
+ * It is a query over the log, not a second queue, so it is as durable as the log.
  */
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { decode } from "@skein/shared/bytes/reader.ts";
@@ -24,36 +24,44 @@ import { openOwn } from "./own-entries.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { trackTask, trackWork } from "../core/pending-work.ts";
 
-/** The newest are looked at, at every start: hours of writing in notes. The count beside it is always whole. */
+/**
+ * Only this many of the newest entries are listed, which covers hours of note editing. The
+ * displayed count is always complete.
+ */
 const itemsMax = 2_000;
-/** What is on its way and arrives at once never shows. */
+/** Entries that are delivered within this time never appear. */
 const lookAfterMs = 400;
 const labelUnitsMax = 80;
-/** With the addresses of links among those, which are not shown. */
+/** How much text is read for a label. It includes link URLs, which are not shown. */
 const readUnitsMax = 1_000;
-/** Entries, one try after the other: at last more than anybody writes between two that say the time. */
+/**
+ * How many entries to look back for a timestamp, per attempt. The last exceeds any realistic gap
+ * between timestamps.
+ */
 const lookedBack = [8, 64, 512];
 
-/** What it finds; titles of notes are the catalog's. */
+/** The outbox's content. Note titles are added later, from the catalog. */
 export interface Waiting {
   readonly items: readonly OutboxItem[];
-  /** Entries that say nothing: they were taken back, or only tell what the next one depends on. */
+  /**
+   * The number of entries without content: cancelled ones, and those that only record dependencies.
+   */
   readonly silent: number;
 }
 
 export class Outbox {
   readonly #waiting: Cell<Waiting>;
   readonly #core: SpaceCore;
-  /** By seq; undefined for those that say nothing. */
+  /** By seq. Undefined for entries without content. */
   readonly #known = new Map<number, OutboxItem | undefined>();
   readonly #undo: (() => void)[];
   readonly #look: Soon;
   #looking = false;
-  /** What is being read may be from before it was taken back, or went into a backup. */
+  /** Set if a cancellation or a backup may have made the current read stale. */
   #isOvertaken = false;
   #closed = false;
   #clockMs: number | undefined;
-  /** Entries up to this one are no news when they are read: they are from before this tab, or were read before. */
+  /** Entries up to this seq were not just written: they predate this tab, or were read before. */
   #oldTo = Number.POSITIVE_INFINITY;
 
   constructor(core: SpaceCore, waiting: Cell<Waiting>) {
@@ -71,7 +79,7 @@ export class Outbox {
       core.sent.subscribe(() => {
         const before = storedTo;
         ({ storedTo } = core.sent.get());
-        // A relay has lost them.
+        // A relay has lost these entries.
         if (storedTo < before) this.#oldTo = Math.max(this.#oldTo, before);
         ask();
       }),
@@ -105,7 +113,7 @@ export class Outbox {
     return Math.max(storedTo + 1, this.#core.head.get() - itemsMax + 1);
   }
 
-  /** What is stored elsewhere now. */
+  /** Drops the entries that have been delivered. */
   #drop(): void {
     const first = this.#first;
     let gone = false;
@@ -151,9 +159,12 @@ export class Outbox {
     this.#tell();
   }
 
-  /** Entries say the time only now and then, and those that left at once were never read. */
+  /**
+   * The last timestamp before `seq`. Only some entries carry one, and those that were sent
+   * immediately were never read here.
+   */
   async #clockBefore(seq: number): Promise<number | undefined> {
-    // This tab was there when it was written, a moment ago.
+    // The entry was written moments ago, while this tab was open.
     if (seq > this.#oldTo) return this.#core.device.env.clock.now();
     for (const back of lookedBack) {
       const opened = await this.#open(Math.max(1, seq - back));
@@ -191,7 +202,8 @@ export class Outbox {
 
   #tell(): void {
     const seqs = [...this.#known.keys()].sort((a, b) => a - b);
-    // Most entries say no time, and lists go by age: an edit would stand before its message.
+    // Keep times monotonic. Most entries have none, and lists sort by age, so an edit could precede
+    // its message.
     let sinceMs = 0;
     const items = seqs
       .flatMap((seq) => this.#known.get(seq) ?? [])
@@ -225,7 +237,7 @@ export class Outbox {
       }
       if (operation.kind === fileKind) {
         const file = fileOf(operation);
-        // Names are no Markdown.
+        // File names are not Markdown.
         if (file?.standsIn === true) names.push(plainName(file.name));
         label ||= file?.name ?? "";
         isFile = true;
@@ -262,7 +274,7 @@ function timeIn({ kind, payload }: RawOperation): number | undefined {
 const firstWords = (text: string): string =>
   plainWords(withoutPollFooter(text).slice(0, readUnitsMax)).slice(0, labelUnitsMax).toWellFormed();
 
-/** What an amendment says; nothing of those that only point at a message. */
+/** An amendment's label: the edited text or the emoji. Empty for other kinds. */
 function wordsOf(op: Amendment | undefined): string {
   if (op === undefined) return "";
   if (op.kind === "edit") return firstWords(op.text);

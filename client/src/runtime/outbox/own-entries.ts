@@ -1,10 +1,13 @@
-/** Own entries as they stand on the disk, opened: for who wants to know what is still to be sent. */
+/** Reads and decrypts this device's stored entries, to find out what is unsent. */
 import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
 import { openHeld } from "@skein/shared/device/opening.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
-/** From `seq` on, as many as one run has; none if they are not there. Throws `DamagedEntries`. */
+/**
+ * Reads up to one run, starting at `seq`. Empty if there are no such entries. Throws
+ * `DamagedEntries`.
+ */
 export const openOwn = (
   { device, log, keyring }: Pick<SpaceCore, "device" | "log" | "keyring">,
   seq: number,

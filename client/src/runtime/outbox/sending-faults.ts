@@ -1,13 +1,16 @@
-/** Why own entries of a space will not reach anybody unless somebody does something about it. */
+/** The reasons why this device's entries in a space cannot be delivered without intervention. */
 import type { SendingFault } from "../api/chat.ts";
 import { derived, type Observable, sameValue } from "../../platform/observable.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { LeaderStatus } from "../core/status.ts";
 
 export interface SendingFaults {
-  /** The relay takes none. */
+  /** Set if the relay accepts none of them. */
   readonly refused: SendingFault | undefined;
-  /** From this one on none can be sent: the disk has spoilt it, and nobody else has it. */
+  /**
+   * The first seq that is corrupted and that nobody else has. Nothing from there on can be sent.
+   * Infinity if there is none.
+   */
   readonly damagedFrom: number;
 }
 

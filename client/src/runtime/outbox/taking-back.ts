@@ -1,4 +1,4 @@
-/** Takes back what was written here and has never left this device. Loaded when somebody asks for it. */
+/** Cancels an entry that has never left this device. Loaded on demand. */
 import { amendmentOf } from "@skein/shared/chat/amendment.ts";
 import { fileKind, fileOf, objectsOf, wordsSaid } from "@skein/shared/chat/file.ts";
 import { postOf } from "@skein/shared/chat/post.ts";
@@ -18,14 +18,15 @@ import type { SpaceCore } from "../core/space-core.ts";
 import { stampOfName } from "../api/chat.ts";
 import { textToEdit } from "../messages/mention-text.ts";
 
-/** While a tab leads, entries of this device are applied within moments. */
+/** While there is a leader, this device's entries are applied well within this time. */
 const appliedWithinMs = 1_500;
 
 export async function takeBack(core: SpaceCore, seq: number): Promise<TakenBack> {
   const { device, tag } = core;
   await core.untilApplied(core.head.get(), appliedWithinMs);
   const [first, ...later] = await ownFrom(core, seq);
-  // With what its author made of its message since: nobody would see that, and it would leave all the same.
+  // Include the author's later amendments to the message. They would be invisible, but would still
+  // be sent.
   const entries = first ? [first, ...later.filter((entry) => changes(core, first, entry))] : [];
   const hollow = await whileAway(core, () => makeHollow(device.kv, device.suite, tag, entries));
   if (hollow === undefined || hollow.length === 0) return { kind: "too late" };
@@ -33,7 +34,8 @@ export async function takeBack(core: SpaceCore, seq: number): Promise<TakenBack>
   const files = operations.flatMap((operation) =>
     operation.kind === fileKind ? (fileOf(operation) ?? []) : [],
   );
-  // Before anybody hears that the message is gone, and clears away what it had.
+  // Unqueue the files first, before listeners learn that the message is gone and delete its
+  // attachments.
   if (files.length > 0) {
     const shelf = new FileShelf(device.kv, tag);
     await shelf.unsay(files.flatMap(objectsOf), device.env.clock.now());
@@ -44,7 +46,7 @@ export async function takeBack(core: SpaceCore, seq: number): Promise<TakenBack>
     .flatMap(wordsOf)
     .map((words, version) => wordsSaid(words, version, files));
   const [answers] = namedBy("answer", operations);
-  // Made again, an edit would take the place of those that were made after it.
+  // Resubmitting a cancelled edit would override any later edit of the same message.
   const editedLater = namedBy("edit", operationsOf(later));
   const edits = isMessage
     ? undefined
@@ -54,7 +56,7 @@ export async function takeBack(core: SpaceCore, seq: number): Promise<TakenBack>
   return { kind: "taken back", text, edits, isReplaced, answers, files };
 }
 
-/** Whether the message of that name has an edit that would have won over the one in `entry`. */
+/** Whether the named message has an edit that would have won over the one in `entry`. */
 async function isEditedAfter(
   core: SpaceCore,
   message: string,
@@ -73,7 +75,7 @@ async function isEditedAfter(
   );
 }
 
-/** Oldest first, as far as they can be read. */
+/** This device's entries from `seq` on, oldest first, up to the first unreadable one. */
 async function ownFrom(core: SpaceCore, seq: number): Promise<readonly OpenedEntry[]> {
   const found: OpenedEntry[] = [];
   try {
@@ -105,11 +107,11 @@ function changes(core: SpaceCore, message: OpenedEntry, { plain }: OpenedEntry):
 const operationsOf = (entries: readonly OpenedEntry[]): readonly RawOperation[] =>
   entries.flatMap(({ plain }) => plain?.operations ?? []);
 
-/** The messages that they answer, or edit. */
+/** The names of the messages that these operations reply to, or edit. */
 const namedBy = (kind: "answer" | "edit", operations: readonly RawOperation[]): readonly string[] =>
   operations.map(amendmentOf).flatMap((op) => (op?.kind === kind ? nameOfStamp(op.message) : []));
 
-/** What a message says by it: the last counts. */
+/** The text that a post or an edit gives a message. The last one wins. */
 function wordsOf(operation: RawOperation): readonly string[] {
   const post = postOf(operation);
   if (post !== undefined) return [post.text];

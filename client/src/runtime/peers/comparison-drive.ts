@@ -1,19 +1,22 @@
 /**
- * Keeps a comparison of states going from the tab that shows it (state-comparison.ts is the leader's part,
- * which asks nobody by itself).
+ * Polls a state comparison from the tab that displays it. The leader's part (state-comparison.ts)
+ * sends no requests on its own.
  */
 import type { Comparison } from "../api/sync.ts";
 import type { Observable } from "../../platform/observable.ts";
 
 const askEveryMs = 1_000;
 
-/** Until it is over, or the answer is called. `isNew`: begins, rather than goes on with what is under way. */
+/**
+ * Polls until the comparison ends or the returned function is called. `isNew` starts a new
+ * comparison instead of resuming one.
+ */
 export function driveComparison(
   comparison: Observable<Comparison | undefined>,
   isNew: boolean,
   ask: (isNew: boolean) => void,
 ): () => void {
-  // The one before stays to be seen until the leader has heard of this one.
+  // The previous result stays visible until the leader has started this comparison.
   const beforeAtMs = isNew ? comparison.get()?.atMs : undefined;
   ask(isNew);
   const again = setInterval(() => ask(false), askEveryMs);

@@ -1,7 +1,7 @@
 /**
- * Who is connected with whom, in the leading tab, as long as somebody looks at it. A device knows only its
- * own connections, so it asks a few others for theirs; nothing is asked or kept while nobody looks. The tabs
- * that show it drive it: each says so every `watchEveryMs`.
+ * Collects the connections between devices, in the leader tab, while a tab displays them. A device
+ * knows only its own connections, so it asks a few others for theirs. Nothing is requested or kept
+ * otherwise. Each displaying tab renews its interest every `watchEveryMs`.
  */
 import { RecentMap } from "@skein/shared/bytes/recent-map.ts";
 import type { Clock } from "@skein/shared/env.ts";
@@ -14,21 +14,24 @@ import type { DeviceConnections } from "../api/sync.ts";
 /** @public */
 export { watchEveryMs } from "./watch-interval.ts";
 
-/** Of a tab that shows it no longer, and of what a device has said. */
+/** The expiry of a tab's interest, and of a device's reply. */
 const forgottenAfterMs = 10_000;
-/** More lines than those of twelve devices nobody can read. */
+/** A diagram of more than twelve devices is unreadable. */
 const askedMax = 11;
-/** Tabs that look at it at the same time ask once. */
+/** Tabs that watch at the same time share one request. */
 const asksEveryMs = 2_000;
 const answersEveryMs = 1_000;
-/** So many who ask are remembered: whoever has more replicas than that gets more answers, no harm. */
+/**
+ * The number of requesters tracked for rate limiting. Exceeding it only yields more replies, which
+ * is harmless.
+ */
 const askersMax = 1_024;
 
 export interface ConnectionWatchOptions {
   readonly clock: Pick<Clock, "now">;
   readonly self: ReplicaId;
   readonly sessions: () => Iterable<Pick<Session, "withRelay" | "proven" | "passed">>;
-  /** Other devices that are here. */
+  /** The other devices that are online. */
   readonly present: () => readonly ReplicaId[];
   readonly whisper: (to: ReplicaId, content: ConnectionsContent) => void;
   readonly onChanged: () => void;
@@ -45,14 +48,14 @@ export class ConnectionWatch {
   #askedAtMs = Number.NEGATIVE_INFINITY;
   #asked: readonly ReplicaId[] = [];
   readonly #said = new Map<ReplicaId, Said>();
-  /** When each was answered last. */
+  /** When each requester last got a reply. */
   readonly #answered = new RecentMap<ReplicaId, number>(askersMax);
 
   constructor(options: ConnectionWatchOptions) {
     this.#options = options;
   }
 
-  /** Somebody looks at it. */
+  /** Called periodically while a tab displays the connections. */
   watch(): void {
     const { clock, self, present, whisper, onChanged } = this.#options;
     const now = clock.now();
@@ -68,7 +71,7 @@ export class ConnectionWatch {
     onChanged();
   }
 
-  /** A member's device asks, or answers. */
+  /** Handles a request or a reply from a member's device. */
   hear(from: ReplicaId, content: ConnectionsContent): void {
     const now = this.#options.clock.now();
     if (content.kind === "inquiry") {
@@ -82,7 +85,7 @@ export class ConnectionWatch {
     }
   }
 
-  /** This device first, then those who were asked; empty while nobody looks. */
+  /** This device first, then those that were asked. Empty while no tab is watching. */
   facts(): readonly DeviceConnections[] {
     const now = this.#options.clock.now();
     if (now >= this.#watchedAtMs + forgottenAfterMs) return [];
@@ -107,8 +110,8 @@ export class ConnectionWatch {
 }
 
 /**
- * Neighbours first, then those whose ids follow one's own: everybody asks others, and the same ones as long
- * as they are here.
+ * Picks direct neighbours first, then the devices whose ids follow this one's. That spreads the
+ * requests, and keeps the choice stable while devices stay online.
  */
 export function whomToAsk(
   self: ReplicaId,

@@ -1,7 +1,7 @@
 /**
- * Two devices that connect by codes which people carry, where nothing else is left to tell them of each
- * other: the leading tab's half. One device makes a code, the other answers it with one, and the first takes
- * that. Which of them a code is stands in it.
+ * The leader tab's part of connecting two devices with codes that users exchange by hand, when no
+ * relay can introduce them. One device creates an offer code, the other replies with an answer
+ * code, and the first accepts it. Each code states its own kind.
  */
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import {
@@ -76,7 +76,7 @@ export async function openCode(
   const { from, to } = whisper;
   if (from === core.replica) return "own code";
   if (to !== undefined && to !== core.replica) return "for another device";
-  // Whether its person is a member they prove in the channel; somebody who joins is known to nobody yet.
+  // Membership is proven later, over the connection, because nobody knows a joiner yet.
   const plain = await openWhisper(core.keyring, whisper);
   const content = typeof plain === "string" ? undefined : decodeWhisperContent(plain);
   if (content === undefined || isMalformed(content) || content.kind !== "signal") return "damaged";

@@ -1,8 +1,8 @@
 /**
- * Who is here, in the leading tab: what the tabs of this device say of their person goes out as signed
- * rumours, what others whisper comes in, and cursors pass both ways. Whom to tell what, and who does not
- * answer any more, is for `Gossiper` to say (shared/presence); here its whispers are signed, checked and
- * sent by the session that leads there.
+ * Presence in the leader tab. It publishes the state of this device's tabs as signed presence
+ * updates (rumours), receives other devices' ephemeral messages (whispers), and forwards cursors in
+ * both directions. `Gossiper` (shared/presence) decides what to send to whom, and which devices
+ * have stopped responding. This class signs, verifies and routes its messages.
  */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
@@ -46,7 +46,7 @@ import type { AwarenessNews } from "../core/leader-link.ts";
 export type { AwarenessNews } from "../core/leader-link.ts";
 
 const strangersMax = 64;
-/** Nothing has come back on a direct connection for so long. */
+/** A direct connection counts as silent after this long without a reply. */
 const silentAfterMs = 1_000;
 
 export interface LeaderPresenceOptions {
@@ -54,25 +54,25 @@ export interface LeaderPresenceOptions {
   readonly replica: () => Replica;
   readonly passingOn: PassingOn;
   readonly onChanged: () => void;
-  /** `wakeAtMs` may be sooner. */
+  /** `wakeAtMs` may be earlier. */
   readonly onDue: () => void;
   readonly onAwareness: (news: AwarenessNews) => void;
-  /** How far a member's device has, and has read, what was written here. */
+  /** A member's device reports how far it has received and read this device's entries. */
   readonly onReceipts: (from: ReplicaId, parts: readonly ReceiptPart[]) => void;
-  /** A member's device sets up a direct connection with this one. */
+  /** A member's device sent a signal to set up a direct connection. */
   readonly onSignal: (from: ReplicaId, signal: Signal) => void;
-  /** The same for a conversation of the space. */
+  /** Like `onSignal`, for one of the space's conversations. */
   readonly onCarried: (from: ReplicaId, code: Uint8Array) => void;
-  /** Somebody was not given the space's newest keys; they may not be known here. */
+  /** A device requests the space's newest keys. It may be unknown here. */
   readonly onPlea: (from: ReplicaId, plea: Plea) => void;
   readonly onKeys: (from: ReplicaId, content: KeyContent) => void;
-  /** A member's device asks for this one's connections, or tells its own. */
+  /** A member's device requests this one's connections, or reports its own. */
   readonly onConnections: (from: ReplicaId, content: ConnectionsContent) => void;
-  /** A member's device asks what this one shows, or tells what it shows itself. */
+  /** A member's device requests this one's state digests, or reports its own. */
   readonly onShown: (from: ReplicaId, content: ShownContent) => void;
 }
 
-/** What the gossiper wants said, or somebody else here. */
+/** An outgoing ephemeral message, from the gossiper or another service. */
 interface Whisper {
   readonly to: Outgoing["to"];
   readonly content: Parameters<typeof encodeWhisperContent>[0];
@@ -102,9 +102,12 @@ export class LeaderPresence {
   readonly #gossiper: Gossiper;
   readonly #window = new WhisperWindow();
   readonly #tabs = new Map<string, TabAttention>();
-  /** The last whisper of those whose log has not told yet who they are. */
+  /** The last message from each device whose log has not identified it yet. */
   readonly #strangers = new Map<ReplicaId, Whispered>();
-  /** Direct connections on which something was whispered, and since when nothing has come back. */
+  /**
+   * For each direct connection, the time of the first message sent since anything was last
+   * received.
+   */
   readonly #unanswered = new WeakMap<Session, number>();
   readonly #undo: () => void;
   #ignored: ReadonlyMap<IgnoredBecause, number> = new Map();
@@ -123,7 +126,7 @@ export class LeaderPresence {
     this.#undo = options.core.membership.subscribe(() => this.#recognise());
   }
 
-  /** Of everybody but this device. */
+  /** The presence of all other devices. */
   facts(): readonly PresenceFact[] {
     const { core } = this.#options;
     return this.#gossiper.presence.devices(this.#now()).flatMap((device) => {
@@ -134,12 +137,12 @@ export class LeaderPresence {
     });
   }
 
-  /** For diagnostics: nobody is told when it changes. */
+  /** For diagnostics. Changes are not announced. */
   get ignored(): ReadonlyMap<IgnoredBecause, number> {
     return this.#ignored;
   }
 
-  /** Other devices that are here. */
+  /** The other devices that are online. */
   here(): readonly Addressee[] {
     const { presence } = this.#gossiper;
     return [...presence.here()].flatMap((replica) => {
@@ -157,7 +160,7 @@ export class LeaderPresence {
     this.#look();
   }
 
-  /** A session began: `present` are there to talk to. */
+  /** Called when a session starts. `present` lists the replicas reachable through it. */
   met(present: readonly ReplicaId[]): void {
     this.#gossiper.meet(present, this.#now());
     this.#look();
@@ -167,7 +170,7 @@ export class LeaderPresence {
     this.#unanswered.delete(source);
     // Copies of this device are ignored, so their signatures need no check.
     if (equalBytes(publicKey, this.#options.core.sealer.publicKey)) return;
-    // The frame's buffer is the transport's.
+    // Copy the bytes, because the transport owns the frame's buffer.
     const whispered = { source, publicKey: publicKey.slice(), bytes: bytes.slice() };
     this.#effects.start(this.#open(whispered), (heard) => {
       if (heard === undefined) return;
@@ -188,7 +191,7 @@ export class LeaderPresence {
           return this.#options.onAwareness({ document, from, nonce, update });
         }
         case "signal":
-          // One whisper must not send everybody to an address of its author's choice.
+          // A single broadcast must not make everyone connect to an address of its author's choice.
           if (isForAll) return this.#ignore("a signal for everybody");
           return this.#options.onSignal(from, content.signal);
         case "carried":
@@ -225,7 +228,10 @@ export class LeaderPresence {
     this.#whisper([{ to, content }]);
   }
 
-  /** By the direct connection alone: nobody else is to learn that there is a conversation. */
+  /**
+   * Sends a conversation's signal over the direct connection only, so that nobody else learns of
+   * the conversation.
+   */
   carry(to: ReplicaId, code: Uint8Array): void {
     const { core } = this.#options;
     const sealing = core.sealWhisper(encodeWhisperContent({ kind: "carried", code }), to);
@@ -235,14 +241,14 @@ export class LeaderPresence {
     });
   }
 
-  /** Passes on what another tab of this device has sealed. */
+  /** Sends a message that another tab of this device has encrypted. */
   forward(sealed: Uint8Array): void {
     const { publicKey } = this.#options.core.sealer;
     for (const session of this.#sessions()) session.sendWhisper(publicKey, sealed);
   }
 
   wakeAtMs(): number {
-    // Without anybody to talk to, what is known only grows old.
+    // Without a session, the only work is expiring known presence.
     if (this.#sessions().length === 0) return this.#gossiper.presence.wakeAtMs;
     return this.#gossiper.wakeAtMs;
   }
@@ -255,15 +261,17 @@ export class LeaderPresence {
     this.#look();
   }
 
-  /** A tab of this device is gone. After the last one only the farewell is left to say. */
+  /**
+   * Called when a tab closes. After the last one, only the departure message remains to be sent.
+   */
   forget(tab: string): void {
     if (this.#tabs.delete(tab) && this.#tabs.size > 0) this.#look();
   }
 
   /**
-   * This device goes, unless another tab of it stays and leads. Said at once, for the page may not
-   * live to see a promise settle: what is sent was sealed before. If something else was said under
-   * the same number meanwhile, "left" is the greater of the two (gossip/rumour.ts).
+   * Announces that this device goes offline, unless another tab remains to lead. The page may close
+   * before a promise settles, so the message was encrypted in advance. If another update has used
+   * the same version since, "left" wins (gossip/rumour.ts).
    */
   leave(self: string): void {
     const isAlone = [...this.#tabs.keys()].every((tab) => tab === self);
@@ -276,7 +284,10 @@ export class LeaderPresence {
     this.#effects.close();
   }
 
-  /** A whisper travels faster than the first entry of its author's log. */
+  /**
+   * Retries messages from newly identified devices. An ephemeral message can overtake the first
+   * entry of its author's log.
+   */
   #recognise(): void {
     const { core } = this.#options;
     for (const [replica, { source, publicKey, bytes }] of [...this.#strangers]) {
@@ -301,7 +312,7 @@ export class LeaderPresence {
     this.#options.onDue();
   }
 
-  /** The best that any tab says: somebody who types there before somebody who is there. */
+  /** Combines the tabs' states. The most engaged tab wins, such as typing over merely active. */
   #own(): OwnPresence {
     const all = [...this.#tabs.values()]
       .map(({ attention }) => attention)
@@ -325,7 +336,7 @@ export class LeaderPresence {
     });
   }
 
-  /** The rumour after `said`, in case it is the last. */
+  /** Prepares the "left" update that follows `said`, in case that is the last one. */
   async #sealFarewell(said: RumourContent): Promise<Uint8Array> {
     const { core } = this.#options;
     const { suite } = core.device;
@@ -348,8 +359,9 @@ export class LeaderPresence {
   }
 
   /**
-   * A direct connection, or else whoever may know a way: relays, and without any all neighbours. These as well
-   * where the direct one is silent: it may be cut, and browsers take up to half a minute to notice.
+   * Routes a message over a direct connection, or else through relays, or without those through all
+   * neighbours. The fallback is also used if the direct connection is silent, since browsers take
+   * up to 30 seconds to notice a broken one.
    */
   #towards(to: ReplicaId | undefined): readonly Session[] {
     const sessions = this.#sessions();
@@ -375,7 +387,7 @@ export class LeaderPresence {
     const { core } = this.#options;
     const { publicKey, bytes } = whispered;
     const whisper = await verifyWhisper(core.device.suite, core.tag, publicKey, bytes);
-    // Whoever forwarded it cannot look inside: nobody here is to blame.
+    // The forwarder cannot inspect the message, so it is not penalized.
     if (isRefusal(whisper)) return whisper.fault;
     if (isRevokedLog(core.membership.get(), whisper.from)) return "of no member";
     if (core.memberOf(whisper.from) === undefined) {
@@ -385,7 +397,7 @@ export class LeaderPresence {
       const strangers = this.#strangers;
       strangers.delete(whisper.from);
       strangers.set(whisper.from, whispered);
-      // Some never become members: they are forgotten first.
+      // Some senders never become members, so evict the oldest.
       const [oldest] = strangers.keys();
       if (strangers.size > strangersMax && oldest !== undefined) strangers.delete(oldest);
       return "of no member";
@@ -405,8 +417,8 @@ export class LeaderPresence {
   }
 
   /**
-   * Its rumours that are signed by whom they name, if they may be news. Nobody honest passes on a forged one,
-   * so none is looked at after the first.
+   * Returns the message's potentially new presence updates that have a valid signature. It stops at
+   * the first forged one, since no honest device forwards those.
    */
   async #genuine(
     from: ReplicaId,

@@ -1,7 +1,8 @@
 /**
- * Whether all devices that are here show the same, when somebody asks: the leading tab has every one of them
- * tell a digest for each document, and compares. Digests count only where both have applied the same, so
- * while people write it is asked again. The tab that shows it drives it, as with connections.
+ * Checks on request whether all online devices have the same state. The leader tab asks each for a
+ * digest per document, and compares them. Digests are comparable only if both sides have applied
+ * the same entries, so requests are repeated while members write. The tab that displays the result
+ * drives it by polling.
  */
 import { equalBytes, toHex } from "@skein/shared/bytes/bytes.ts";
 import { RecentMap } from "@skein/shared/bytes/recent-map.ts";
@@ -19,23 +20,23 @@ import type { SpaceCore } from "../core/space-core.ts";
 import type { ComparedDevice, Comparison, DifferentDocument } from "../api/sync.ts";
 import type { SnapshotEngines } from "@skein/shared/device/snapshot/checkpoint.ts";
 
-/** More devices than that nobody waits for: the others are asked the next time. */
+/** The most devices asked per comparison. The others are asked next time. */
 const askedMax = 32;
 const overAfterMs = 15_000;
-/** Each who asks gets so many parts: all that a space of ten thousand documents has, and the rest slowly. */
+/** The rate limit for reply parts per requester. The burst covers a space of 10,000 documents. */
 const partsOfEach = { atOnce: 24, perSecond: 2 };
 const askersMax = 1_024;
-/** After digesting a space, so many times as long nothing is digested anew. */
+/** After computing digests, wait this multiple of the time taken before computing them again. */
 const restFactor = 2;
 
 export interface StateComparisonOptions {
   readonly env: Pick<Env, "clock">;
-  /** Other devices that are here. */
+  /** The other devices that are online. */
   readonly present: () => readonly ReplicaId[];
   readonly whisper: (to: ReplicaId, content: ShownContent) => void;
-  /** Counts applications: digests of an earlier one are of no use. */
+  /** The version of the applied state. Digests of an earlier version are stale. */
   readonly version: () => number;
-  /** Undefined if something was applied meanwhile, or not all of the space is here yet. */
+  /** Undefined if entries were applied in the meantime, or the space is still incomplete. */
   readonly digest: () => Promise<SpaceDigests | undefined>;
   readonly onChanged: () => void;
   readonly onBug: (error: unknown) => void;
@@ -43,7 +44,7 @@ export interface StateComparisonOptions {
 
 interface Asked {
   vector: Uint8Array | undefined;
-  /** What it has told so far. */
+  /** The digests received so far. */
   readonly documents: Map<DocumentId, Uint8Array>;
   verdict: ComparedDevice["verdict"];
   different: readonly DifferentDocument[];
@@ -78,15 +79,17 @@ export class StateComparison {
   #own:
     | { readonly version: number; readonly digests: Promise<SpaceDigests | undefined> }
     | undefined;
-  /** A large space takes a while, and whoever asks again and again must not keep this device busy. */
+  /** Digesting a large space is slow, so repeated requests must not keep this device busy. */
   #restsUntilMs = 0;
-  /** How many were digested last. */
+  /** The number of documents in the latest digests. */
   #documents = 0;
   #beganAtMs = 0;
   #isOver = true;
   #asked: ReadonlyMap<ReplicaId, Asked> = new Map();
   #notAsked = 0;
-  /** In which comparison each that was here was asked last, counted from 1; 0: never. */
+  /**
+   * The number of the comparison in which each online device was last asked, from 1. 0 means never.
+   */
   #turns: ReadonlyMap<ReplicaId, number> = new Map();
   #comparisons = 0;
   #facts: Comparison | undefined;
@@ -95,12 +98,14 @@ export class StateComparison {
     this.#options = options;
   }
 
-  /** Undefined before somebody has asked. */
+  /** Undefined until the first comparison. */
   get facts(): Comparison | undefined {
     return this.#facts;
   }
 
-  /** Begins, or goes on with what is under way, which a tab that led before may have begun. */
+  /**
+   * Starts a comparison, or continues the current one, which a previous leader may have started.
+   */
   compare(isNew: boolean): void {
     const { env, present, whisper } = this.#options;
     const now = env.clock.now();
@@ -126,7 +131,7 @@ export class StateComparison {
     this.#tell();
   }
 
-  /** A member's device asks what is shown here, or tells what it shows. */
+  /** Handles a request for digests, or a reply, from a member's device. */
   async hear(from: ReplicaId, content: ShownContent): Promise<void> {
     if (content.kind === "comparison") return this.#answer(from, content.from);
     const asked = this.#asked.get(from);
@@ -145,7 +150,8 @@ export class StateComparison {
     if (isFinal(asked.verdict)) return;
     if (own === undefined || !equalBytes(own.vector, vector)) {
       asked.verdict = "moving";
-      // What has come meanwhile belongs to another answer.
+      // If the vector has changed in the meantime, the digests belong to a newer reply and are
+      // kept.
       if (equalBytes(asked.vector, vector)) asked.documents.clear();
     } else {
       asked.different = differencesOf(own.documents, theirs);
@@ -154,7 +160,7 @@ export class StateComparison {
     this.#tell();
   }
 
-  /** Who differed is asked again, and then whoever was not asked for the longest. */
+  /** Devices that differed go first, then those that were asked least recently. */
   #turnOf(replica: ReplicaId): number {
     if (this.#asked.get(replica)?.verdict === "different") return -1;
     return this.#turns.get(replica) ?? 0;
@@ -168,7 +174,7 @@ export class StateComparison {
     const own = await this.#digests();
     const all = [...(own?.documents ?? [])].sort(([a], [b]) => (a < b ? -1 : 1));
     const state: ShownState = {
-      // Nobody has applied what has this digest: whoever asks does so again.
+      // An all-zero vector matches no state, so the requester asks again.
       vector: own?.vector ?? new Uint8Array(shownDigestBytes),
       count: all.length,
       from: Math.min(from, all.length),
@@ -241,7 +247,7 @@ function differencesOf(
   });
 }
 
-/** Those of the space's documents, loaded when they are needed. */
+/** Loads the CRDT engines for the space's documents on demand. */
 export async function enginesOf({ device, documents }: SpaceCore): Promise<SnapshotEngines> {
   const [{ snapshotEngines }] = await Promise.all([
     import("@skein/shared/device/snapshot/engines.ts"),

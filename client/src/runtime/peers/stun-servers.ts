@@ -1,14 +1,14 @@
 /**
- * Servers that tell a device under which address others see it, as the operator of the page's relay names
- * them. A device that only meets others of its own network needs none. Nobody is asked under *Work offline*.
+ * Fetches the STUN servers that the operator of the page's relay has configured. Devices on the
+ * same network need none. Nothing is requested under *Work offline*.
  */
 import { stunAddress } from "../../transport/address.ts";
 import type { Network } from "../api/sync.ts";
 import type { Device } from "../core/device.ts";
 
-/** Each is asked for every connection. */
+/** Every server is queried for every connection. */
 const serversMax = 4;
-/** After the relay has not answered, while there is a connection. */
+/** The retry delay after a failed request, while connected. */
 const askAgainMs = 60_000;
 
 export class StunServers {
@@ -26,10 +26,10 @@ export class StunServers {
     return this.#servers;
   }
 
-  /** @param network of this device, as it is now. */
+  /** Fetches the list if needed, given the device's current network state. */
   look({ kind }: Network): void {
     const isConnected = kind === "connected";
-    // Whoever did not answer before may do so now.
+    // A new connection is a reason to retry immediately.
     if (isConnected && !this.#wasConnected) this.#askAtMs = Number.NEGATIVE_INFINITY;
     this.#wasConnected = isConnected;
     const now = this.#device.env.clock.now();
@@ -40,7 +40,7 @@ export class StunServers {
         this.#servers = servers;
         this.#state = "known";
       },
-      // Out of reach: whoever is near is found without.
+      // The relay is unreachable. Peers on the local network can still connect.
       () => {
         this.#state = "unknown";
         this.#askAtMs = this.#wasConnected ? now + askAgainMs : Number.POSITIVE_INFINITY;
@@ -51,7 +51,7 @@ export class StunServers {
   async #read(): Promise<readonly string[]> {
     const { platform, relay } = this.#device;
     const response = await platform.fetch(stunAddress(relay), { method: "GET" });
-    // Old relays do not know the question.
+    // Older relays lack this endpoint.
     if (response.status === 404) return [];
     if (!response.ok) throw new Error(`status ${response.status}`);
     const servers: unknown = await response.json();

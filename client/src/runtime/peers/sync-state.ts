@@ -1,4 +1,4 @@
-/** What the sync pill tells of a space, put together from the leader's status and the own log. */
+/** Derives a space's sync indicator state from the leader's status and this device's log. */
 import type { Network, SyncState } from "../api/sync.ts";
 import { derived, type Observable, sameValue } from "../../platform/observable.ts";
 import type { Waiting } from "../outbox/outbox.ts";
@@ -37,7 +37,10 @@ export function syncStateOf(
   );
 }
 
-/** Of a space that was just made, before the leader has taken it to its relay. Refusals concern other spaces. */
+/**
+ * The state of a new space that the leader has not connected yet. The device's refusals concern
+ * other spaces.
+ */
 const notYet = (ofDevice: Network): Network =>
   ofDevice.kind === "connected" || ofDevice.kind === "refused"
     ? { kind: "connecting", relay: ofDevice.relay }

@@ -1,3 +1,6 @@
-/** Separate from connection-watch.ts, which the first load does not need. */
+/**
+ * How often a tab renews its interest in connections. It is separate from connection-watch.ts,
+ * which the first page load does not need.
+ */
 
 export const watchEveryMs = 3_000;

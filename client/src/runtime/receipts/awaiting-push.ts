@@ -3,7 +3,10 @@ import type { SpaceCore } from "../core/space-core.ts";
 
 const cells = new WeakMap<SpaceCore, Cell<readonly number[]>>();
 
-/** Own entries whose pushes this tab is preparing. They show no tick yet, since people close the app on seeing it. */
+/**
+ * The seqs of entries whose push notifications this tab is preparing. They are not shown as sent
+ * yet, because users close the app on seeing that.
+ */
 export function awaitingPush(core: SpaceCore): Cell<readonly number[]> {
   const cell = cells.get(core) ?? new Cell<readonly number[]>([]);
   cells.set(core, cell);

@@ -1,4 +1,7 @@
-/** How far own messages have come, and who has which message: computed for what is asked only. */
+/**
+ * Computes delivery receipts and per-member details for a channel's messages, lazily for each
+ * requested message.
+ */
 import { type AttachedFile, nameOfObject, objectsOf } from "@skein/shared/chat/file.ts";
 import type { Message as StoredMessage } from "@skein/shared/crdt/op/channel.ts";
 import type { OpId } from "@skein/shared/crdt/crdt.ts";
@@ -18,14 +21,14 @@ export interface ChannelReceiptsOptions {
   readonly core: SpaceCore;
   readonly channel: DocumentId;
   readonly faults: Observable<SendingFaults>;
-  /** Changes when messages come or are committed. */
+  /** Changes when messages arrive or are committed. */
   readonly rows: Observable<unknown>;
-  /** The committed message under a key. */
+  /** Looks up a committed message by key. */
   readonly message: (key: string) => StoredMessage | undefined;
   readonly files: (message: StoredMessage) => readonly AttachedFile[];
-  /** What its author has made of it since. */
+  /** The author's later edits or deletion of the message. */
   readonly changes: (message: StoredMessage) => readonly OpId[];
-  /** Tells when `changes` may be others. */
+  /** Notifies when `changes` may return something else. */
   readonly changed: Observable<unknown>;
 }
 
@@ -43,7 +46,7 @@ export class ChannelReceipts {
     this.#sources = [changed, ...known, faults, sharing, awaitingPush(core)];
   }
 
-  /** Forgets all but these. Who still looks at one has it. */
+  /** Evicts all cached observables except these. Existing subscribers keep theirs. */
   keep(keys: ReadonlySet<string>): void {
     for (const asked of [this.#receipts, this.#infos]) {
       for (const key of asked.keys()) if (!keys.has(key)) asked.delete(key);
@@ -62,13 +65,15 @@ export class ChannelReceipts {
     );
   }
 
-  /** Not other messages: with each that comes all receipts on the screen would be worked out anew. */
+  /**
+   * Depends on this message only. Otherwise each new message would recompute every visible receipt.
+   */
   #sourcesOf(key: string): readonly Observable<unknown>[] {
     const { rows, message } = this.#options;
     return [derived([rows], () => message(key)), ...this.#sources];
   }
 
-  /** Who does not tell what they read is not told either. */
+  /** A user who does not share read receipts does not see those of others. */
   get #seesReads(): boolean {
     const { device, tag } = this.#options.core;
     return device.privacy.sharing(tag).get()?.shares === true;
@@ -81,7 +86,7 @@ export class ChannelReceipts {
     return { document: channel, author: replica, seq, durable: true, audience };
   }
 
-  /** Only this device has all of its files. */
+  /** Whether one of the message's files is not fully uploaded yet. */
   #isOutgoing(message: StoredMessage): boolean {
     const { core, files } = this.#options;
     const outgoing = core.outgoing.get();
@@ -93,12 +98,13 @@ export class ChannelReceipts {
     );
   }
 
-  /** Only this device has what it says now, or that it is deleted. */
+  /** Whether an edit or deletion of the message is undelivered. */
   #isChanged(message: StoredMessage): boolean {
     const { core, changes } = this.#options;
     return changes(message).some(({ replica: author, seq }) => {
       if (isCutOff(core, { replica: author, seq })) return true;
-      // Not remembered: it is for the message's audience, and entries before it may be for more.
+      // Bypass the ledger's cache: this uses the message's audience, and earlier entries may have a
+      // larger one.
       const inquiry = { ...this.#inquiry(message), author, seq };
       return deriveReceipt(core.ledger, core.roster, inquiry).level === "waiting";
     });
@@ -162,7 +168,7 @@ export class ChannelReceipts {
       return { members: [], myOtherDevices: [], sentByMs: undefined };
     const info = core.ledger.info(core.roster, this.#inquiry(stored));
     const seesReads = this.#seesReads;
-    /** Without the time where it would tell when they read it. */
+    /** Omits the time if it would reveal when the member read the message. */
     const shown = ({ reach, byMs }: Pick<DeviceInfo, "reach" | "byMs">) =>
       reach === "read" && !seesReads
         ? ({ level: "delivered", byMs: undefined } as const)
@@ -178,7 +184,8 @@ export class ChannelReceipts {
         devices: devicesOf(each.devices),
       })),
       myOtherDevices: devicesOf(info.myOtherDevices),
-      // That is when its words left. Its files may be only here still, and nobody notes when they follow.
+      // The time applies to the text only. Files may still be unsent, and their upload time is not
+      // recorded.
       sentByMs: files(stored).length === 0 ? info.sentByMs : undefined,
     };
   }

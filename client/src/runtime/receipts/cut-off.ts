@@ -1,10 +1,14 @@
-/** What somebody wrote who had been made a reader and did not know it yet (docs/protocol.md, What counts of a log). */
+/**
+ * Detects entries that the user wrote after being made a reader, before learning of it
+ * (docs/protocol.md, What counts of a log).
+ */
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
 /**
- * Whether an own entry lies beyond the cut, so that others keep it and do not apply it. Follows from the space's
- * `record`, `membership` and `registersVersion`. Who was removed hears nothing more, and cannot know.
+ * Whether one of the user's entries lies beyond the cut, so that others store it but do not apply
+ * it. Depends on the space's `record`, `membership` and `registersVersion`. A removed member
+ * receives nothing more, and cannot know.
  */
 export function isCutOff(
   core: Pick<SpaceCore, "mayOnlyRead" | "membership" | "ledger">,
@@ -13,7 +17,7 @@ export function isCutOff(
   if (!core.mayOnlyRead) return false;
   const { reach, members } = core.membership.get();
   if (seq <= (reach.get(log) ?? Infinity)) return false;
-  // Who may write and has applied it all the same is about to make it count for everybody.
+  // A writer who has applied it anyway is about to make it valid for everyone.
   return ![...members.values()].some(
     ({ role, hasLeft, replicas }) =>
       role !== "reader" &&

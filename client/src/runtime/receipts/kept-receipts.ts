@@ -1,10 +1,10 @@
-/** Keeps a space's row of receipts (receipt-rows.ts) up with what the leading tab learns. */
+/** Persists a space's receipt row (receipt-rows.ts) as the leader tab learns of deliveries. */
 import { Soon } from "../../platform/observable.ts";
 import { putReceiptRow } from "../core/receipt-rows.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { trackTask } from "../core/pending-work.ts";
 
-/** It is written at most so often. */
+/** The minimum interval between writes. */
 const keepEveryMs = 250;
 
 export class KeptReceipts {
@@ -30,7 +30,7 @@ export class KeptReceipts {
     ];
   }
 
-  /** Writes it a last time. */
+  /** Writes the row one last time. */
   close(): void {
     this.#put();
     this.#closed = true;
@@ -41,13 +41,14 @@ export class KeptReceipts {
     if (this.#closed) return;
     const { device, tag, sent, ledger } = this.#core;
     const { storedTo } = sent.get();
-    // It is as large as there are devices in channels, and most registers say nothing of own entries.
+    // Skip unchanged rows. The row grows with devices and channels, and most register updates do
+    // not affect it.
     const version = `${storedTo} ${ledger.revision}`;
     if (version === this.#versionKept) return;
     this.#versionKept = version;
     putReceiptRow(device.kv, this.#leaderEpoch, tag, { storedTo, ledger: ledger.state }).catch(
       () => {
-        // Derived: it is learned again, and the next change writes it.
+        // The row is derived data, and the next change writes it again.
         this.#versionKept = undefined;
       },
     );

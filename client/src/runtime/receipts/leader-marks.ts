@@ -1,13 +1,13 @@
 /**
- * How far this person has read, as others in one space may know it: everything, or nothing
- * (read-privacy.ts). Who keeps it to themselves has their marks in the personal space, where only their own
- * devices are, and takes back what stood in this one.
+ * Publishes the user's read marks in one space, or keeps them private, according to the setting
+ * (read-privacy.ts). Private marks are stored in the personal space, which only the user's devices
+ * see, and those already published here are withdrawn.
  *
  * Invariants:
- *  1. Nothing goes out before it is known whether it may (`begin`), nor after the switch was turned off: what
- *     stands in this space is withheld until there is something newer to say.
- *  2. A mark is kept in the personal space, on the disk, before it is taken back here: nothing that was
- *     read becomes unread.
+ * 1. No mark is sent before the setting is known (`begin`), or after it was turned off. Marks
+ *    stored in this space are withheld until a newer value replaces them.
+ * 2. A mark is on disk in the personal space before it is withdrawn here, so nothing becomes
+ *    unread.
  */
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { RegisterTopic } from "@skein/shared/device/register-board.ts";
@@ -19,13 +19,13 @@ import type { SpaceCore } from "../core/space-core.ts";
 export interface LeaderMarksOptions {
   readonly core: SpaceCore;
   readonly desk: RegisterDesk;
-  /** What stands in the space of an own register: what is said next goes above it. */
+  /** Loads this device's stored register, so that the next write supersedes it. */
   readonly readBack: (topic: RegisterTopic) => Promise<void>;
-  /** It goes to nobody any more, as it stands. */
+  /** Stops sending the register's current value. */
   readonly withhold: (topic: RegisterTopic) => Promise<void>;
-  /** A register may be due. */
+  /** A register write may be due. */
   readonly onChanged: () => void;
-  /** Resolves once it is on the disk, in the personal space. */
+  /** Stores a mark in the personal space. Resolves once it is on disk. */
   readonly keep: (document: DocumentId, vector: VersionVector) => Promise<void>;
 }
 
@@ -40,7 +40,8 @@ export class LeaderMarks {
     this.#options = options;
     const { core } = options;
     const { privacy } = core.device;
-    // Not only when the switch is moved: that may be before `begin` is done, or fail.
+    // Compare on every version change, since the setting can change before `begin` finishes, or
+    // applying it can fail.
     this.#undo = privacy.version.subscribe(() => {
       const told = privacy.sharing(core.tag).get();
       if (this.#honoured === undefined || told === undefined || isSame(told, this.#honoured))
@@ -49,11 +50,11 @@ export class LeaderMarks {
     });
   }
 
-  /** Before anybody else is connected. */
+  /** Call this before connecting to any peer. */
   async begin(): Promise<void> {
     const { core } = this.#options;
     const sharing = await core.device.privacy.settled(core.tag);
-    // Only taking back is waited for: telling goes through all notes.
+    // Wait only for a withdrawal. Publishing iterates over all notes.
     if (sharing.shares) this.#honourSoon(sharing);
     else await this.#honour(sharing);
   }
@@ -83,12 +84,12 @@ export class LeaderMarks {
 
   #honour(sharing: Sharing): Promise<void> {
     this.#honoured = sharing;
-    // At once: taking back waits for the disk.
+    // Stop sending immediately, since the withdrawal waits for the disk.
     if (!sharing.shares) this.#options.desk.holdReads();
     const turn = this.#turn.then(() =>
       sharing.shares ? this.#tell(sharing) : this.#takeBack(sharing),
     );
-    // One that failed is in nobody's way: the next leader begins with it.
+    // A failure must not block the queue. The next leader retries it.
     this.#turn = turn.catch(() => {});
     return turn;
   }
@@ -111,7 +112,10 @@ export class LeaderMarks {
     onChanged();
   }
 
-  /** Who tells again tells how far they have come by now; every leader does, for the last one may not have. */
+  /**
+   * Publishes the marks recorded while sharing was off. Every leader does this, since the previous
+   * one may not have.
+   */
   async #tell(sharing: Sharing): Promise<void> {
     if (sharing !== this.#honoured) return;
     const { core, desk, readBack, onChanged } = this.#options;
@@ -129,7 +133,7 @@ export class LeaderMarks {
     onChanged();
   }
 
-  /** That can be read. */
+  /** The documents that can have read marks. */
   async #documents(): Promise<DocumentId[]> {
     const { device, tag } = this.#options.core;
     const [channels, notes] = await Promise.all([

@@ -1,7 +1,8 @@
 /**
- * Receipts of one large space in the leading tab, ahead of the registers: what others are told of this
- * device's clock and read marks (shared/device/receipt-post.ts), what they tell, and the question to be told
- * again where something was lost. It is silent in small spaces, and between members who both have an inbox.
+ * In the leader tab, exchanges a large space's receipts as ephemeral messages, ahead of the
+ * registers. It sends this device's clock and read marks (shared/device/receipt-post.ts), receives
+ * those of others, and asks for a resend after a loss. An empty receipt message is that request. It
+ * sends nothing in small spaces, or between members who both have an inbox.
  */
 import { type Addressee, ReceiptPost } from "@skein/shared/device/receipt-post.ts";
 import type { RegisterDesk } from "@skein/shared/device/register-desk.ts";
@@ -10,10 +11,12 @@ import type { ReplicaId } from "@skein/shared/id/id.ts";
 import type { LeaderPresence } from "../peers/leader-presence.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
-/** Whoever is here has told by then that they have an entry, and each time it takes twice as long. */
+/**
+ * Online devices should have acknowledged an entry within this time. It doubles with each retry.
+ */
 const missedAfterMs = 5_000;
 const missedAfterMsMax = 3_600_000;
-/** More are not asked one by one. */
+/** With more devices than this, one broadcast replaces individual requests. */
 const askedMax = 20;
 
 export interface LeaderReceiptsOptions {
@@ -27,7 +30,7 @@ export class LeaderReceipts {
   readonly #desk: RegisterDesk;
   readonly #presence: LeaderReceiptsOptions["presence"];
   readonly #post: ReceiptPost;
-  /** Own entries when this tab began to lead. */
+  /** This device's head when this tab became the leader. */
   readonly #headBefore: number;
   readonly #undo: readonly (() => void)[];
   #missedAfterMs = missedAfterMs;
@@ -44,22 +47,22 @@ export class LeaderReceipts {
         this.#missedAfterMs = missedAfterMs;
         this.#missedAtMs = this.#now() + missedAfterMs;
       }),
-      // What was whispered is on no disk, where a new tab would find it.
+      // Ephemeral receipts are not stored, so request them again for a new tab.
       core.device.tabs.on("here", () => {
         if (desk.isInLargeSpace) this.#askOwn();
       }),
     ];
   }
 
-  /** Others may be here than before. */
+  /** Called when the set of online devices may have changed. */
   look(): void {
     this.#post.look();
   }
 
   /**
-   * A session began. What was whispered while this device was cut off is lost: its person's other devices
-   * know what was read meanwhile, and if anything was written here everybody may have told how far they
-   * have it.
+   * Called when a session starts. Receipts sent while this device was disconnected are lost. So it
+   * asks the user's other devices for their read marks, or asks everyone if this device has written
+   * anything.
    */
   met(present: readonly ReplicaId[], wasCutOff: boolean): void {
     this.#post.tellAgain(present);
@@ -87,7 +90,7 @@ export class LeaderReceipts {
     return Math.min(this.#post.wakeAtMs(), this.#missedAtMs);
   }
 
-  /** There is somebody to talk to. */
+  /** Call this only while connected. */
   tick(): void {
     if (!this.#desk.isInLargeSpace) return;
     const core = this.#core;
@@ -107,7 +110,10 @@ export class LeaderReceipts {
     for (const undo of this.#undo) undo();
   }
 
-  /** A relay may lose whispers, and whoever told something does not know. */
+  /**
+   * Asks online devices that have not acknowledged the newest entry. A relay can drop ephemeral
+   * messages without the sender knowing.
+   */
   #askWhoIsMissed(): void {
     const { ledger, log, head } = this.#core;
     const missed = this.#here().filter((each) => ledger.deliveredTo(each, log) < head.get());

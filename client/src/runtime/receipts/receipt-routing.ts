@@ -84,7 +84,9 @@ export class ReceiptRouting implements LeaderService {
     for (const undo of this.#undo) undo();
   }
 
-  /** A device that joins hears of the logs before it knows the members. */
+  /**
+   * Estimates the size from the number of logs, which a joining device learns before the members.
+   */
   #looksLarge(): boolean {
     const { holdings, sessions } = this.#space.replica.exchange;
     const logs = Math.max(holdings.logs.size, ...[...sessions].map(({ backlog }) => backlog.logs));

@@ -212,7 +212,7 @@ class RelayFollower {
     if (relays.includes(to) || !relays.some((relay) => movedFrom.includes(relay))) return;
     this.#start("follow others", async () => {
       await writeMoveNotice(core, to);
-      // Rests until the notice has been read back.
+      // Back off until the notice has been read back.
       return false;
     });
   }
@@ -254,7 +254,7 @@ class RelayFollower {
     });
   }
 
-  /** Runs one of each job at a time. After `false` or an error, the job rests for a growing time. */
+  /** Runs one of each job at a time. After `false` or an error, the job backs off exponentially. */
   #start(job: Job, run: () => Promise<boolean>): void {
     if (this.#busy.has(job)) return;
     this.#busy.set(job, undefined);

@@ -18,7 +18,10 @@ export async function missingInvites(core: SpaceCore, relay: RelayOrigin): Promi
   return reports.flatMap(([{ invite }, { state }]) => (state === "unknown" ? [invite] : []));
 }
 
-/** Withdraws invites that are over, and marks lost ones for `renewInvites`. False if it must be repeated. */
+/**
+ * Withdraws revoked or used-up invites, and marks lost ones for `renewInvites`. False if it must be
+ * repeated.
+ */
 export async function restoreInvites(
   core: SpaceCore,
   relay: RelayOrigin,
