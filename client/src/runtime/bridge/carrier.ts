@@ -36,7 +36,7 @@ export interface CarriedNote {
   readonly readOnly: Observable<boolean>;
   /** True during IME composition, which remote changes would disrupt. */
   isHeld(): boolean;
-  /** Resolves when the note's current content is durably stored. */
+  /** Resolves when the note's current content is also stored on a relay or peer. */
   untilSafe(): Promise<void>;
 }
 

@@ -1,6 +1,6 @@
 /**
  * Wraps the y-websocket provider's socket to add two hooks. Incoming updates are shown to the
- * bridge first, and outgoing updates wait until the note is durably stored.
+ * bridge first, and outgoing updates wait until the note's content is stored on a relay or peer.
  *
  * Without that wait, a tab crash could leave the room ahead of the note. The next carrier would
  * mistake the difference for deletions by members.
@@ -12,7 +12,7 @@ export interface RoomSocketOptions {
   readonly newSocket: (address: string) => WebSocket;
   /** Called with an update just before the document applies it. */
   readonly onUpdate: (update: Uint8Array) => void;
-  /** Resolves when the note's current content is durably stored. */
+  /** Resolves when the note's current content is also stored on a relay or peer. */
   readonly untilSafe: () => Promise<void>;
 }
 
