@@ -63,10 +63,11 @@ export function writeGossip(writer: Writer, { prints, whole, mentions, rumours }
 export function readGossip(reader: Reader): Gossip {
   const prints = reader.list(bucketCount, (from) => from.u32());
   if (prints.length !== 1 && prints.length !== bucketCount) {
-    throw new Malformed(`${prints.length} prints`);
+    throw new Malformed(`The gossip has ${prints.length} fingerprints, not 1 or ${bucketCount}.`);
   }
   const whole = reader.list(bucketCount, (from) => from.u8());
-  if (whole.some((bucket) => bucket >= bucketCount)) throw new Malformed("a bucket there is not");
+  if (whole.some((bucket) => bucket >= bucketCount))
+    throw new Malformed("The gossip names an unknown bucket.");
   // In practice the size of the message limits these lists.
   const mentions = reader.list(countMax, readMention);
   return { prints, whole, mentions, rumours: reader.list(countMax, readRumour) };
@@ -100,7 +101,7 @@ function readMention(reader: Reader): Mention {
   const replica = readReplica(reader);
   const [incarnation, version, silence] = [reader.varint(), reader.varint(), reader.varint()];
   if (Math.max(incarnation, version) > rumourCountMax || silence > silenceSMax + 1) {
-    throw new Malformed(`a mention of ${incarnation}, ${version}, ${silence}`);
+    throw new Malformed(`A mention is out of range: ${incarnation}, ${version}, ${silence}.`);
   }
   return { replica, incarnation, version, silentS: silence === 0 ? undefined : silence - 1 };
 }

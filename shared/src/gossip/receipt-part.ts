@@ -29,7 +29,7 @@ export function writeReceiptPart(writer: Writer, { document, vector }: ReceiptPa
 
 export function readReceiptPart(reader: Reader): ReceiptPart {
   const topic = reader.u8();
-  if (topic > 1) throw new Malformed(`receipts of kind ${topic}`);
+  if (topic > 1) throw new Malformed(`Receipt kind ${topic} is unknown.`);
   const document = topic === 0 ? undefined : documentId(reader.raw(idBytes.document));
   return { document, vector: readVector(reader, receiptRowsMax) };
 }

@@ -88,7 +88,7 @@ export function readRumour(reader: Reader): Rumour {
   const incarnation = readCount(reader);
   const version = readCount(reader);
   const status = statusByNumber.get(reader.u8());
-  if (status === undefined) throw new Malformed("a presence of no known status");
+  if (status === undefined) throw new Malformed("The presence status is unknown.");
   const where = reader.flag() ? documentId(reader.raw(idBytes.document)) : undefined;
   const typing = reader.flag();
   const signature = reader.raw(signatureBytes).slice();
@@ -118,7 +118,7 @@ function rumourBytes(rumour: Rumour): Uint8Array<ArrayBuffer> {
 function writeContent(writer: Writer, content: RumourContent): void {
   const { replica, incarnation, version, status, where, typing } = content;
   if (Math.max(incarnation, version) > rumourCountMax) {
-    throw new RangeError(`incarnation ${incarnation}, version ${version}`);
+    throw new RangeError(`Incarnation ${incarnation} or version ${version} is too large.`);
   }
   writer
     .raw(bytesOfId(replica))
@@ -132,6 +132,6 @@ function writeContent(writer: Writer, content: RumourContent): void {
 
 function readCount(reader: Reader): number {
   const count = reader.varint();
-  if (count > rumourCountMax) throw new Malformed(`a rumour counted ${count}`);
+  if (count > rumourCountMax) throw new Malformed(`Presence counter ${count} is too large.`);
   return count;
 }

@@ -177,7 +177,7 @@ export function encodeWhisperContent(
     case "inquiry":
   }
   if (writer.length > whisperPlainBytesMax) {
-    throw new RangeError(`${writer.length} bytes to whisper`);
+    throw new RangeError(`An ephemeral message of ${writer.length} bytes is too large.`);
   }
   return writer.finish();
 }

@@ -510,7 +510,7 @@ describe("what the store gives back", () => {
   it("is a bug if it cannot be read", async () => {
     const broken = { ...known(first), bytes: first.bytes.subarray(1) };
     await expect(judge(await helloOf(), undefined, { known: broken })).rejects.toThrow(
-      /known access certificate/,
+      /stored access certificate is invalid/,
     );
   });
 

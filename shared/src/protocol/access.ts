@@ -401,7 +401,7 @@ function follows({ n, previous }: AccessCertificate, before: Link | undefined): 
 function readKnown(suite: VerifyingSuite, bytes: Uint8Array): Link {
   const chain = readChain(suite, [bytes]);
   // It was valid when it was accepted, so a failure means that the store returned other bytes.
-  if ("kind" in chain) throw new Error(`the known access certificate: ${chain.words}`);
+  if ("kind" in chain) throw new Error(`The stored access certificate is invalid: ${chain.words}`);
   return chain.newest;
 }
 

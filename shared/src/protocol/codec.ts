@@ -116,7 +116,7 @@ function entryFrame(
 
 function finish(writer: Writer): Uint8Array<ArrayBuffer> {
   if (writer.length > limits.frameBytesMax) {
-    throw new RangeError(`a frame of ${writer.length} bytes`);
+    throw new RangeError(`A frame of ${writer.length} bytes is too large.`);
   }
   return writer.finish();
 }

@@ -649,11 +649,11 @@ function writeDetail(writer: Writer, detail: string): void {
 }
 
 function assertSeq(seq: number): void {
-  if (seq < 1) throw new RangeError(`seq ${seq}`);
+  if (seq < 1) throw new RangeError(`Sequence number ${seq} is below 1.`);
 }
 
 function assertOrder(low: number, high: number): void {
-  if (low > high) throw new RangeError(`${low} above ${high}`);
+  if (low > high) throw new RangeError(`${low} must not exceed ${high}.`);
 }
 
 // Rows of `heads`, `versions` and `news`
@@ -692,11 +692,12 @@ function assertHead(from: number, to: number): void {
 }
 
 function assertMost(length: number, most: number): void {
-  if (length > most) throw new RangeError(`${length} where ${most} are the most`);
+  if (length > most) throw new RangeError(`Length ${length} exceeds the limit of ${most}.`);
 }
 
 function assertList(items: readonly unknown[], least: number, most: number): void {
-  if (items.length < least) throw new RangeError(`${items.length} where ${least} are the least`);
+  if (items.length < least)
+    throw new RangeError(`The list has ${items.length} items but needs ${least}.`);
   assertMost(items.length, most);
 }
 

@@ -110,12 +110,13 @@ export function readDistance(reader: Reader, seq: number): number {
 
 export function assertDistance(seq: number, distance: number): void {
   if (distance < 1 || distance >= seq || distance > 0xffff_ffff) {
-    throw new RangeError(`distance ${distance} from seq ${seq}`);
+    throw new RangeError(`Distance ${distance} is invalid for entry ${seq}.`);
   }
 }
 
 export function assertBodyLength(length: number): void {
-  if (length > limits.bodyBytesMax) throw new RangeError(`a body of ${length} bytes`);
+  if (length > limits.bodyBytesMax)
+    throw new RangeError(`An entry body of ${length} bytes is too large.`);
 }
 
 function assertRun(first: number, entries: readonly Pick<Entry, "body">[]): void {
@@ -127,7 +128,9 @@ function assertRun(first: number, entries: readonly Pick<Entry, "body">[]): void
     entries.length <= limits.runEntriesMax &&
     bodyBytes <= limits.runBytesMax;
   if (!fits) {
-    throw new RangeError(`a run of ${entries.length} entries, ${bodyBytes} bytes, from ${first}`);
+    throw new RangeError(
+      `A run of ${entries.length} entries and ${bodyBytes} bytes from ${first} is out of range.`,
+    );
   }
 }
 

@@ -100,7 +100,7 @@ export function readSignal(reader: Reader): Signal {
     case numberOfKind.refusal:
       return { kind: "refusal", attempt };
     default:
-      throw new Malformed(`signal ${number}`);
+      throw new Malformed(`Signal kind ${number} is unknown.`);
   }
 }
 
@@ -118,7 +118,8 @@ function readDescription(reader: Reader): { round: number; description: Descript
 /** Reads at least `lengthMin` letters, digits, `+` and `/` (RFC 8839 section 5.4). */
 function readCredential(reader: Reader, lengthMin: number): string {
   const text = reader.text(credentialBytesMax);
-  if (text.length < lengthMin || !credential.test(text)) throw new Malformed("ICE credentials");
+  if (text.length < lengthMin || !credential.test(text))
+    throw new Malformed("The ICE credentials are invalid.");
   return text;
 }
 
@@ -133,8 +134,9 @@ const writeCandidates = (writer: Writer, candidates: readonly Candidate[]): Writ
 const readCandidates = (reader: Reader): Candidate[] =>
   reader.list(candidatesMax, (one) => {
     const type = types[one.u8() - 1];
-    if (type === undefined) throw new Malformed("a candidate of no known type");
+    if (type === undefined) throw new Malformed("The ICE candidate's type is unknown.");
     const [priority, port, where] = [one.u32(), one.u16(), one.text(addressBytesMax)];
-    if (port === 0 || !isAddress(where)) throw new Malformed("a candidate without an address");
+    if (port === 0 || !isAddress(where))
+      throw new Malformed("The ICE candidate's address is invalid.");
     return { type, priority, port, address: where };
   });

@@ -68,10 +68,11 @@ export const encodeAsked = (asked: Asked): Uint8Array<ArrayBuffer> =>
 
 export const decodeAsked = (bytes: Uint8Array): Asked | Malformed =>
   decode(bytes, (reader) => {
-    if (reader.u8() !== format) throw new Malformed("asked by a later version", "version");
+    if (reader.u8() !== format)
+      throw new Malformed("The join request's format is unsupported.", "version");
     const number = reader.u8();
     const state = states[number];
-    if (state === undefined) throw new Malformed(`a request in state ${number}`);
+    if (state === undefined) throw new Malformed(`Join request state ${number} is unknown.`);
     return {
       state,
       atMs: reader.varint(),

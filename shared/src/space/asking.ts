@@ -69,7 +69,8 @@ export const encodeDesk = ({ secret, agreementSeed }: Desk): Uint8Array<ArrayBuf
 
 export const decodeDesk = (bytes: Uint8Array): Desk | Malformed =>
   decode(bytes, (reader) => {
-    if (reader.u8() !== format) throw new Malformed("a desk of another version", "version");
+    if (reader.u8() !== format)
+      throw new Malformed("The approval link's format is unsupported.", "version");
     return { secret: reader.raw(seedBytes).slice(), agreementSeed: reader.raw(seedBytes).slice() };
   });
 
@@ -130,7 +131,8 @@ export async function openRequest(
   bytes: Uint8Array,
 ): Promise<OpenedRequest | undefined> {
   const box = decode(bytes, (reader) => {
-    if (reader.u8() !== format) throw new Malformed("a request of another version", "version");
+    if (reader.u8() !== format)
+      throw new Malformed("The join request's format is unsupported.", "version");
     const ephemeral = reader.raw(publicKeyBytes);
     const sealed = reader.bytes(requestBytesMax);
     reader.rest();
@@ -185,7 +187,8 @@ export async function openAnswer(
   bytes: Uint8Array,
 ): Promise<RequestAnswer | undefined> {
   const sealed = decode(bytes, (reader) => {
-    if (reader.u8() !== format) throw new Malformed("an answer of another version", "version");
+    if (reader.u8() !== format)
+      throw new Malformed("The reply's format is unsupported.", "version");
     const nonce = reader.raw(nonceBytes);
     const body = reader.bytes(limits.registerBytesMax);
     reader.rest();

@@ -43,7 +43,7 @@ function keyBefore(above: string): string {
   if (integer === smallestInteger) return integer + middle("", fractionOf(above));
   if (integer < above) return integer;
   const previous = decremented(integer);
-  if (previous === undefined) throw new RangeError(`nothing comes before ${above}`);
+  if (previous === undefined) throw new RangeError(`No order key comes before ${above}.`);
   return previous === smallestInteger ? previous + middle("", undefined) : previous;
 }
 

@@ -41,7 +41,8 @@ export function parseHandInvite(
   if (letters.length > lettersMax) return "damaged";
   try {
     const invite = decode(fromBase64Url(letters), (reader): HandInvite => {
-      if (reader.u8() !== version) throw new Malformed("an invite of another version", "version");
+      if (reader.u8() !== version)
+        throw new Malformed("The invite's version is unsupported.", "version");
       const token = { code: reader.raw(inviteCodeBytes), secret: reader.raw(inviteSecretBytes) };
       const preview = reader.bytes(limits.inviteBytesMax);
       const keys = reader.bytes(limits.inviteBytesMax);

@@ -131,7 +131,7 @@ export function encodeHandovers(handovers: readonly Handover[]): Uint8Array<Arra
 export const decodeHandovers = (bytes: Uint8Array): readonly Handover[] | Malformed =>
   decode(bytes, (reader) => {
     const read = reader.u8();
-    if (read !== format) throw new Malformed(`handovers of format ${read}`, "version");
+    if (read !== format) throw new Malformed(`Handover format ${read} is unsupported.`, "version");
     const handovers = reader.list(handoversMax, (from) => ({
       boxes: from.list(boxesMax, (box) => ({
         ephemeral: box.raw(ephemeralBytes).slice(),
@@ -140,8 +140,10 @@ export const decodeHandovers = (bytes: Uint8Array): readonly Handover[] | Malfor
       keys: from.bytes(limits.inviteBytesMax).slice(),
     }));
     const size = handovers.reduce((sum, handover) => sum + sizeOf(handover), 0);
-    if (size > plainBytesMax) throw new Malformed(`${size} bytes of handovers`, "size");
-    if (reader.rest().some((byte) => byte !== 0)) throw new Malformed("something after the end");
+    if (size > plainBytesMax)
+      throw new Malformed(`Handovers of ${size} bytes are too large.`, "size");
+    if (reader.rest().some((byte) => byte !== 0))
+      throw new Malformed("The padding is not all zeros.");
     return handovers;
   });
 

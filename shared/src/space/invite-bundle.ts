@@ -173,7 +173,7 @@ function readKeys(reader: Reader): InviteKeys {
   const inviteSeed = reader.raw(seedBytes);
   const addresses = reader.list(addressesMax, (from) => from.text(addressBytesMax));
   if (certificates.length === 0 || contentKeys.length === 0) {
-    throw new Malformed("an invite without keys");
+    throw new Malformed("The invite has no keys.");
   }
   return { seeds, certificates, contentKeys, inviteSeed, addresses };
 }
@@ -184,7 +184,7 @@ function readSeeds(reader: Reader, role: Role): AccessSeeds {
   const admin = reader.raw(seedBytes);
   const isNone = (seed: Uint8Array) => seed.every((byte) => byte === 0);
   if (isNone(write) !== (role === "reader") || isNone(admin) !== (role !== "owner")) {
-    throw new Malformed("seeds of another role");
+    throw new Malformed("The invite's seeds do not match its role.");
   }
   if (role === "reader") return { role, read };
   return role === "editor" ? { role, read, write } : { role, read, write, admin };
@@ -198,7 +198,8 @@ async function seal(
   plain: Uint8Array,
 ): Promise<Uint8Array<ArrayBuffer>> {
   const length = nonceBytes + plain.length + tagBytes;
-  if (length > limits.inviteBytesMax) throw new RangeError(`${length} bytes of an invite`);
+  if (length > limits.inviteBytesMax)
+    throw new RangeError(`An invite of ${length} bytes is too large.`);
   const key = await suite.deriveKey(secret, label, code);
   const nonce = random.bytes(nonceBytes);
   return concatBytes(nonce, await suite.seal(key, nonce, plain, new Uint8Array(0)));
@@ -233,5 +234,5 @@ function decodePlain<T extends object>(
 }
 
 function assertCount(what: string, count: number, most: number): void {
-  if (count > most) throw new RangeError(`${count} ${what} in an invite, where ${most} fit`);
+  if (count > most) throw new RangeError(`The invite has ${count} ${what}, but only ${most} fit.`);
 }

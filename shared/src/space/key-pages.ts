@@ -31,8 +31,9 @@ export const keyPages = (keys: readonly Uint8Array[]): Uint8Array[] =>
 export const decodeKeyPage = (bytes: Uint8Array): readonly Uint8Array[] | Malformed =>
   decode(bytes, (reader) => {
     const read = reader.u8();
-    if (read !== format) throw new Malformed(`a key page of format ${read}`, "version");
+    if (read !== format) throw new Malformed(`Key page format ${read} is unsupported.`, "version");
     const keys = reader.list(keysPerPage, (from) => from.raw(contentKeyBytes).slice());
-    if (reader.rest().some((byte) => byte !== 0)) throw new Malformed("something after the end");
+    if (reader.rest().some((byte) => byte !== 0))
+      throw new Malformed("The padding is not all zeros.");
     return keys;
   });

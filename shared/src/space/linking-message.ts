@@ -69,10 +69,10 @@ export function encodeLinkingMessage(message: LinkingMessage): Uint8Array<ArrayB
 export const decodeLinkingMessage = (bytes: Uint8Array): LinkingMessage | Malformed =>
   decode(bytes, (reader): LinkingMessage => {
     const read = reader.u8();
-    if (read !== version) throw new Malformed(`linking of version ${read}`, "version");
+    if (read !== version) throw new Malformed(`Linking version ${read} is unsupported.`, "version");
     const number = reader.u8();
     const kind = kinds[number - 1];
-    if (kind === undefined) throw new Malformed(`linking message ${number}`);
+    if (kind === undefined) throw new Malformed(`Linking message kind ${number} is unknown.`);
     switch (kind) {
       case "ready":
       case "done":
@@ -87,7 +87,7 @@ export const decodeLinkingMessage = (bytes: Uint8Array): LinkingMessage | Malfor
         return { kind, ephemeral: reader.raw(publicKeyBytes), sealed: reader.rest() };
       case "end": {
         const why = endings[reader.u8() - 1];
-        if (why === undefined) throw new Malformed("an ending without a reason");
+        if (why === undefined) throw new Malformed("The reason for aborting is unknown.");
         return { kind, why };
       }
     }
@@ -120,13 +120,14 @@ export const encodeLinkingGrant = (grant: LinkingGrant): Uint8Array<ArrayBuffer>
 export const decodeLinkingGrant = (bytes: Uint8Array): LinkingGrant | Malformed =>
   decode(bytes, (reader) => {
     const read = reader.u8();
-    if (read !== version) throw new Malformed(`a grant of version ${read}`, "version");
+    if (read !== version) throw new Malformed(`Grant version ${read} is unsupported.`, "version");
     const deviceCertificate = reader.raw(deviceCertificateBytes).slice();
     const seed = reader.bytes(memberSeedBytes).slice();
-    if (seed.length !== 0 && seed.length !== memberSeedBytes) throw new Malformed("half a seed");
+    if (seed.length !== 0 && seed.length !== memberSeedBytes)
+      throw new Malformed("The seed has the wrong length.");
     const name = reader.text(limits.nameBytesMax);
     const personal = decodeKeys(reader.bytes(limits.whisperBytesMax).slice());
-    if (typeof personal === "string") throw new Malformed(`keys that are ${personal}`);
+    if (typeof personal === "string") throw new Malformed(`The keys cannot be read: ${personal}.`);
     return { deviceCertificate, seed: seed.length === 0 ? undefined : seed, name, personal };
   });
 

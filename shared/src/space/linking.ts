@@ -241,7 +241,8 @@ export class LinkingHost extends LinkingParty {
   }
 
   protected async agree(): Promise<void> {
-    if (this.#device === undefined) throw new Error("agreed before there was anything to compare");
+    if (this.#device === undefined)
+      throw new Error("The digits were confirmed before they were shown.");
     const { keys, transcript } = this.#device;
     const plain = encodeLinkingGrant(await this.#grant(keys));
     const sealed = await sealToKey(this.options.suite, keys.agreement, plain, transcript);

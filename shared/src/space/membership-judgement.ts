@@ -211,7 +211,7 @@ export class Judgement<Why extends Reason = Reason> {
       order ??= this.bySeniority(numberOfRole.owner);
       const first = order.find((member) => open.some(({ by }) => by === member));
       const word = open.find(({ by }) => by === first);
-      if (word === undefined) throw new Error("a word of nobody");
+      if (word === undefined) throw new Error("No undecided ruling was written by an owner.");
       settled.add(word);
     }
   }

@@ -65,7 +65,7 @@ export type InviteId = string & { readonly [brand]: "InviteId" };
 
 export const inviteId = (publicKey: Uint8Array): InviteId => {
   if (publicKey.length !== publicKeyBytes) {
-    throw new RangeError(`an invite key of ${publicKey.length} bytes`);
+    throw new RangeError(`An invite key cannot have ${publicKey.length} bytes.`);
   }
   return toHex(publicKey) as InviteId;
 };
@@ -368,7 +368,7 @@ const readersOfKind = new Map<number, (reader: Reader) => MembershipOperation>([
     membershipKinds.policy,
     (reader) => {
       const policy = reader.u8();
-      if (policy > 1) throw new Malformed(`invite policy ${policy}`);
+      if (policy > 1) throw new Malformed(`Invite policy ${policy} is unknown.`);
       return {
         kind: "policy",
         ownersOnly: policy === 1,
@@ -399,7 +399,7 @@ function readSpaceKind(reader: Reader): SpaceKind {
   for (const [kind, its] of Object.entries(numberOfSpaceKind)) {
     if (its === number) return kind as SpaceKind;
   }
-  throw new Malformed(`a space of kind ${number}`);
+  throw new Malformed(`Space kind ${number} is unknown.`);
 }
 
 const readLogs = (reader: Reader): SeenLog[] =>
@@ -413,13 +413,13 @@ const writeLogs = (writer: Writer, logs: readonly SeenLog[]): Writer =>
 
 function readName(reader: Reader): string {
   const name = reader.text(limits.nameBytesMax);
-  if (name === "") throw new Malformed("a name without text");
+  if (name === "") throw new Malformed("The name is empty.");
   return name;
 }
 
 function writeName(writer: Writer, name: string): void {
   const fault = nameFault(name);
-  if (fault !== undefined) throw new RangeError(`a name that is ${fault}`);
+  if (fault !== undefined) throw new RangeError(`The name is ${fault}.`);
   writer.text(name);
 }
 
@@ -427,6 +427,6 @@ function writeName(writer: Writer, name: string): void {
 const readCount = (reader: Reader): number | undefined => reader.varint() || undefined;
 
 function countOr0(count: number | undefined): number {
-  if (count === 0) throw new RangeError("a limit of 0 would read as none");
+  if (count === 0) throw new RangeError("A limit cannot be 0, which encodes no limit.");
   return count ?? 0;
 }

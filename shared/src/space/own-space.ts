@@ -57,22 +57,23 @@ export function encodeOwnSpace(space: OwnSpace): Uint8Array<ArrayBuffer> {
 export const decodeOwnSpace = (bytes: Uint8Array): OwnSpace | Malformed =>
   decode(bytes, (reader) => {
     const read = reader.u8();
-    if (read !== format) throw new Malformed(`a space of format ${read}`, "version");
+    if (read !== format)
+      throw new Malformed(`Space list format ${read} is unsupported.`, "version");
     const state = reader.u8();
     if (state === numberOfState.left) return { state: "left" };
-    if (state !== numberOfState.in) throw new Malformed(`a space in state ${state}`);
+    if (state !== numberOfState.in) throw new Malformed(`Space state ${state} is unknown.`);
     return readSpace(reader);
   });
 
 function readSpace(reader: Reader): OwnSpace {
   const number = reader.u8();
   const kind = kinds.find((each) => numberOfSpaceKind[each] === number);
-  if (kind === undefined) throw new Malformed(`a space of kind ${number}`);
+  if (kind === undefined) throw new Malformed(`Space kind ${number} is unknown.`);
   const sinceMs = reader.varint();
   const within = reader.raw(idBytes.space);
   const name = reader.text(limits.nameBytesMax);
   const keys = decodeKeys(reader.bytes(limits.settingValueBytesMax));
-  if (typeof keys === "string") throw new Malformed(`keys that are ${keys}`);
+  if (typeof keys === "string") throw new Malformed(`The keys cannot be read: ${keys}.`);
   return {
     ...{ state: "in", kind, name, sinceMs, keys },
     within: within.every((byte) => byte === 0) ? undefined : spaceTag(within),

@@ -90,7 +90,7 @@ export async function newKeys(
     const [signer, read, write, next] = await Promise.all(
       [admin, seeds.read, seeds.write, seeds.admin].map((seed) => suite.signingPairFromSeed(seed)),
     );
-    if (!signer || !read || !write || !next) throw new Error("a pair for each seed");
+    if (!signer || !read || !write || !next) throw new Error("A seed produced no key pair.");
     const statement: AccessStatement = {
       suite: suite.id,
       n: previous.n + 1,
@@ -287,7 +287,8 @@ const boxContext = (suite: VerifyingSuite, certificates: readonly Uint8Array[]):
 
 const readHanded = (reader: Parameters<typeof readGrant>[0]): Handed => {
   const read = reader.u8();
-  if (read !== format) throw new Malformed(`a change of keys of format ${read}`, "version");
+  if (read !== format)
+    throw new Malformed(`Key rotation format ${read} is unsupported.`, "version");
   return {
     grants: reader.list(limits.logsMax, readGrant),
     gone: reader.list(limits.logsMax, (from) => memberId(from.raw(idBytes.member))),
@@ -297,6 +298,7 @@ const readHanded = (reader: Parameters<typeof readGrant>[0]): Handed => {
 
 function readCertificate(bytes: Uint8Array): AccessStatement {
   const certificate = parseAccessCertificate(bytes);
-  if (isMalformed(certificate)) throw new Error(`an access certificate: ${certificate.message}`);
+  if (isMalformed(certificate))
+    throw new Error(`The access certificate is invalid: ${certificate.message}`);
   return certificate;
 }

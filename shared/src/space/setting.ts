@@ -22,11 +22,11 @@ const unset = new Uint8Array(0);
 export function encodeSetting({ key, value = unset }: SetSetting): RawOperation {
   const keyBytes = new TextEncoder().encode(key);
   if (keyBytes.length === 0 || keyBytes.length > limits.settingKeyBytesMax) {
-    throw new RangeError(`a setting's key of ${keyBytes.length} bytes`);
+    throw new RangeError(`A setting's key cannot have ${keyBytes.length} bytes.`);
   }
-  if (!key.isWellFormed()) throw new RangeError("a setting's key that is not text");
+  if (!key.isWellFormed()) throw new RangeError("The setting's key is not valid Unicode.");
   if (value.length > limits.settingValueBytesMax) {
-    throw new RangeError(`a setting of ${value.length} bytes`);
+    throw new RangeError(`A setting of ${value.length} bytes is too large.`);
   }
   const writer = new Writer(keyBytes.length + value.length + 8).bytes(keyBytes).bytes(value);
   return { kind: setKind, payload: writer.finish() };
@@ -40,7 +40,7 @@ export function understandSetting(raw: RawOperation): Understood<SetSetting> {
   if (raw.kind !== setKind) return { kind: "parked", raw };
   const op = decode(raw.payload, (reader) => {
     const key = reader.text(limits.settingKeyBytesMax);
-    if (key === "") throw new Malformed("a setting without a key");
+    if (key === "") throw new Malformed("The setting has no key.");
     const value = reader.bytes(limits.settingValueBytesMax);
     // Copy the value, because the payload is a view into a short-lived entry.
     return { key, value: value.length === 0 ? undefined : value.slice() };

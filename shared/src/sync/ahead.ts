@@ -119,7 +119,7 @@ export class Ahead {
       restAt = reader.position;
     }
     const [last, head] = [arrivals.at(-1)?.run, hashes.at(-1)];
-    if (last === undefined || head === undefined) throw new Error("nothing has gone ahead");
+    if (last === undefined || head === undefined) throw new Error("No forwarded run is buffered.");
     this.#packed = restAt < packed.length ? new Writer().raw(packed.subarray(restAt)) : undefined;
     this.#previous = head;
     this.#bytes -= bytes;

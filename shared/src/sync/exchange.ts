@@ -310,7 +310,7 @@ export class Exchange implements SessionOwner, IntakeHost {
     const { replica, publicKey } = run;
     this.#reloader.onGrown(signerOf(run));
     const hash = run.hashes[run.hashes.length - 1];
-    if (hash === undefined) throw new Error("a run is never empty");
+    if (hash === undefined) throw new Error("The run is empty.");
     const held = this.holdings.head(replica);
     // The other relay is on a different branch. Our heads are reloaded when that matters.
     if (run.first === to + 1 && held !== undefined && !equalBytes(run.previous, held.hash)) return;

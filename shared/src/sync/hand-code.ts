@@ -51,7 +51,8 @@ export function parseHandCode(text: string): HandCode | HandCodeFault {
 
 export function decodeHandCode(bytes: Uint8Array): HandCode | Exclude<HandCodeFault, "not a code"> {
   const code = decode(bytes, (reader) => {
-    if (reader.u8() !== version) throw new Malformed("a code of another version", "version");
+    if (reader.u8() !== version)
+      throw new Malformed("The code's version is unsupported.", "version");
     return { publicKey: reader.raw(publicKeyBytes), whisper: reader.rest() };
   });
   if (!isMalformed(code)) return code;

@@ -454,7 +454,7 @@ export class Intake {
   #settle(run: VerifiedRun, source: RunSource, outcome: Appended | undefined): void {
     const { holdings, host } = this.#options;
     const { replica } = run;
-    if (outcome === undefined) throw new Error("the store answered fewer outcomes than runs");
+    if (outcome === undefined) throw new Error("The store returned fewer outcomes than runs.");
     switch (outcome.kind) {
       case "held":
         if (outcome.head.to > holdings.to(replica)) holdings.setHead(outcome.head);

@@ -36,11 +36,12 @@ export async function sealWhisper(
   sealer: EntrySealer,
   { to, nonce, counter, plain, epoch = sealer.keyring.current }: WhisperDraft,
 ): Promise<Uint8Array<ArrayBuffer>> {
-  if (plain.length > whisperPlainBytesMax) throw new RangeError(`${plain.length} bytes to whisper`);
+  if (plain.length > whisperPlainBytesMax)
+    throw new RangeError(`An ephemeral message of ${plain.length} bytes is too large.`);
   const { keyring, space, replica: from, secret } = sealer;
   const { suite } = keyring;
   const key = await keyring.whisperKey(epoch, from, nonce);
-  if (key === undefined) throw new Error(`the key of epoch ${epoch} is not known`);
+  if (key === undefined) throw new Error(`The key of epoch ${epoch} is unknown.`);
 
   const fields: WhisperFields = { suite: suite.id, space, from, to, epoch, nonce, counter };
   const aad = whisperAad(fields, plain.length + tagBytes);

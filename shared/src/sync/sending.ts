@@ -25,7 +25,7 @@ export class Parcel {
 
   constructor(run: Run, publicKey: Uint8Array) {
     const epoch = run.entries[0]?.epoch;
-    if (epoch === undefined) throw new Error("a run is never empty");
+    if (epoch === undefined) throw new Error("The run is empty.");
     this.run = run;
     this.publicKey = publicKey;
     this.epoch = epoch;
