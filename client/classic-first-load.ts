@@ -32,8 +32,9 @@ export function classicFirstLoad(): Plugin {
         const chunks = Object.values(bundle).filter((file) => file.type === "chunk");
         const entry = chunks.find(({ isEntry }) => isEntry);
         if (html?.type !== "asset" || entry === undefined)
-          throw new Error("a build without a page");
-        if (entry.exports.length > 0) throw new Error("other chunks import the entry");
+          throw new Error("the build has no page or no entry chunk");
+        if (entry.exports.length > 0)
+          throw new Error("the entry chunk must not be imported by other chunks");
         const scripts = inOrder(entry, chunks).map((chunk) => {
           const { script, module } = splitModule(chunk.fileName, chunk.code, chunk.isEntry);
           chunk.code = chunk.isEntry ? script : module;
@@ -72,7 +73,8 @@ export function splitModule(name: string, code: string, mayWait: boolean): Split
   const edits = syntax.importMetas.map((span) => ({ ...span, text: "importMeta" }));
   for (const { start, end, moduleRequest, entries } of syntax.staticImports) {
     const names = entries.map(({ importName, localName }) => {
-      if (importName.name === null) throw new Error(`${name} imports ${localName.value} unnamed`);
+      if (importName.name === null)
+        throw new Error(`${name} must use a named import for ${localName.value}`);
       return `${importName.name}:${localName.value}`;
     });
     edits.push({ start, end, text: `const{${names.join()}}=${exportsOf(moduleRequest.value)};` });
@@ -85,7 +87,7 @@ export function splitModule(name: string, code: string, mayWait: boolean): Split
       node.declaration !== null ||
       node.source !== null
     ) {
-      throw new Error(`${name} exports otherwise than by a list of its names`);
+      throw new Error(`${name} must export only through a list of names`);
     }
     const text = ({ start, end }: { start: number; end: number }) => code.slice(start, end);
     for (const { exported, local } of node.specifiers)
@@ -105,7 +107,8 @@ export function splitModule(name: string, code: string, mayWait: boolean): Split
     `"use strict";globalThis.skeinChunks??={};(${mayWait ? "async " : ""}function(importMeta){${body}\n` +
     `${exportsOf(name)}={${exported.join()}}})({url:document.currentScript.src});`;
   const [error] = parseSync(name, script, { sourceType: "script" }).errors;
-  if (error !== undefined) throw new Error(`${name} is no script: ${error.message}`);
+  if (error !== undefined)
+    throw new Error(`${name} is not a valid classic script: ${error.message}`);
 
   // Prefix the locals, because some export names are reserved words.
   const names = [...localsByName.keys()];
@@ -119,7 +122,7 @@ export function splitModule(name: string, code: string, mayWait: boolean): Split
 function changedLater(program: object): ReadonlySet<string> {
   const tree = program as Parameters<typeof analyze>[0];
   const scope = analyze(tree, { ecmaVersion: 2025, sourceType: "module" }).acquire(tree, true);
-  if (scope === null) throw new Error("a module without a scope");
+  if (scope === null) throw new Error("the module's scope could not be analyzed");
   const changing = scope.variables.filter(({ references }) =>
     references.some((use) => use.isWrite() && use.from.variableScope !== scope),
   );

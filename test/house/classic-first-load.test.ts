@@ -47,10 +47,10 @@ describe("a chunk as a classic script", () => {
   it.each([
     [`var e=0;function t(){e++}export{e,t};`, "exports e, which changes later"],
     [`var e,t=()=>{[e]=[1]};export{e,t};`, "exports e, which changes later"],
-    [`var e=await 1;export{e};`, "is no script"],
-    [`import*as e from"./a.js";`, "imports e unnamed"],
-    [`export{e}from"./a.js";`, "exports otherwise"],
-    [`export const e=1;`, "exports otherwise"],
+    [`var e=await 1;export{e};`, "is not a valid classic script"],
+    [`import*as e from"./a.js";`, "must use a named import for e"],
+    [`export{e}from"./a.js";`, "must export only through a list"],
+    [`export const e=1;`, "must export only through a list"],
   ])("is not made of %s", (code, words) => {
     expect(() => splitModule("x.js", code, false)).toThrow(words);
   });

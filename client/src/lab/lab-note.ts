@@ -167,11 +167,11 @@ export class LabNote implements LabDocument {
       case "wake":
         return actor.after(effect.at - env.clock.now(), () => session.woke());
       case "omitted":
-        return onBug(new Error(`left out of a note: ${effect.reasons.join("; ")}`));
+        return onBug(new Error(`content was omitted from a note: ${effect.reasons.join("; ")}`));
       case "observer failed":
         return onBug(effect.error);
       case "ended":
-        return onBug(new Error(`a note ended: ${effect.reason}`));
+        return onBug(new Error(`a note session ended: ${effect.reason}`));
     }
   }
 

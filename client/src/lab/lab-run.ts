@@ -63,7 +63,7 @@ export class LabRun {
   /** The current state. Throws before the simulation has started. */
   get shown(): LabState {
     const state = this.state.get();
-    if (state === undefined) throw new Error("there is nothing to show yet");
+    if (state === undefined) throw new Error("the simulation has not started yet");
     return state;
   }
 

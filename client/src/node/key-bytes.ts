@@ -37,7 +37,7 @@ export function keyOfBytes(bytes: Uint8Array): Key {
   let at = 0;
   const next = (): number => {
     const byte = bytes[at++];
-    if (byte === undefined) throw new Error("a key that ends too soon");
+    if (byte === undefined) throw new Error("a stored key is truncated");
     return byte;
   };
   const readPart = (tag: number): Part => {
@@ -46,7 +46,7 @@ export function keyOfBytes(bytes: Uint8Array): Key {
       at += 8;
       return number;
     }
-    if (tag !== stringTag) throw new Error(`a key with a part of kind ${tag}`);
+    if (tag !== stringTag) throw new Error(`a stored key has a part of unknown type ${tag}`);
     let text = "";
     for (let first = next(); first !== end; first = next()) {
       if (first < 0x80) text += String.fromCharCode(first - 1);

@@ -129,7 +129,7 @@ function openPeerSocket(
     }
   };
   const assertFirst = (): void => {
-    if (isDescribed) throw new Error("this channel cannot be given another way");
+    if (isDescribed) throw new Error("this data channel does not support an ICE restart");
   };
 
   return {

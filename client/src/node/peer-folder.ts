@@ -92,7 +92,7 @@ export function readFolder(folder: string): PeerFolder {
     const all = disk.open();
     const kv: Kv = {
       read: (stores, body) => all.read(stores, body),
-      write: () => Promise.reject(new KvFailure("closed", "the folder is only read")),
+      write: () => Promise.reject(new KvFailure("closed", "the folder is open read-only")),
       close: () => all.close(),
     };
     return { kv, isReader: true, close: () => disk.close() };

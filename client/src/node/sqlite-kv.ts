@@ -57,7 +57,7 @@ export class SqliteDisk {
     return new Map(
       stores.map((store) => {
         const table = this.#tables.get(store);
-        if (table === undefined) throw new Error(`no store "${store}"`);
+        if (table === undefined) throw new Error(`there is no store "${store}"`);
         return [store, table];
       }),
     );
@@ -170,7 +170,7 @@ class Transaction implements Writing {
   }
 
   #writable(store: string): Table {
-    if (this.#mode === "read") throw new Error("this transaction only reads");
+    if (this.#mode === "read") throw new Error("this transaction is read-only");
     return this.#table(store);
   }
 

@@ -58,7 +58,7 @@ class ValueReader extends Deserializer {
     // Copy the bytes, because `readRawBytes` returns a view into the whole row.
     const bytes = new Uint8Array(this.readRawBytes(this.readUint32()));
     if (tag === bytesTag) return bytes;
-    if (tag !== keyTag) throw new Error(`a stored value with a part of kind ${tag}`);
+    if (tag !== keyTag) throw new Error(`a stored value has a part of unknown type ${tag}`);
     return restoreKey(bytes);
   }
 }

@@ -14,7 +14,7 @@ interface PolicyFactory {
 function ownScript(url: string): string {
   const address = new URL(url, location.href);
   if (address.origin !== location.origin || !address.pathname.endsWith(".js")) {
-    throw new TypeError(`not a script of ours: ${address.pathname}`);
+    throw new TypeError(`${address.pathname} is not one of the app's scripts`);
   }
   return address.href;
 }

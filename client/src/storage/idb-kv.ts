@@ -135,7 +135,7 @@ interface NewerObjects {
   }): Promise<readonly { readonly key: Key; readonly value: unknown }[]>;
 }
 
-const heldUp = "the browser has held up a transaction";
+const heldUp = "the browser delayed a transaction until it expired";
 /** Retries of a read whose callbacks the browser delayed. One is enough unless it happens again. */
 const readsAgainMax = 3;
 

@@ -481,7 +481,7 @@ export class PeerMesh {
   }
 
   #linked(call: PeerCall, session: Session): void {
-    if (call.peer === undefined) throw new Error("a session with nobody");
+    if (call.peer === undefined) throw new Error("a session opened without a known peer");
     const neighbour = this.#neighbour(call.peer);
     const before = neighbour.link;
     neighbour.link = call;

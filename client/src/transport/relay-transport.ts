@@ -143,7 +143,7 @@ export class RelayTransport implements Sleeper {
 
   /** @param relays in the order of preference. */
   add(access: SpaceAccess, relays: readonly RelayOrigin[]): void {
-    if (relays.length === 0) throw new Error("a space without a relay");
+    if (relays.length === 0) throw new Error("a space needs at least one relay");
     if (this.#spaces.has(access.tag) || this.#closed) return;
     const space: PlacedSpace = { access, relays, at: 0, socket: 0, refusedBy: new Map() };
     this.#spaces.set(access.tag, space);
@@ -505,7 +505,8 @@ export class RelayTransport implements Sleeper {
 
   #relayOf({ relays, at, socket }: PlacedSpace): Relay {
     const origin = relays[at];
-    if (origin === undefined) throw new Error(`relay ${at} of ${relays.length}`);
+    if (origin === undefined)
+      throw new Error(`there is no relay at index ${at} of ${relays.length}`);
     return this.#relay(origin, socket);
   }
 

@@ -20,11 +20,12 @@ export function readDescription(sdp: string): Description {
   const lines = sdp.split(/\r?\n/);
   const valueOf = (name: string): string => {
     const line = lines.find((each) => each.startsWith(`a=${name}:`));
-    if (line === undefined) throw new Error(`a session description without ${name}`);
+    if (line === undefined) throw new Error(`the session description has no ${name}`);
     return line.slice(name.length + 3).trim();
   };
   const [algorithm, fingerprint = ""] = valueOf("fingerprint").split(" ");
-  if (algorithm !== "sha-256") throw new Error(`a fingerprint by ${algorithm}`);
+  if (algorithm !== "sha-256")
+    throw new Error(`the fingerprint uses ${algorithm} instead of sha-256`);
   const candidates = lines.flatMap((line) => readCandidate(line.replace(/^a=/, "")) ?? []);
   return {
     user: valueOf("ice-ufrag"),

@@ -73,7 +73,7 @@ const names = new WeakMap<readonly BlobId[], BlobId>();
  */
 export function nameOfObject({ chunks }: Pick<ObjectRef, "chunks">): BlobId {
   const [first] = chunks;
-  if (first === undefined) throw new Error("an object without pieces");
+  if (first === undefined) throw new Error("an object must have at least one chunk");
   if (chunks.length === 1) return first;
   return getOrInsert(names, chunks, () => blobId(sha256(concatBytes(...chunks.map(bytesOfId)))));
 }

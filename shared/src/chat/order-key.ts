@@ -32,7 +32,7 @@ export function stampOfKey(key: OrderKey): Stamp {
   const replicaAt = timeDigits;
   const seqAt = replicaAt + 2 * idBytes.replica;
   const indexAt = seqAt + timeDigits;
-  if (key.length !== indexAt + indexDigits) throw new Error(`no key of a message: "${key}"`);
+  if (key.length !== indexAt + indexDigits) throw new Error(`"${key}" is not a message key`);
   const number = (from: number, to: number) => Number.parseInt(key.slice(from, to), 16);
   const replica = key.slice(replicaAt, seqAt) as ReplicaId;
   const id = { replica, seq: number(seqAt, indexAt), index: number(indexAt, key.length) };

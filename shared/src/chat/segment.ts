@@ -97,9 +97,10 @@ export function insertMessages(segments: readonly Segment[], batch: readonly Mes
   while (at < sorted.length) {
     const place = segmentAt(held, orderKeyAt(sorted, at));
     const segment = held[place];
-    if (segment === undefined) throw new Error(`no segment at ${place} of ${held.length}`);
+    if (segment === undefined)
+      throw new Error(`there is no segment at index ${place} of ${held.length}`);
     const end = countBelow(sorted, at, held[place + 1]?.key);
-    if (end === at) throw new Error(`segments not in order at ${place}`);
+    if (end === at) throw new Error(`the segments are out of order at index ${place}`);
     const insertion = insertIntoSegment(segment, sorted.slice(at, end));
     changed.push(...insertion.changed);
     added.push(...insertion.added);
@@ -138,7 +139,8 @@ export function countBelow(
 
 function orderKeyAt(messages: readonly Message[], at: number): OrderKey {
   const message = messages[at];
-  if (message === undefined) throw new Error(`no message at ${at} of ${messages.length}`);
+  if (message === undefined)
+    throw new Error(`there is no message at index ${at} of ${messages.length}`);
   return orderKey(message);
 }
 

@@ -18,9 +18,9 @@ describe("access seeds", () => {
   });
 
   it("cannot be made of less", () => {
-    expect(() => seedsForRole(editor, "owner")).toThrow("no keys");
-    expect(() => seedsForRole(reader, "editor")).toThrow("no keys");
-    expect(() => seedsForRole(reader, "owner")).toThrow("no keys");
+    expect(() => seedsForRole(editor, "owner")).toThrow("does not hold");
+    expect(() => seedsForRole(reader, "editor")).toThrow("does not hold");
+    expect(() => seedsForRole(reader, "owner")).toThrow("does not hold");
   });
 });
 

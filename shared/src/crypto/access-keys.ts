@@ -48,5 +48,5 @@ export function seedsForRole(from: AccessSeeds, role: Role): AccessSeeds {
   if (role === "reader") return { role, read };
   if (from.role !== "reader" && role === "editor") return { role, read, write: from.write };
   if (from.role === "owner") return from;
-  throw new Error(`a ${from.role} has no keys of an ${role}`);
+  throw new Error(`the ${from.role} role does not hold the ${role} keys`);
 }

@@ -8,7 +8,8 @@ export function countedNonce(
   count: number,
   nonce = new Uint8Array(nonceBytes),
 ): Uint8Array<ArrayBuffer> {
-  if (!Number.isSafeInteger(count) || count < 0) throw new RangeError(`no count: ${count}`);
+  if (!Number.isSafeInteger(count) || count < 0)
+    throw new RangeError(`the nonce counter ${count} is not a non-negative integer`);
   for (let at = nonceBytes - 1, rest = count; at >= 4; at--) {
     // Storing a byte keeps the low eight bits.
     nonce[at] = rest;

@@ -79,7 +79,8 @@ export class Keyring {
 
   /** Adds an epoch's key for decryption. Idempotent. */
   add(key: Uint8Array): EpochId {
-    if (key.length !== contentKeyBytes) throw new RangeError(`a key of ${key.length} bytes`);
+    if (key.length !== contentKeyBytes)
+      throw new RangeError(`a content key cannot have ${key.length} bytes`);
     const epoch = epochIdOf(this.suite, key);
     if (!this.#keys.has(epoch)) this.#keys.set(epoch, key.slice());
     return epoch;
@@ -98,7 +99,7 @@ export class Keyring {
     sessionNonce: Uint8Array,
   ): Promise<SealingKey> | undefined {
     if (sessionNonce.length !== sessionNonceBytes) {
-      throw new RangeError(`a session nonce of ${sessionNonce.length} bytes`);
+      throw new RangeError(`a session nonce cannot have ${sessionNonce.length} bytes`);
     }
     return this.#derived(this.#logKeys, keyLabels.log, epoch, replica, sessionNonce);
   }

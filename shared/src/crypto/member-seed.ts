@@ -29,7 +29,8 @@ export const memberLabels = {
 const nothing = new Uint8Array(0);
 
 export async function memberOfSeed(suite: Suite, seed: Uint8Array): Promise<Identity> {
-  if (seed.length !== memberSeedBytes) throw new RangeError(`a member's seed of ${seed.length}`);
+  if (seed.length !== memberSeedBytes)
+    throw new RangeError(`a member seed cannot have ${seed.length} bytes`);
   const derive = (label: string) => suite.deriveBytes(seed, label, nothing);
   return {
     signing: await suite.signingPairFromSeed(await derive(memberLabels.signing)),

@@ -55,7 +55,8 @@ export async function pieceSealer(
   key32: Uint8Array,
   size: number,
 ): Promise<(index: number, piece: Uint8Array) => Promise<Blob>> {
-  if (key32.length !== objectKeyBytes) throw new RangeError(`a key of ${key32.length} bytes`);
+  if (key32.length !== objectKeyBytes)
+    throw new RangeError(`an object key cannot have ${key32.length} bytes`);
   const key = await suite.deriveKey(key32, keyLabel, nothing);
   const count = piecesOf(size);
   return async (index, piece) => {
@@ -82,7 +83,8 @@ export async function sealObject(
   key32: Uint8Array,
   plain: Uint8Array,
 ): Promise<{ readonly ref: ObjectRef; readonly blobs: readonly Blob[] }> {
-  if (plain.length > objectBytesMax) throw new RangeError(`an object of ${plain.length} bytes`);
+  if (plain.length > objectBytesMax)
+    throw new RangeError(`an object of ${plain.length} bytes is too large`);
   const seal = await pieceSealer(suite, key32, plain.length);
   const blobs: Blob[] = [];
   for (let index = 0; index < piecesOf(plain.length); index++) {

@@ -166,7 +166,7 @@ export class NoteSession<Peer extends WritingPeer> {
 
   /** Called when the pending `persist` has been committed. */
   persisted(): void {
-    if (this.#open === 0) throw new Error(`persisted while ${this.#state}`);
+    if (this.#open === 0) throw new Error(`persisted() was called while ${this.#state}`);
     this.#queue.splice(0, this.#open);
     this.#open = 0;
     if (this.#state !== "ended") this.#state = "resting";
@@ -178,7 +178,7 @@ export class NoteSession<Peer extends WritingPeer> {
    * Called when the pending `persist` committed nothing. It is retried together with later edits.
    */
   failed(): void {
-    if (this.#open === 0) throw new Error(`failed while ${this.#state}`);
+    if (this.#open === 0) throw new Error(`failed() was called while ${this.#state}`);
     this.#open = 0;
     if (this.#state === "ended") return;
     this.#state = "stalled";

@@ -135,7 +135,7 @@ describe("what is edited here", () => {
       here.edit(timeMs, (handle) => {
         for (let index = 0; index < count; index++) handle.put(things, `k${index}`, index, "int");
       });
-    expect(fill(changeOperationsMax + 1)).toThrow(/are the most/);
+    expect(fill(changeOperationsMax + 1)).toThrow(/but the limit is/);
     expect(fill(changeOperationsMax)).not.toThrow();
   });
 

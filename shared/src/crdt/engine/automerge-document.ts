@@ -97,7 +97,8 @@ export class AutomergeDocument<Actor extends WritingActor = WritingActor> {
 
   #begin(change: Uint8Array): void {
     const read = readChange(change);
-    if (read instanceof Malformed) throw new Error(`genesis: ${read.message}`);
+    if (read instanceof Malformed)
+      throw new Error(`the genesis change is invalid: ${read.message}`);
     this.#integrate({ read, change });
   }
 
@@ -262,7 +263,8 @@ export class AutomergeDocument<Actor extends WritingActor = WritingActor> {
   #integrate({ read, change }: ReadonlyHeld): void {
     try {
       this.#handle.applyChanges([change]);
-      if (this.#handle.getChangeMetaByHash(read.hash) === null) throw new Error("change not taken");
+      if (this.#handle.getChangeMetaByHash(read.hash) === null)
+        throw new Error("Automerge did not apply the change");
       this.#authors.set(read.actor, { seq: read.seq, maxOp: maxOpOf(read) });
     } catch (error) {
       this.#damage = error instanceof Error ? error.message : String(error);
@@ -303,7 +305,7 @@ export class AutomergeDocument<Actor extends WritingActor = WritingActor> {
   }
 
   #changeActor(): void {
-    if (!this.#nextActor) throw new Error("document without actors");
+    if (!this.#nextActor) throw new Error("the document has no actor to write as");
     if (this.#actor) this.#formerActors.add(this.#actor.actor);
     for (let tried = 0; tried < actorsTriedMax; tried++) {
       const next = this.#nextActor();
@@ -315,7 +317,7 @@ export class AutomergeDocument<Actor extends WritingActor = WritingActor> {
       this.#actor = next;
       return;
     }
-    throw new Error(`no usable actor among ${actorsTriedMax}`);
+    throw new Error(`no usable actor was found in ${actorsTriedMax} attempts`);
   }
 
   /**
@@ -324,8 +326,9 @@ export class AutomergeDocument<Actor extends WritingActor = WritingActor> {
    * the caller must append changes to the log in order and retry until that succeeds.
    */
   edit(timeMs: number, edit: (handle: Handle) => void): Uint8Array<ArrayBuffer> | undefined {
-    if (this.#damage !== undefined) throw new Error(`edit of a damaged document: ${this.#damage}`);
-    if (!this.#actor) throw new Error("edit without an actor");
+    if (this.#damage !== undefined)
+      throw new Error(`cannot edit a damaged document: ${this.#damage}`);
+    if (!this.#actor) throw new Error("cannot edit a document without an actor");
     try {
       edit(this.#handle);
     } catch (error) {
@@ -336,15 +339,17 @@ export class AutomergeDocument<Actor extends WritingActor = WritingActor> {
     if (pending === 0) return undefined;
     if (pending > changeOperationsMax) {
       this.#handle.rollback();
-      throw new Error(`${pending} operations in one change, ${changeOperationsMax} are the most`);
+      throw new Error(
+        `the change has ${pending} operations, but the limit is ${changeOperationsMax}`,
+      );
     }
     this.#handle.commit(undefined, Math.floor(timeMs / 1_000));
     const change = this.#handle.getLastLocalChange();
-    if (!change) throw new Error("committed nothing");
+    if (!change) throw new Error("the commit produced no change");
     const read = readChange(change);
-    if (read instanceof Malformed) throw new Error(`own change refused: ${read.message}`);
+    if (read instanceof Malformed) throw new Error(`a local change is invalid: ${read.message}`);
     const fault = faultOf(read, this.#genesis);
-    if (fault !== undefined) throw new Error(`own change refused: ${fault}`);
+    if (fault !== undefined) throw new Error(`a local change is invalid: ${fault}`);
     this.#authors.set(read.actor, { seq: read.seq, maxOp: maxOpOf(read) });
     this.#unlogged.add(read.hash);
     this.#heads = this.#handle.getHeads();
@@ -360,8 +365,8 @@ export class AutomergeDocument<Actor extends WritingActor = WritingActor> {
    * snapshot may hold only what is in a log.
    */
   snapshot(): Uint8Array<ArrayBuffer> {
-    if (this.#damage !== undefined) throw new Error("snapshot of a damaged document");
-    if (this.#unlogged.size > 0) throw new Error("snapshot with changes that are in no log");
+    if (this.#damage !== undefined) throw new Error("cannot snapshot a damaged document");
+    if (this.#unlogged.size > 0) throw new Error("cannot snapshot changes that are in no log");
     const waiting = [...this.#waiting.values()].flat();
     return keptBytes((writer) =>
       writer

@@ -173,7 +173,8 @@ export class YjsDocument<Peer extends WritingPeer = WritingPeer> {
    * be called inside a transaction.
    */
   apply(updates: readonly AuthoredUpdate[], origin: unknown = remoteOrigin): readonly Applied[] {
-    if (this.doc._transaction !== null) throw new Error("apply within a transaction");
+    if (this.doc._transaction !== null)
+      throw new Error("cannot apply updates within a transaction");
     const outcomes: Applied[] = [];
     const admitted = (): void => {
       for (const authored of updates) outcomes.push(this.#admit(authored));
@@ -337,7 +338,7 @@ export class YjsDocument<Peer extends WritingPeer = WritingPeer> {
   }
 
   #changePeer(): void {
-    if (!this.#nextPeer) throw new Error("document without peers");
+    if (!this.#nextPeer) throw new Error("the document has no peer to write as");
     if (this.#peer) this.#formerClients.add(this.#peer.client);
     for (let tried = 0; tried < peersTriedMax; tried++) {
       const peer = this.#nextPeer();
@@ -348,7 +349,7 @@ export class YjsDocument<Peer extends WritingPeer = WritingPeer> {
       this.doc.clientID = peer.client;
       return;
     }
-    throw new Error(`no usable peer among ${peersTriedMax}`);
+    throw new Error(`no usable peer was found in ${peersTriedMax} attempts`);
   }
 
   /** Another session used clocks at which this document has unsent local structs. */
@@ -391,13 +392,14 @@ export class YjsDocument<Peer extends WritingPeer = WritingPeer> {
    * nested) is deleted from the document and reported.
    */
   take(bytesMax: number): Taken<Peer> {
-    if (this.doc._transaction !== null) throw new Error("take within a transaction");
+    if (this.doc._transaction !== null) throw new Error("cannot take edits within a transaction");
     if (this.#damage !== undefined)
-      throw new Error(`take from a damaged document: ${this.#damage}`);
+      throw new Error(`cannot take edits from a damaged document: ${this.#damage}`);
     if (!this.hasEdits) return { updates: [], omitted: [] };
     const peer = this.#peer;
-    if (!peer) throw new Error("document was edited without a peer");
-    if (this.doc.clientID !== peer.client) throw new Error("client id is not the peer's");
+    if (!peer) throw new Error("the document was edited without a peer");
+    if (this.doc.clientID !== peer.client)
+      throw new Error("the document's client id is not the peer's");
 
     let updates = this.#encoded(peer, bytesMax);
     let omitted: string[] = [];
@@ -407,7 +409,8 @@ export class YjsDocument<Peer extends WritingPeer = WritingPeer> {
       omitted = this.#omit(peer, bytesMax);
       updates = this.#encoded(peer, bytesMax);
     }
-    if (updates instanceof Malformed) throw new Error(`own update refused: ${updates.message}`);
+    if (updates instanceof Malformed)
+      throw new Error(`a local update is invalid: ${updates.message}`);
     this.#takenTo = this.#ownState();
     this.#deletions = [];
     return { updates: updates.map((update) => ({ peer, update })), omitted };
@@ -476,8 +479,8 @@ export class YjsDocument<Peer extends WritingPeer = WritingPeer> {
    * untaken edits, because a snapshot may hold only what is in a log.
    */
   snapshot(): Uint8Array<ArrayBuffer> {
-    if (this.hasEdits) throw new Error("snapshot with edits that are in no log");
-    if (this.#damage !== undefined) throw new Error(`snapshot of a damaged document`);
+    if (this.hasEdits) throw new Error("cannot snapshot edits that are in no log");
+    if (this.#damage !== undefined) throw new Error(`cannot snapshot a damaged document`);
     const waiting = [...this.#waiting.values()].flat();
     return keptBytes((writer) =>
       writer

@@ -144,7 +144,7 @@ function overrideWrites(): void {
     const view = viewOf(this);
     if (view === undefined) return insert.call(this, index, content);
     const previous = index === 0 ? null : view.children(this)[index - 1];
-    if (previous === undefined) throw new RangeError(`no place ${index}`);
+    if (previous === undefined) throw new RangeError(`index ${index} is out of range`);
     view.insertAfter(this, previous, content);
   };
   fragment.insertAfter = function (previous, content) {

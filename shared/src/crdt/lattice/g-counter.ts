@@ -35,8 +35,10 @@ export function saturated(sum: bigint): number {
  * integer.
  */
 export function countedOn(count: number, by: number): number {
-  if (!Number.isSafeInteger(by) || by < 0) throw new RangeError(`counting ${by}`);
-  if (by > Number.MAX_SAFE_INTEGER - count) throw new RangeError(`counting ${by} beyond 2^53 − 1`);
+  if (!Number.isSafeInteger(by) || by < 0)
+    throw new RangeError(`the increment ${by} is not a non-negative integer`);
+  if (by > Number.MAX_SAFE_INTEGER - count)
+    throw new RangeError(`adding ${by} would exceed 2^53 − 1`);
   return count + by;
 }
 

@@ -68,11 +68,11 @@ export function assertKey(key: string): void {
 }
 
 function assertText(text: string, bytesMax: number): void {
-  if (!text.isWellFormed()) throw new RangeError("half a character is no text");
+  if (!text.isWellFormed()) throw new RangeError("the text contains a lone surrogate");
   // A UTF-16 unit takes at most 3 bytes, so only long strings need encoding to be measured.
   const bytes = text.length * 3 <= bytesMax ? 0 : new TextEncoder().encode(text).length;
   if (bytes > bytesMax)
-    throw new RangeError(`${bytes} bytes of text where ${bytesMax} are the most`);
+    throw new RangeError(`the text has ${bytes} bytes, but the limit is ${bytesMax}`);
 }
 
 /**

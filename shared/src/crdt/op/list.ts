@@ -114,7 +114,7 @@ export class List<Value extends {}>
   /** The operation that deletes the element at `index`. Throws a `RangeError` if there is none. */
   delete(index: number): ListOperation<Value> {
     const { id } = this.#nodeAt(index);
-    if (id === undefined) throw new Error("the root is no element");
+    if (id === undefined) throw new Error("the root is not an element");
     return { kind: "delete", target: id };
   }
 
@@ -133,7 +133,7 @@ export class List<Value extends {}>
     for (let node = this.#root.after; node !== undefined; node = node.after) {
       if (node.value !== undefined && left-- === 0) return node;
     }
-    throw new RangeError(`no element at ${index}`);
+    throw new RangeError(`there is no element at index ${index}`);
   }
 
   #delete(id: OpId): void {
