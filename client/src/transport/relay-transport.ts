@@ -491,7 +491,7 @@ export class RelayTransport implements Sleeper {
     relay.phase = { kind: "idle" };
     if (phase.kind === "opening") phase.quit();
     if (phase.kind === "linked") phase.link.connection.end(code, detail);
-    // Record a close that the user or the system caused. It is not a failure of the relay.
+    // A close by the user or the system starts the usual backoff, unless the caller resets it.
     if (phase.kind !== "idle" && !this.#closed)
       relay.retry.ended({ code, retryAfterMs: 0, detail });
   }
