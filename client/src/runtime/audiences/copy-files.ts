@@ -1,4 +1,7 @@
-/** Copies a note's files to another space. They keep their keys, so the text names them alike in both. */
+/**
+ * Copies a note's files to another space. The files keep their keys, so the note refers to them by
+ * the same names in both spaces.
+ */
 import { nameOfObject, objectsOf } from "@skein/shared/chat/file.ts";
 import type { Blob as Piece, ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
 import { filesBefore } from "@skein/shared/device/file-rows.ts";
@@ -21,7 +24,9 @@ export const fileNamesIn = (content: Content): string[] =>
     return piece.name === "file" ? [String(piece.attributes["file"])] : fileNamesIn(piece.children);
   });
 
-/** Copies those that `to` lacks. False if some cannot be downloaded now. */
+/**
+ * Copies the files in `content` that `to` lacks. Returns false if some cannot be downloaded now.
+ */
 export async function copyFiles(from: NoteRef, to: NoteRef, content: Content): Promise<boolean> {
   const problems = await copyNamed(from, to, fileNamesIn(content));
   return ![...problems.values()].includes("unavailable");

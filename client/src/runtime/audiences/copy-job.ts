@@ -14,15 +14,18 @@ interface JobOptions {
   readonly status: Observable<LeaderStatus>;
   readonly source: NoteSpace;
   readonly target: NoteSpace;
-  /** Subscribes to all that the task depends on. Returns the functions that unsubscribe. */
+  /** Subscribes to the task's inputs. Returns the unsubscribe functions. */
   readonly watch: (onChange: () => void) => readonly (() => void)[];
   /** Whether this device runs the task even if it is not elected. */
   readonly isClaimed?: () => boolean;
-  /** False to be run again after a growing delay, and `poll` after the shortest one. */
+  /**
+   * Resolves with true when done, false to retry with backoff, or "poll" to run again after the
+   * shortest delay.
+   */
   readonly run: () => Promise<boolean | "poll">;
 }
 
-/** Returns a function that stops it. */
+/** Returns a function that stops the job. */
 export function startCopyJob({
   status,
   source,
@@ -74,7 +77,10 @@ export function startCopyJob({
 const isCurrent = ({ spaces }: LeaderStatus, { tag }: NoteSpace): boolean =>
   spaces.get(tag)?.equal === true;
 
-/** Two devices that merged the same edit would each insert it. The present one with the lowest id does it. */
+/**
+ * If two devices merged the same edit, it would be inserted twice. So only the user's online device
+ * with the lowest replica id merges.
+ */
 function isElected({ spaces }: LeaderStatus, { core, tag }: NoteSpace): boolean {
   const present = spaces.get(tag)?.presence.filter(({ presence }) => presence !== "offline") ?? [];
   return !(core.membership.get().members.get(core.me)?.replicas ?? []).some(

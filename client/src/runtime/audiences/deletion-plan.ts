@@ -39,7 +39,8 @@ export async function planDeletion(
     })),
     isComplete: traces.every(({ isComplete }) => isComplete),
     async run() {
-      // The originals go first: after an interruption, the note still leads to those that are left.
+      // Delete the originals first: after an interruption, the remaining ones can still be traced
+      // from the note.
       const trashed = due.filter((one) => fateOf(one) === "deleted");
       for (const [audience, refs] of Map.groupBy(trashed, (one) => one.space)) {
         const ids = refs.map(({ note }) => note);
@@ -69,7 +70,7 @@ async function traceAll(
     try {
       traces.push(await traceOriginals(held, { space, note }, { movesOf }));
     } catch (error) {
-      // A newer version edited an original, so this one cannot confirm the move.
+      // A newer app version edited an original, so this version cannot confirm the move.
       if (!(error instanceof SharingRefused)) throw error;
       traces.push({ originals: [], isComplete: false });
     }

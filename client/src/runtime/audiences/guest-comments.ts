@@ -1,4 +1,7 @@
-/** Copies the comments on a guest copy to a note of its host. Nothing goes the other way. */
+/**
+ * Copies comments from the guests' copy of a note to the host's note. No comments are copied to the
+ * guests.
+ */
 import { commentMarks, placeComment, resolveComment } from "@skein/shared/note/comment-places.ts";
 import { commentsOn } from "@skein/shared/note/comments-channel.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
@@ -11,7 +14,7 @@ import { anchorMapper } from "./map-anchors.ts";
 import { withPair } from "./note-pair.ts";
 import type { NoteRef } from "./note-ref.ts";
 
-/** A repeated call writes only what is missing. */
+/** Idempotent: a repeated call writes only the missing comments. */
 export async function copyGuestComments(from: NoteRef, to: NoteRef): Promise<void> {
   const threads = await readThreads(from.space.core, from.note);
   if (threads.size === 0) return;

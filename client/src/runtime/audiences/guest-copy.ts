@@ -1,4 +1,7 @@
-/** Keeps the guests' copy of a note equal to the note. Only content crosses, never history or authors. */
+/**
+ * Keeps the guests' copy of a note in sync with the note. Only content is copied, never history or
+ * authors.
+ */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import { type Content, Element, isSame, type Piece, sizeOf } from "../../model/content/content.ts";
 import { merge } from "../../model/content/merge.ts";
@@ -17,17 +20,20 @@ import type { LinkRecord } from "./records.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { onlyMe } from "../conversations/only-me.ts";
 
-/** Characters to which guests can grow a note. Beyond it their edits stay in the copy. */
+/**
+ * The size, in characters, to which guests can grow a note. Edits beyond it stay in the guests'
+ * copy.
+ */
 const sizeMax = 4_000_000;
 
 interface SyncOptions {
-  /** The link has ended, so nothing goes to the guests. */
+  /** The link has ended, so nothing is copied to the guests. */
   readonly isLast?: boolean;
-  /** Waits neither for another device nor for missing files. */
+  /** Do not wait for another device's merge or for missing files. */
   readonly isForced?: boolean;
 }
 
-/** False if it has to run again. */
+/** Returns false if it has to run again. */
 export async function syncGuestCopy(
   source: NoteRef,
   space: NoteSpace,
@@ -50,13 +56,14 @@ export async function syncGuestCopy(
     if (!isSame(before, theirs) && sizeOf(theirs) <= Math.max(sizeMax, sizeOf(note.text.content))) {
       const allowed = await withoutForeignFiles(source, target, note.text.content, theirs);
       if (mustWait()) return undefined;
-      // Unless another device has merged meanwhile.
+      // Skip the merge if another device has done it meanwhile.
       if (isSame(before, base.content)) {
         const mine = redaction.hide(note.text.content);
         const merged = form.hold(form.allow(merge(before, mine, allowed), mine, allowed), mine);
         note.text.put(redaction.restore(merged), copyOrigin);
         countMerge(space.core, target.note, note);
-        // After a crash, a base that is ahead of the note would undo the guests' edits.
+        // Commit the note first. After a crash, a merge base that is ahead of the note would undo
+        // the guests' edits.
         await note.commit();
         base.put(theirs, copyOrigin);
         countMerge(space.core, target.note, copy);
@@ -89,9 +96,9 @@ export async function syncGuestCopy(
 }
 
 /**
- * Brings the comments of an ended link into its note. Unmerged edits follow only if the host is
- * leaving, because a guest can have made them after a revocation. The rest becomes a private note
- * of the host. False if it has to run again.
+ * Copies the comments of an ended link to its note. Unmerged edits are merged only if the link
+ * ended because the host is leaving, since a guest may have made them after a revocation. Anything
+ * else is saved as a private note of the host. Returns false if it has to run again.
  */
 export async function keepGuestWork(
   held: NoteSpaces,
@@ -133,7 +140,7 @@ async function savePrivately(held: NoteSpaces, from: NoteRef): Promise<NoteRef |
   const guests = from.space;
   const space = guests.within && held.space(await onlyMe(held, guests.within));
   if (!space) return undefined;
-  // The same on every attempt.
+  // The id is derived from the guest space, so that a retry finds the same note.
   const to = { space, note: guests.tag.slice(16, 32) as DocumentId };
   await space.core.ready;
   await space.catalog.catchUp();

@@ -26,7 +26,10 @@ const connectMsMax = 20_000;
 const closeMsMax = 20_000;
 /** How long a closing link waits for entries and files that may never become readable. */
 const patienceMs = 60_000;
-/** A relay stores no invite for longer. With the expiry in the log, the dialog can show it. */
+/**
+ * The longest time that a relay stores an invite. The expiry is written to the log so that the
+ * dialog can show it.
+ */
 const linkLifeMs = 365 * 86_400_000;
 const nameCharactersMax = 60;
 
@@ -38,7 +41,8 @@ export async function createGuestLink(
   const parent = parentOf(held, source.space);
   const { core } = source.space;
   const row = checkShareable(parent, source);
-  // The new space takes the devices that its first keys deny from its parent.
+  // The new space's first keys exclude the devices that are revoked in its parent, so pending
+  // revocations must finish first.
   if (!(await awaitRevocations(parent.core, held.personal.get())))
     throw new SharingRefused(`The link was not created: ${revocationPending}.`);
   const name = Array.from(row.title.trim()).slice(0, nameCharactersMax).join("") || "Untitled";
@@ -62,7 +66,10 @@ export async function createGuestLink(
   }
 }
 
-/** Replaces a link that no longer admits anyone. It leads to the same copy, whose guests stay. */
+/**
+ * Replaces a link that no longer admits anyone. The new link opens the same copy, and existing
+ * guests stay.
+ */
 export async function renewGuestLink(
   held: NoteSpaces,
   source: NoteRef,
@@ -113,7 +120,10 @@ const untilConnected = ({ sync }: NoteSpace): Promise<void> =>
 const linkOf = async (source: NoteSpace, guests: NoteSpace): Promise<LinkRecord | undefined> =>
   (await readRecords(source.core)).links.find(({ space }) => space === guests.tag);
 
-/** Takes the next step in ending a link, on a device that is in sync. False if there are more. */
+/**
+ * Performs the next step of closing a link. The device must be in sync. Returns false if more steps
+ * remain.
+ */
 export async function closeLink(
   held: NoteSpaces,
   source: NoteSpace,
@@ -134,11 +144,12 @@ export async function closeLink(
     // A relay may have stored entries of readers, which must never count.
     if (link.created?.role === "editor" && !(await acceptLastEntries(guests, isOverdue)))
       return false;
-    // Only now, because a device that leaves copies those entries even without the claim.
+    // Check this only now: a device that leaves the space copies those entries even if it has not
+    // claimed the closing.
     if (!closer.isThisDevice) return false;
     const { keepGuestWork } = await import("./guest-copy.ts");
     if (!(await keepGuestWork(held, source, guests, link, isOverdue))) return false;
-    // A download can have been cut short.
+    // A disconnect may have interrupted a download.
     if (guests.sync.get().network.kind !== "connected") return false;
     await recordClosed(source.core, guests.tag);
   }
@@ -146,7 +157,10 @@ export async function closeLink(
   return true;
 }
 
-/** Entries that crossed their author's removal were shown as sent, but count only if the host names them. */
+/**
+ * Accepts entries that guests wrote concurrently with their removal. The guests saw them as sent,
+ * but they are valid only if the host lists them.
+ */
 async function acceptLastEntries({ core }: NoteSpace, isOverdue: boolean): Promise<boolean> {
   const logs = (await core.device.store.heads(core.tag))
     .filter(({ replica }) => (core.memberOf(replica) ?? core.me) !== core.me)
@@ -159,7 +173,10 @@ async function acceptLastEntries({ core }: NoteSpace, isOverdue: boolean): Promi
   return false;
 }
 
-/** Revokes the invites and removes all guests with one key rotation. False if that was done before. */
+/**
+ * Revokes the invites and removes all guests with one key rotation. Returns false if that was
+ * already done.
+ */
 async function dismissGuests(space: NoteSpace): Promise<boolean> {
   const { core } = space;
   const invites = core.membership.get().invites.filter(({ revoked }) => !revoked);
@@ -178,7 +195,10 @@ async function dismissGuests(space: NoteSpace): Promise<boolean> {
   return hasRotated;
 }
 
-/** Before the user leaves a space or conversation: nobody could close their links afterwards. */
+/**
+ * Closes the user's guest links before they leave a space or conversation, because nobody could
+ * close them afterwards.
+ */
 export async function dismissGuestsOf(held: NoteSpaces, leaving: SpaceTag): Promise<void> {
   await held.whole;
   const sources = new Map<SpaceTag, NoteSpace>();
@@ -195,7 +215,10 @@ export async function dismissGuestsOf(held: NoteSpaces, leaving: SpaceTag): Prom
   await Promise.all(hosted.map((guests) => closeNow(held, sources.get(guests.tag), guests)));
 }
 
-/** Leaves it to `closeLink` if possible. Otherwise it keeps what this device has received. */
+/**
+ * Waits for `closeLink` to close the link if possible. Otherwise saves the guests' work that this
+ * device has received.
+ */
 async function closeNow(
   held: NoteSpaces,
   source: NoteSpace | undefined,

@@ -4,7 +4,7 @@ import type { ReplicaId } from "@skein/shared/id/id.ts";
 import { canEdit, type NoteRef, type NoteSpace, type NoteSpaces } from "./note-ref.ts";
 import { type MoveRecord, recordMove } from "./records.ts";
 
-/** The newest entry of each log that changed the note. */
+/** Returns, for each log, the sequence number of its last entry that changed the note. */
 export async function editsOf({ space, note }: NoteRef): Promise<Map<ReplicaId, number>> {
   const { snapshot, updates } = await space.core.device.models.document(space.tag, note);
   const vector = new Map(snapshot?.vector);
@@ -23,7 +23,7 @@ export async function forwardLateEdits(
   // The vector includes the entry that trashed the original.
   if (!core.mayWrite || !space.core.mayWrite || !dominates(core.vector.get(), move.copied)) return;
   await catalog.catchUp();
-  // A restored original is a note of its own from now on.
+  // An original that was restored from the trash is an independent note from now on.
   if (!catalog.tree.get().is("trashed", from.note))
     return recordMove(space.core, { ...move, copied: new Map() });
   const isAllowed = async (): Promise<boolean> => {

@@ -84,7 +84,7 @@ export class LeaderCopies {
         const target = spaces.find(({ tag }) => tag === link.space);
         if (!target || !hostsGuests(target.core) || target.within !== (space.within ?? space.tag))
           continue;
-        // Nobody else can choose what this user's guests receive.
+        // Ignore grants by other members: only this user chooses what their guests receive.
         const grant = link.by === core.me ? link.grant : undefined;
         ensure([core.replica, target.core.replica, grant?.note].join(), () =>
           this.#serve(space, target, { ...link, grant }),
@@ -150,7 +150,8 @@ export class LeaderCopies {
         ...[space, parent, target].map(({ core }) => core.record.subscribe(onChange)),
         ...(grant === undefined
           ? [
-              // Closing waits for these, and a retry can come too late for a host who is leaving.
+              // Closing the link waits for these conditions. The retry timer could fire too late
+              // for a host who is leaving.
               target.core.vector.subscribe(onChange),
               derived(
                 [target.sync],

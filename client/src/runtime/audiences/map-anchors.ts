@@ -6,7 +6,10 @@ import { textsIn, wordsOf } from "../import/saved-comments.ts";
 
 const contextCharactersMax = 200;
 
-/** Of several matches it takes the one with the most context in common. Without any, only the quote remains. */
+/**
+ * If the anchored text occurs several times, the match with the most context in common wins. If it
+ * does not occur, the comment keeps only its quote.
+ */
 export function anchorMapper(from: Y.Doc, to: Y.Doc): (place: CommentPlace) => CommentPlace {
   const [source, target] = [new FlatText(from), new FlatText(to)];
   const common = (here: number, there: number, step: 1 | -1): number => {
@@ -30,7 +33,7 @@ export function anchorMapper(from: Y.Doc, to: Y.Doc): (place: CommentPlace) => C
   };
 }
 
-/** The offset -1 stands for a position outside the text. */
+/** A note's content as one string. The offset -1 stands for a position outside the text. */
 class FlatText {
   readonly text: string = "";
   readonly #doc: Y.Doc;

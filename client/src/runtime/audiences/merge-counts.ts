@@ -1,12 +1,13 @@
 /**
- * A merge writes text in one space and its base in another, and the two sync separately. Merging
- * with only one half would repeat or undo it, so each device counts its merges in both documents.
+ * Detects merges that have only partly synced. A merge writes the text in one space and the merge
+ * base in another, and the two sync separately. Merging again with only one half would repeat or
+ * undo the edit, so each device counts its merges in both documents.
  */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { basesOf, copyOrigin, type PairedNote } from "./note-pair.ts";
 
-/** The other half never comes if its device crashed. */
+/** How long to wait for the other half, which never arrives if its device crashed. */
 const patienceMs = 30_000;
 const waitingSince = new WeakMap<SpaceCore, Map<DocumentId, number>>();
 

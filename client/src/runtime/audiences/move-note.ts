@@ -58,7 +58,7 @@ export async function moveNote(
     await from.space.trashNote(from.note, true);
   });
   copied.set(core.log, core.head.get());
-  // Late edits never reach the whole space unasked.
+  // Late edits are never merged automatically into a note that the whole space can read.
   if (space.within !== undefined)
     await recordMove(space.core, { note, original: from.note, copied });
   if (from.space.favourites.get().includes(from.note)) await space.setFavourite(note, true);
@@ -66,7 +66,8 @@ export async function moveNote(
 }
 
 /**
- * Undefined if the original knows of no such move.
+ * Whether the original was edited after the move. Undefined if the original has no record of the
+ * move.
  * @param move the id that the move gave the note.
  */
 export const hasLateEdits = (from: NoteRef, move: DocumentId): Promise<boolean | undefined> =>
@@ -84,7 +85,10 @@ export const ignoreLateEdits = (from: NoteRef, move: DocumentId): Promise<void> 
     storeLabels(original, move, labelsOf(from));
   });
 
-/** @param isAllowed is asked after the text has been read, so its answer covers every edit in it. */
+/**
+ * @param isAllowed called after the text has been read, so that its result covers every edit in the
+ * text.
+ */
 export const mergeLateText = (
   held: NoteSpaces,
   from: NoteRef,

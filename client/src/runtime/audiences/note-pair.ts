@@ -12,7 +12,7 @@ export const copyOrigin = "copies between audiences";
 export interface PairedNote {
   readonly doc: Y.Doc;
   readonly text: LiveContent;
-  /** What the note last had in common with that copy. */
+  /** The merge base: the content that the note last had in common with that copy. */
   base(copy: DocumentId): LiveContent | undefined;
   createBase(copy: DocumentId): LiveContent;
   /** Resolves once its edits are committed on this device. */

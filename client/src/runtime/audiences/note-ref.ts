@@ -1,4 +1,4 @@
-/** Notes together with the spaces that hold them. */
+/** Types and helpers that refer to a note together with its space. */
 import type { DocumentId, MemberId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { SpaceCatalog } from "../catalog/catalog.ts";
 import { hostsGuests } from "../core/space-kind.ts";
@@ -30,7 +30,10 @@ export const siblingsOf = (held: NoteSpaces, space: NoteSpace): readonly NoteSpa
     .filter((other) => other !== space && !hostsGuests(other.core))
     .filter(({ within, tag }) => (within ?? tag) === (space.within ?? space.tag));
 
-/** Undefined if several audiences have that id, which only a modified app can cause. */
+/**
+ * Finds the note in the other audiences. Returns undefined if several have that id, which only a
+ * modified app can cause.
+ */
 export function findOriginal(
   held: NoteSpaces,
   movedTo: NoteSpace,

@@ -27,7 +27,10 @@ import {
   watchDocument,
 } from "./records.ts";
 
-/** Longer than an automatic merge takes, so that it raises no question. */
+/**
+ * Longer than an automatic merge takes, so that the user is not asked about edits that are about to
+ * be merged.
+ */
 const refreshAfterMs = 1_000;
 
 const loadMoves = () => import("./move-note.ts");
@@ -164,7 +167,7 @@ export class LiveNoteSharing implements NoteSharing {
     }
   }
 
-  /** The user's links can have ended while they were removed or could only read. */
+  /** Records the closing of the user's links that ended while the user was removed or read-only. */
   async #confirmClosed(): Promise<void> {
     const { core } = this.#ref.space;
     for (const { space, created, isClosed } of this.#links.get()) {

@@ -1,4 +1,4 @@
-/** Follows a note back through its moves. */
+/** Traces a note back through its moves to the originals that it was copied from. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { lineageOf } from "../../model/note/derived-ids.ts";
 import { hasLateEdits } from "./move-note.ts";

@@ -19,11 +19,11 @@ export interface LinkRecord {
   readonly by: MemberId;
   /** Undefined once it is revoked. */
   readonly grant: { readonly note: DocumentId; readonly role: GuestRole } | undefined;
-  /** The first grant and its author. It outlasts a revocation. */
+  /** The first grant and its author. Still set after a revocation. */
   readonly created:
     | { readonly note: DocumentId; readonly role: GuestRole; readonly host: MemberId }
     | undefined;
-  /** The link has ended only because its host leaves. Nobody has revoked it. */
+  /** The link ended only because its host is leaving. Nobody revoked it. */
   readonly isHostLeaving: boolean;
   /** The host has confirmed that the link no longer opens. */
   readonly isClosed: boolean;
@@ -34,7 +34,7 @@ export interface Records {
   readonly links: readonly LinkRecord[];
 }
 
-/** So many fit into a setting. */
+/** The number of log positions that fit into one setting. */
 const logsMax = 350;
 const appliedMsMax = 10_000;
 /** After this, a device that has not finished closing a link counts as lost. */
@@ -96,7 +96,10 @@ export async function recordClosed(core: SpaceCore, space: SpaceTag): Promise<vo
     await write(core, `guest/${space}`, "closed");
 }
 
-/** The device that finishes a revoked link: the user's first one with an unexpired claim in the guest space. */
+/**
+ * Finds the device that closes a revoked link: the user's first device with an unexpired claim in
+ * the guest space.
+ */
 export async function readCloser(
   core: SpaceCore,
 ): Promise<{ readonly isThisDevice: boolean; readonly ageMs: number } | undefined> {
@@ -127,11 +130,11 @@ async function write(core: SpaceCore, key: string, text: string): Promise<void> 
   await untilReadable(core);
 }
 
-/** Waits until the read models have what this device has written. */
+/** Waits until the read models include this device's writes. */
 export const untilReadable = (core: SpaceCore): Promise<void> =>
   core.untilApplied(core.head.get(), appliedMsMax);
 
-/** Returns a function that stops. */
+/** Returns the unsubscribe function. */
 export function watchDocument(
   core: SpaceCore,
   document: DocumentId,

@@ -1,6 +1,6 @@
 /**
- * Brings in Automerge's WebAssembly, over a megabyte of it: from an address of our own, never inlined,
- * and only when the catalog changes or somebody changes it.
+ * Loads Automerge's WebAssembly. It is over a megabyte, so it is never inlined, and is fetched from
+ * our origin only when the catalog changes or is edited.
  */
 import wasmAddress from "@automerge/automerge/automerge.wasm?url";
 import { initializeWasm } from "@automerge/automerge/slim";

@@ -1,6 +1,6 @@
 /**
- * The catalog with its engine in this tab: the Automerge document, kept up with the log by pulling what
- * was applied, and gestures as operations for it. Loaded when it is needed, never before the first paint.
+ * Holds the catalog's Automerge document in this tab. It pulls applied updates from the log and
+ * encodes user edits as operations. Loaded on demand, never before the first paint.
  */
 import { Writer } from "@skein/shared/bytes/writer.ts";
 import { compareStamps, type RawOperation, type Stamp } from "@skein/shared/crdt/crdt.ts";
@@ -77,7 +77,7 @@ export class CatalogEngine {
     return this.#catalog.view;
   }
 
-  /** Number of the last update from the log that is in it. */
+  /** The number of the last update from the log that the document includes. */
   get upTo(): number {
     return this.#upTo;
   }
@@ -86,7 +86,9 @@ export class CatalogEngine {
     return this.#catalog.damage;
   }
 
-  /** Takes what was applied since the last time. False if the engine must be loaded anew. */
+  /**
+   * Applies the updates stored since the last call. Returns false if the engine must be reloaded.
+   */
   async pull(): Promise<boolean> {
     const { device, tag, documents } = this.#core;
     const after = await device.models.updatesAfter(tag, documents.catalog, this.#upTo);
@@ -97,7 +99,10 @@ export class CatalogEngine {
     return this.#catalog.damage === undefined;
   }
 
-  /** In the view at once; the operation must reach the log. Undefined if nothing changes. */
+  /**
+   * Applies an edit to the view immediately. Returns a builder for the operation, which the caller
+   * must append to the log, or undefined if nothing changed.
+   */
   edit(gesture: Gesture): ((position: WriterPosition) => readonly RawOperation[]) | undefined {
     const edit = gesture(this.#catalog, this.#core.device.env.clock.now());
     if (edit === undefined) return undefined;
@@ -111,7 +116,7 @@ export class CatalogEngine {
     };
   }
 
-  /** The last of these updates' writes to each field of a channel. */
+  /** The last write to each field of a channel among these updates. */
   channelWrites(channel: DocumentId, updates: readonly TailUpdate[]): ChannelWrite[] {
     const last = new Map<ChannelField, ChannelWrite>();
     for (const update of updates.toSorted(compareStamps)) {
@@ -128,7 +133,7 @@ export class CatalogEngine {
     return this.#catalog.history(countMax);
   }
 
-  /** Undefined while something made here has not come back from the log. */
+  /** Undefined while a local edit has not yet been read back from the log. */
   snapshot(): Uint8Array<ArrayBuffer> | undefined {
     return this.#catalog.snapshot();
   }

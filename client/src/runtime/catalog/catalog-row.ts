@@ -1,4 +1,7 @@
-/** The row from which views paint the catalog, in a form of our own. */
+/**
+ * The stored row from which the catalog is rendered without loading Automerge. `form` is its schema
+ * version.
+ */
 import type { CatalogModel } from "@skein/shared/device/read-models.ts";
 import type { CatalogView } from "@skein/shared/space/catalog-view.ts";
 
@@ -7,7 +10,9 @@ export interface CatalogRow {
   readonly view: CatalogView;
 }
 
-/** Undefined for no row, or one of a form that this version does not know: it is made anew. */
+/**
+ * Returns undefined if the row is missing or has another schema version. The row is then rebuilt.
+ */
 export function viewInRow(row: CatalogModel | undefined): CatalogView | undefined {
   const kept = row?.model as CatalogRow | undefined;
   return kept?.form === 5 ? kept.view : undefined;

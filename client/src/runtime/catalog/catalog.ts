@@ -1,7 +1,8 @@
 /**
- * The list of notes and channels of a space in one tab. It paints from the read model, a plain row that the
- * leading tab keeps up; the engine is loaded by the tab that leads when the catalog changed, and by a tab in
- * which somebody changes it, which then shows what the engine says.
+ * A space's list of notes and channels in one tab. It normally renders from the read model, a plain
+ * row that the leader tab maintains. The Automerge engine is loaded by the leader when the catalog
+ * changes, and by any tab in which the user edits the catalog. Such a tab then renders from the
+ * engine.
  */
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { encodeChannelFields } from "@skein/shared/chat/announcements.ts";
@@ -35,9 +36,9 @@ import type { SpaceCore } from "../core/space-core.ts";
 import { shownMs } from "../core/shown-ms.ts";
 import { trackTask } from "../core/pending-work.ts";
 
-/** What arrives together is shown and written together. */
+/** Changes within this interval are shown and stored as one batch. */
 const refreshEveryMs = 100;
-/** As many as fit in one entry, each with its creator's actor. */
+/** The number of removals that fit in one entry, each with its creator's actor id. */
 const removedAtOnce = 500;
 
 export type CatalogChannelRow = Pick<
@@ -45,13 +46,13 @@ export type CatalogChannelRow = Pick<
   "id" | "name" | "topic" | "archived" | "pinned" | "stays" | "general"
 > & { readonly hasRestrictions?: true };
 
-/** A note to be made here, under an id of `newNoteId`. */
+/** A note to create. Its id comes from `newNoteId`. */
 export type NotePlan = Omit<NewNote, "createdBy"> & {
   /** Default: this member. */
   readonly createdBy?: NewNote["createdBy"] | undefined;
 };
 
-/** Keeps the row under the leader's epoch. False if this tab leads no longer. */
+/** Stores the row under the leader's epoch. Returns false if this tab is no longer the leader. */
 export type KeepCatalog = (upTo: number, model: CatalogRow) => Promise<boolean>;
 
 export class SpaceCatalog {
@@ -60,19 +61,21 @@ export class SpaceCatalog {
   /** Permanently deleted notes and folders. `tree` and `notes` omit them. */
   readonly deleted: Observable<ReadonlySet<DocumentId>>;
   readonly channels: Observable<readonly CatalogChannelRow[]>;
-  /** For who needs no tree: what is listened to is worked out anew with every change. */
+  /**
+   * Fires on every change. Cheaper than subscribing to `tree`, which would be recomputed each time.
+   */
   readonly changed: Observable<unknown>;
-  /** Resolves once the read model was read: there is something to paint. */
+  /** Resolves once the read model has been read, so there is something to render. */
   readonly painted: Promise<void>;
   readonly #core: SpaceCore;
   readonly #view: Cell<CatalogView>;
   readonly #undo: (() => void)[];
   readonly #refresh = Soon.serial(refreshEveryMs, () => this.#run());
   #engine: Promise<CatalogEngine> | undefined;
-  /** They wait for a refresh that has not begun. */
+  /** Callers of `untilCurrent` that wait for a refresh that has not started yet. */
   #waiting: (() => void)[] = [];
   #keep: KeepCatalog | undefined;
-  /** Number of the last update in the row. */
+  /** The number of the last update in the stored row. */
   #keptTo = 0;
   /** The view may lack changes that this device has applied. */
   #mayLag = true;
@@ -118,7 +121,8 @@ export class SpaceCatalog {
         const announcements = [...restricted.keys()]
           .flatMap((id) => this.shownChannel(id) ?? [])
           .sort(compareChannels);
-        // Announcement channels come first here, so that a namesake cannot give them a number.
+        // Announcement channels come first, so that another channel with the same name gets the
+        // numeric suffix.
         const channels = [...announcements, ...stored.filter(({ id }) => !restricted.has(id))];
         const numbered = numberedNames(channels.map(({ name }) => name));
         const names = new Map(channels.map(({ id }, at) => [id, numbered[at]]));
@@ -156,12 +160,12 @@ export class SpaceCatalog {
   }
 
   /**
-   * Many at once: each one under one that is there, or stands before it. They cost as many entries as they
-   * need room, not one each.
+   * Creates several notes in as few entries as possible. Each note's parent must already exist or
+   * come earlier in `notes`.
    */
   async createNotes(notes: readonly NotePlan[]): Promise<void> {
     const { me } = this.#core;
-    // The engine comes with it.
+    // Imported lazily because it pulls in the engine.
     const { notesTogether } = await import("@skein/shared/space/catalog.ts");
     for (const together of notesTogether(notes)) {
       const made = together.map((note) => ({ ...note, createdBy: note.createdBy ?? me }));
@@ -169,7 +173,7 @@ export class SpaceCatalog {
     }
   }
 
-  /** Whether any note is open to other editors, in the trash or not. */
+  /** Whether any note, including those in the trash, is published to external editors. */
   get hasPublished(): boolean {
     return this.#view.get().notes.some(({ published }) => published !== undefined);
   }
@@ -215,7 +219,7 @@ export class SpaceCatalog {
     }
   }
 
-  /** In a new room, carried by this device. */
+  /** Publishes the note in a new room, which this device syncs with the note. */
   publishNote(note: DocumentId, token: string | undefined): Promise<void> {
     const { device, replica } = this.#core;
     const room = toHex(device.env.random.bytes(yjsRoomBytes));
@@ -224,7 +228,7 @@ export class SpaceCatalog {
     );
   }
 
-  /** This device carries it from now on. */
+  /** Makes this device the one that syncs the published note with its room. */
   carryNote(note: DocumentId): Promise<void> {
     const { replica: by } = this.#core;
     return this.#edit((catalog, timeMs) => {
@@ -269,7 +273,7 @@ export class SpaceCatalog {
     );
   }
 
-  /** What is written from now on stays so many days; 0 for ever. */
+  /** Sets the lifetime of future messages in days. 0 means unlimited. */
   setStays(channel: DocumentId, days: number): Promise<void> {
     const stays = { days, setBy: this.#core.me, setMs: this.#core.device.env.clock.now() };
     return this.#editChannel(channel, { stays: staysField(stays) }, (catalog) =>
@@ -311,7 +315,7 @@ export class SpaceCatalog {
     return updates.length === 0 ? [] : (await this.#pulled()).channelWrites(channel, updates);
   }
 
-  /** What people did to the notes, newest first. */
+  /** The changes that members made to the note tree, newest first. */
   async activity(countMax: number): Promise<readonly NoteActivity[]> {
     const engine = await this.#load();
     await engine.pull();
@@ -323,7 +327,7 @@ export class SpaceCatalog {
     return withAuthors(this.#core, gestures);
   }
 
-  /** False if nothing stands any more as that change left it. */
+  /** Undoes a change. Returns false if all of its effects have since been overwritten. */
   async takeBack(hash: string): Promise<boolean> {
     let isDone = false;
     await this.#edit((catalog, timeMs) => {
@@ -334,13 +338,16 @@ export class SpaceCatalog {
     return isDone;
   }
 
-  /** This tab leads, and keeps the read model up; or leads no longer. */
+  /**
+   * Called with a function when this tab becomes the leader and maintains the read model, and with
+   * undefined when it stops.
+   */
   lead(keep: KeepCatalog | undefined): void {
     this.#keep = keep;
     if (keep !== undefined) this.#refresh.ask();
   }
 
-  /** Resolves when the view has all that had been applied when this was called. */
+  /** Resolves when the view includes every change that was applied before this call. */
   untilCurrent(): Promise<void> {
     return new Promise((resolve) => {
       this.#waiting.push(resolve);
@@ -349,8 +356,9 @@ export class SpaceCatalog {
   }
 
   /**
-   * Brings the view up to date without waiting for the leading tab. Undefined if it is known to be current.
-   * Loads the engine only if the stored view lags. A failure leaves the view as it was.
+   * Brings the view up to date without waiting for the leader tab. Returns undefined if the view is
+   * known to be current. Loads the engine only if the stored view lags. A failure leaves the view
+   * as it was.
    */
   catchUp(): Promise<void> | undefined {
     if (!this.#mayLag) return this.#catchingUp;
@@ -369,7 +377,10 @@ export class SpaceCatalog {
     return running;
   }
 
-  /** For the leader, when the tail has grown long: the catalog as bytes, and what is in them. */
+  /**
+   * Serializes the catalog and returns the number of the last update included. The leader uses this
+   * to compact a long list of updates.
+   */
   async snapshot(): Promise<{ readonly bytes: Uint8Array; readonly upTo: number } | undefined> {
     const engine = await this.#load();
     await engine.pull();
@@ -440,7 +451,7 @@ export class SpaceCatalog {
           if (this.#closed) engine.close();
         },
         () => {
-          // The next who asks tries again: the network or the disk may be back.
+          // Let the next caller retry: the network or the disk may have recovered.
           if (this.#engine === loading) this.#engine = undefined;
         },
       );
@@ -466,7 +477,7 @@ export class SpaceCatalog {
     await this.#keepRow(engine);
   }
 
-  /** The leader loads the engine for what nobody has brought into the row. */
+  /** The leader loads the engine if the stored row lacks some updates. */
   async #mustLoad(): Promise<boolean> {
     return this.#keep !== undefined && this.#isRowBehind();
   }
@@ -496,7 +507,7 @@ export class SpaceCatalog {
     this.#view.set(view);
   }
 
-  /** A snapshot ran ahead of it, or the engine failed: what is in the log is brought in anew. */
+  /** Reloads the engine from the store, after it failed or a compaction overtook it. */
   async #reload(engine: CatalogEngine): Promise<void> {
     engine.close();
     this.#engine = undefined;
@@ -522,7 +533,7 @@ export class SpaceCatalog {
 const channelIn = ({ channels }: CatalogView, channel: DocumentId): CatalogChannel | undefined =>
   channels.find(({ id }) => id === channel);
 
-/** Under the address by which this device reaches the relay: the same one may have several. */
+/** Uses this device's address for the relay, because one relay can have several addresses. */
 const publishedNote = (relay: RelayOrigin, { room, token, by }: Published): PublishedNote => ({
   address: { server: roomServer(relay), room, token },
   by,

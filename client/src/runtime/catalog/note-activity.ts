@@ -1,4 +1,4 @@
-/** Who did what to the tree of notes. Loaded with the catalog's engine, when somebody asks. */
+/** Attributes changes in the note tree to members. Loaded on demand, with the catalog's engine. */
 import { automergeActor, peerSeed } from "@skein/shared/crdt/engine/peer.ts";
 import { beginningWith, partOf } from "@skein/shared/device/key.ts";
 import { stores } from "@skein/shared/device/stores.ts";
@@ -10,12 +10,15 @@ import type { NoteActivity } from "../api/notes.ts";
 /** @public */
 export type { NoteActivity } from "../api/notes.ts";
 
-/** Actors that one tab uses: one, and another where that turned out to be taken. */
+/**
+ * The number of Automerge actor ids to try per tab. A tab uses one, and another only if that one is
+ * already taken.
+ */
 const countersMax = 3;
 
 /**
- * An actor says nothing about who it is. But each derives from a writer session, and the device knows those of all
- * logs that it has read.
+ * An actor id does not identify its author. It is derived from a writer session, though, and the
+ * device knows the sessions of all logs that it has read, so it can recompute the ids.
  */
 export async function withAuthors(
   core: SpaceCore,
@@ -32,7 +35,7 @@ export async function withAuthors(
     nonce: value as Uint8Array,
   }));
   known.push({ replica: core.replica, nonce: core.nonce });
-  // The newest are the last of each log.
+  // Search backwards, because each log's newest sessions come last.
   for (const { replica, nonce } of known.toReversed()) {
     if (found.size === sought.size) break;
     for (let counter = 0; counter < countersMax; counter++) {

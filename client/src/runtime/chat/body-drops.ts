@@ -1,4 +1,6 @@
-/** With which key this device orders relays to let go of what has disappeared. */
+/**
+ * Chooses the key with which this device signs commands that tell relays to erase expired messages.
+ */
 import type { BodyDropsOptions } from "@skein/shared/device/body-drops.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import type { SpaceCore } from "../core/space-core.ts";

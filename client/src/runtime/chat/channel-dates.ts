@@ -1,7 +1,9 @@
 /**
- * Where a day begins in a channel. Messages stand in causal order and only say what their authors' clocks said: some
- * in a row may be years off, or were written offline long after those beside them. So the channel is narrowed down by
- * asking at three places, of which one may lie; in what is left the day begins where fewest messages disagree.
+ * Finds the first message of a given date in a channel. Messages are in causal order, and their
+ * timestamps come from their authors' clocks: consecutive messages may be years off, or written
+ * offline much later than their neighbours. So a binary search samples three positions per step and
+ * tolerates one wrong sample. In the remaining range, it picks the boundary that the fewest
+ * timestamps contradict.
  */
 import { type OrderKey, orderKey, stampOfKey, timeKey } from "@skein/shared/chat/order-key.ts";
 import type { KeptMessage } from "@skein/shared/device/message-rows.ts";
@@ -9,16 +11,19 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import { shownMs } from "../core/shown-ms.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
-/** Messages at one place. */
+/** The number of messages read at each sampled position. */
 const asked = 9;
-/** The three places lie so many times nearer to each other than the ends of what is left. */
+/** The distance between the sampled positions is the remaining range divided by this. */
 const spread = 16;
-/** At a time: as many as two entries hold. Those of one share a Lamport time, and so may any number of entries. */
+/**
+ * The batch size of the final scan: as many messages as two entries hold. The messages of one entry
+ * share a Lamport time, and so can any number of entries.
+ */
 const lookedThrough = 512;
 
 /**
- * The first message from `atMs` on, or the newest if there is none. Undefined if what stands there is still on
- * its way, or if there are no messages.
+ * Returns the first message at or after `atMs`, or the newest message if there is none. Returns
+ * undefined if that part of the channel is still downloading, or if the channel is empty.
  */
 export async function messageSince(
   core: SpaceCore,
@@ -32,7 +37,7 @@ export async function messageSince(
   const keyAt = (lamport: number) => timeKey(Math.max(0, lamport)) as OrderKey;
   const isSince = ({ timeMs }: KeptMessage): boolean => shownMs(timeMs) >= atMs;
 
-  // What stands before `low` was said before; what stands from `high` on was not.
+  // Messages before Lamport time `low` are earlier than `atMs`. Messages from `high` on are not.
   let low = 0;
   let high = stampOfKey(counts.newest).lamport + 1;
   const isLittle = async () => {
@@ -41,7 +46,10 @@ export async function messageSince(
       ? pending === undefined
       : (messages.at(-1)?.lamport ?? 0) >= high;
   };
-  /** Three places for a gap between Lamport times, which has one: before it, after it, and after that. */
+  /**
+   * In a gap between Lamport times, all three samples are the same. This takes three distinct ones:
+   * before the gap, after it, and after that.
+   */
   const beside = async (lamport: number, last: KeptMessage) => {
     const [before, at, after] = await Promise.all([
       models.messagesBefore(core.tag, channel, keyAt(lamport), asked),
@@ -58,7 +66,7 @@ export async function messageSince(
       [-apart, 0, apart].map((by) => read(keyAt(middle + by), asked)),
     );
     const [first, second, third] = places.map(({ messages }) => messages);
-    // The places are not three any more.
+    // True if the three samples overlap.
     const isNear =
       (first?.at(-1)?.lamport ?? high) >= (second?.[0]?.lamport ?? 0) ||
       (second?.at(-1)?.lamport ?? high) >= (third?.[0]?.lamport ?? Infinity);
@@ -66,7 +74,7 @@ export async function messageSince(
     const last = isNear ? second?.at(-1) : undefined;
     const later = ((last && (await beside(middle, last))) ?? places).filter(
       ({ messages, pending }) =>
-        // What is still to come is older than what is here.
+        // Messages that are still downloading are older than the stored ones.
         messages.length === 0
           ? pending === undefined
           : messages.filter(isSince).length * 2 > messages.length,
@@ -76,7 +84,9 @@ export async function messageSince(
   }
 
   let found: KeptMessage | undefined;
-  /** By how many more of those so far were said before than since, and the most that was. */
+  /**
+   * `lead` is the count of earlier minus later messages scanned so far, and `most` is its maximum.
+   */
   let [lead, most] = [0, 0];
   for (let key = keyAt(low - 1); ;) {
     const { messages, pending } = await read(key, lookedThrough + 1);

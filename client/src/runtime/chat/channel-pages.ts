@@ -1,6 +1,7 @@
 /**
- * Reads what the window of a channel shows: further back, further on, or somewhere else; one page after the
- * other. What is far from where somebody reads is let go of, so that scrolling takes no memory.
+ * Loads pages of messages into a channel's window, one at a time: older ones, newer ones, or those
+ * around a message. Messages far from the reading position are dropped, so that memory stays
+ * bounded while scrolling.
  */
 import { type OrderKey, orderKey } from "@skein/shared/chat/order-key.ts";
 import { compareStamps } from "@skein/shared/crdt/crdt.ts";
@@ -13,12 +14,15 @@ import type { ChannelWindow } from "./channel-window.ts";
 import { Cell } from "../../platform/observable.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
-/** Read at first, and at a time when somebody scrolls. */
+/** The size of the first page. Pages loaded while scrolling have `pageMessages` messages. */
 export const firstPage = 60;
 const pageMessages = 100;
-/** Before one that somebody is led to, and after it. */
+/** The number of messages loaded on each side of a message that the user jumps to. */
 const aroundMessages = 50;
-/** Many times what a screen shows: nobody sees the far end of it go. */
+/**
+ * The window's maximum size. It is many screens long, so the user never sees its far end being
+ * dropped.
+ */
 const keptMax = 500;
 
 export interface ChannelPagesOptions {
@@ -27,22 +31,24 @@ export interface ChannelPagesOptions {
   readonly window: ChannelWindow;
   readonly amendments: ChannelAmendments;
   readonly onChanged: () => void;
-  /** Messages have left the window. */
+  /** Called when messages have been dropped from the window. */
   readonly onLeft: () => void;
-  /** What is shown here is still to come: it is asked for before other things. */
+  /**
+   * Called when the window needs messages that are still downloading, so that they get priority.
+   */
   readonly onWanted: () => void;
-  /** Such messages do not count toward a page. */
+  /** Hidden messages do not count toward a page. */
   readonly isHidden?: (message: StoredMessage) => boolean;
 }
 
-/** Messages that stand side by side, oldest first, and how those of them that still stand get into the window. */
+/** Consecutive messages, oldest first. `place` puts those that are still valid into the window. */
 interface Found {
   readonly messages: readonly StoredMessage[];
   readonly place: (standing: readonly StoredMessage[]) => void;
 }
 
 export class ChannelPages {
-  /** What comes before the window is not on this device yet. */
+  /** True while the messages before the window are still downloading. */
   readonly olderComing = new Cell(false);
   readonly #options: ChannelPagesOptions;
   #last: Promise<unknown> = Promise.resolve();
@@ -73,7 +79,7 @@ export class ChannelPages {
       const { newest } = window;
       if (!window.hasNewer || newest === undefined) return undefined;
       this.#letGo((count) => window.dropOldest(count));
-      // Behind that message, before any other.
+      // The smallest key after that message.
       const from = `${newest}\0` as OrderKey;
       const { messages, hasMore, pending } = await this.#from(from, pageMessages);
       return {
@@ -86,7 +92,9 @@ export class ChannelPages {
     });
   }
 
-  /** @param isAnew also where the window is at the end: it is not what stands there any more. */
+  /**
+   * @param isAnew reload even if the window is already at the end, because its content is stale.
+   */
   newest(isAnew = false): Promise<void> {
     const { window } = this.#options;
     return this.#inTurn(async () => {
@@ -155,8 +163,8 @@ export class ChannelPages {
   }
 
   /**
-   * Before a page is read and not when it has come: a list that grows at one end and shrinks at the other at
-   * once does not keep its place.
+   * Trims the window. This runs before a page is read, not when it arrives: a list that grows at
+   * one end and shrinks at the other in one update loses its scroll position.
    */
   #letGo(drop: (count: number) => void): void {
     const { window, onChanged, onLeft } = this.#options;
@@ -177,14 +185,17 @@ export class ChannelPages {
     return done;
   }
 
-  /** False if all that was found has gone meanwhile: an empty window has no end from which to read on. */
+  /**
+   * Returns false if every message found was withdrawn during the read. The caller then retries,
+   * because an empty window has no position to continue from.
+   */
   async #read(find: () => Promise<Found | undefined>, read: Read): Promise<boolean> {
     const { window, amendments } = this.#options;
     window.beginReading();
     try {
       const found = await find();
       if (found === undefined) return true;
-      // Nobody is shown, not even for a moment, what was deleted or said otherwise since.
+      // Load edits and deletions first, so that outdated text is never shown, even briefly.
       await amendments.read(found.messages.filter(read.stands));
       if (read.isVoid) return true;
       const standing = found.messages.filter(read.stands);

@@ -1,16 +1,16 @@
 /**
- * The part of a channel that is in memory, oldest first: what was read from the database, what was
- * applied since, and own messages that are still on their way to the disk. Plain data in, plain data out.
+ * The part of a channel that is in memory, oldest first: messages read from the database, messages
+ * applied since, and own messages that are not committed yet. It does no I/O.
  *
  * Invariants (tests cite the numbers):
- *  1. Every message stands in it once, whichever ways it came: read, applied, or written here.
- *  2. It has no gaps: what lies before its oldest message, or after its newest where there are newer ones,
- *     is not in it until a page is read.
- *  3. A message keeps its key for as long as the window lives: one that was written here keeps the key
- *     it had before it was committed.
- *  4. Where everything is applied anew (`beginAnew`) messages have other ids and keys than before.
- *  5. Own messages on their way stand at the end of the channel, in the order they were written.
- *  6. What is applied while a page is read is in the window afterwards if it belongs there.
+ *  1. Every message appears once, whether it was read, applied, written here, or all three.
+ *  2. There are no gaps. A message before the oldest one, or after the newest while newer ones
+ *     exist, is not added until a page is read.
+ *  3. A message keeps its key for the window's lifetime. One that was written here keeps the key
+ *     that it had before it was committed.
+ *  4. After the logs are reapplied (`beginAnew`), messages can have different ids and keys.
+ *  5. Uncommitted own messages come last in the channel, in the order they were written.
+ *  6. A message applied while a page is being read ends up in the window if it belongs there.
  */
 import { type OrderKey, orderKey } from "@skein/shared/chat/order-key.ts";
 import { compareStamps, keyOfId } from "@skein/shared/crdt/crdt.ts";
@@ -27,34 +27,37 @@ interface Page {
   readonly hasMore: boolean;
 }
 
-/** No more is kept of what arrives or is applied anew; the rest is read when somebody comes to it. */
+/**
+ * The limit on rows while messages arrive or are reapplied. The rest are read when the user scrolls
+ * to them.
+ */
 const rowsMax = 2_000;
 
 export class ChannelWindow {
   #rows: WindowRow[] = [];
   readonly #pending = new Map<string, WindowRow>();
-  /** By the id of a message: the key under which it was shown before it had one. */
+  /** Maps a message id to the key under which the message was shown before it was committed. */
   readonly #ownKeys = new Map<string, string>();
   readonly #byKey = new Map<string, StoredMessage>();
   #hasOlder = true;
   #hasNewer = false;
   #loaded = false;
-  /** Applied before the first page was read, or while another is. */
+  /** Messages applied before the first page was read, or during a read. */
   #early: StoredMessage[] = [];
   #isReading = false;
-  /** Everything is applied anew, and comes in the order it was: the newest is last. */
+  /** The logs are being reapplied in their original order, so the newest message arrives last. */
   #isAnew = false;
 
   get rows(): readonly WindowRow[] {
     return this.#hasNewer ? [...this.#rows] : [...this.#rows, ...this.#pending.values()];
   }
 
-  /** Those that are committed. */
+  /** The committed messages. */
   get messages(): readonly StoredMessage[] {
     return this.#rows.flatMap(({ stored }) => stored ?? []);
   }
 
-  /** Of messages that are committed. */
+  /** The number of committed messages. */
   get length(): number {
     return this.#rows.length;
   }
@@ -67,19 +70,19 @@ export class ChannelWindow {
     return this.#hasNewer;
   }
 
-  /** Where the next older page ends; undefined before the first one. */
+  /** The key at which the next older page ends. Undefined before the first page is read. */
   get oldest(): OrderKey | undefined {
     const first = this.#rows[0]?.stored;
     return first && orderKey(first);
   }
 
-  /** After which message the next newer page begins. */
+  /** The key after which the next newer page begins. */
   get newest(): OrderKey | undefined {
     const last = this.#rows.at(-1)?.stored;
     return last && orderKey(last);
   }
 
-  /** The committed message under a key; undefined for what is not here or not committed. */
+  /** Returns undefined if the message is outside the window or not committed. */
   message(key: string): StoredMessage | undefined {
     return this.#byKey.get(key);
   }
@@ -88,43 +91,45 @@ export class ChannelWindow {
     return this.#pending.has(key);
   }
 
-  /** Whether it stands before the oldest message here, among those that are not. */
+  /** Whether the message belongs to the unloaded part before the window. */
   isOlder(message: StoredMessage): boolean {
     const first = this.#rows[0]?.stored;
     return this.#hasOlder && first !== undefined && compareStamps(message, first) < 0;
   }
 
-  /** Whether fewer than `count` of those here come after it, own ones that are on their way included. */
+  /**
+   * Whether fewer than `count` messages in the window follow this one, counting uncommitted ones.
+   */
   isAmongNewest(message: StoredMessage, count: number): boolean {
     if (this.#pending.size >= count) return false;
     const bound = this.#rows.at(this.#pending.size - count)?.stored;
     return bound === undefined || compareStamps(message, bound) >= 0;
   }
 
-  /** The messages before the oldest one here. */
+  /** Adds the page before the oldest message. */
   prepend({ messages, hasMore }: Page): void {
     this.#loaded = true;
     this.#hasOlder = hasMore;
     this.#addPage(messages);
   }
 
-  /** Before anything is read that `prepend`, `append` or `show` gets. */
+  /** Call this before reading a page for `prepend`, `append` or `show`. */
   beginReading(): void {
     this.#isReading = true;
   }
 
-  /** Also if there was nothing, or it could not be had. */
+  /** Call this after every read, even an empty or failed one. */
   endReading(): void {
     if (this.#loaded) this.#addEarly();
   }
 
-  /** The messages after the newest one here. */
+  /** Adds the page after the newest message. */
   append({ messages, hasMore }: Page): void {
     this.#hasNewer = hasMore;
     this.#addPage(messages);
   }
 
-  /** Another part of the channel in the place of this one. */
+  /** Replaces the window with another part of the channel. */
   show(messages: readonly StoredMessage[], hasOlder: boolean, hasNewer: boolean): void {
     this.#rows = [];
     this.#byKey.clear();
@@ -143,9 +148,10 @@ export class ChannelWindow {
   }
 
   /**
-   * Where others stand between what is here and the newest ones, of which nobody has told: the window ends before
-   * them, also if some of the newest have been added since. False if there is no such gap.
-   * @param holeTo where the part of a snapshot ends that is still to come before them.
+   * Checks for unreported messages between the window and the given newest page. If there is such a
+   * gap, the window is cut off before it, even if some of the newest messages were added meanwhile.
+   * Returns false if there is no gap.
+   * @param holeTo the end of the snapshot part before that page that is still downloading.
    */
   endBefore({ messages: [first], hasMore }: Page, holeTo: OrderKey | undefined): boolean {
     if (!hasMore || this.#hasNewer || (first !== undefined && this.isOlder(first))) return false;
@@ -153,7 +159,8 @@ export class ChannelWindow {
     const from = first && orderKey(first);
     const behind = keys.filter((key) => from !== undefined && key >= from);
     const last = keys.at(-behind.length - 1);
-    // What the snapshot holds was here before, and with it all that led up to it.
+    // There is no gap if the window already has the snapshot's messages, since it then also has
+    // their predecessors.
     const isJoined =
       holeTo === undefined || holeTo === from || last === undefined || `${last}\0` === holeTo;
     if (from !== undefined && behind[0] === from && isJoined) return false;
@@ -162,7 +169,10 @@ export class ChannelWindow {
     return true;
   }
 
-  /** Applied on this device. False if it lies before or after what is here, or was here. */
+  /**
+   * Adds a message that this device has applied. Returns false if it lies outside the window or is
+   * a duplicate.
+   */
   add(message: StoredMessage): boolean {
     if (!this.#loaded || this.#isReading) this.#early.push(message);
     if (!this.#loaded || !this.#mayHold(message)) return false;
@@ -173,7 +183,10 @@ export class ChannelWindow {
     return isNew;
   }
 
-  /** What was applied is void, and is applied anew (a log was taken apart): under other ids, perhaps. */
+  /**
+   * Empties the window because the logs are reapplied after a forked log was split. Message ids may
+   * change.
+   */
   beginAnew(): void {
     this.#rows = [];
     this.#byKey.clear();
@@ -185,7 +198,7 @@ export class ChannelWindow {
     this.#isAnew = true;
   }
 
-  /** What an own entry brought is taken back. False if nothing of it is here. */
+  /** Removes the messages of a cancelled own entry. Returns false if the window had none. */
   remove(replica: ReplicaId, seq: number): boolean {
     const isOf = ({ id }: StoredMessage) => id.replica === replica && id.seq === seq;
     const before = this.#rows.length;
@@ -198,17 +211,18 @@ export class ChannelWindow {
     return this.#rows.length < before;
   }
 
-  /** Written in this tab; not committed yet. */
+  /** Adds a message that was written in this tab and is not committed yet. */
   write(key: string, text: string, timeMs: number): void {
     this.#pending.set(key, { key, stored: undefined, text, timeMs });
   }
 
-  /** What was written under `key` is committed as `message`. */
+  /** Replaces the uncommitted message under `key` with the committed `message`. */
   commit(key: string, message: StoredMessage): void {
     this.#pending.delete(key);
     const id = keyOfId(message.id);
     const at = this.#rows.findIndex((row) => row.key === id);
-    // Applied before its commit was reported: it takes the key it had until now.
+    // If the message was applied before its commit was reported, reinsert it under its original
+    // key.
     if (at >= 0) this.#rows.splice(at, 1);
     this.#byKey.delete(id);
     this.#ownKeys.set(id, key);
@@ -216,7 +230,7 @@ export class ChannelWindow {
     else this.#insert(message);
   }
 
-  /** Whether nothing that is not here stands between it and what is. */
+  /** Whether the message can be added without leaving a gap. */
   #mayHold(message: StoredMessage): boolean {
     if (this.isOlder(message)) return false;
     const last = this.#rows.at(-1)?.stored;

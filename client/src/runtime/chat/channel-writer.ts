@@ -27,16 +27,16 @@ import { holdSending } from "../outbox/deletion-hold.ts";
 import { textToStore } from "../messages/mention-text.ts";
 import type { ChannelOptions } from "./channel.ts";
 
-/** Without a leading tab nothing is applied. */
+/** A timeout is needed because nothing is applied while there is no leader tab. */
 const appliedMsMax = 10_000;
 
-/** The open channel. A message is given by its key or by its name. */
+/** The open channel. A `message` parameter is a key in the window or a message's stable name. */
 interface WriterHost {
   readonly window: ChannelWindow;
   readonly amendments: ChannelAmendments;
   readonly views: MessageViews;
   readonly draft: KeptDraft;
-  /** Undefined outside the window. */
+  /** Returns the message's key, or undefined if it is outside the window. */
   keyHere(message: string): string | undefined;
   stored(message: string): Promise<StoredMessage | undefined>;
   isClosed(): boolean;
@@ -96,11 +96,13 @@ export class ChannelWriter {
     const deferred = waiting?.then(addExpiry);
     this.#views.sending.set(key, sending);
     this.#window.write(key, said, timeMs);
-    // While it is drawn it is on its way to the disk.
+    // Start the write now, so that it overlaps with rendering.
     const appending = core.append(channel, () => operations, deferred ? { deferred } : addExpiry());
-    // Right after whoever calls, so that it is drawn in one with what they do when they are told.
+    // Notify right after the caller continues, so that this update and the caller's are rendered
+    // together.
     queueMicrotask(() => this.#host.onChanged());
-    // It stands there; where that cannot be read it is on its way all the same.
+    // Jump to the end, where the new message is. The message is sent even if that page cannot be
+    // read.
     this.#host.showNewest();
     core.device.troubles.startSaving(drafted, () => typed);
     const finish = (): void => core.device.troubles.finishSaving(drafted);
@@ -121,10 +123,11 @@ export class ChannelWriter {
       this.#views.answering.delete(key);
       this.#views.sending.delete(key);
       this.#host.onChanged();
-      // Until now the draft was the only copy that would have survived.
+      // Update the stored draft only now: until the commit, it was the only durable copy.
       if (this.#host.isClosed() && files.length > 0) this.#draft.sentLate();
       else this.#draft.keep();
-      // After the message: others see it take the place of "is typing", and nothing is in its way.
+      // Send this after the message, so that it does not delay the message, which replaces "is
+      // typing" for others.
       onTyping(false);
       if (files.length > 0) this.#options.onFilesSent(files);
     });
@@ -136,7 +139,7 @@ export class ChannelWriter {
     const stored = await this.#amendments.reads.run(async ({ stands }) => {
       const found = await this.#host.stored(message);
       if (found === undefined) return undefined;
-      // Of one that stands elsewhere it is not known yet whether it is deleted, and how long it stays.
+      // For a message outside the window, the deletion state and lifetime have to be loaded first.
       if (this.#host.keyHere(message) === undefined) {
         await this.#amendments.readNamed([this.#amendments.stampOf(found)]);
       }
@@ -165,7 +168,7 @@ export class ChannelWriter {
     const stored = this.#window.message(message);
     if (stored === undefined || !this.#mayDelete(stored)) return () => false;
     const name = this.#views.nameOf(stored);
-    // So that it is not forgotten meanwhile how long the message stays.
+    // Keep the message's lifetime in memory during the undo period.
     this.#amendments.know(stored);
     const { edit } = this.#draft.now.get();
     const { core, removals } = this.#options;
@@ -174,7 +177,8 @@ export class ChannelWriter {
     const removal = { channel: this.#options.channel, message: name };
     const holds = this.#isUnsent(stored) && !removals.hidden.get().has(name);
     const release = holds ? holdSending(core) : undefined;
-    // Noted at once: after a crash, the next page would send the message.
+    // Record the deletion immediately. Otherwise the message would be sent after a crash and
+    // reload.
     if (holds) noteRemoval(core, removal);
     const finish = (): Promise<void> => {
       const moves = movesSince() ?? copiedPosts(core);
@@ -189,7 +193,7 @@ export class ChannelWriter {
       if (!undo()) return false;
       forgetRemoval(core, removal);
       release?.();
-      // An edit ends with its message, and comes back with it.
+      // Deleting the message ended its edit, so undoing the deletion restores the edit.
       if (edit?.message === name && this.#draft.now.get().edit === undefined)
         this.#host.changeDraft({ edit });
       return true;
@@ -210,22 +214,27 @@ export class ChannelWriter {
     return id.replica === core.log && id.seq > core.sent.get().sentTo;
   }
 
-  /** Does what another page had no time for. */
+  /** Completes a deletion that an earlier page load left unfinished. */
   async removeLeft(message: string): Promise<void> {
     const { core } = this.#options;
     const stamp = stampOfName(message);
-    // It may have been written a moment before it was deleted, and a full disk applies nothing.
+    // The message may not be applied yet: it was written just before its deletion, or the disk is
+    // full.
     await core.untilApplied(core.head.get());
     await this.#amendments.reads.run(async (read) => {
       if (stamp !== undefined) await this.#amendments.readNamed([stamp]);
       const stored = stamp && this.#amendments.named(stamp);
       if (stored !== undefined) await this.#removeNow(stored);
-      // One that is about to come again stays noted, for the next page.
+      // If the logs are being reapplied, the message will reappear. Keep the record for the next
+      // page load.
       else if (!read.isVoid) forgetRemoval(core, { channel: this.#options.channel, message });
     });
   }
 
-  /** Resolves when every open channel has heard. The page may go away at any point. */
+  /**
+   * Resolves once the deletion is applied and every open channel shows it. The page may close at
+   * any point.
+   */
   async #removeNow(stored: StoredMessage): Promise<void> {
     const { core, takeBack } = this.#options;
     const removal = { channel: this.#options.channel, message: this.#views.nameOf(stored) };
@@ -236,7 +245,8 @@ export class ChannelWriter {
       const erases = core.memberOf(stored.id.replica) === core.me || allSupportModeration(core);
       await this.#append(stored, ...deletionOf(core, amended, erases));
     }
-    // Who was never told of it need not be told that it is gone. That takes its time and may fail, so it comes second.
+    // An unsent message is cancelled, so that others never see it or its deletion. That is slow and
+    // can fail, so it comes second.
     if (!movesSince() && core.sent.get().sentTo < stored.id.seq) await takeBack(stored.id);
     forgetRemoval(core, removal);
     await core.untilApplied(core.head.get(), appliedMsMax);
@@ -267,7 +277,10 @@ export class ChannelWriter {
     return this.#append(stored, encodeAmendment({ kind, message: stamp }));
   }
 
-  /** Resolves when it is committed; shown from then on. It stays for as long as its message does. */
+  /**
+   * Appends changes to a message, and shows them once they are committed. They expire together with
+   * the message.
+   */
   async #append(message: StoredMessage, ...operations: RawOperation[]): Promise<void> {
     const { core, channel } = this.#options;
     const { expiry } = this.#amendments.of(message);

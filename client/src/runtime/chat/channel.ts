@@ -1,6 +1,7 @@
 /**
- * A channel that is open in this tab: the newest part of it in memory, kept up with what is applied; what is
- * written here stands in it at once and is told truly until it is on the disk; receipts for what is asked.
+ * A channel that is open in this tab. It holds a window of messages in memory and updates it as
+ * entries are applied. A new message appears immediately, and is shown as unsaved until it is
+ * committed. Delivery receipts are computed on request.
  */
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import { postOf } from "@skein/shared/chat/post.ts";
@@ -34,31 +35,39 @@ import type { Removals } from "./removals.ts";
 import type { SendingFaults } from "../outbox/sending-faults.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
-/** Shown above where the person left off. */
+/** The number of read messages that are loaded above the first unread one. */
 const unreadContext = 20;
-/** What came late may stand among older ones: so many more are read to begin there. */
+/**
+ * A message that arrived late can sort among older ones. This many more are loaded to reach it if
+ * it is the first unread.
+ */
 const unreadPage = 500;
-/** So many of the newest stand on any screen. */
+/** The number of recent messages that fit on the smallest screen. */
 const inViewMessages = 6;
 
 export interface ChannelOptions {
   readonly core: SpaceCore;
   readonly channel: DocumentId;
   readonly faults: Observable<SendingFaults>;
-  /** How long what is written now stays; 0 for ever. */
+  /** The lifetime of new messages in days. 0 means unlimited. */
   readonly staysDays: () => number;
   /** Resolves once `staysDays` is current. Undefined if it already is. */
   readonly catchUpCatalog?: () => Promise<void> | undefined;
   readonly reading: Reading;
-  /** Those of the space: they go on when the channel is closed. */
+  /**
+   * Deletions in their undo period. The space owns them, so they continue after the channel is
+   * closed.
+   */
   readonly removals: Removals;
   readonly onRead: (vector: ReadonlyMap<ReplicaId, number>) => void;
   readonly onTyping: (typing: boolean) => void;
-  /** The message that has them is on the disk. */
+  /** Called when the message with these files is committed. */
   readonly onFilesSent: (files: readonly AttachedFile[]) => void;
-  /** False if others may have it. */
+  /** Cancels an unsent message. Returns false if others may already have it. */
   readonly takeBack: (message: OpId) => Promise<boolean>;
-  /** What is shown here is still to come: it is asked for before other things. */
+  /**
+   * Called when the channel needs messages that are still downloading, so that they get priority.
+   */
   readonly onWanted: () => void;
 }
 
@@ -88,15 +97,17 @@ export class LiveChannel implements OpenChannel {
   readonly #writer: ChannelWriter;
   #closed = false;
 
-  /** @param isPreview does not wait for the members; see `previewChannel`. */
+  /** @param isPreview do not wait for the members to load; see `previewChannel`. */
   static async open(options: ChannelOptions, isPreview = false): Promise<LiveChannel> {
     const { core, channel } = options;
     const live = new LiveChannel(options);
-    // Listens before it reads: what is applied in between comes both ways and counts once.
+    // The constructor subscribes before anything is read. A message applied in between arrives
+    // twice and is deduplicated.
     if (!isPreview) await core.ready;
     await core.know([{ kind: "read", document: channel }]);
     await live.#begin();
-    // Pinned messages may lie in a segment each: their button comes a moment after the list.
+    // Each pinned message may be in a different segment, so pins are loaded after the list is
+    // shown.
     void Promise.all([core.ready, core.device.shown]).then(() => setTimeout(() => live.#seek([])));
     return live;
   }
@@ -191,7 +202,8 @@ export class LiveChannel implements OpenChannel {
         this.#filled();
         if (aboutOf(this.draft.get()) && !this.draftAbout.get()) readDraft();
       }),
-      // Somebody comes from another tab, which may have the same channel open, or goes there.
+      // Another tab may have the same channel open, so the draft is reloaded on focus and stored on
+      // blur.
       platform.page.active.subscribe(() => {
         if (platform.page.active.get()) readDraft();
         else this.#draft.keep();
@@ -241,7 +253,9 @@ export class LiveChannel implements OpenChannel {
     return stored && this.#views.nameOf(stored);
   }
 
-  /** By its key, or as a quote names it: then wherever it stands. */
+  /**
+   * Finds a message by its key or its stable name. A name also finds messages outside the window.
+   */
   async #stored(message: string): Promise<StoredMessage | undefined> {
     const here = this.#window.message(this.#keyHere(message) ?? "");
     if (here !== undefined) return here;
@@ -250,7 +264,7 @@ export class LiveChannel implements OpenChannel {
     return this.#unread.message(message) ?? this.#storedPin(message);
   }
 
-  /** Of a message in the window, by its key or as a quote names it. */
+  /** Returns the key of a message in the window, given its key or its stable name. */
   #keyHere(message: string): string | undefined {
     const isMeant = ({ key, stored }: WindowRow) =>
       key === message || (stored !== undefined && this.#views.nameOf(stored) === message);
@@ -300,7 +314,7 @@ export class LiveChannel implements OpenChannel {
     if (stored === undefined) return;
     const { core } = this.#options;
     const kept = core.preview?.outline ? core.ready : core.untilKept(stored.id);
-    // Who hears that it was read takes it for delivered, and until then it can be lost here.
+    // Wait until the message is durable. Its sender treats a read receipt as proof of delivery.
     if (kept !== undefined) return void kept.then(() => this.markRead(message));
     if (!this.#unread.read(stored)) return;
     this.#options.onRead(new Map([[stored.id.replica, stored.id.seq]]));
@@ -362,7 +376,7 @@ export class LiveChannel implements OpenChannel {
     this.#unread.begin(unread.find((message) => this.#isReadable(message)));
   }
 
-  /** Its time may be over though nobody has let go of it yet. */
+  /** Also checks the expiry time, because a message can be expired before it is erased. */
   #isReadable(message: StoredMessage): boolean {
     const { core } = this.#options;
     const amended = this.#amendments.of(message);
@@ -373,7 +387,7 @@ export class LiveChannel implements OpenChannel {
     return !amended.isDeleted && !isHidden && untilMs > core.device.env.clock.now();
   }
 
-  /** What an entry said has disappeared, or was taken back. */
+  /** Removes an entry that was erased or cancelled. */
   async #gone({ replica, seq }: Pick<OpId, "replica" | "seq">): Promise<void> {
     this.#followCopy({ replica, seq });
     if (isEditOf(this.#options.core, this.draft.get(), { replica, seq })) this.#draft.endEdit();
@@ -382,14 +396,17 @@ export class LiveChannel implements OpenChannel {
     const wasHere = this.#window.remove(replica, seq);
     if (wasHere) this.#changed();
     const wasFirstUnread = this.#unread.forget(replica, seq);
-    // An empty window has no end from which to read on.
+    // An empty window has no position to continue from, so it is reloaded.
     if (wasHere && newest !== undefined && this.#window.length === 0 && this.#window.hasNewer) {
       await this.#pages.around(newest);
     }
     if (wasFirstUnread) await this.#findUnread();
   }
 
-  /** Points the draft at the copy of a message that was moved below the history (early-posts.ts). */
+  /**
+   * Points the draft at the copy of a message that was reposted after the space's history
+   * (early-posts.ts).
+   */
   #followCopy({ replica, seq }: Pick<OpId, "replica" | "seq">): void {
     const { edit, answers } = this.draft.get();
     if (replica !== this.#options.core.log || (edit ?? answers) === undefined) return;
@@ -406,18 +423,19 @@ export class LiveChannel implements OpenChannel {
 
   async #findUnread(): Promise<void> {
     const first = (await this.#unread.find()).find((message) => this.#isReadable(message));
-    // Somebody may have marked one meanwhile.
+    // The user may have marked a message as unread meanwhile.
     if (this.firstUnread.get() === undefined) this.#unread.begin(first);
   }
 
-  /** Its message may have gone while nobody had the channel open. */
+  /** Loads the draft, and ends its edit if the message was deleted while the channel was closed. */
   async #readDraft(): Promise<void> {
     await this.#draft.read();
     const { edit, answers } = this.draft.get();
     const stamps = stampsOf([edit?.message, answers]);
     const edited = stampOfName(edit?.message ?? "");
     await this.#amendments.reads.run(async (read) => {
-      // Asked first: one that is not found afterwards, and cannot come any more, is gone.
+      // Check this first: a message that cannot arrive any more, and is not found afterwards, is
+      // certainly gone.
       const mayCome =
         edited !== undefined && edit?.text !== undefined && (await this.#mayCome(edited));
       await this.#amendments.readNamed(stamps);
@@ -426,7 +444,10 @@ export class LiveChannel implements OpenChannel {
     });
   }
 
-  /** By its entry, or in a part of a snapshot, which counts as applied before it is here. */
+  /**
+   * Whether the message can still arrive, in its own entry or in a snapshot part. A snapshot counts
+   * as applied before its parts are downloaded.
+   */
   async #mayCome({ id }: Stamp): Promise<boolean> {
     const { device, tag } = this.#options.core;
     const { vector } = await device.store.applied(tag);
@@ -434,7 +455,10 @@ export class LiveChannel implements OpenChannel {
     return (await device.models.pending(tag)).some(({ document }) => document === this.id);
   }
 
-  /** One that stands in the window is known at once. */
+  /**
+   * Loads the message that the draft edits or replies to. A message in the window is available
+   * synchronously.
+   */
   async #readAbout(draft: Draft): Promise<void> {
     const stamp = aboutOf(draft);
     if (stamp === undefined || this.#amendments.named(stamp) !== undefined) return;
@@ -443,14 +467,20 @@ export class LiveChannel implements OpenChannel {
     else await this.#amendments.readNamed([stamp]);
   }
 
-  /** What is shown at first is read at once; what is older, when somebody looks for it. */
+  /**
+   * Called when more of the channel has been stored. The first page is loaded now, and older ones
+   * on demand.
+   */
   #filled(): void {
     this.#pages.olderComing.set(false);
     this.#readAmendments();
     if (this.#window.rows.length === 0) this.#meanwhile(this.#showAnew());
   }
 
-  /** A leader that died told nobody of its last application, or a snapshot has brought any number. */
+  /**
+   * Catches up after missed notifications: a leader tab died before it announced its last entries,
+   * or a snapshot was installed.
+   */
   async #readNewest(read: Read): Promise<void> {
     const { core, channel } = this.#options;
     const shown = this.#window.messages;
@@ -458,11 +488,12 @@ export class LiveChannel implements OpenChannel {
     const page = await core.device.models.messagesBefore(core.tag, channel, undefined, applyMax);
     const holeTo =
       page.pending && (await core.device.models.pendingTo(core.tag, channel, page.pending));
-    // It would be taken for a gap. What is applied anew may have gone untold as well.
+    // The logs were reapplied during the read. The stale page would look like a gap, and the
+    // reapplied entries may not have been announced either.
     if (read.isVoid) return this.#amendments.reads.run((next) => this.#readNewest(next));
     if (this.#window.endBefore(page, holeTo)) {
       if (this.#window.length === 0) return this.#showAnew();
-      // Who reads there keeps their place.
+      // Keep the window, so that the user keeps their scroll position.
       this.#changed();
       return this.#readAmendments();
     }
@@ -479,7 +510,10 @@ export class LiveChannel implements OpenChannel {
     if (this.firstUnread.get() === undefined) await this.#findUnread();
   }
 
-  /** Of all that is shown: more of it may have come than was told of. */
+  /**
+   * Reloads the edits, reactions and pins of all shown messages, because some may have arrived
+   * unannounced.
+   */
   #readAmendments(): void {
     this.#meanwhile(this.#amendments.readAgain(this.#window.messages));
     this.#meanwhile(this.#readPinned());
@@ -490,7 +524,7 @@ export class LiveChannel implements OpenChannel {
     await this.#amendments.readNamed(this.#amendments.pinned);
   }
 
-  /** These messages, and those that were pinned since it was done last. */
+  /** Loads the quoted messages, and those that were pinned since the last call. */
   #seek(quoted: readonly Stamp[]): void {
     const sought = [...quoted, ...this.#amendments.unsoughtPins];
     if (this.#closed || sought.length === 0) return;
@@ -519,7 +553,7 @@ export class LiveChannel implements OpenChannel {
     if (news) this.#changed();
   }
 
-  /** What is kept of messages that are not in the window any more. */
+  /** Drops cached state for messages that have left the window. */
   #forgetOthers(): void {
     const { rows } = this.#window;
     const here = new Set(rows.map(({ key }) => key));
@@ -531,7 +565,7 @@ export class LiveChannel implements OpenChannel {
     this.#amendments.keep(this.#window.messages, needed);
   }
 
-  /** Nobody waits for it: where it fails, people are told that their storage does. */
+  /** Runs a read in the background, and reports a failure as a storage problem. */
   #meanwhile(reading: Promise<unknown>): void {
     const { troubles } = this.#options.core.device;
     reading.catch((error: unknown) => troubles.storage(`channel ${this.id}`, error));
@@ -544,7 +578,7 @@ export class LiveChannel implements OpenChannel {
     this.#rows.set(this.#window.rows);
   }
 
-  /** A pinned message may stand outside the window. */
+  /** A pinned message may be outside the window. */
   #storedPin(message: string): StoredMessage | undefined {
     return this.#amendments.pinned
       .map((stamp) => this.#amendments.named(stamp))
@@ -558,7 +592,7 @@ const stampsOf = (names: readonly (string | undefined)[]): Stamp[] =>
 const aboutOf = ({ edit, answers }: Draft): Stamp | undefined =>
   stampOfName(edit?.message ?? answers ?? "");
 
-/** The messages that an applied entry brings into its channel. */
+/** The messages in an applied entry. */
 export function* messagesOf(entry: ReadyEntry): Generator<KeptMessage> {
   const { replica, seq, lamport, operations, appliedAtMs } = entry;
   for (const [index, operation] of operations.entries()) {

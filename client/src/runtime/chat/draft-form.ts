@@ -1,7 +1,10 @@
-/** A channel's draft as the one text that the database keeps of it. Words that answer nothing stand there as they are. */
+/**
+ * Encodes a channel's draft as one string for the database. A draft that is neither a reply nor an
+ * edit is stored as plain text.
+ */
 import type { Draft } from "../api/chat.ts";
 
-/** Words that begin with it themselves are kept like an answer. */
+/** Marks a JSON-encoded draft. Plain text that starts with this character is JSON-encoded too. */
 const marker = "\0";
 const form = 1;
 
@@ -10,7 +13,7 @@ export function encodeDraft({ text, answers, edit }: Draft): string {
   return isPlain ? text : `${marker}${JSON.stringify({ form, text, answers, edit })}`;
 }
 
-/** A later version's is none. */
+/** A draft in a newer format decodes as empty. */
 export function decodeDraft(kept: string): Draft {
   if (!kept.startsWith(marker)) return { text: kept };
   try {
@@ -19,7 +22,7 @@ export function decodeDraft(kept: string): Draft {
       ? { text: read.text, answers: read.answers, edit: read.edit }
       : { text: "" };
   } catch {
-    // An earlier version kept whatever was pasted.
+    // Older versions stored any text verbatim, even with a leading marker.
     return { text: kept };
   }
 }

@@ -1,6 +1,7 @@
 /**
- * What stands in a channel's composer, kept while somebody types. A page that goes away cannot wait for its
- * database: what that had no time for lies beside it, for the next page.
+ * Stores the content of a channel's composer while the user types. A closing page cannot wait for
+ * the database, so an unfinished write is also put into synchronous web storage, where the next
+ * page load finds it.
  */
 import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
@@ -11,7 +12,10 @@ import { Cell, derived } from "../../platform/observable.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { scheduleWork } from "../core/pending-work.ts";
 
-/** Before these disappear: an edit that is not done has all the words of its message. */
+/**
+ * Discards drafted edits of these entries' messages. Call it before erasing the entries, because
+ * such a draft contains the message's text.
+ */
 export async function forgetEdits(core: SpaceCore, entries: readonly OpenedEntry[]): Promise<void> {
   for (const [channel, going] of Map.groupBy(entries, ({ plain }) => plain?.document)) {
     if (channel !== undefined) await forgetEditsIn(core, channel, going);
@@ -36,7 +40,7 @@ export async function forgetEditsIn(
   await device.models.changeDraft(tag, channel, without);
 }
 
-/** Whether it edits a message of that entry. */
+/** Whether the draft edits a message of that entry. */
 export function isEditOf(
   core: SpaceCore,
   { edit }: Draft,
@@ -46,26 +50,32 @@ export function isEditOf(
   return id?.replica === core.signerOf(replica) && id.seq === seq;
 }
 
-/** It is written when typing pauses. */
+/** The draft is stored after typing pauses for this long. */
 const keepAfterMs = 300;
 
 const draftsBySpace = new WeakMap<SpaceCore, Map<DocumentId, KeptDraft>>();
 
 export class KeptDraft {
-  /** As the database is to have it. That of a later version stays until somebody writes here. */
+  /** The encoded draft. A draft in a newer format is preserved until the user types here. */
   readonly #text = new Cell("");
   readonly now = derived([this.#text], decodeDraft);
   readonly #core: SpaceCore;
   readonly #channel: DocumentId;
-  /** As this tab read or wrote it last, if it could: another tab may have kept another one since. */
+  /**
+   * The value that this tab last read or wrote, or undefined if the write failed. Another tab may
+   * have replaced it since.
+   */
   #kept: string | undefined = "";
-  /** Writes that have not come to their end. */
+  /** The number of writes in progress. */
   #writing = 0;
-  /** Somebody was at this tab when it changed last: then it is the newest of all tabs. */
+  /** This tab was active at the last change, so its draft is the newest of all tabs. */
   #isTyped = false;
   #cancelSave: (() => void) | undefined;
 
-  /** One for a tab, however often it opens the channel: a message may be sent when that was left, or is open anew. */
+  /**
+   * Returns the tab's single instance for the channel. A message may be committed after the channel
+   * was closed or reopened.
+   */
   static of(core: SpaceCore, channel: DocumentId): KeptDraft {
     const drafts = draftsBySpace.get(core) ?? new Map<DocumentId, KeptDraft>();
     const draft = drafts.get(channel) ?? new KeptDraft(core, channel);
@@ -82,7 +92,7 @@ export class KeptDraft {
     const { device, tag } = this.#core;
     const before = this.#text.get();
     const kept = await device.models.draft(tag, this.#channel);
-    // This tab has a newer one.
+    // This tab has a newer draft.
     if (this.#text.get() !== before || before !== this.#kept) return;
     const left =
       besideDatabase(this.#core, this.#channel, (marks, key) => marks.getItem(key)) ?? undefined;
@@ -98,7 +108,10 @@ export class KeptDraft {
     this.#text.set(encodeDraft({ ...this.now.get(), ...change }));
   }
 
-  /** Its message is gone. Nobody has written here for that, so what another tab has kept since stays. */
+  /**
+   * Ends the edit because its message is gone. The user did not cause this, so a draft that another
+   * tab has stored since is preserved.
+   */
   endEdit(): void {
     const { edit } = this.now.get();
     if (edit === undefined) return;
@@ -118,20 +131,26 @@ export class KeptDraft {
       .catch((error: unknown) => device.troubles.writing("drafts", error));
   }
 
-  /** What was sent stays a draft until it is committed: a crash in between loses nothing. */
+  /**
+   * Stores the draft now. A sent message stays in the stored draft until it is committed, so a
+   * crash loses nothing.
+   */
   keep(): void {
     this.#cancelSave?.();
     if (this.#text.get() !== this.#kept && !this.#isBeingSent) this.#write();
   }
 
-  /** Its message was committed after the channel was closed. Nothing calls `keep` or `leave` after that. */
+  /**
+   * Called when a message is committed after the channel was closed, since nothing calls `keep` or
+   * `leave` then.
+   */
   sentLate(): void {
     if (this.#text.get() === this.#kept) return;
     this.#write();
     this.#writeBeside();
   }
 
-  /** The page is out of sight, and may never be seen again. */
+  /** Called when the page is hidden, after which it may never run again. */
   leave(): void {
     this.keep();
     if (this.#writing > 0 && !this.#isBeingSent) this.#writeBeside();
@@ -151,7 +170,8 @@ export class KeptDraft {
     this.#kept = text;
     this.#writing++;
     device.troubles.pendingText.set(this, () => this.now.get().edit?.text ?? this.now.get().text);
-    // A message that waited for its files goes out while its author may be writing in another tab.
+    // A message that waited for its files can be sent while the user types in another tab. Do not
+    // overwrite that tab's draft.
     const isBehind =
       before !== undefined && !device.platform.page.active.get() && (text === "" || !this.#isTyped);
     const writing = isBehind
@@ -161,7 +181,7 @@ export class KeptDraft {
       .then(
         () => {
           device.troubles.writing("drafts", undefined);
-          // Another tab may show these words, and Enter there would send them again.
+          // Another tab may still show the sent text, and pressing Enter there would send it again.
           if (text === "") device.tabs.post({ kind: "draft", space: tag, channel: this.#channel });
           if (this.#writing > 1) return;
           forgetBeside(this.#core, this.#channel);

@@ -1,11 +1,17 @@
-/** In the leading tab, beside all else: answers that an earlier version has applied get their rows (answer-rows.ts). */
+/**
+ * A background migration in the leader tab. It adds replies that an older version applied to the
+ * reply index (answer-rows.ts).
+ */
 import { indexAnswers } from "@skein/shared/device/answer-rows.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
-/** Where the disk has refused. */
+/** The delay before retrying after a storage error. */
 const againAfterMs = 30_000;
 
-/** Returns what stops it; the next leader goes on from there. Open channels and threads read again. */
+/**
+ * Returns a function that stops indexing; the next leader resumes it. Open channels and threads are
+ * told to reload.
+ */
 export function indexEarlierAnswers(core: SpaceCore): () => void {
   const { device, tag } = core;
   const tell = (error: unknown) => device.troubles.storage(`answers ${tag}`, error);

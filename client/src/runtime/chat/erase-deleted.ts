@@ -1,4 +1,6 @@
-/** Erases a space's deleted messages in the leading tab, together with their files and unfinished edits. */
+/**
+ * Erases a space's deleted messages in the leader tab, together with their files and drafted edits.
+ */
 import { Writer } from "@skein/shared/bytes/writer.ts";
 import { objectsOf } from "@skein/shared/chat/file.ts";
 import { isByAuthor } from "@skein/shared/crdt/op/erasure.ts";
@@ -34,7 +36,8 @@ export async function eraseDeleted({ core, dropFiles, isClosed }: EraseOptions):
       mayOrder: (log) => mayOrderDrops(core, log),
       async beforeErasing(erased) {
         const { channel, erasure, stamps, files } = erased;
-        // Until it is sent, the deletion may be taken back together with its message, leaving no placeholder.
+        // Until it is sent, the deletion may be cancelled together with its message, leaving no
+        // placeholder.
         const isUnsent = erasure.id.replica === core.log && erasure.id.seq > core.sent.get().sentTo;
         if (isUnsent || isClosed()) return false;
         // A device that is behind may not know yet that the owner was demoted.
@@ -61,8 +64,9 @@ export async function eraseDeleted({ core, dropFiles, isClosed }: EraseOptions):
 }
 
 /**
- * A hollow entry names no dependencies. Late entries of a removed member are delivered only if something depends on
- * them, so the author's devices, or the owner's that erased it, name the same dependencies again.
+ * An erased entry no longer lists its dependencies. Late entries of a removed member are delivered
+ * only if something depends on them, so a new entry lists the same dependencies. The author's
+ * devices write it, or the device of the owner who erased the message.
  */
 async function restateDependencies(
   core: SpaceCore,

@@ -1,7 +1,7 @@
 /**
- * Messages of one space that disappear, in the leading tab: lets go of each when it is due
- * (shared/device/expiring.ts), tells whoever shows it, and has the relay do the same. Deleted messages take the same
- * path (erase-deleted.ts).
+ * Erases a space's disappearing messages in the leader tab. When one expires
+ * (shared/device/expiring.ts), this class erases it, notifies open views, and tells the relay to
+ * erase it too. Deleted messages take the same path (erase-deleted.ts).
  */
 import { amendmentOf } from "@skein/shared/chat/amendment.ts";
 import { fileKind } from "@skein/shared/chat/file.ts";
@@ -20,7 +20,7 @@ import { forgetEdits } from "./draft.ts";
 import { eraseDeleted } from "./erase-deleted.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
-/** What could not be read or told is tried again then: the disk, or the relay, may be back. */
+/** The delay before retrying after a storage or relay failure. */
 const againAfterMs = 3_600_000;
 /** Erasures that have to wait are retried at most this often. */
 const retryErasingMs = 500;
@@ -29,12 +29,12 @@ const wakingKinds: ReadonlySet<string | undefined> = new Set(["expire", "erase",
 
 export interface LeaderExpiryOptions {
   readonly core: SpaceCore;
-  /** Drops what only these messages need. */
+  /** Called before entries are erased, to delete data that only they need. */
   readonly beforeGoing: (entries: readonly OpenedEntry[]) => Promise<void>;
   /** Drops the files of deleted messages, unless another message has them. */
   readonly dropFiles?: (objects: readonly ObjectRef[]) => Promise<void>;
   readonly request: (request: RelayRequest) => Promise<Answer>;
-  /** `wakeAtMs` is another. */
+  /** Called when `wakeAtMs` has changed. */
   readonly onDue: () => void;
 }
 
@@ -67,14 +67,14 @@ export class LeaderExpiry implements Sleeper {
     ];
   }
 
-  /** A relay is there: it may have to be told. */
+  /** Called when a relay connects, because it may have erasures to catch up on. */
   connected(): void {
     this.#wake(0);
   }
 
   /**
-   * A snapshot is about to take the place of these entries. Resolves with what lets go of their files and unfinished
-   * edits, for when it has.
+   * Call this before a snapshot replaces the entries up to `vector`. It resolves with a function to
+   * call afterwards, which deletes the files and drafted edits of their disappearing messages.
    */
   async beforeInstalling(vector: VersionVector): Promise<() => Promise<unknown>> {
     const { core, beforeGoing } = this.#options;
@@ -112,7 +112,7 @@ export class LeaderExpiry implements Sleeper {
     for (const undo of this.#undo) undo();
   }
 
-  /** Answers when there is more to do. */
+  /** Returns the time of the next run. */
   async #work(nowMs: number): Promise<number> {
     const { core, request } = this.#options;
     const { kv } = core.device;
@@ -133,7 +133,7 @@ export class LeaderExpiry implements Sleeper {
       isTold = await orderDrops({ kv, suite, space: core.tag, clock, keyOf, send });
     }
     const nextMs = await next();
-    // What is still due lies on damaged ground.
+    // A message that is still due could not be erased because its log is corrupted. Retry later.
     const laterMs = nextMs > nowMs ? nextMs : nowMs + againAfterMs;
     return isTold ? laterMs : Math.min(laterMs, nowMs + againAfterMs);
   }
@@ -142,14 +142,15 @@ export class LeaderExpiry implements Sleeper {
     const { core, beforeGoing } = this.#options;
     const { kv, store } = core.device;
     const mayOrder = (log: ReplicaId) => mayOrderDrops(core, log);
-    // Those of others are due by this device's clock, too (`expiresAtMs`), whatever their authors' said.
+    // Other logs need no delay: their expiry already takes this device's clock into account
+    // (`expiresAtMs`), whatever their authors' clocks said.
     const goesAtMs: ExpiringOptions["goesAtMs"] = (log, seq, dueMs) =>
       log === core.log ? ownExpiresAtMs(dueMs, core.ledger.storedByMs(log, seq)) : 0;
     const options = {
       ...{ kv, store, keyring: core.keyring, mayOrder, goesAtMs },
       beforeGoing: async (entries: readonly OpenedEntry[]) => {
         await Promise.all([beforeGoing(entries), forgetEdits(core, entries)]);
-        // What was cut short has not looked at everything.
+        // If the service was closed meanwhile, the cleanup may be incomplete.
         return !this.#closed;
       },
     };

@@ -1,6 +1,7 @@
 /**
- * What somebody has deleted just before their page went away is not to come back. So it is noted beside the database
- * until it is done, and another tab or the next page does what is left there.
+ * Makes sure that a message deleted just before the page closes stays deleted. The deletion is
+ * recorded in synchronous web storage until it is done. Another tab or the next page load completes
+ * any that are left.
  */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { besideDatabase, forgetBeside, namesBeside } from "../core/beside-database.ts";
@@ -8,12 +9,15 @@ import type { Removals } from "./removals.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { deletionMark as mark, untilNoHold } from "../outbox/deletion-hold.ts";
 
-/** A page that lives on is done by then. Where it is not, a second deletion goes out, also of what was taken back. */
+/**
+ * A page that is still running finishes its deletion within this time. Otherwise a second deletion
+ * is sent, even for a message that was cancelled.
+ */
 const doneWithinMs = 2_000;
 
 export interface LeftRemoval {
   readonly channel: DocumentId;
-  /** As quotes name it. */
+  /** The message's stable name, as used in replies. */
   readonly message: string;
 }
 
@@ -31,7 +35,10 @@ export function forgetRemoval(core: SpaceCore, removal: LeftRemoval): void {
 export const hasLeftRemovals = (owner: Pick<SpaceCore, "device" | "tag">): boolean =>
   namesBeside(owner, mark).length > 0;
 
-/** Hides what is left, now and whenever another tab leaves some, while `remove` is at it. Returns its own undo. */
+/**
+ * Finds unfinished deletions, now and whenever another tab records one, and hides their messages
+ * while `remove` runs. Returns a function that stops watching.
+ */
 export function watchLeftRemovals(
   core: SpaceCore,
   removals: Removals,

@@ -33,9 +33,9 @@ export async function openChannel(
     (core.preview?.found ?? core.ready).then(() =>
       core.know([{ kind: "read", document: channel }]),
     ),
-    // How long a message stays is known before the first is written.
+    // The message lifetime must be known before the first message is written.
     catalog.painted,
-    // Until then a direct conversation would pass for the channel that everybody reads.
+    // Until this is loaded, a direct conversation would look like a space's public general channel.
     space.within && marks.lookForMessages(),
   ]);
   const options: ChannelOptions = {
@@ -56,7 +56,8 @@ export async function openChannel(
     onFilesSent: (sent) => {
       const { troubles } = core.device;
       const leaving = space.files().then((files) => files.sent(channel, sent));
-      // A lock that waited for this message must not leave its files in the draft.
+      // If the app is being locked and has waited for this message, it must also wait until its
+      // files are out of the draft.
       troubles.startSaving(leaving);
       leaving
         .catch((error: unknown) => troubles.storage("drafts", error))
@@ -65,7 +66,7 @@ export async function openChannel(
     takeBack: async ({ replica, seq }) => {
       const taken = await space.takeBack(`${replica}:${seq}`);
       if (taken.kind === "too late") return false;
-      // It was to be gone, and nobody can undo that any more.
+      // The message was deleted and can no longer be restored, so its files are discarded.
       for (const file of taken.files) await (await space.files()).discard(channel, file);
       return true;
     },

@@ -10,7 +10,7 @@ export async function previewChannel(options: ChannelOptions): Promise<LiveChann
   const { preview, device, tag } = core;
   await preview?.found;
   if (preview?.outline === undefined || !preview.isSufficient) return undefined;
-  // A separate board, so that the space's own still sees every register as new.
+  // Use a separate `RegisterBoard`, so that the space's own one still sees every register as new.
   const board = new RegisterBoard(core.keyring);
   const [settings, registers] = await Promise.all([
     device.models.operations(tag, core.documents.settings),
@@ -25,7 +25,8 @@ export async function previewChannel(options: ChannelOptions): Promise<LiveChann
       reading.mark(),
     );
   const live = await LiveChannel.open({ ...options, reading: { ...reading, mark } }, true);
-  // Asks for every author and right that the first paint needs.
+  // Rendering the messages looks up every author and permission that the first paint needs, which
+  // updates `isSufficient`.
   live.messages.get();
   if (preview.isSufficient) return live;
   live.close();

@@ -43,7 +43,7 @@ export class RemovalFinisher {
       open = await this.#openChannel(channel);
       await open.removeLeft(message);
     } catch (error) {
-      // It stays noted, for the next page.
+      // The deletion stays recorded, so the next page load retries it.
       this.#core.device.troubles.storage(`channel ${channel}`, error);
     } finally {
       open?.close();

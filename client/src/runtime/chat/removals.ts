@@ -1,11 +1,11 @@
 /**
- * Messages that somebody has just deleted: hidden at once, and deleted for everybody when there is no
- * taking it back any more. Until then nobody else has heard of it, for what others have heard of stays
- * with them.
+ * Holds message deletions during their undo period. The message is hidden immediately, but the
+ * deletion is written only when the period ends, because a deletion that others have received
+ * cannot be undone.
  */
 import { Cell } from "../../platform/observable.ts";
 
-/** As long as the notice with *Undo* stands, and a little more. */
+/** Slightly longer than the *Undo* notice is shown. */
 const undoForMs = 8_500;
 
 interface Removal {
@@ -16,13 +16,13 @@ interface Removal {
 type Remove = () => Promise<void>;
 
 export class Removals {
-  /** Names of those that are hidden, as quotes have them. */
+  /** The stable names of the hidden messages. */
   readonly hidden = new Cell<ReadonlySet<string>>(new Set());
   readonly #removals = new Map<string, Removal>();
 
   /**
-   * `remove` deletes the message for everybody. Returns how to take it back until then, which says whether
-   * that was still possible.
+   * Starts the undo period, after which `remove` deletes the message for everyone. Returns an undo
+   * function, which returns false if it is too late.
    */
   begin(message: string, remove: Remove): () => boolean {
     if (!this.#removals.has(message)) {
@@ -37,14 +37,14 @@ export class Removals {
     };
   }
 
-  /** One that another page has begun, and that nobody can take back. */
+  /** Completes a deletion that another page started. It cannot be undone. */
   resume(message: string, remove: Remove): void {
     if (this.hidden.get().has(message)) return;
     this.#hide(message);
     this.#showAfter(message, remove());
   }
 
-  /** The page goes away, or the space: what was deleted is not to come back. */
+  /** Ends all undo periods now, because the page is closing or the user is leaving the space. */
   finish(): void {
     for (const message of [...this.#removals.keys()]) this.#finish(message);
   }
@@ -54,7 +54,10 @@ export class Removals {
     if (removal !== undefined) this.#showAfter(message, removal.remove());
   }
 
-  /** Hidden until the deletion itself says so; shown again if it could not be written. */
+  /**
+   * Hides the message until the deletion is applied. It reappears if the deletion could not be
+   * written.
+   */
   #showAfter(message: string, removing: Promise<void>): void {
     const show = () => this.#show(message);
     removing.then(show, show);

@@ -1,7 +1,8 @@
 /**
- * Finds a thread in the database: up from one of its messages, then down. An answer always comes later than what it
- * answers, so going through the answers once, by the time of what they answer, finds them. Anybody can write
- * any number of answers: both ways are bounded.
+ * Finds a thread in the database: first up from one message to the root, then down through the
+ * replies. A reply always has a later Lamport time than its parent, so one pass over the reply
+ * index, ordered by the parent's time, finds them all. Any member can write any number of replies,
+ * so both directions are bounded.
  */
 import { type OrderKey, orderKey } from "@skein/shared/chat/order-key.ts";
 import { compareStamps, type Stamp } from "@skein/shared/crdt/crdt.ts";
@@ -13,16 +14,22 @@ import { nameOfStamp } from "../messages/message-views.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { stampOfName } from "../api/chat.ts";
 
-/** Each waits for two answers of the database. */
+/** The maximum number of ancestors. Each costs two database round trips. */
 const aboveMax = 200;
-/** Those to other messages among them are read in vain; but a chain of answers takes no question for each. */
+/**
+ * The page size for the reply index. A page includes unrelated replies, but a chain of replies then
+ * needs no query per message.
+ */
 const readAtOnce = 250;
-/** However many answers somebody has made up, 30,000 rows are looked at. */
+/** At most 30,000 rows are read, however many replies a member has forged. */
 const readsMax = 120;
 const answersMax = 500;
 
 export interface Found {
-  /** In no order, and some twice; what became of them was read. One may answer a message that never was. */
+  /**
+   * Unordered, and may contain duplicates. Their edits and deletions are loaded. A message may
+   * reply to one that never existed.
+   */
   readonly messages: readonly Message[];
   readonly isCut: boolean;
 }
@@ -32,7 +39,10 @@ export class ThreadSearch {
   readonly #channel: DocumentId;
   readonly #amendments: ChannelAmendments;
   readonly #opened: Stamp;
-  /** By the name of a message on the way up: what it answers. So the way outlasts those on it that disappear. */
+  /**
+   * Maps each ancestor's name to its parent, so that the path survives when a message on it
+   * disappears.
+   */
   readonly #above = new Map<string, Stamp>();
 
   constructor(core: SpaceCore, channel: DocumentId, amendments: ChannelAmendments, opened: Stamp) {
@@ -42,15 +52,18 @@ export class ThreadSearch {
     this.#opened = opened;
   }
 
-  /** What it answers. Somebody may claim to answer what came later: that is not followed. */
+  /**
+   * Returns the message's parent. A claimed parent that is not older than the message is ignored.
+   */
   above(message: Message): Stamp | undefined {
     const above = this.#amendments.of(message).answers;
     return above !== undefined && above.lamport < message.lamport ? above : undefined;
   }
 
   /**
-   * From the message that was opened to where it all began.
-   * @returns `way` in that order, also of those that have disappeared or are still to come: others answer them too.
+   * Walks from the opened message to the thread's root.
+   * @returns the path in that order as `way`. It includes messages that have disappeared or not
+   * arrived yet, because others may reply to them too.
    */
   async up(): Promise<Found & { readonly way: readonly Stamp[] }> {
     const way: Stamp[] = [];
@@ -71,10 +84,10 @@ export class ThreadSearch {
     return { way, messages, isCut: next !== undefined };
   }
 
-  /** What answers any of these `names`, and those answers. */
+  /** Finds the direct and indirect replies to any of `names`. */
   async down(way: readonly Stamp[], names: ReadonlySet<string>): Promise<Found> {
     const { messages, isCut } = await this.#answersTo(names);
-    // In a thread of years people look for what answers the message that they have chosen.
+    // If the thread is too long, make sure that it includes the replies to the opened message.
     if (isCut && way.length > 1) {
       const own = await this.#answersTo([nameOfStamp(this.#opened)]);
       messages.push(...own.messages);
@@ -83,7 +96,10 @@ export class ThreadSearch {
     return { messages, isCut };
   }
 
-  /** Rows of answers alone tell which messages those are, so that they are read together. Only those that exist count. */
+  /**
+   * Collects keys from the reply index alone, then reads the messages in batches. Only messages
+   * that exist count toward the limit.
+   */
   async #answersTo(names: Iterable<string>) {
     const { device, tag } = this.#core;
     const timesByName = new Map([...names].map((name) => [name, stampOfName(name)?.lamport ?? 0]));
@@ -110,7 +126,10 @@ export class ThreadSearch {
   }
 }
 
-/** Where the next answer to a message of these `times` may be; undefined if there is none. */
+/**
+ * Returns the index position of the next possible reply to a message with one of these Lamport
+ * `times`, or undefined if there is none.
+ */
 function placeAfter(
   page: readonly AnswerRow[],
   times: Iterable<number>,

@@ -1,4 +1,7 @@
-/** A message with all that answers it, and answers the answers, wherever in the channel they stand; kept up. */
+/**
+ * A live view of a thread: a message with its direct and indirect replies, wherever they are in the
+ * channel.
+ */
 import { compareStamps, keyOfId, type OpId, type Stamp } from "@skein/shared/crdt/crdt.ts";
 import type { Message as StoredMessage } from "@skein/shared/crdt/op/channel.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
@@ -17,20 +20,20 @@ export class LiveThread implements OpenThread {
   readonly isCut = new Cell(false);
   readonly #amendments: ChannelAmendments;
   readonly #search: ThreadSearch;
-  /** In the order of the channel. */
+  /** The thread's messages, in channel order. */
   readonly #held = new Cell<readonly StoredMessage[]>([]);
-  /** As answers name them. */
+  /** The stable names by which replies refer to the thread's messages. */
   readonly #names = new Set<string>();
-  /** Of all that it has held. */
+  /** Covers every message that the thread has ever held. */
   readonly #namesByKey = new Map<string, string>();
   readonly #readSoon: Soon;
   readonly #undo: () => void;
-  /** What was applied before all was read. */
+  /** Entries that were applied before the first read finished. */
   #early: ReadyEntry[] | undefined = [];
 
   /**
-   * Undefined if neither the message nor an answer to it is here.
-   * @param message as `reach` takes it.
+   * Returns undefined if neither the message nor a reply to it is stored.
+   * @param message the message's stable name.
    * @param hidden names of messages that are about to be deleted.
    */
   static async open(
@@ -42,7 +45,7 @@ export class LiveThread implements OpenThread {
     const opened = stampOfName(message);
     if (opened === undefined) return undefined;
     await core.ready;
-    // It is read from the disk, and may be opened by a message that is still on its way there.
+    // The thread is read from the database, and the opened message may not be stored yet.
     await core.untilSeen();
     const thread = new LiveThread(core, channel, opened, hidden);
     let isHere = false;
@@ -82,7 +85,7 @@ export class LiveThread implements OpenThread {
         else this.#early.push(...ours);
       }),
       core.onHollow.on((entry) => this.#gone(entry)),
-      // Their names stay, and so they come again.
+      // The names are kept, so the messages are added again when they are reapplied.
       core.onAnew.on(() => {
         this.#early &&= [];
         this.#held.set([]);
@@ -111,16 +114,17 @@ export class LiveThread implements OpenThread {
     this.#amendments.remove(replica, seq);
   }
 
-  /** Any of its messages may have disappeared since, also the one by which it was opened. */
+  /** Reloads the thread. Any message may have disappeared since, including the opened one. */
   async #readAgain(): Promise<void> {
-    // All of its messages are known by name.
+    // No messages need to be passed: `#amendments` already tracks all of them by name.
     for (const { id } of await this.#amendments.vanished([])) this.#gone(id);
-    // Also of those that came while it was open, and that no search gets to.
+    // This includes messages that arrived while the thread was open and are beyond the search
+    // limits.
     await this.#amendments.readScattered(this.#held.get());
     await this.#amendments.reads.run((read) => this.#read(read));
   }
 
-  /** False if nothing of it is here, or about to come again. */
+  /** Returns false if none of the thread is stored, unless the logs are being reapplied. */
   async #read(read: Read): Promise<boolean> {
     const up = await this.#search.up();
     for (const stamp of up.way) this.#names.add(nameOfStamp(stamp));
@@ -136,14 +140,14 @@ export class LiveThread implements OpenThread {
   #applied(entries: readonly ReadyEntry[]): void {
     for (const entry of entries) this.#amendments.addEntry(entry);
     const taken = this.#take(entries.flatMap((entry) => [...messagesOf(entry)]));
-    // What was taken for its beginning has come only now, and is an answer itself.
+    // The presumed root may have just arrived and turned out to be a reply itself.
     const above = taken.flatMap((message) => this.#search.above(message) ?? []);
     if (above.some((stamp) => !this.#names.has(nameOfStamp(stamp)))) this.#readSoon.ask();
   }
 
   /**
-   * Returns those that belong here and are new.
-   * @param messages answers after what they answer.
+   * Adds the messages that belong to the thread, and returns the new ones.
+   * @param messages ordered so that replies follow their parents.
    */
   #take(messages: readonly StoredMessage[]): readonly StoredMessage[] {
     const keys = new Set(this.#held.get().map(({ id }) => keyOfId(id)));

@@ -1,6 +1,6 @@
 /**
- * What somebody has begun to write in the fields beside a note: a comment, an answer, other words for one. All of
- * it stands in the draft of the channel that has the note's comments, so it survives what drafts of messages do.
+ * Stores the unsent text in a note's comment fields: new comments, replies and edits. All of it is
+ * encoded in the draft of the note's comment channel, so it is as durable as a message draft.
  */
 import { fromHex } from "@skein/shared/bytes/bytes.ts";
 import type { CommentPlace } from "@skein/shared/note/comment-places.ts";
@@ -13,14 +13,17 @@ export { type DraftName, draftName } from "../api/comments.ts";
 
 interface Begun {
   readonly text: string;
-  /** Of those about words. */
+  /** The commented range, for a comment on selected text. */
   readonly place: CommentPlace | undefined;
 }
 
-/** In the draft; another form is another version's, and counts as none. */
+/** The stored JSON. A value with another schema version (`form`) is treated as empty. */
 interface Kept {
   readonly form: 1;
-  /** The quote is that of a place, which its name has; empty for those without one. */
+  /**
+   * `quote` is the commented text, whose range is encoded in `name`. It is empty for drafts without
+   * a range.
+   */
   readonly begun: readonly (readonly [name: string, text: string, quote: string])[];
 }
 
@@ -29,7 +32,7 @@ export class CommentDrafts implements CommentDraftsApi {
   readonly #places = new Cell<readonly CommentPlace[]>([]);
   readonly #channel: Pick<OpenChannel, "draft" | "changeDraft">;
   #begun: Map<string, Begun>;
-  /** The draft as it was read or written here last. */
+  /** The channel draft as this object last read or wrote it. */
   #text: string;
 
   constructor(channel: Pick<OpenChannel, "draft" | "changeDraft">) {
@@ -60,7 +63,7 @@ export class CommentDrafts implements CommentDraftsApi {
     this.#tellPlaces();
   }
 
-  /** Another tab may have written in other fields since. */
+  /** Reloads the drafts, because another tab may have changed other fields. */
   #follow(): void {
     const { text } = this.#channel.draft.get();
     if (text === this.#text) return;
@@ -70,7 +73,7 @@ export class CommentDrafts implements CommentDraftsApi {
   }
 
   #write(): void {
-    // A field that somebody has emptied stays for as long as they look at it.
+    // An emptied field is not stored, but stays open in this view.
     const begun = [...this.#begun]
       .filter(([, { text }]) => text.trim() !== "")
       .map(([name, { text, place }]) => [name, text, place?.quote ?? ""] as const);

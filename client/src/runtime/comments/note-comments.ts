@@ -1,6 +1,6 @@
 /**
- * The comments on one note, as long as somebody looks at them: threads of a channel that belongs to the note, and
- * the words they are about.
+ * The comments on one note, while a view shows them. Comments are threads in a channel that belongs
+ * to the note, anchored to ranges of its text.
  */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import {
@@ -27,7 +27,7 @@ import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 /** @public */
 export type { CommentThread } from "../api/comments.ts";
 
-/** Nobody has looked at the note itself for that. */
+/** The note's document. Opening it for comments does not count as viewing the note. */
 export type CommentedNote = Pick<OpenNote, "id" | "doc" | "close">;
 
 const unmarked: CommentMark = { place: undefined, isResolved: false };
@@ -93,7 +93,7 @@ export class NoteComments implements NoteCommentsApi {
     void this.#note.close();
   }
 
-  /** What was sent stays a draft until it is committed: a crash in between loses nothing. */
+  /** Clears the draft only once the comment is committed, so a crash loses nothing. */
   #said(result: PostResult, draft: DraftName, text: string): PostResult {
     if (result.kind === "posted") {
       void this.#nameOf(result.message).then(() => this.drafts.forget(draft, text));
@@ -101,7 +101,7 @@ export class NoteComments implements NoteCommentsApi {
     return result;
   }
 
-  /** A comment has its name once it is committed. */
+  /** Resolves with the comment's stable name, which it has once it is committed. */
   #nameOf(key: string): Promise<string | undefined> {
     const { messages } = this.channel;
     return new Promise((resolve) => {
@@ -117,7 +117,7 @@ export class NoteComments implements NoteCommentsApi {
   }
 }
 
-/** Answers to answers belong to what began it all. */
+/** Groups messages into threads. A reply to a reply belongs to the root's thread. */
 function threadsOf(
   messages: readonly Message[],
   marks: ReadonlyMap<string, CommentMark>,

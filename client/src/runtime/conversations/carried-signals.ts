@@ -1,9 +1,11 @@
 /**
- * A conversation has connections of its own. Where no relay passes its signals on, the direct connections of its
- * space carry them, to devices of its members and to nobody else (docs/protocol.md section 8.5).
+ * Forwards a conversation's WebRTC signalling when there is no relay. A conversation has its own
+ * connections. Without a relay, its signals travel over the parent space's direct connections, only
+ * to devices of the conversation's members (docs/protocol.md section 8.5).
  *
- * Nobody knows under which replica a device stands in a conversation that it has not come into. So a device that
- * misses another one *calls* whoever is there, and each learns from what it is carried which way leads back.
+ * A device cannot know which replica id another device uses in a conversation that it has not
+ * joined yet. So it sends a *call* to each missing device, and both sides learn the return route
+ * from the signals that they receive.
  */
 import type { DeviceId, ReplicaId } from "@skein/shared/id/id.ts";
 import { attemptBytes, type Signal } from "@skein/shared/protocol/signal.ts";
@@ -14,11 +16,14 @@ import type { Sleeper } from "../../transport/alarm.ts";
 import { openCode, sealCode } from "../peers/hand-codes.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
-/** The other device may get the keys of a new conversation a moment later; each time it takes twice as long. */
+/**
+ * The first delay between calls, which doubles each time. The other device may get a new
+ * conversation's keys a moment later.
+ */
 const callAfterMs = 500;
 const callAfterMsMax = 60_000;
 
-/** The space that the conversation belongs to. Its replicas are *carriers*. */
+/** The conversation's parent space. Its replicas are called *carriers* here. */
 export interface OuterSpace {
   readonly core: SpaceCore;
   sessions(): Iterable<Session>;
@@ -35,9 +40,9 @@ export interface CarriedSignalsOptions {
 export class CarriedSignals implements Sleeper {
   readonly #options: CarriedSignalsOptions;
   readonly #effects: Effects;
-  /** Of each carrier its replica in the conversation. */
+  /** Maps each carrier to the same device's replica in the conversation. */
   readonly #behind = new Map<ReplicaId, ReplicaId>();
-  /** Of those that are missed. */
+  /** When to call each missing carrier next. */
   #calls = new Map<ReplicaId, { readonly atMs: number; readonly afterMs: number }>();
 
   constructor(options: CarriedSignalsOptions) {
@@ -45,12 +50,15 @@ export class CarriedSignals implements Sleeper {
     this.#effects = new Effects(options.core.device.onBug);
   }
 
-  /** Replicas in the conversation to which signals can be carried now. */
+  /** The conversation's replicas to which signals can be forwarded now. */
   reachable(): readonly ReplicaId[] {
     return this.#ways().map(([, replica]) => replica);
   }
 
-  /** False if it has to go as any other whisper. */
+  /**
+   * Returns false if there is no route, so the signal must be sent as an ordinary ephemeral
+   * message.
+   */
   send(to: ReplicaId, signal: Signal): boolean {
     const [carrier] = this.#ways().find(([, replica]) => replica === to) ?? [];
     if (carrier !== undefined) this.#carry(carrier, to, signal);
@@ -65,7 +73,10 @@ export class CarriedSignals implements Sleeper {
     });
   }
 
-  /** A signal of theirs has come by the conversation's own ways. */
+  /**
+   * Drops the route to a replica after one of its signals arrived over the conversation's own
+   * connections.
+   */
   forget(replica: ReplicaId): void {
     for (const [carrier, behind] of this.#behind)
       if (behind === replica) this.#behind.delete(carrier);
@@ -84,7 +95,7 @@ export class CarriedSignals implements Sleeper {
     const calls = this.#missed().map((carrier) => {
       const before = this.#calls.get(carrier);
       if (before !== undefined && nowMs < before.atMs) return [carrier, before] as const;
-      // The first pause is the relay's, which may be about to let this device in.
+      // Wait once before the first call, because the relay may be about to admit this device.
       if (before !== undefined) {
         this.#carry(carrier, undefined, { kind: "call", attempt: random.bytes(attemptBytes) });
       }
@@ -107,12 +118,16 @@ export class CarriedSignals implements Sleeper {
     return [...this.#behind].filter(([carrier, replica]) => this.#speaksFor(carrier, replica));
   }
 
-  /** Whoever was ever in the conversation can bring anybody's old signals, or seal new ones. */
+  /**
+   * Whether the carrier may send signals as that replica. Any former member could replay or forge
+   * signals.
+   */
   #speaksFor(carrier: ReplicaId, replica: ReplicaId): boolean {
     const { core, outer } = this.#options;
     const space = outer()?.core;
     if (space === undefined || !this.#carriers().includes(carrier)) return false;
-    // Of whom nothing is known here may have come in since: the connection tells.
+    // Accept an unknown member, who may have joined since. The connection's handshake verifies
+    // them.
     const member = space.memberOf(carrier);
     if (member === undefined || core.membership.get().members.get(member)?.hasLeft === true)
       return false;
@@ -124,7 +139,10 @@ export class CarriedSignals implements Sleeper {
     return directIn(this.#options.outer()?.sessions() ?? []);
   }
 
-  /** While there is no relay: devices of members that are connected with this one in the space, and have not been heard of here. */
+  /**
+   * While there is no relay: the devices of members that are connected in the parent space, but
+   * have not been seen in the conversation.
+   */
   #missed(): readonly ReplicaId[] {
     const { core, outer, sessions } = this.#options;
     const space = outer()?.core;

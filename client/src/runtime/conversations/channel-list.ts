@@ -24,17 +24,17 @@ export class ChannelList {
   readonly channels: Observable<readonly ChannelRow[]>;
   readonly news: Observable<readonly ChannelNews[]>;
   readonly conversation: Observable<ConversationRow | undefined>;
-  /** The same, as if no other had its name. */
+  /** The same row, before it is numbered or merged with duplicates. */
   readonly conversationAlone: Observable<ConversationRow | undefined>;
-  /** Set by the space that it belongs to, while another one has. */
+  /** Set by the parent space while another conversation has the same name. */
   readonly numberedName = new Cell<string | undefined>(undefined);
-  /** Set by the space that it belongs to, while it has duplicates. */
+  /** Set by the parent space while the conversation has duplicates. */
   readonly merged = new Cell<Partial<ConversationRow> | undefined>(undefined);
 
   constructor({ core, catalog, marks, commented, settingsByKey, listed }: ChannelListOptions) {
     const { tag } = core;
     const { within } = core.record.get();
-    // A conversation has one channel: nobody would find what a modified app puts into another.
+    // A conversation has one channel. Others, which only a modified app can create, are ignored.
     const channelRows = derived([catalog.channels], (channels) =>
       within === undefined ? channels : channels.filter(({ general }) => general),
     );
@@ -72,7 +72,7 @@ export class ChannelList {
       [channelRows, marks.news, settingsByKey, this.conversation, core.rules.version],
       (channels, news, set, conversation) =>
         channels.map((channel) => {
-          // A conversation is called as its people see it, and stands where they have put it.
+          // A conversation's name and placement come from its row, not from the catalog.
           const { name, topic, pinned, archived } = conversation ?? channel;
           return {
             ...channel,
@@ -82,7 +82,7 @@ export class ChannelList {
             archived,
             ...(core.rules.isAnnouncementOnly(channel.id) && { isAnnouncementOnly: true }),
             ...callsOf(news, set, tag, channel.id),
-            // Not `wanted`, which the space adds up over all parts.
+            // `wanted` is not merged, because the space already sums it over all duplicates.
             ...(conversation?.parts && { unread: conversation.unread, stays: conversation.stays }),
           };
         }),
@@ -91,7 +91,7 @@ export class ChannelList {
     const comments = derived([channelRows, marks.news], (channels, news) =>
       [...news.values()].filter((each) => !channels.some(({ id }) => id === each.channel)),
     );
-    // The tree of thousands of notes is not built for nothing.
+    // Build the note list, which can have thousands of rows, only if there are unread comments.
     const notes = nested(comments, ({ length }) => (length > 0 ? catalog.notes : undefined));
     this.news = derived([this.channels, marks.news, comments, notes], (channels, news, others) => [
       ...channels.flatMap(({ id, notify }) => (notify === "left" ? [] : (news.get(id) ?? []))),
@@ -100,7 +100,10 @@ export class ChannelList {
   }
 }
 
-/** How much is new in a channel, and how much of it this person wants to be called for. */
+/**
+ * A channel's unread count, and how many of those messages the user wants to be notified of
+ * (`wanted`).
+ */
 function callsOf(
   news: ReadonlyMap<DocumentId, ChannelNews>,
   settings: ReadonlyMap<string, string> | undefined,

@@ -31,7 +31,8 @@ export class ChannelSettings {
   async describeChannel(channel: DocumentId, description: ChannelDescription): Promise<void> {
     const { name: spaceName, ...rest } = description;
     if (this.#within === undefined) return this.#catalog.describeChannel(channel, description);
-    // A private channel is called as its space is: who is handed the keys knows it at once.
+    // A private channel's name is its space's name, so that a member knows it as soon as they
+    // receive the keys.
     if (spaceName !== undefined) await this.#core.appendMembership({ kind: "name", spaceName });
     if (rest.topic !== undefined) await this.#catalog.describeChannel(channel, rest);
   }
@@ -48,7 +49,7 @@ export class ChannelSettings {
       : this.#put({ pinned });
   }
 
-  /** The others have lists of their own. */
+  /** Stores the placement in the user's personal settings. It does not affect other members. */
   async #put(change: Partial<ConversationPlace>): Promise<void> {
     for (const { space } of this.#row.get()?.parts ?? [{ space: this.#core.tag }]) {
       const key = placeKey(space);

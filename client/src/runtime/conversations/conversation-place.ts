@@ -1,6 +1,6 @@
 /**
- * Where a conversation stands in somebody's list, as it stands among their settings: docs/protocol.md section
- * 4.2. The others in it have lists of their own.
+ * Whether a user has pinned or archived a conversation, encoded as a personal setting
+ * (docs/protocol.md section 4.2). Other members have their own settings.
  */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 
@@ -11,7 +11,7 @@ export interface ConversationPlace {
 
 export const placeKey = (conversation: SpaceTag): string => `place/${conversation}`;
 
-/** What this version does not know counts as not set. */
+/** Unknown versions and flags are ignored. */
 export function placeIn(value: string | undefined): ConversationPlace {
   const [form, ...words] = (value ?? "").split(" ");
   const has = (word: string) => form === "1" && words.includes(word);

@@ -1,7 +1,6 @@
 /**
- * The conversations that some members of a space have among themselves: each is a hidden space of its own
- * (docs/design/chat.md). Here they are put together with the space that
- * they belong to, so that people see one.
+ * Combines a space's private channels and direct conversations with the space itself, so that the
+ * user sees them as one. Each conversation is a separate hidden space (docs/design/chat.md).
  */
 import type { MemberId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { ChannelNews, ChannelRow, ConversationRow } from "../api/chat.ts";
@@ -43,7 +42,10 @@ export class Conversations {
       }),
     ],
   );
-  /** What a row shows because of the others: a number after its name, or the state of its duplicates. */
+  /**
+   * Changes to rows that depend on other rows: a number after a repeated name, or the merged state
+   * of duplicates.
+   */
   readonly #adjusted = derived([this.#unmerged], adjustmentsAmong, sameValue);
   #stopNumbering: (() => void) | undefined;
 
@@ -68,7 +70,7 @@ export class Conversations {
     );
   }
 
-  /** Each is listed until it is added. */
+  /** Lists idle conversations. Each stays in this list until it is passed to `add`. */
   listIdle(idle: readonly ListedConversation[]): void {
     this.#lists.set([this.#all.get(), idle]);
   }
@@ -81,7 +83,10 @@ export class Conversations {
     this.#number();
   }
 
-  /** Each is told: were it to ask, whoever reads one would go through all. */
+  /**
+   * Pushes the adjustments to each conversation. If each derived its own, reading one would iterate
+   * over all.
+   */
   #number(): void {
     for (const { tag, numberedName, merged } of this.#all.get()) {
       const adjusted = this.#adjusted.get().get(tag);
@@ -90,7 +95,7 @@ export class Conversations {
     }
   }
 
-  /** People in them are called as in the space. */
+  /** Updates member names in the conversations when they change in the parent space. */
   followNames(core: SpaceCore): () => void {
     const { membership, registersVersion } = core;
     let before = "";
@@ -117,13 +122,13 @@ export class Conversations {
   }
 
   /**
-   * The direct one that exactly these people have ever been in; of two that began at once everybody takes the
-   * same. Who has left may still read it.
+   * Finds the direct conversation that has only ever had exactly these members; a former member
+   * could still read any other. If two were started concurrently, every device picks the same one.
    */
   async directWith(others: readonly MemberId[]): Promise<SpaceTag | undefined> {
     const wanted = others.toSorted().join();
     const direct = () => this.#all.get().filter(({ core }) => core.record.get().kind === "direct");
-    // Until then it is not known who is in them.
+    // Their members are unknown until they are loaded.
     await Promise.all(direct().map(({ core }) => core.ready));
     return direct()
       .filter(({ core }) => {
@@ -137,7 +142,10 @@ export class Conversations {
       .toSorted()[0];
   }
 
-  /** What waits in a conversation waits in the space, for whoever looks whether this device may go. */
+  /**
+   * Adds the conversations' unsent data to the space's sync state, which shows whether the device
+   * can safely go offline.
+   */
   sync(own: Observable<SyncState>): Observable<SyncState> {
     return derived(
       [own, each(this.#all, syncOf)],
@@ -173,7 +181,10 @@ export class Conversations {
     );
   }
 
-  /** For as long as somebody looks at what is new. */
+  /**
+   * Keeps the conversations' unread details current. The returned function stops that, and also
+   * calls `own`.
+   */
   watchNews(own: () => void): () => void {
     const undo = [own, ...this.#all.get().map((space) => space.watchNews())];
     return () => undo.forEach((stop) => stop());
@@ -224,10 +235,13 @@ export class Conversations {
   }
 }
 
-/** What of it is this person's alone. */
+/** The fields of a row that are specific to this user. */
 export type OwnView = Pick<ConversationRow, "unread" | "wanted" | "pinned" | "archived">;
 
-/** What a conversation is called, and who is in it. Undefined while nobody here knows, and once it is left. */
+/**
+ * Derives a conversation's row, with its name and members. Undefined until they are known, and
+ * after the user has left.
+ */
 export function conversationOf(
   core: SpaceCore,
   channel: Observable<Pick<ChannelRow, "topic" | "stays">>,
@@ -241,7 +255,8 @@ export function conversationOf(
     ({ kind, name, isDirect, others, isBlocked }, record, { members }, its, mine, isBegun) => {
       if (kind !== "conversation" || isBlocked || !isParticipant(core)) return undefined;
       const isFounder = record.admission.kind === "founder";
-      // Until then it is an empty page that somebody else has opened. Where messages disappear none may be left.
+      // Hide a direct conversation that someone else started until it has a message. With
+      // disappearing messages, a used one can be empty too.
       const isUsed = isBegun || its.stays !== undefined;
       if (isDirect && !isUsed && !isFounder && record.isAskedFor !== true) return undefined;
       const { here, gone, left } = othersIn(core);
@@ -284,8 +299,9 @@ function adjustmentsAmong(
 }
 
 /**
- * Direct ones in the order of `directWith`: *Talk with* leads to the one without a number. Private channels as they
- * came here: nobody is to take the name of one that people are used to, for other readers.
+ * Numbers conversations that share a name. Direct ones are ordered as in `directWith`, so that
+ * *Talk with* opens the unnumbered one. Private channels are ordered by arrival on this device, so
+ * that a new one with different readers cannot take over a familiar name.
  */
 function numberedAmong(
   rows: readonly (ConversationRow & { readonly sinceMs: number })[],
@@ -308,7 +324,7 @@ const compareRows = (a: ConversationRow, b: ConversationRow): number =>
   a.name.localeCompare(b.name) ||
   (a.space < b.space ? -1 : 1);
 
-/** Undefined where this person has nothing to do with it: what others handed over, and is no conversation yet. */
+/** Undefined for a conversation whose keys were received but that is not shown to the user yet. */
 const syncOf = (space: OpenSpace): Observable<SyncState | undefined> =>
   derived(
     [space.sync, space.conversation, space.description, space.core.record],

@@ -102,7 +102,10 @@ const unlisted = ({
     }
   });
 
-/** A removed member keeps what they have. Someone who got the keys but was never added takes no part. */
+/**
+ * A removed member still counts, because they keep their data. Someone who got the keys but was
+ * never added does not.
+ */
 export function isParticipant(core: SpaceCore): boolean {
   const { left, admission } = core.record.get();
   const me = core.membership.get().members.get(core.me);
@@ -114,9 +117,9 @@ export function isParticipant(core: SpaceCore): boolean {
 
 interface Others {
   readonly here: readonly MemberId[];
-  /** Those who left or were removed. */
+  /** Members who left or were removed. */
   readonly gone: readonly MemberId[];
-  /** Those who left by themselves. */
+  /** Members who left voluntarily. */
   readonly left: readonly MemberId[];
 }
 

@@ -2,7 +2,10 @@
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { ConversationRow } from "../api/chat.ts";
 
-/** The fields that replace each duplicate's own. The order of tags is the same on every device. */
+/**
+ * Returns the fields that override each duplicate's own. Sorting by tag gives the same order on
+ * every device.
+ */
 export function mergeDuplicates(
   rows: readonly ConversationRow[],
 ): ReadonlyMap<SpaceTag, Partial<ConversationRow>> {

@@ -1,25 +1,31 @@
-/** Who is not in a space any more has no part in its conversations, but for those with one other person. */
+/**
+ * Finds the members to remove from a conversation because they are no longer in its parent space.
+ * One-to-one conversations are exempt.
+ */
 import type { MemberId } from "@skein/shared/id/id.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { hostsGuests } from "../core/space-kind.ts";
 
-/** Who leaves a space leaves its conversations by themselves, once their files have gone out there. */
+/**
+ * A grace period. A member who leaves a space leaves its conversations too, once their files are
+ * uploaded there.
+ */
 const leavesWithinMs = 10 * 60_000;
 
 export class GoneOutside {
   readonly #conversation: SpaceCore;
   readonly #space: SpaceCore | undefined;
-  /** Counted from when this tab heard that they left. */
+  /** When each member's grace period ends, counted from when this tab learned that they left. */
   #dueMsByLeaver: ReadonlyMap<MemberId, number> = new Map();
   #tickedAtMs = Number.NEGATIVE_INFINITY;
 
-  /** @param space undefined for what is no conversation. */
+  /** @param space the parent space, or undefined if `conversation` is not a conversation. */
   constructor(conversation: SpaceCore, space: SpaceCore | undefined) {
     this.#conversation = conversation;
     this.#space = space;
   }
 
-  /** Who is to be removed from the conversation now. */
+  /** The members to remove from the conversation now. */
   due(nowMs: number): readonly MemberId[] {
     const { membership, record, me } = this.#conversation;
     const outside = this.#space?.membership.get().members;
@@ -39,7 +45,7 @@ export class GoneOutside {
     return gone.flatMap(({ id }) => (nowMs >= (this.#dueMsByLeaver.get(id) ?? nowMs) ? [id] : []));
   }
 
-  /** When `due` has one more. */
+  /** When the next grace period ends. */
   wakeAtMs(): number {
     return Math.min(...[...this.#dueMsByLeaver.values()].filter((atMs) => atMs > this.#tickedAtMs));
   }

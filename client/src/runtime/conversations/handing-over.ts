@@ -1,7 +1,8 @@
 /**
- * Keys of conversations on their way between devices, for the tab that leads: those who have not come
- * in yet are handed them, and what others hand over to this device is entered. Both follow from what there is, so
- * nothing of it is lost with a tab, and a member's further device gets the keys like the first one.
+ * Exchanges conversation keys between devices, in the leader tab. It publishes keys for members'
+ * devices that have not joined yet, and joins the conversations whose keys others publish for this
+ * device. Both are derived from stored state, so closing a tab loses nothing, and a member's later
+ * devices get the keys like the first.
  */
 import { memberOfSeed } from "@skein/shared/crypto/member-seed.ts";
 import type { HeldHandovers } from "@skein/shared/device/register-board.ts";
@@ -37,11 +38,17 @@ import { hostsGuests } from "../core/space-kind.ts";
 export interface HandingOverHost {
   readonly device: Device;
   readonly cores: Observable<readonly SpaceCore[]>;
-  /** Publishes all that this device hands over in that space; false if it is not led yet. */
+  /**
+   * Publishes all of this device's handovers in that space. Returns false if the leader has not
+   * started the space yet.
+   */
   give(space: SpaceTag, handovers: readonly Handover[]): boolean;
-  /** What the idle conversations of that space hand over. */
+  /** The handovers of that space's idle conversations. */
   ofIdle?(space: SpaceTag): readonly Handover[];
-  /** Somebody wants this device in a conversation. It may be in already, or have left. */
+  /**
+   * Called when another member offers this device a conversation. The device may already have
+   * joined or left it.
+   */
   enter(
     tag: SpaceTag,
     record: Omit<SpaceRecord, "replica">,
@@ -50,7 +57,7 @@ export interface HandingOverHost {
 }
 
 interface Sealed {
-  /** For whom. */
+  /** A cache key that covers the recipients and the keys. */
   readonly devices: string;
   readonly handover: Handover;
 }
@@ -58,17 +65,23 @@ interface Sealed {
 const lookEveryMs = 200;
 const deletionPollMs = 1_000;
 
-/** Registers of one member: each look costs some hundred agreements at worst, and they can write without end. */
+/**
+ * The rate limit for reading one member's handover registers. Each read can cost hundreds of key
+ * agreements, and a member can write without limit.
+ */
 const looks = { atOnce: 10, perSecond: 0.2 };
 
 export class HandingOver {
   readonly #host: HandingOverHost;
-  /** By the replicas of this device, which change when it rejoins, and by returning member. */
+  /**
+   * Encrypted handovers, keyed by this device's replicas, which change when it rejoins, and by
+   * readmitted member.
+   */
   readonly #sealed = new Map<string, Sealed>();
   readonly #offers = new Map<SpaceCore, WaitingOffers>();
-  /** Number of the register that was looked through last, by own and sending replica. */
+  /** The version of the last register that was processed, keyed by own and sending replica. */
   readonly #seen = new Map<string, number>();
-  /** By space and member. */
+  /** Rate limiters, keyed by space and member. */
   readonly #allowances = new Map<string, Allowance>();
   readonly #given = new WeakMap<SpaceCore, readonly Handover[]>();
   readonly #followed = new Map<SpaceCore, readonly (() => void)[]>();
@@ -84,7 +97,7 @@ export class HandingOver {
     this.#follow();
   }
 
-  /** A space has begun to be led. */
+  /** Schedules a check. Called when the leader has started a space. */
   look(): void {
     this.#look.ask();
   }
@@ -130,7 +143,7 @@ export class HandingOver {
     } catch (error) {
       device.troubles.storage("handing over", error);
     }
-    // What came meanwhile.
+    // Handle registers that arrived during this run.
     if (this.#hasNews()) this.#look.ask();
   }
 
@@ -141,11 +154,12 @@ export class HandingOver {
   }
 
   #isSeen(core: SpaceCore, from: ReplicaId, { number }: HeldHandovers): boolean {
-    // Nothing new is entered in a space that is going; it may come back.
+    // Join nothing in a space that the user is leaving. The register is not marked as processed,
+    // because the user may return.
     if (core.record.get().left !== undefined) return true;
     // Guests cannot start conversations with their host.
     if (hostsGuests(core)) return true;
-    // Who is no member here is nobody's friend; they may become one.
+    // Ignore senders that are not members, until they become members.
     if (from === core.replica || core.memberOf(from) === undefined) return true;
     if (isRevokedLog(core.membership.get(), from)) return true;
     return (this.#seen.get(`${core.replica} ${from}`) ?? -1) >= number;
@@ -196,7 +210,7 @@ export class HandingOver {
   ): Promise<Offer | undefined> {
     const { device } = this.#host;
     const chain = await verifyCertificateChain(device.suite, keys.certificates);
-    // Keys that open nothing would be a conversation that never begins. All in one are owners.
+    // Reject keys that cannot decrypt the conversation. Every member of a conversation is an owner.
     if (chain.kind === "refused" || !(await fits(device, keys, chain.newest))) return undefined;
     if (keys.seeds.role !== "owner") return undefined;
     const copies = (list: readonly Uint8Array[]) => list.map((bytes) => bytes.slice());
@@ -206,7 +220,8 @@ export class HandingOver {
       certificates: copies(keys.certificates),
       contentKeys: copies(keys.contentKeys),
       seeds: copySeeds(keys.seeds),
-      // Where the space is whose members they are: nobody leads this device to another place.
+      // Use the parent space's relays, so that the sender cannot direct this device to another
+      // server.
       relays: core.record.get().relays,
       admission: { kind: "named" },
       sinceMs: device.env.clock.now(),
@@ -240,13 +255,14 @@ export class HandingOver {
     const before = this.#given.get(core);
     const isSame =
       before?.length === handovers.length && handovers.every((each, at) => each === before[at]);
-    // A conversation that has opened meanwhile is in neither list. Opening asks for another look.
+    // A conversation that has opened meanwhile is in neither list. Opening it schedules another
+    // check.
     if (isSame || this.#closed || all !== this.#host.cores.get()) return;
-    // The newest first: should there be no room for all, people wait for it now.
+    // Newest first: if not all fit, those are the ones that members are waiting for.
     if (this.#host.give(core.tag, handovers.toReversed())) this.#given.set(core, handovers);
   }
 
-  /** @param returning seals it for this readmitted member alone. */
+  /** @param returning encrypts the handover for this readmitted member alone. */
   async handoverOf(
     core: SpaceCore,
     conversation: SpaceCore,
@@ -262,7 +278,7 @@ export class HandingOver {
     const older = (membership.revoked?.length ? outdatedDevices(core, "revocation") : [])
       .map(({ device }) => device)
       .filter((device) => outside.has(device));
-    // After its keys have changed they are handed over anew.
+    // The cache key includes the key count, so a rotation produces a new handover.
     const devices = [
       countOfKeys(record),
       toHex(inviteSeed),
@@ -297,9 +313,10 @@ export class HandingOver {
 }
 
 /**
- * Agreement keys of the devices that this one is to bring in: their members are in the conversation.
- * Then those of members who have not joined on any device, which their recovery words derive. These come
- * last so that `boxesMax` never drops a device for them: apps up to 0.2.0 try only their device key.
+ * Returns the key agreement keys of the devices that this device must invite: their members are in
+ * the conversation, but they are not. These are followed by the member keys, derived from the
+ * recovery words, of members who have not joined on any device. Member keys come last so that
+ * `boxesMax` never drops a device for them: apps up to 0.2.0 try only their device key.
  */
 function recipientsOutside(
   core: SpaceCore,
@@ -315,8 +332,8 @@ function recipientsOutside(
     if (returning !== undefined && id !== returning) continue;
     // The devices of a member who left have deleted their keys.
     const replicas = id === returning ? [] : known;
-    // Where who named them has left, whoever has written there: nobody is used to bring people into what
-    // they never took part in.
+    // If the member who added them has left, any member who has written in the conversation takes
+    // over. A device never invites others to a conversation that its user took no part in.
     const isLost = namedBy !== undefined && inside.get(namedBy)?.hasLeft === true;
     const isOurs = isFounder || namedBy === core.me || (isLost && conversation.head.get() > 1);
     if (hasLeft || !isOurs) continue;

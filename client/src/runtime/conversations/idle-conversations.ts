@@ -1,6 +1,7 @@
 /**
- * The conversations that a tab has not opened. Each is listed from its summary until the user, another tab, the relay
- * (idle-watches.ts), a deadline or a change of its context needs it. It then stays open for the life of the tab.
+ * Tracks the conversations that a tab has not opened. Each is listed from its stored summary until
+ * it is needed: by the user, another tab, the relay (idle-watches.ts), a deadline, or a change in
+ * its context. It then stays open for the life of the tab.
  */
 import type { MemberId, SpaceTag } from "@skein/shared/id/id.ts";
 import { Events, type Observable } from "../../platform/observable.ts";
@@ -26,7 +27,7 @@ interface IdleHost {
   readonly settings: PersonalSettings;
   readonly spaces: Observable<readonly Parent[]>;
   readonly isOpen: (tag: SpaceTag) => boolean;
-  /** Must add it to `spaces` in the next microtask at the latest. */
+  /** Opens the conversation. It must be in `spaces` by the next microtask. */
   readonly open: (core: SpaceCore, summary: IdleSummary) => void;
 }
 
@@ -35,7 +36,10 @@ export interface IdleConversation {
   readonly parent: Parent;
   readonly summary: IdleSummary;
   readonly record: SpaceRecord;
-  /** Enough to read and search it. Created on first use, and reused when the conversation opens. */
+  /**
+   * A core that suffices to read and search the conversation. Created on first use, and reused when
+   * the conversation opens.
+   */
   core(): SpaceCore;
 }
 
@@ -51,7 +55,7 @@ export class IdleConversations {
     this.#host = host;
   }
 
-  /** Takes over those of the conversations that have a valid summary. */
+  /** Registers the conversations that have a valid summary as idle. */
   async begin(
     records: readonly { readonly key: SpaceTag; readonly value: SpaceRecord }[],
   ): Promise<void> {
@@ -74,7 +78,7 @@ export class IdleConversations {
     this.#listen([...byParent.keys()]);
   }
 
-  /** No effect unless it is idle. */
+  /** Opens a conversation. Does nothing unless it is idle. */
   wake(tag: SpaceTag): void {
     const idle = this.#all.get(tag);
     if (idle === undefined) return;
@@ -83,12 +87,12 @@ export class IdleConversations {
     this.onWoken.emit(tag);
   }
 
-  /** A conversation, or all those of a space. */
+  /** Opens one conversation, or all conversations of a space. */
   wakeWithin(tag: SpaceTag): void {
     this.#wakeIf((idle) => idle.tag === tag || idle.parent.tag === tag);
   }
 
-  /** The direct conversations with exactly these members. */
+  /** Opens the direct conversations with exactly these members. */
   wakeDirect(others: readonly MemberId[]): void {
     this.#wakeIf(
       ({ summary: { row } }) =>
@@ -98,7 +102,10 @@ export class IdleConversations {
     );
   }
 
-  /** Whether it is idle, and may remain so with a record that another tab may have changed. Wakes it otherwise. */
+  /**
+   * Whether the conversation is idle and may stay idle, given a record that another tab may have
+   * changed. Opens it if not.
+   */
   remains(tag: SpaceTag, record: SpaceRecord): boolean {
     const idle = this.#all.get(tag);
     if (idle !== undefined && !this.#isValid(idle, record)) this.wake(tag);
@@ -153,7 +160,8 @@ export class IdleConversations {
     this.#undo.push(
       () => alarm.close(),
       status.subscribe(followLeader),
-      // Every tab reports its attention to each new leader, for each space it has open.
+      // Every tab sends each new leader a command for each space that it has open, so the leader
+      // opens them too.
       device.tabs.on("wish", ({ wish }) => {
         if ("space" in wish) this.wake(wish.space);
       }),

@@ -16,7 +16,10 @@ import type { Handover } from "@skein/shared/space/handover.ts";
 import { hasRelayBlobs } from "../files/relay-blobs-flag.ts";
 import type { ListedConversation } from "./conversations.ts";
 
-/** Raise it when the fields change, or the rules that produce them. Other versions are ignored. */
+/**
+ * The schema version. Raise it when the fields change, or the rules that produce them. Other
+ * versions are ignored.
+ */
 const form = 4;
 
 export interface IdleSummary extends ListedConversation, Pick<SpaceWatch, "replica" | "digests"> {
@@ -35,7 +38,7 @@ interface Row {
   readonly value: IdleSummary;
 }
 
-/** Only those that match the stored logs. */
+/** Returns only the summaries that match the stored logs. */
 export function readSummaries(kv: Kv): Promise<ReadonlyMap<SpaceTag, IdleSummary>> {
   return kv.read([stores.registers, stores.heads], async (tx) => {
     const [rows, heads] = await Promise.all([
@@ -58,7 +61,10 @@ export function readSummaries(kv: Kv): Promise<ReadonlyMap<SpaceTag, IdleSummary
   });
 }
 
-/** Undefined deletes it. False if the registers have changed meanwhile, or another tab leads. */
+/**
+ * Stores a summary, or deletes it if `value` is undefined. Returns false if the registers have
+ * changed meanwhile, or another tab is the leader.
+ */
 export function putSummary(
   kv: Kv,
   leaderEpoch: number,
@@ -82,7 +88,7 @@ export function putSummary(
 const unfinished = [stores.outgoing, stores.pending, stores.parked];
 const leased = [stores.files, stores.keptFiles, stores.blobs];
 
-/** What the database says is left to do in a space. */
+/** Whether a space has unfinished work or leases to renew, according to the database. */
 export function readBacklog(
   kv: Kv,
   tag: SpaceTag,

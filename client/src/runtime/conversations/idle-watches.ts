@@ -1,4 +1,7 @@
-/** Keeps idle conversations reachable, in the leading tab. */
+/**
+ * Asks the relay to watch idle conversations, and opens one when it has activity. Runs in the
+ * leader tab.
+ */
 import type { RelayLink } from "@skein/shared/device/link.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { RelayTransport } from "../../transport/relay-transport.ts";
@@ -17,7 +20,10 @@ export class IdleWatches {
     this.close = idle.onWoken.on((tag) => this.#unwatch(tag));
   }
 
-  /** Call after any change of a connection. Each conversation is watched where its space is connected. */
+  /**
+   * Call after any connection change. Each conversation is watched on the relay that its parent
+   * space is connected to.
+   */
   look({ spaces }: LeaderStatus): void {
     for (const [parent, all] of Map.groupBy(this.#idle.all.values(), (idle) => idle.parent)) {
       const link = this.#transport.admittedAt(parent.tag);

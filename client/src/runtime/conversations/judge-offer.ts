@@ -22,7 +22,10 @@ export type Deferral = "request" | "leaving" | "later";
 /** Each conversation costs storage and a session, so others cannot add more than these unasked. */
 const unaskedMax = { total: 256, perSender: 64 };
 
-/** Calls `enter` if the offer is to be taken now. Undefined once nothing is left to do. */
+/**
+ * Calls `enter` if the offer can be accepted now. Returns why it has to wait, or undefined if
+ * nothing is left to do.
+ */
 export async function judgeOffer(
   { kv, store, privacy }: Device,
   personal: PersonalSettings,
@@ -34,7 +37,8 @@ export async function judgeOffer(
   const held = records.get(tag);
   const listed = listedIn(personal, tag);
   const hasLeft = listed !== "unknown" && listed?.state === "left";
-  // An offer outlasts the membership while its author is offline, so each readmission works once.
+  // An offer can outlive the membership while its author is offline, so each readmission is
+  // accepted only once.
   const usedKey = readmission && `rejoined/${tag}/${readmission}`;
   if (usedKey === undefined) {
     if (hasLeft || held !== undefined) return undefined;
@@ -54,7 +58,8 @@ export async function judgeOffer(
     const { handedBy } = entrance;
     return handedBy !== undefined && privacy.blocks.get().has(handedBy) ? "later" : "request";
   }
-  // A block spares the groups that the user was in, but not one that they have left since.
+  // A block exempts the groups that the user was already in. Remove the exemption for one that they
+  // have left since.
   for (const [member, value] of privacy.blocks.get()) {
     const narrowed = withoutEarlier(value, tag);
     if (usedKey !== undefined && narrowed !== value) await personal.set(blockKey(member), narrowed);

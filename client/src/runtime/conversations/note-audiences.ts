@@ -6,7 +6,10 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import { guestNoteId } from "../../model/note/derived-ids.ts";
 import { isParticipant } from "./describe-space.ts";
 
-/** Includes those that a block hides. Conversations with notes are never idle, so `inner` has them all. */
+/**
+ * Includes audiences that a block hides. Conversations with notes are never idle, so `inner` has
+ * them all.
+ */
 export const audiencesOf = (
   space: OpenSpace,
   inner: Observable<readonly OpenSpace[]>,

@@ -13,7 +13,7 @@ export function pendingReadmissions({ membership, board, scope }: SpaceCore): Ma
     if (kind === "left" || kind === "removed") departed.add(member);
     else if (kind === "let in" && departed.has(member)) pending.set(member, id);
   }
-  // A copy that is about to be deleted can still receive the readmission.
+  // Ignore replicas that left: they can still receive the readmission before they are deleted.
   const leaving = new Set(events.flatMap(({ kind, id }) => (kind === "left" ? [id.replica] : [])));
   for (const [id, admission] of pending) {
     const member = members.get(id);

@@ -1,4 +1,7 @@
-/** Lists and accepts the conversations that exceed what a device joins unasked. */
+/**
+ * Lists and accepts the conversations that need the user's consent because they exceed the limit
+ * for joining automatically.
+ */
 import { derived, sameValue } from "../../platform/observable.ts";
 import type { ConversationRequests } from "../api/conversations.ts";
 import type { SpaceCore } from "../core/space-core.ts";

@@ -8,9 +8,9 @@ import type { Account } from "../devices/account.ts";
 import type { Conversations } from "./conversations.ts";
 import type { IdleConversations } from "./idle-conversations.ts";
 
-/** Whom a founder names in the first entry, which holds 256 operations. */
+/** The number of members that the founder adds in the first entry, which holds 256 operations. */
 const namedAtOnceMax = 200;
-/** Nothing is applied while no tab leads. */
+/** A timeout is needed because nothing is applied while there is no leader tab. */
 const appliedMsMax = 10_000;
 
 interface ConversationDirectory extends SpaceDirectory<
@@ -42,7 +42,8 @@ export async function startConversation(
     }
     return known;
   }
-  // Its keys would travel by the space.
+  // The conversation's keys are sent through the parent space, which a removed member cannot write
+  // to.
   if (parent.isRemoved.get()) throw new Error(`removed from ${within}`);
   const { relays } = parent.core.record.get();
   const admission = { kind: "founder", others: others.slice(0, namedAtOnceMax) } as const;

@@ -1,4 +1,7 @@
-/** Holds the offers of one space that could not be taken yet, and lists those that need the user's consent. */
+/**
+ * Holds the conversation key offers in one space that could not be accepted yet, and lists those
+ * that need the user's consent.
+ */
 import type { MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import { isRevokedLog } from "@skein/shared/space/membership-revocation.ts";
 import { sameValue } from "../../platform/observable.ts";
@@ -33,7 +36,8 @@ export class WaitingOffers {
   }
 
   replace(sender: ReplicaId, offers: readonly Offer[]): void {
-    // The copy being deleted can acknowledge a readmission, which withdraws the offer too early.
+    // The local copy that is being deleted can acknowledge a readmission, which makes the sender
+    // withdraw the offer too early.
     const withdrawn = (this.#bySender.get(sender) ?? []).filter(
       ({ tag, deferral }) => deferral === "leaving" && !offers.some((offer) => offer.tag === tag),
     );

@@ -15,7 +15,7 @@ import type { LeaderLink } from "../core/leader-link.ts";
 import { type SpaceDirectory, personalSpace } from "../core/space-directory.ts";
 import type { StorageWatch } from "../core/storage-state.ts";
 
-/** It is over as soon as somebody uses this device. */
+/** Problems that explain why the device has no identity. They are cleared once it has one. */
 const isOfNobody = ({ kind }: Trouble): boolean =>
   kind === "storage evicted" || kind === "signed out";
 
@@ -144,7 +144,7 @@ export class Account {
   async linked(): Promise<void> {
     await this.readRecords();
     this.#storage.rememberKept();
-    // Of who came by their words it follows from them.
+    // For a user who restored from recovery words, the personal space is derived from the seed.
     await this.#held.foundPersonal(this.current);
     this.#device.tabs.post({ kind: "records" });
   }
@@ -160,7 +160,7 @@ export class Account {
     this.#device.troubles.storage("records", undefined);
   }
 
-  /** Why nobody is here, if somebody was. */
+  /** Reports why the device has no identity, if it had one before. */
   lookForReason(signedOutAtMs: number | undefined): void {
     const { troubles, env } = this.#device;
     if (signedOutAtMs !== undefined) {

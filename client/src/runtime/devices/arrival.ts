@@ -1,4 +1,7 @@
-/** What has come to a device since it was linked, while none of its person's spaces is open yet. */
+/**
+ * Derives the progress that a newly linked device shows until the first of its user's spaces is
+ * open.
+ */
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { decodeOwnSpace, tagOfOwnSpace } from "@skein/shared/space/own-space.ts";
 import { derived, type Observable, sameValue } from "../../platform/observable.ts";
@@ -26,7 +29,7 @@ export const arrivalOf = (
       }
       if (names.length > 0) return { kind: "coming", names };
       const here = spaces.get(tag);
-      // A private relay that has never had this person's list.
+      // A private relay refuses a personal space that it has never stored.
       if (here?.network.kind === "refused") return { kind: "nothing" };
       if (here?.equal === true && here.missing === 0) return { kind: "nothing" };
       return { kind: "looking", isConnected: here?.network.kind === "connected" };

@@ -11,7 +11,7 @@ const waitMsMax = 20_000;
 
 export const revocationPending = "a device revocation is still being sent; try again when in sync";
 
-/** False if the leader tab has not published them in time. */
+/** Returns false if the leader tab has not published the revocations in time. */
 export async function awaitRevocations(
   core: SpaceCore,
   personal: PersonalSettings | undefined,

@@ -1,4 +1,4 @@
-/** How a person and how a space begins: with fresh keys, and without asking anybody. Loaded when somebody does. */
+/** Creates identities and spaces locally, with fresh keys. Loaded on demand. */
 import { makeDeviceCertificate, newIdentity, publicKeysOf } from "@skein/shared/crypto/identity.ts";
 import { memberLabels, memberOfSeed, newMemberSeed } from "@skein/shared/crypto/member-seed.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
@@ -8,7 +8,9 @@ import type { Device } from "../core/device.ts";
 import { type OwnIdentity, type StoredIdentity, storeKeys } from "../core/identity.ts";
 import { newReplica, type SpaceRecord } from "../core/space-records.ts";
 
-/** A new device of whoever has the seed: somebody new, unless it is given. */
+/**
+ * Creates a device identity for the member with this seed, or for a new member if no seed is given.
+ */
 export async function newPerson(
   { suite, env }: Device,
   name: string,
@@ -28,7 +30,8 @@ export async function foundSpace(
   name: string,
 ): Promise<{ readonly tag: SpaceTag; readonly record: SpaceRecord }> {
   const { seed } = identity;
-  // So that the seed alone leads to all that a person has.
+  // The personal space is derived from the seed, so that the seed alone can recover all of a user's
+  // spaces.
   const { tag, certificate, seeds, contentKey } =
     kind === "personal" && seed !== undefined
       ? await spaceOfSecret(suite, seed, memberLabels.personal)

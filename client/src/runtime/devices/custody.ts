@@ -20,7 +20,7 @@ export async function seedOfWords(
   return (await isSeedOf(suite, typed.seed, memberKeys)) ? typed.seed : undefined;
 }
 
-/** @param secret the recovery words, or the passphrase that they are stored under. */
+/** @param secret the recovery words, or the passphrase that encrypts them. */
 export async function unlockSeed(
   device: Device,
   me: OwnIdentity,
@@ -37,7 +37,10 @@ export async function unlockSeed(
   }
 }
 
-/** Rejects without the seed or, for an identity that has none, the member keys. */
+/**
+ * Returns the member's key pairs. Rejects unless the device has the seed or, for an identity
+ * without a seed, the member keys.
+ */
 export async function memberOf({ suite }: Device, me: OwnIdentity): Promise<Identity> {
   const member = me.seed === undefined ? me.member : await memberOfSeed(suite, me.seed);
   if (member === undefined) throw new Error("this needs the recovery words or a managing device");

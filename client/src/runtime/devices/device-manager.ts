@@ -123,7 +123,10 @@ export class LiveDeviceManager implements DeviceManager {
     }));
   }
 
-  /** A stale device list would leave newer devices without keys. False without a relay. */
+  /**
+   * Waits for the personal space to sync, because a stale device list would leave newer devices
+   * without keys. Returns false if no relay is connected.
+   */
   async #untilSynced(): Promise<boolean> {
     const { tag, record } = this.#personal.core;
     for (let waitedMs = 0; ; waitedMs += pollMs) {

@@ -18,7 +18,8 @@ async function isValidOut(personal: PersonalSettings, device: DeviceId): Promise
   const key = outKey(device);
   const author = authorOf(personal, key);
   if (personal.bytesOf(key) === undefined || author === undefined) return false;
-  // Older apps hold the seed but do not sign. Nobody can pose as one: an unset key stays written.
+  // Older apps hold the seed but do not sign. A device cannot pose as one by unsetting its custody
+  // key, because the key still counts as written.
   const isOlderApp = personal.written(custodyKey(author)) === undefined;
   if (author === device || (isOlderApp && !isByRevoked(personal, key))) return true;
   return isSigned(personal, key);
@@ -28,8 +29,10 @@ export const mustSignOut = async (personal: PersonalSettings, device: DeviceId):
   hasErasedItself(personal, device) || isValidOut(personal, device);
 
 /**
- * They would otherwise stop a device's notifications for good.
- * @param target if given, `out` is left for other devices to cancel themselves, unless its author is revoked.
+ * Cancels invalid sign-out requests, which would otherwise stop a device's notifications
+ * permanently.
+ * @param target if given, other devices are left to cancel their own `out` setting, unless its
+ * author is revoked.
  */
 export async function cancelForgedSignOuts(
   personal: PersonalSettings,
@@ -49,7 +52,10 @@ export async function cancelForgedSignOuts(
   }
 }
 
-/** Two copies of one profile may differ, and must not overwrite each other forever. */
+/**
+ * The custody value that this tab last published. Two copies of one profile may differ, and must
+ * not overwrite each other forever.
+ */
 const published = new WeakMap<PersonalSettings, string>();
 
 /** Deletes the seed on request or after a revocation, and publishes what this device holds. */

@@ -1,6 +1,7 @@
 /**
- * Linking a device to a person who has another one already (docs/protocol.md section 10.3), from either end: who has
- * a name hands over, who has none takes. Both meet at the relay for as long as it takes.
+ * Links a new device to a user who already has one (docs/protocol.md section 10.3). This file runs
+ * on both ends: the device with an identity is the host and grants it, and the other receives it.
+ * They meet in a temporary space on the relay.
  */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import { deviceIdOf, makeDeviceCertificate, newIdentity } from "@skein/shared/crypto/identity.ts";
@@ -48,20 +49,23 @@ export type { LinkingView, Linking, LinkingRefusal } from "../api/devices.ts";
 export interface LinkingPlace {
   readonly device: Device;
   readonly identity: OwnIdentity | undefined;
-  /** Of the personal space. */
+  /** The record of the personal space. */
   readonly personal: SpaceRecord | undefined;
   readonly settings?: PersonalSettings | undefined;
   /** Withholds the seed from the new device. */
   readonly revocable?: boolean;
-  /** This device has a person now. */
+  /** Called once this device has stored its identity. */
   readonly onLinked: () => Promise<void>;
 }
 
 const sayEveryMs = 700;
-/** How often the last word is said, which nobody answers. */
+/** How many times the final message is repeated, since it is not acknowledged. */
 const lastWords = 8;
 
-/** @param carried what the other device shows; undefined makes something to show. */
+/**
+ * @param carried the link or words that the other device shows. If undefined, this device generates
+ * them.
+ */
 export async function beginLinking(
   place: LinkingPlace,
   carried: string | undefined,
@@ -158,7 +162,7 @@ class LiveLinking implements Linking {
     this.#look();
   }
 
-  /** What is new goes at once. */
+  /** Sends the current message immediately if it has changed. */
   #answer(): void {
     if (this.#party?.saying !== this.#said) this.#say();
   }
@@ -189,14 +193,17 @@ class LiveLinking implements Linking {
   }
 
   #isThere = false;
-  /** Whoever has just come says so at once. */
+  /** Sends the current message as soon as the device first connects. */
   #answerOnce(): void {
     if (this.#isThere) return;
     this.#isThere = true;
     this.#say();
   }
 
-  /** On a private relay, the device that has an identity brings the space; the other waits for that. */
+  /**
+   * On a private relay, the device with an identity registers the temporary space. The other device
+   * waits for that.
+   */
   #bringSpace(): void {
     if (this.#isBringing) return;
     this.#isBringing = true;
@@ -254,7 +261,10 @@ async function partyOf(
   });
 }
 
-/** The person and their personal space in one go: with one of them alone the device would begin anew. */
+/**
+ * Stores the identity and the personal space in one transaction. With only one of them, the device
+ * would start over.
+ */
 async function keep(
   device: Device,
   stored: StoredIdentity,
@@ -281,9 +291,9 @@ async function keep(
   });
 }
 
-/** A new device of whoever has the words, also while no other one is left. */
+/** Creates a device identity from the recovery words. No other device is needed. */
 async function restore({ device, onLinked }: LinkingPlace, seed: Uint8Array<ArrayBuffer>) {
-  // How they are called stands in the personal space.
+  // "Me" is a placeholder until the real name arrives in the personal space.
   const stored = await newPerson(device, "Me", seed);
   await identityRecords(device.kv).update("identity", (held) => {
     if (held !== undefined && !equalBytes(held.seed ?? new Uint8Array(), seed)) {

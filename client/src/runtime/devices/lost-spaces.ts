@@ -1,4 +1,7 @@
-/** Finds the spaces that one device took off the person's list or listed with false keys, and lists them again. */
+/**
+ * Finds the spaces that one device removed from the user's list or listed with false keys, and
+ * lists them again.
+ */
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { compareStamps } from "@skein/shared/crdt/crdt.ts";
 import type { DeviceId, SpaceTag } from "@skein/shared/id/id.ts";
@@ -17,7 +20,10 @@ import { authorOf } from "./signed-settings.ts";
 
 type Joined = Extract<OwnSpace, { state: "in" }>;
 
-/** A device recovered from words has retained nothing, but earlier values of the list have the keys. */
+/**
+ * A device that was recovered from words has no retained records, but earlier values in the list's
+ * history have the keys.
+ */
 export async function lostSpaces(
   personal: PersonalSettings,
   by: DeviceId,
@@ -48,7 +54,7 @@ export async function lostSpaces(
   return new Map([...known].filter(([tag]) => lost.has(tag)));
 }
 
-/** With its conversations. Every device then opens it again. */
+/** Lists a space and its conversations again. Every device then reopens it. */
 export async function relistSpace(
   personal: PersonalSettings,
   by: DeviceId,

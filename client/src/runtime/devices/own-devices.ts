@@ -1,4 +1,7 @@
-/** The devices of this person, as each says of itself in the personal space, and who of them is here now. */
+/**
+ * Lists the user's devices, from what each publishes in the personal space, and whether each is
+ * online.
+ */
 import type { DeviceId } from "@skein/shared/id/id.ts";
 import type { Device } from "../core/device.ts";
 import { custodyOf } from "../core/identity.ts";
@@ -15,10 +18,12 @@ export { deviceNameKey, type OwnDevice } from "../api/devices.ts";
 
 const seenKey = (device: DeviceId): string => `device/${device}/seen`;
 
-/** What is told stays in the log for good, so it is told seldom. */
+/**
+ * How often the last-seen time is updated. Every update stays in the log forever, so this is rare.
+ */
 const tellAgainMs = 20 * 3_600_000;
 
-/** This one, if nobody has heard of it lately. */
+/** Publishes this device's name if it has none, and its last-seen time if that is outdated. */
 export async function tellOfDevice(
   { platform, env }: Device,
   personal: PersonalSettings,
@@ -69,7 +74,8 @@ export function reportedCustody(personal: PersonalSettings, device: DeviceId): C
   const key = custodyKey(device);
   if (authorOf(personal, key) !== device) return undefined;
   const value = personal.get(key).get();
-  // Only one device of an identity without a seed has them. A thief would claim it to look irrevocable.
+  // Only one device of an identity without a seed has the member keys. A thief would claim them to
+  // look irrevocable.
   const me = personal.core.identity();
   if (value === "keys" && device !== me.deviceId && custodyOf(me) !== "none") return undefined;
   return (["words", "passphrase", "none", "keys"] as const).find((each) => each === value);
@@ -94,7 +100,7 @@ const systems = [
   ["Linux", /linux/i],
 ] as const;
 
-/** "Firefox on Linux", until somebody calls it something else. */
+/** The default device name, such as "Firefox on Linux". */
 export function nameOfBrowser(userAgent: string): string {
   const find = (among: readonly (readonly [string, RegExp])[]) =>
     among.find(([, pattern]) => pattern.test(userAgent))?.[0];

@@ -36,7 +36,10 @@ export async function markIfNew(personal: PersonalSettings, tag: SpaceTag): Prom
   await personal.set(enteredAfterKey(tag), unaware.map(markOf).join());
 }
 
-/** A device that knew of an open request to join can decrypt the keys in the answer. */
+/**
+ * Whether a join request was open at that point. A device that knew of it can decrypt the keys in
+ * the reply.
+ */
 function wasAsking(history: readonly (Stamp & RawOperation)[], at: Stamp): boolean {
   const isOpen = new Map<string, boolean>();
   for (const operation of history.filter((each) => compareStamps(each, at) < 0)) {
@@ -59,7 +62,7 @@ export class OwnRevocations {
     this.changed = derived([membership, vector, personal.changed], () => this.all.length > 0 && {});
   }
 
-  /** Empty on a device that is revoked itself. */
+  /** Empty on a device that is itself revoked. */
   get all(): readonly RevokedDevice[] {
     const { core } = this.#personal;
     if (isRevokedLog(core.membership.get(), core.replica)) return [];
@@ -70,7 +73,7 @@ export class OwnRevocations {
     );
   }
 
-  /** Those to publish in that space or conversation. */
+  /** The revocations to publish in that space or conversation. */
   concerning(core: SpaceCore): readonly RevokedDevice[] {
     const { within = core.tag } = core.record.get();
     const wasIn = ({ membership, me }: SpaceCore, { device }: RevokedDevice): boolean =>

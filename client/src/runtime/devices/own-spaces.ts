@@ -1,8 +1,9 @@
 /**
- * The same spaces on all devices of a person, for the tab that leads: keys of those that this device is in go into
- * the personal space, sealed with everything there, and those that stand there are entered
- * (docs/design/devices.md). What was left on one device is left on all (parting.ts has the table). Everything
- * follows from the records and the settings, so nothing of it is lost with a tab.
+ * Gives all of a user's devices the same spaces. Runs in the leader tab. It lists the keys of this
+ * device's spaces in the encrypted personal space, and joins the spaces that other devices have
+ * listed there (docs/design/devices.md). A space that is left on one device is left on all (see the
+ * table in parting.ts). Every step is derived from the records and settings, so closing a tab loses
+ * nothing.
  */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
@@ -44,20 +45,20 @@ import type { LeaderStatus } from "../core/status.ts";
 import { trackTask } from "../core/pending-work.ts";
 import { markIfNew } from "./own-revocations.ts";
 
-/** How the person is called, on all their devices. */
+/** The setting that holds the user's display name for all their devices. */
 const nameKey = "name";
 
 export interface OwnSpacesHost {
   readonly personal: Observable<PersonalSettings | undefined>;
   me(): OwnIdentity;
-  /** Another device of this person is in it. */
+  /** Joins a space that another of the user's devices is in. */
   enter(tag: SpaceTag, record: Omit<SpaceRecord, "replica">): Promise<void>;
-  /** The list says that the person has left it, here or on another device. */
+  /** Leaves a space that the list marks as left, by this or another device. */
   follow(tag: SpaceTag): Promise<void>;
-  /** The person has another name by now. */
+  /** Adopts the user's name from the settings. */
   called(name: string): Promise<void>;
   readonly status: Observable<LeaderStatus>;
-  /** Another device has signed this one out: nothing stays on it. */
+  /** Erases this device, after another device has signed it out. */
   forget(): Promise<void>;
   /** Reads the identity and the space records again. */
   reload?(): Promise<void>;
@@ -147,7 +148,7 @@ export class OwnSpaces {
     if (!this.#device.platform.staleCopy) await tellOfDevice(this.#device, personal, me.deviceId);
     const name = personal.get(nameKey).get();
     if (name !== undefined) await this.#host.called(name);
-    // A further device waits for what the first one says.
+    // Only the first device publishes the name. A linked device waits for it.
     else if (!me.isFurther) await personal.setFirst(nameKey, me.name);
     const isOut = await mustSignOut(personal, me.deviceId);
     const isConnected =
@@ -174,7 +175,7 @@ export class OwnSpaces {
       if (this.#closed) return;
       const record = recordByTag.get(tag);
       const there = trustedListing(personal, tag, record);
-      // What a newer version has written stays as it is.
+      // Leave values that a newer version wrote unchanged.
       if (record?.kind === "personal" || there === "unknown") continue;
       const within = record?.within ?? (there?.state === "in" ? there.within : undefined);
       const step = nextStep(record, there?.state ?? "nothing", within && recordByTag.get(within));
@@ -185,14 +186,16 @@ export class OwnSpaces {
       if (record === undefined || record.retained !== undefined) continue;
       if (step === "list") await this.#level(personal, tag, record, there);
       else if (step === "list as left") await this.#listAsLeft(personal, tag, record);
-      // It changes the records of conversations too.
+      // Retaining a space also changes the records of its conversations, so start again.
       else if (step === "follow" && (await this.#retains(personal, tag, record)))
         return this.#compareSpaces(personal, isOut);
       if (step === "list as left" || step === "follow") await this.#host.follow(tag);
     }
   }
 
-  /** Signs only what was decided on this device. */
+  /**
+   * Marks a space as left in the list. The setting is signed only if the user left on this device.
+   */
   #listAsLeft(personal: PersonalSettings, tag: SpaceTag, record: SpaceRecord): Promise<void> {
     const [key, value] = [ownSpaceKey(tag), encodeOwnSpace({ state: "left" })];
     if (record.isLeftTold === true) return personal.set(key, value);
@@ -207,7 +210,10 @@ export class OwnSpaces {
     return true;
   }
 
-  /** With its old keys alone, the relay would report the person as gone. */
+  /**
+   * Reopens a retained space with the listed keys. With only its old keys, the relay would report
+   * the user as removed.
+   */
   async #reopen(tag: SpaceTag, keys: InviteKeys): Promise<void> {
     const opens = await opensSpace(this.#device, keys, tag);
     await reopenSpace(this.#device, tag, (record) =>
@@ -225,7 +231,7 @@ export class OwnSpaces {
       await this.#host.enter(tag, recordOf(this.#device, space));
   }
 
-  /** Whichever of the two has newer keys gives them to the other. */
+  /** Syncs the keys between the local record and the list, in favour of whichever is newer. */
   async #level(
     personal: PersonalSettings,
     tag: SpaceTag,
@@ -263,7 +269,7 @@ export class OwnSpaces {
     await core?.changeRecord((held) => ({ ...held, isAnew: undefined }));
   }
 
-  /** Keys have changed, and another device of this person was given the new ones. */
+  /** Adopts newer keys that another of the user's devices received after a rotation. */
   async #take(tag: SpaceTag, keys: InviteKeys): Promise<void> {
     const core = this.#cores.get().find((each) => each.tag === tag);
     const isNewer = (record: SpaceRecord) =>
@@ -273,14 +279,14 @@ export class OwnSpaces {
     await core.changeRecord((record) => (isNewer(record) ? withOwnKeys(record, keys) : record));
   }
 
-  /** False if the keys have to wait. */
+  /** Writes the keys to the list. Returns false if that is not safe yet. */
   async #list(
     personal: PersonalSettings,
     tag: SpaceTag,
     record: SpaceRecord,
     space: OwnSpace,
   ): Promise<boolean> {
-    // Added first, so that a change during the check leads to another look.
+    // Added first, so that a change during the check triggers another run.
     this.#withheld.add(tag);
     const isSafe = await mayListKeys({
       ...{ tag, record, personal: personal.core },
@@ -317,13 +323,16 @@ function trustedListing(
   return isHere && !isLeft && isByRevoked(personal, ownSpaceKey(tag)) ? undefined : there;
 }
 
-/** What opens it, as far as relays know: no replica's secret, and no links. */
+/**
+ * The keys that open a space, as far as the relay knows them. Excludes the replica's secret and the
+ * invite links.
+ */
 export function keysOf(record: SpaceRecord): InviteKeys {
   const shown = shownKeys(record);
   return {
     ...{ seeds: shown.seeds, ...keysToHand({ ...record, ...shown }) },
     addresses: addressesToHand(record.relays),
-    // Whoever gets these is a member already.
+    // The receiving device belongs to an existing member, so it needs no invite.
     inviteSeed: new Uint8Array(32),
   };
 }
@@ -348,7 +357,7 @@ export function ownSpaceOf(record: SpaceRecord): Extract<OwnSpace, { state: "in"
   return { state: "in", kind, name, sinceMs, within, keys: keysOf(record) };
 }
 
-/** What the person's list says of a space; `unknown` where a newer version has written it. */
+/** Returns a space's entry in the user's list, or `unknown` if a newer version wrote it. */
 export function listedIn(
   personal: PersonalSettings,
   tag: SpaceTag,
@@ -358,7 +367,10 @@ export function listedIn(
   return isMalformed(space) ? "unknown" : space;
 }
 
-/** The list has all the keys that the record has: the space can be opened again without it. */
+/**
+ * Whether the list has all of the record's keys, so that the space can be reopened without the
+ * record.
+ */
 export function isListed(
   personal: PersonalSettings | undefined,
   tag: SpaceTag,
@@ -369,21 +381,23 @@ export function isListed(
   return there?.state === "in" && record.isAnew !== true && !isAhead(keysOf(record), there.keys);
 }
 
-/** Of a space that stands among the person's own: how this device comes in. */
+/** Builds the record with which this device joins a space from the user's list. */
 export function recordOf(
   device: Device,
   { kind, name, sinceMs, within, keys }: Extract<OwnSpace, { state: "in" }>,
 ): Omit<SpaceRecord, "replica"> {
   return {
     ...{ kind, name, sinceMs, ...openedBy(device, keys) },
-    // The member is one already: their device needs an introduction only.
+    // The user is already a member, so the device only has to introduce itself.
     admission: { kind: "named" },
     links: [],
     ...(within !== undefined && { within }),
   };
 }
 
-/** Keys are views of what they came in; a record keeps copies. */
+/**
+ * Copies the keys for a record, because they are views into the buffer that they were decoded from.
+ */
 export function openedBy(
   { relay }: Device,
   { seeds, certificates, contentKeys, addresses }: InviteKeys,

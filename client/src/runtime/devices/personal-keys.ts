@@ -1,6 +1,7 @@
 /**
- * Rotates the personal space, which lists the keys of all other spaces. Devices get editor keys
- * there. Only the seed gives the admin key, so a stolen device cannot rotate first.
+ * Rotates the keys of the personal space, which lists the keys of all other spaces. Devices get
+ * editor keys there. The admin key can only be derived from the seed, so a stolen device cannot
+ * rotate first.
  */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import { seedsForRole } from "@skein/shared/crypto/access-keys.ts";
@@ -68,7 +69,8 @@ export const rotateWithout = (
     ];
     const epoch = { kind: membershipKinds.epoch, payload: encodeEpoch(newestOf(keys), grants) };
     const target = { member: core.me, device, proof };
-    // The first device's genesis must stay. Beyond one operation there can only be a thief's entries.
+    // The first device's genesis entry must stay valid. Only the first operation is used: any
+    // further ones could only cover a thief's entries.
     const [revocation] = revocationOperations(target, membership, core.vector.get());
     if (revocation === undefined) throw new Error("no revocation to append");
     core.announceKeys();
@@ -104,7 +106,10 @@ export async function deriveNextKeys(core: SpaceCore): Promise<boolean> {
   return true;
 }
 
-/** Stores the admin key only beside an unencrypted seed, or until a rotation is delivered. */
+/**
+ * Stores the admin key only while the device has an unencrypted seed, or until a rotation is
+ * delivered.
+ */
 export async function updateAdminKey(core: SpaceCore): Promise<void> {
   await core.ready;
   const [{ seed, member }, before] = [core.identity(), core.record.get()];

@@ -7,7 +7,7 @@ import { hasErasedItself } from "./device-requests.ts";
 
 const appliedMsMax = 10_000;
 
-/** `action` sees what earlier holders wrote. */
+/** `action` sees the writes of earlier lock holders. */
 export const withRemovalLock = <Result>(
   { core }: PersonalSettings,
   action: () => Promise<Result>,

@@ -12,7 +12,7 @@ import { untilWritten } from "../core/until-written.ts";
 const retentionMs = 30 * 86_400_000;
 const writtenWithinMs = 3_000;
 
-/** Includes its conversations. The caller reloads this tab's records. */
+/** Closes and retains a space and its conversations. The caller reloads this tab's records. */
 export async function retainSpace(
   { kv, env, tabs }: Device,
   cores: readonly SpaceCore[],
@@ -31,7 +31,7 @@ export async function retainSpace(
   tabs.post({ kind: "records" });
 }
 
-/** The device continues its own log, as if it had been offline. */
+/** Reopens a retained space. The device continues its own log, as if it had been offline. */
 export async function reopenSpace(
   { kv, tabs }: Device,
   tag: SpaceTag,

@@ -27,7 +27,8 @@ export interface Listing {
 export async function mayListKeys(listing: Listing): Promise<boolean> {
   const { personal, cores, status, tag, record, isUpdate } = listing;
   const link = status.spaces.get(personal.tag);
-  // A relay admits only the current personal keys. Until somebody is there, nothing can be sent anyway.
+  // A relay admits only the current personal keys, so a connection confirms them. Without a relay
+  // or peer, nothing could be sent anyway.
   const isNeededNow = (link?.peers.direct.length ?? 0) > 0 || record.left === "putting away";
   if (link?.network.kind !== "connected" && !isNeededNow) return false;
   // Rotated keys can arrive before the revocation that caused them.

@@ -1,13 +1,19 @@
-/** What a person's devices say to each other when one of them is to forget everything: settings, by the device. */
+/**
+ * The personal settings with which one of a user's devices tells another to sign out and erase its
+ * data.
+ */
 import type { DeviceId } from "@skein/shared/id/id.ts";
 import { outKey } from "../api/devices.ts";
 
 /** @public */
 export { outKey } from "../api/devices.ts";
 
-/** When it let go of everything. */
+/** The setting that holds when the device erased its data. */
 export const goneKey = (device: DeviceId): string => `device/${device}/gone`;
 
-/** Whether it is to go. That may be taken back until the device has said that it is gone. */
+/**
+ * Whether the device was asked to sign out or has done so. The request can be cancelled until the
+ * device confirms it.
+ */
 export const isSignedOut = (settings: ReadonlyMap<string, string>, device: DeviceId): boolean =>
   settings.has(outKey(device)) || settings.has(goneKey(device));

@@ -1,7 +1,7 @@
 /**
- * How a device that another one of its person has signed out lets go of everything (docs/protocol.md section 10.2),
- * in the tab that leads. What was written on it goes out first. It binds the app, and nobody who has copied its keys
- * (docs/design/devices.md).
+ * Erases this device after another of the user's devices has signed it out (docs/protocol.md
+ * section 10.2). Runs in the leader tab. Unsent data is sent first. Only the app obeys a sign-out:
+ * it does not stop someone who has copied the device's keys (docs/design/devices.md).
  */
 import { outgoingFiles } from "@skein/shared/device/file-shelf.ts";
 import type { DeviceId } from "@skein/shared/id/id.ts";
@@ -23,18 +23,21 @@ export interface SigningOut {
   readonly cores: Observable<readonly SpaceCore[]>;
   readonly personal: PersonalSettings;
   readonly status: Observable<LeaderStatus>;
-  /** Takes away all that is stored here, in all tabs. */
+  /** Deletes everything that this device stores, in all tabs. */
   readonly forget: () => Promise<void>;
   readonly isClosed: () => boolean;
 }
 
 const lookEveryMs = 250;
-/** Timers of a hidden tab run once a second, and after some minutes once a minute. */
+/**
+ * A longer poll step suggests that the device slept. A hidden tab's timers fire once a second, and
+ * after a few minutes once a minute.
+ */
 const stepMsMax = 2_000;
-/** So long what was written here may take to reach the others, while there is a connection: then it is lost. */
+/** How much connected time unsent data gets to reach other devices. After that it is lost. */
 const sendsForMs = 60_000;
 
-/** Resolves without having done it where this device stays after all. */
+/** Resolves without erasing anything if the sign-out is cancelled. */
 export async function signOut(place: SigningOut): Promise<void> {
   const { cores, personal, forget } = place;
   const core = cores.get().find(({ record }) => record.get().kind === "personal");
@@ -44,14 +47,18 @@ export async function signOut(place: SigningOut): Promise<void> {
   if (await untilSent(place, core, () => [core])) await forget();
 }
 
-/** The point of no return. False if this device stays. */
+/**
+ * Records that this device is erasing itself, which cannot be undone. Returns false if the sign-out
+ * is cancelled.
+ */
 async function markGone({ device, me, personal }: SigningOut): Promise<boolean> {
   const { core } = personal;
   await cancelForgedSignOuts(personal);
   if (!(await mustSignOut(personal, me))) return false;
   const { replicas = [] } = core.membership.get().members.get(core.me) ?? {};
   const devices = replicas.map((each) => each.device);
-  // A managing device asks without the words being typed, so it must not erase their last copy.
+  // A managing device can request a sign-out without the user typing the recovery words, so its
+  // request must not erase their last copy.
   const managing = devices.filter((each) => reportedCustody(personal, each) !== "none");
   const author = authorOf(personal, outKey(me));
   const groups = managing.some((each) => each === author) ? [devices, managing] : [devices];
@@ -63,7 +70,10 @@ async function markGone({ device, me, personal }: SigningOut): Promise<boolean> 
   return true;
 }
 
-/** False if there is no reason any more. */
+/**
+ * Waits until the spaces' data is sent or the time is up. Returns false if the sign-out is
+ * cancelled or the tab closes.
+ */
 async function untilSent(
   { device, me, personal, status, isClosed }: SigningOut,
   core: SpaceCore,
@@ -77,7 +87,8 @@ async function untilSent(
     if (leftMs <= 0 || (there?.equal === true && (await areSent(device, cores())))) return true;
     await new Promise((done) => setTimeout(done, lookEveryMs));
     const stepMs = Math.max(0, clock.now() - beganAtMs);
-    // A device that slept had no connection meanwhile. One long step after another is a hidden tab's timer.
+    // Time asleep does not count, because there was no connection. Two long steps in a row are a
+    // hidden tab's throttled timer, not sleep.
     const hasSlept = stepMs > stepMsMax && beforeMs <= stepMsMax;
     if (there?.network.kind === "connected" && !hasSlept) leftMs -= stepMs;
     beforeMs = stepMs;
@@ -87,7 +98,7 @@ async function untilSent(
 
 async function areSent({ kv }: Device, cores: readonly SpaceCore[]): Promise<boolean> {
   for (const { tag, record, pending, head, sent } of cores) {
-    // Nobody there takes anything from this person any more.
+    // A space that the user was removed from no longer accepts their data.
     if (record.get().removed !== undefined) continue;
     if (pending > 0 || sent.get().storedTo < head.get()) return false;
     if ((await outgoingFiles(kv, tag)).length > 0) return false;
@@ -96,8 +107,9 @@ async function areSent({ kv }: Device, cores: readonly SpaceCore[]): Promise<boo
 }
 
 /**
- * Devices that were apart may have signed out each other, and with the last of them everything would be gone: whoever
- * was told last stays then. Undefined while there is another one.
+ * Devices that were disconnected may have signed each other out, and erasing the last one would
+ * lose everything. In that case the device that was signed out last is kept, and this returns it.
+ * Returns undefined while some device is not signed out.
  */
 function whoStays(
   devices: readonly DeviceId[],

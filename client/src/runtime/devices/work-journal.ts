@@ -1,6 +1,8 @@
 /**
- * Implements api/work.ts. Messages are stored beside the database, which may be the reason why a task is slow. Like
- * drafts, they are encrypted under a passphrase and deleted with their space. A Web Lock shows that their tab lives.
+ * Records long-running tasks, so that the user is told about those that a closed tab left
+ * unfinished (api/work.ts). The messages are kept in web storage, because the database may be the
+ * reason why a task is slow. Like drafts, they are encrypted if there is a passphrase, and deleted
+ * with their space. A Web Lock shows that their tab is still alive.
  */
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
@@ -80,7 +82,8 @@ class TabJournal implements WorkJournal {
       const { marks } = this.#device.platform;
       return marks && act(marks);
     } catch {
-      // Full or forbidden. The task goes on, and the browser still asks before the tab closes.
+      // Web storage is full or blocked. The task continues, and the browser still asks before the
+      // tab closes.
       return undefined;
     }
   }

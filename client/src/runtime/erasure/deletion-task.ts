@@ -1,13 +1,16 @@
-/** Runs the leader's work on deleted notes. A device that is behind may have missed a restore or a demotion. */
+/**
+ * Runs the leader's work on deleted notes, but only while in sync: a device that is behind may have
+ * missed a restore or a demotion.
+ */
 import type { Observable } from "../../platform/observable.ts";
 import { trackTask } from "../core/pending-work.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { RetryingTask } from "../push/retrying-task.ts";
 
 interface TaskOptions {
-  /** Default: with any relay or peer. */
+  /** Defaults to being in sync with any relay or peer. */
   readonly isInSync?: Observable<boolean>;
-  /** Further changes that call for a run. */
+  /** Other changes that trigger a run. */
   readonly triggers?: readonly Observable<unknown>[];
 }
 
@@ -27,7 +30,7 @@ export function runDeletionTask(
     unfinished.add(task);
     isBlocked = true;
     if (await core.device.store.isPartial(core.tag)) return true;
-    // An own step counts only once somebody else has it.
+    // A deletion step of this device counts only once a relay or peer has it.
     if (!isInSync.get() || core.sent.get().sentTo < core.head.get()) return true;
     isBlocked = false;
     const isDone = await work(() => task.isClosed);

@@ -35,7 +35,7 @@ interface EraseOptions {
   /** Empty while something else reads the relay's logs. */
   readonly sessions: () => Iterable<Session>;
   readonly isClosed: () => boolean;
-  /** The relay has to be told, and snapshots may be out of date. */
+  /** Called after erasing, because the relay must be told and snapshots may be out of date. */
   readonly onErased: () => void;
 }
 
@@ -96,7 +96,10 @@ export async function eraseNotes(options: EraseOptions): Promise<boolean> {
   });
 }
 
-/** A device that loaded a snapshot lacks entries that the relay may still have. Adds finished logs to `scanned`. */
+/**
+ * Erases entries below each log's base at the relay. A device that loaded a snapshot lacks them,
+ * but the relay may still have them. Adds finished logs to `scanned`.
+ */
 async function eraseBelowBases(
   { core, sessions, isClosed, onErased }: EraseOptions,
   scanned: Set<ReplicaId>,
@@ -111,7 +114,7 @@ async function eraseBelowBases(
     const scan = new Scan(core);
     const result = await new LogScan(core, head, (entry) => scan.isErased(entry)).run(relay);
     if (result === undefined) {
-      // Only a new list says where a pruned log begins.
+      // Fetch the relay's log list again, to learn where a pruned log begins now.
       relay.refresh();
       continue;
     }
@@ -175,7 +178,10 @@ class Scan {
     return true;
   }
 
-  /** Late entries of a removed member are delivered only if something depends on them, which erased entries do not. */
+  /**
+   * Writes the erased entries' dependencies again. Late entries of a removed member are delivered
+   * only if something depends on them, and erased entries no longer do.
+   */
   async restateDependencies(): Promise<void> {
     const core = this.#core;
     this.#dependencies.delete(prefixOf(core.log));

@@ -13,7 +13,10 @@ import { relistNotes } from "./relist-notes.ts";
 import { filesOf, keepSharedFiles } from "./shared-files.ts";
 import { readStoredCatalog } from "./stored-catalog.ts";
 
-/** An abandoned device must not prevent erasure for good. */
+/**
+ * How long erasure waits for outdated devices to update. An abandoned device must not prevent it
+ * forever.
+ */
 const waitForUpdatesMs = 30 * dayMs;
 const appliedMsMax = 10_000;
 
@@ -47,7 +50,8 @@ export async function requestDeletion(
       throw new RangeError("Only notes in the trash can be deleted permanently.");
     if (recursive) for (const { id } of tree.childrenOf(note)) notes.add(id);
   }
-  // If this takes several entries, a note whose folder went first would no longer be in the trash.
+  // Deepest first. If this takes several entries, a note whose folder was deleted first would no
+  // longer be in the trash.
   await appendStep(
     core,
     "request",
@@ -55,7 +59,10 @@ export async function requestDeletion(
   );
 }
 
-/** Any owner's device takes the next steps. Resolves with false if some have to wait. */
+/**
+ * Takes the next steps of pending deletions. Any owner's device may do this. Resolves with false if
+ * some have to wait.
+ */
 export async function completeDeletions(
   core: SpaceCore,
   catalog: SpaceCatalog,
@@ -94,7 +101,10 @@ export async function completeDeletions(
   );
 }
 
-/** Older devices would reject snapshots that lack the notes. */
+/**
+ * The confirmed notes that can be erased now. Erasure waits for outdated devices, which would
+ * reject snapshots that lack the notes.
+ */
 async function dueForErasure(core: SpaceCore): Promise<DocumentId[]> {
   const { device, tag, documents, rules } = core;
   const confirmed = [...rules.deletions.byNote.get()].filter(([, { step }]) => step === "confirm");

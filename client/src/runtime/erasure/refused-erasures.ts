@@ -1,4 +1,7 @@
-/** Repeats erasures that were carried out before their author's demotion was known, because the text cannot return. */
+/**
+ * Reissues erasures that were carried out before their author's demotion was known. The demotion
+ * voids them, but the text cannot be brought back.
+ */
 import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import type { SpaceCore } from "../core/space-core.ts";
@@ -30,7 +33,7 @@ export async function repeatRefused(
     }
     if (due.length === 0) continue;
     const { tree, channels } = await readStoredCatalog(core);
-    // It may have been returned to the trash, restored and edited since.
+    // The note may have been returned to the trash, restored and edited since.
     const isInUse = (note: DocumentId): boolean =>
       tree.get(note) !== undefined && !tree.is("trashed", note);
     await appendStep(
@@ -51,7 +54,8 @@ async function isGoneAtRelay(
   const { snapshot, updates } = await core.device.models.document(core.tag, note);
   const earliest = new Map(snapshot?.vector);
   for (const { id } of updates) if (!earliest.has(id.replica)) earliest.set(id.replica, id.seq);
-  // Anyone can erase their own entries, so it takes one of every other writer.
+  // Anyone can erase their own entries, so the evidence must be an erased entry of every other
+  // writer.
   const others = [...earliest].filter(([log]) => authorsIn(core).memberOf(log) !== by);
   for (const [replica, seq] of others.length > 0 ? others : earliest) {
     const isErased = await isErasedAtRelay(sessions, { replica, seq, index: 0 });

@@ -1,4 +1,7 @@
-/** A copied or pasted file has its key only in the note that it was first added to. This saves it from erasure. */
+/**
+ * Keeps files that other notes use when a note is erased. A copied or pasted file has its key only
+ * in the note that it was first added to.
+ */
 import { nameOfObject } from "@skein/shared/chat/file.ts";
 import { type ChannelFile, filesAfter } from "@skein/shared/device/file-rows.ts";
 import { keptVersions, versionText } from "@skein/shared/device/version-rows.ts";
@@ -7,7 +10,7 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { NoteFiles } from "../files/note-files.ts";
 
-/** IndexedDB takes no greater limit. */
+/** The largest limit that IndexedDB accepts. */
 const rowsMax = 0xffff_ffff;
 const appliedMsMax = 10_000;
 
@@ -21,7 +24,10 @@ export async function filesOf(
   return all.filter(({ channel }) => wanted.has(channel));
 }
 
-/** Attaches each file to a remaining note whose text or history has it. Deleting that note passes it on again. */
+/**
+ * Attaches each file to a remaining note whose text or history refers to it. If that note is
+ * deleted, the file is passed on again.
+ */
 export async function keepSharedFiles(
   core: SpaceCore,
   going: readonly ChannelFile[],
@@ -48,7 +54,10 @@ export async function keepSharedFiles(
     throw new Error("Shared files are not saved yet.");
 }
 
-/** Every stored form has a file's name as plain hexadecimal text, so no document needs to be loaded. */
+/**
+ * Every stored format contains file names as plain hexadecimal text, so no document needs to be
+ * loaded.
+ */
 async function fileNamesIn(
   { device: { kv, models }, tag }: SpaceCore,
   note: DocumentId,

@@ -36,7 +36,7 @@ export class SpaceDeletion {
         core,
         "deleting notes",
         async () => (await steps()).completeDeletions(core, catalog, publishing),
-        // A peer may have missed the same restore as this device.
+        // Only the relay counts: a peer may have missed the same restore as this device.
         { isInSync: core.catchUp.isInSyncWithRelay, triggers: [unlisted] },
       );
   }

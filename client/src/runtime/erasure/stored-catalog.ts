@@ -1,4 +1,7 @@
-/** What an owner checks before an irreversible step. The tab's own view stays stale when a refresh fails. */
+/**
+ * Reads the catalog from the database, for an owner's checks before an irreversible step. The tab's
+ * own view stays stale when a refresh fails.
+ */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { commentsOn } from "@skein/shared/note/comments-channel.ts";
 import { NoteTree } from "@skein/shared/space/note-tree.ts";

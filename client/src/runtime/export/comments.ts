@@ -1,4 +1,4 @@
-/** Comments on a note in an export: in `space.json` with the note, and as a file of their own for people. */
+/** Exports a note's comments, both for `space.json` and as a readable Markdown file. */
 import { type OrderKey, orderKey } from "@skein/shared/chat/order-key.ts";
 import type { Stamp } from "@skein/shared/crdt/crdt.ts";
 import type { AmendedMessage } from "@skein/shared/crdt/op/amendment.ts";
@@ -16,7 +16,7 @@ import { textToShow } from "../messages/mention-text.ts";
 
 const pageMessages = 1_000;
 
-/** Threads in the order in which they began, without what was deleted. */
+/** Returns the threads in the order they were started, without deleted comments. */
 export async function readComments(
   core: SpaceCore,
   note: DocumentId,
@@ -33,7 +33,7 @@ export async function readComments(
   });
 }
 
-/** The same messages, by the name of their thread. */
+/** Returns the comments that are not deleted, keyed by the name of their thread's first comment. */
 export async function readThreads(
   core: SpaceCore,
   note: DocumentId,
@@ -72,7 +72,7 @@ export async function readThreads(
   return threads;
 }
 
-/** @param names whom `@` may mention. */
+/** @param names the member names that can follow an `@`. */
 export function commentsMarkdown(
   title: string,
   comments: readonly SavedComment[],

@@ -1,6 +1,7 @@
 /**
- * A space as files that people and other programs can read: `space.json` with everything (space-file.ts), notes
- * and channels as Markdown, and the files of messages, each written piece by piece.
+ * Exports a space as files that people and other programs can read: `space.json` with everything
+ * (space-file.ts), notes and channels as Markdown, and attachments, which are streamed chunk by
+ * chunk.
  */
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
@@ -53,10 +54,10 @@ export {
 import { withPlainMentions } from "../../model/export/plain-mentions.ts";
 import { rosterOf } from "../messages/member-roster.ts";
 
-/** A full disk or a read-only folder may never apply the newest own entries. */
+/** With a full disk or a read-only folder, this device's newest entries may never be applied. */
 const appliedWithinMs = 5_000;
 
-/** Writes what the database has now. */
+/** Exports the database's current content. */
 export async function exportSpace(
   space: OpenSpace,
   target: ExportTarget,
@@ -170,14 +171,16 @@ const placeOf = (tree: NoteTree, { id, icon, archived }: CatalogNote) => {
   };
 };
 
-/** Under which each note lies: the tree as folders, and what is in the trash apart. */
+/**
+ * Assigns each note its path. The tree becomes directories, and trashed notes go under `notes/bin`.
+ */
 function pathsOf(tree: NoteTree): ReadonlyMap<string, string> {
   const nameFor = fileNames();
   const paths = new Map<string, string>();
   const open = [
     ...tree.childrenOf(undefined).map((note) => ({ note, folder: "notes", isInBin: false })),
   ];
-  // Without recursion: how deep a tree is, its authors decide.
+  // No recursion, because members can nest the tree to any depth.
   for (const { note, folder: above, isInBin } of open) {
     const goes = !isInBin && tree.is("trashed", note.id);
     const folder = goes ? above.replace(/^notes/u, "notes/bin") : above;
@@ -195,10 +198,10 @@ function pathsOf(tree: NoteTree): ReadonlyMap<string, string> {
   return paths;
 }
 
-/** Some systems take no longer paths. */
+/** The maximum directory depth. Some systems reject longer paths. */
 const foldersMax = 12;
 
-/** Those that its text names, once each. */
+/** Exports the files that the note's content refers to, once each. */
 async function exportNoteFiles(
   { core }: OpenSpace,
   note: DocumentId,
@@ -246,7 +249,7 @@ async function exportChannels(
   return channels;
 }
 
-/** Not all of it is here. */
+/** Thrown when some of a file's chunks are not on this device. */
 class FileLacks extends Error {}
 
 class FileWriter {

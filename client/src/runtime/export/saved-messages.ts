@@ -1,4 +1,4 @@
-/** The messages of a channel as `space.json` has them. */
+/** Reads a channel's messages in the format of `space.json`. */
 import {
   type AttachedFile,
   filesMax,
@@ -21,7 +21,7 @@ import { textToShow } from "../messages/mention-text.ts";
 
 const pageMessages = 1_000;
 
-/** Oldest first, as they are now, without those that were deleted. */
+/** Returns the current text of each message that is not deleted, oldest first. */
 export async function savedMessages(
   core: SpaceCore,
   channel: DocumentId,

@@ -3,7 +3,10 @@ import { namesakesIn } from "../members/safety.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { toldApart } from "../api/members.ts";
 
-/** An export has nothing but names, and is read by people who have compared no safety numbers. */
+/**
+ * A member's name in an export. It always marks duplicate names, because an export has no ids and
+ * its readers have verified nobody.
+ */
 export function savedName(core: SpaceCore, member: MemberId | undefined): string {
   if (member === undefined) return "";
   const namesake = namesakesIn(core).get(member);

@@ -1,4 +1,4 @@
-/** Files as lists: those of a channel, and those that take up room on this device. */
+/** Lists files: those of a channel, and those that use storage on this device. */
 import { type AttachedFile, fileKind, nameOfObject, objectsOf } from "@skein/shared/chat/file.ts";
 import { type OrderKey, orderKey } from "@skein/shared/chat/order-key.ts";
 import { signedId } from "@skein/shared/crdt/op/amendment.ts";
@@ -18,15 +18,18 @@ import type { ListedFile, FilePage } from "../api/files.ts";
 export { type ListedFile, type FilePage, roomOf } from "../api/files.ts";
 
 const pageFiles = 60;
-/** Rows that are read at once where all are looked through. */
+/** The batch size when scanning all file rows. */
 const readAtOnce = 256;
 const deleteKind = 0x32;
 
-/** Whether an entry adds files to a channel, or may take some out of it. */
+/** Whether an entry adds files to a channel or may remove some. */
 export const changesFiles = ({ operations }: ReadyEntry): boolean =>
   operations.some(({ kind }) => kind === fileKind || kind === deleteKind);
 
-/** Files of deleted messages and blocked members are left out, so a page may have fewer than there is room for. */
+/**
+ * Returns a page of a channel's files. Files of deleted messages and blocked members are omitted,
+ * so a page may be short.
+ */
 export async function filesIn(
   core: SpaceCore,
   channel: DocumentId,
@@ -40,7 +43,7 @@ export async function filesIn(
   return { files: listed.flatMap((file) => file ?? []), before: last && orderKey(last) };
 }
 
-/** Undefined if its message is deleted, over, or not here. */
+/** Returns undefined if the file's message is deleted, expired, or not on this device. */
 async function listedFile(
   core: SpaceCore,
   { id, lamport, file, channel }: ChannelFile,
@@ -50,7 +53,7 @@ async function listedFile(
   const authors = authorsIn(core);
   const author = authors.memberOf(id.replica);
   const authorName = author === undefined ? "" : core.nameOf(author);
-  // It belongs to no message (note-files.ts).
+  // The file belongs to a note, not a message (note-files.ts).
   if (id.index < file.back) return { channel, message: "", file, authorName, atMs: 0 };
   const stamp = { id: { ...id, index: id.index - file.back }, lamport };
   const message = await models.message(core.tag, channel, orderKey(stamp));
@@ -65,7 +68,10 @@ async function listedFile(
   };
 }
 
-/** What of the space's files this device has in whole, or does not, the largest first. */
+/**
+ * Lists the files that are complete on this device, or with `isHere` false those that are not.
+ * Largest first.
+ */
 export async function filesWhere(
   core: SpaceCore,
   shelf: FileShelf,
@@ -76,7 +82,7 @@ export async function filesWhere(
   return filesThat(core, ({ object }) => kept.has(nameOfObject(object)) === isHere);
 }
 
-/** The files of which those objects are the whole or the preview, the largest first. */
+/** Lists the files whose content or preview is one of these objects, largest first. */
 export async function filesOf(
   core: SpaceCore,
   objects: readonly BlobId[],

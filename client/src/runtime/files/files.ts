@@ -1,7 +1,7 @@
 /**
- * Files of a space as one tab handles them: what somebody chooses is sealed and kept on this device before
- * its message is sent, and what is looked at is opened piece by piece. The tab that leads moves them
- * (leader-files.ts).
+ * A tab's access to a space's files. A file that the user attaches is encrypted and stored on this
+ * device before its message is sent. A file that the user opens is decrypted chunk by chunk. The
+ * leader tab uploads and downloads them (leader-files.ts).
  */
 import { type AttachedFile, nameOfObject, objectsOf } from "@skein/shared/chat/file.ts";
 import {
@@ -55,7 +55,7 @@ export class SpaceFiles implements SpaceFilesApi {
   readonly onDraft = new Events<DocumentId>();
   readonly onLeft = new Events<BlobId>();
   readonly #isHere = new Map<BlobId, Cell<boolean | undefined>>();
-  /** What somebody looks at in this tab, and is not here yet. */
+  /** Files that this tab is showing and that are not downloaded yet. */
   readonly #wanted = new Set<{ readonly object: ObjectRef }>();
 
   constructor(core: SpaceCore, link: LeaderLink) {
@@ -63,7 +63,7 @@ export class SpaceFiles implements SpaceFilesApi {
     this.#link = link;
     this.#shelf = new FileShelf(core.device.kv, core.tag);
     this.#drafts = new DraftFiles(core.device.kv, core.tag);
-    // For as long as the tab: so are its spaces.
+    // These subscriptions are never removed: a space lives as long as the tab.
     core.onFile.on((name) => {
       this.#forgetWanted(name);
       this.#isHere.get(name)?.set(true);
@@ -95,7 +95,8 @@ export class SpaceFiles implements SpaceFilesApi {
   }
 
   async keep(file: Readable, onBytes: (bytes: number) => void, signal: AbortSignal) {
-    // On some disks a folder has no size. Its slices are empty; only to read the whole fails.
+    // On some file systems a dropped folder has size 0. Its slices are empty, and only reading it
+    // whole fails.
     if (file.size === 0 && file instanceof Blob) await file.arrayBuffer();
     const { env, suite } = this.#core.device;
     const key = env.random.bytes(objectKeyBytes);
@@ -148,7 +149,7 @@ export class SpaceFiles implements SpaceFilesApi {
   async sent(channel: DocumentId, files: readonly AttachedFile[]): Promise<void> {
     await this.#drafts.drop(channel, files);
     this.#tellDraft(channel);
-    // Read again in between, they would stand in the composer once more.
+    // If the draft was reloaded in between, the sent files would be back in the composer.
     this.onDraft.emit(channel);
   }
 
@@ -217,15 +218,15 @@ export class SpaceFiles implements SpaceFilesApi {
     const look = async () => {
       const mine = ++turn;
       const objects = standing.get();
-      // To find one takes all files of the space.
+      // Look up only new objects, because a lookup scans all of the space's files.
       const unnamed = objects.filter((object) => !named.some((file) => hasAny(file, [object])));
-      // That files wait can be said without their names.
+      // If the lookup fails, the waiting files are reported without names.
       const listed = await filesOf(this.#core, unnamed).catch(() => []);
       if (mine !== turn) return;
       named = [...named, ...listed.map(({ file }) => file)].filter((file) => hasAny(file, objects));
       onNames(named.map(({ name }) => name));
     };
-    // A file goes out before its message is applied.
+    // Also watch `changes`: an upload starts before its message is applied.
     const undos = [standing, this.changes].map((each) => each.subscribe(() => void look()));
     void look();
     return () => {
@@ -267,7 +268,7 @@ export class SpaceFiles implements SpaceFilesApi {
     for (;;) {
       const { done, value } = await pieces.next();
       if (done !== true) {
-        // The browser may keep them on its disk: a film need not fit into memory.
+        // The browser may keep blobs on disk, so a video need not fit into memory.
         parts.push(new Blob([value.slice()]));
         continue;
       }
@@ -284,7 +285,8 @@ export class SpaceFiles implements SpaceFilesApi {
       const sealed = await this.#soundPiece(id);
       if (sealed === undefined) return "lacking";
       const piece = await open(index, sealed);
-      // Nobody has sealed this: it would be the same if it came again, and the pieces may be another file's.
+      // The chunk matches its hash but does not decrypt. Downloading it again would not help, and
+      // it may belong to another file, so it is kept.
       if (piece === undefined) return "something else";
       yield piece;
     }
@@ -296,7 +298,10 @@ export class SpaceFiles implements SpaceFilesApi {
     return sealed && (await pieceIdOf(this.#core.device.suite, sealed)) === id ? sealed : undefined;
   }
 
-  /** The disk has spoilt it, or let go of a part: it is fetched anew, unless there is nobody to have it from. */
+  /**
+   * Discards corrupted or missing chunks so that they are downloaded again, unless this device has
+   * the only copy.
+   */
   async #forget(object: ObjectRef): Promise<void> {
     const pieces = new Set(object.chunks);
     const outgoing = this.#core.outgoing.get();

@@ -1,6 +1,7 @@
 /**
- * The files of one space in the leading tab: they go out and come in (shared/device/file-transfers.ts), their
- * leases at relays are renewed for as long as a message names them, and those of deleted messages go.
+ * Manages a space's files in the leader tab. It uploads and downloads them
+ * (shared/device/file-transfers.ts), renews their leases at the relay while a message refers to
+ * them, and deletes the files of deleted messages.
  */
 import { understandAmendment } from "@skein/shared/chat/amendment.ts";
 import {
@@ -33,31 +34,40 @@ import { setHasRelayBlobs } from "./relay-blobs-flag.ts";
 const dayMs = 24 * 3_600_000;
 /** Leases last thirty days, and relays up to 0.2.0 delete a blob as soon as its lease ends. */
 const renewEveryMs = dayMs;
-/** There is other work when a relay has just let this device in; but many a visit is short. */
+/** The delay after connecting. Syncing comes first, but many sessions are short. */
 const renewAfterMs = 10_000;
-/** Whether it is due, while a connection lasts. */
+/** How often to check whether a renewal is due while connected. */
 const lookEveryMs = 3_600_000;
-/** Deletions that this device has missed usually arrive by then. */
+/**
+ * The delay before uploading lost files again. Deletions that this device has missed usually arrive
+ * by then.
+ */
 const restoreAfterMs = 500;
-/** As many as are uploaded in parallel. */
+/** How many of a file's last chunks are checked: as many as are uploaded in parallel. */
 const checkedPieces = 4;
 /** Any write to the space cancels an attempt. */
 const reclaimAttemptsMax = 3;
 const readAtOnce = 64;
-/** Chosen, and in no draft: its tab has died. In part, and never the rest: nobody has it, or wants it. */
+/**
+ * When abandoned files are deleted. `chosen`: attached but in no draft, because its tab died.
+ * `coming`: partly downloaded, and nobody has or wants the rest.
+ */
 const forgottenAfterMs = { chosen: dayMs, coming: 30 * dayMs } as const;
-/** Kind `0x32`. */
+/** The operation kind of a message deletion. */
 const deleteKind = 0x32;
 
-/** Under which it is kept when all files were last looked for at a relay. */
+/** The key under which the time of the last complete renewal is stored. */
 const renewalOf = ({ tag }: SpaceCore): string => `files/${tag}`;
 
 export interface LeaderFilesOptions {
   readonly core: SpaceCore;
   readonly sessions: () => Iterable<Session>;
-  /** Whether all that is held is applied, as far as it can be. */
+  /** Whether every stored entry that can be applied has been. */
   readonly isAtRest: () => boolean;
-  /** What else of the space lies at the relay under a lease, with the files. False if that is to be done again. */
+  /**
+   * Renews the space's other leased blobs along with its files. Resolves with false if it must be
+   * retried.
+   */
   readonly renewMore: (relay: Session) => Promise<boolean>;
   readonly onChanged: () => void;
   /** The relay lacks a file that it once stored. */
@@ -73,7 +83,7 @@ export class LeaderFiles implements Sleeper {
   readonly #checkedRelays = new WeakSet<Session>();
   #stopKeeping: () => void = () => {};
   #renewAtMs = Number.POSITIVE_INFINITY;
-  /** After a renewal that may not have known all files. */
+  /** The retry delay after a renewal that may have missed files. */
   #renewAgainMs = renewAfterMs;
   #closed = false;
 
@@ -89,7 +99,8 @@ export class LeaderFiles implements Sleeper {
       shelf: this.shelf,
       sessions,
       onDone: (object, way, source) => {
-        // Its author takes it for sent now, and may never bring it to a relay.
+        // The file came from a peer. Its author now considers it sent and may never upload it to a
+        // relay, so make a renewal due.
         if (source?.withRelay === false) this.#try(this.#renewals.update(renewalOf(core), () => 0));
         if (way === "in") this.#tell(object, way);
         else this.#try(this.shelf.sent(object).then(() => this.#tell(object, way)));
@@ -115,7 +126,7 @@ export class LeaderFiles implements Sleeper {
     }
   }
 
-  /** A relay or another device is there. */
+  /** Called when a relay or peer connects. */
   connected(): void {
     this.transfers.connected();
     this.#renewAgainMs = renewAfterMs;
@@ -185,7 +196,9 @@ export class LeaderFiles implements Sleeper {
     core.device.tabs.post({ kind: "file moved", space: core.tag, file, way });
   }
 
-  /** Small ones first, and those of which nobody has all for as long as it takes. */
+  /**
+   * Downloads the objects, small ones first. An object that no peer has completely stays queued.
+   */
   #fetchAll(objects: readonly ObjectRef[]): void {
     for (const object of objects) this.transfers.fetch(object);
   }
@@ -201,7 +214,7 @@ export class LeaderFiles implements Sleeper {
     }
   }
 
-  /** Of the whole space, some at a time. */
+  /** Yields all of the space's files in batches. */
   async *#allFiles(): AsyncGenerator<readonly ChannelFile[]> {
     const { device, tag } = this.#options.core;
     let after: Parameters<typeof filesAfter>[2];
@@ -217,7 +230,7 @@ export class LeaderFiles implements Sleeper {
     }
   }
 
-  /** What was begun, and never finished. */
+  /** Deletes abandoned attachments and partial downloads. */
   async #forget(): Promise<void> {
     const { device, tag } = this.#options.core;
     const now = device.env.clock.now();
@@ -225,7 +238,7 @@ export class LeaderFiles implements Sleeper {
     const isForgotten = ({ object, as, atMs }: KeptFile): boolean => {
       if (as !== "chosen" && as !== "coming") return false;
       const name = nameOfObject(object);
-      // Somebody may just have asked for the rest.
+      // The user may have just resumed the download.
       const isWanted = drafted.has(name) || this.transfers.facts.has(name);
       return !isWanted && now - atMs > forgottenAfterMs[as];
     };
@@ -236,7 +249,7 @@ export class LeaderFiles implements Sleeper {
       if (isForgotten(kept)) await this.shelf.drop(kept.object, kept.as, others);
   }
 
-  /** Nothing of it is to be read any more, and what was on its way need not arrive. */
+  /** Deletes the files of messages that these entries delete, and cancels their transfers. */
   async #dropDeleted(entries: readonly ReadyEntry[]): Promise<void> {
     const { device, tag } = this.#options.core;
     const deleted: ObjectRef[] = [];
@@ -252,12 +265,15 @@ export class LeaderFiles implements Sleeper {
     await this.dropUnnamed(deleted);
   }
 
-  /** Drops those that only deleted messages have. */
+  /** Deletes the objects that only deleted messages refer to. */
   async dropUnnamed(objects: readonly ObjectRef[]): Promise<void> {
     if (objects.length > 0) await this.#drop(await this.#unnamed(objects));
   }
 
-  /** Those of which no message that stands names a piece: a member may name, and delete, another's file. */
+  /**
+   * Returns the objects that share no chunk with a remaining message. A member could refer to
+   * someone else's file and then delete that message.
+   */
   async #unnamed(
     objects: readonly ObjectRef[],
     going: ReadonlySet<string> = new Set(),
@@ -273,12 +289,15 @@ export class LeaderFiles implements Sleeper {
         for (const id of common) named.add(id);
       }
     }
-    // Then not all were looked at.
+    // The scan was interrupted, so nothing is known to be unreferenced.
     if (this.#closed) return [];
     return objects.filter(({ chunks }) => !chunks.some((id) => named.has(id)));
   }
 
-  /** Of messages that are about to go, unless one that stays has them, too. */
+  /**
+   * Deletes the files of entries that are about to be erased, unless a remaining message has them
+   * too.
+   */
   async dropOf(entries: readonly OpenedEntry[]): Promise<void> {
     const objects = entries.flatMap(({ plain }) => (plain ? objectsIn(plain) : []));
     if (objects.length === 0) return;
@@ -286,7 +305,10 @@ export class LeaderFiles implements Sleeper {
     await this.#drop(await this.#unnamed(objects, going));
   }
 
-  /** Of notes that are about to be erased, unless another note or a message has them. */
+  /**
+   * Deletes the files of notes that are about to be erased, unless another note or a message has
+   * them.
+   */
   async dropPlaced(files: readonly PlacedFile[]): Promise<void> {
     if (files.length === 0) return;
     const going = new Set(files.map(({ id }) => `${id.replica}:${id.seq}`));
@@ -294,7 +316,10 @@ export class LeaderFiles implements Sleeper {
     await this.#drop(await this.#unnamed(objects, going));
   }
 
-  /** Of messages that are gone, as far as they are here. Those that may be said again only stay here. */
+  /**
+   * Deletes the local files of messages that are gone. Files that may be sent again (`chosen`) are
+   * kept, but no longer uploaded.
+   */
   async #dropGone(objects: readonly ObjectRef[]): Promise<void> {
     const kept = await Promise.all(objects.map((object) => this.shelf.kept(nameOfObject(object))));
     for (const [at, object] of objects.entries()) {
@@ -330,18 +355,19 @@ export class LeaderFiles implements Sleeper {
   }
 
   /**
-   * Any device of any member does this for all files of the space, and uploads those that the relay has
-   * lost. A synced writer then lets the relay reclaim the rest.
+   * Renews the leases of all of the space's files, and uploads those that the relay has lost. Every
+   * device of every member does this. A writer that is in sync then lets the relay reclaim all
+   * other blobs.
    */
   async #renew(): Promise<void> {
     const { core, sessions, isAtRest, renewMore, onChanged } = this.#options;
     const { clock } = core.device.env;
     const name = renewalOf(core);
-    // Either way: the clock may have been set back.
+    // Use the absolute difference, because the clock may have been set back.
     if (Math.abs(clock.now() - ((await this.#renewals.get(name)) ?? 0)) < renewEveryMs) return;
     const relay = [...sessions()].find(({ withRelay, isClosed }) => withRelay && !isClosed);
     if (relay === undefined) return;
-    // Entries, and parts of a snapshot, that are still to come may have files too.
+    // Entries and snapshot parts that have not arrived yet may refer to files too.
     const knowsAll =
       relay.isFollowing &&
       relay.missing === 0 &&
@@ -359,7 +385,7 @@ export class LeaderFiles implements Sleeper {
     }
     this.#renewWithin(this.#renewAgainMs);
     this.#renewAgainMs *= 2;
-    // It wants to be called at another time now.
+    // `wakeAtMs` has changed.
     onChanged();
   }
 
@@ -383,7 +409,10 @@ export class LeaderFiles implements Sleeper {
     return this.#closed ? undefined : needed.flatMap(({ chunks }) => chunks);
   }
 
-  /** Lets go of those that a relay has in whole; undefined if none answers. */
+  /**
+   * Deletes the local copies of the objects that the relay has completely, and returns their names.
+   * Returns undefined if no relay replies.
+   */
   async free(objects: readonly ObjectRef[]): Promise<readonly BlobId[] | undefined> {
     const relay = [...this.#options.sessions()].find(({ withRelay }) => withRelay);
     const lacking = relay && (await lackingAt(relay, objects));
@@ -397,14 +426,14 @@ export class LeaderFiles implements Sleeper {
     return [...names];
   }
 
-  /** False if the relay did not answer. */
+  /** Returns false if the relay did not reply. */
   async #renewAll(relay: Session, files: readonly ChannelFile[]): Promise<boolean> {
     const [objects, deleted]: [ObjectRef[], ObjectRef[]] = [[], []];
     for (const placed of files) {
       const isDeleted = await this.#isDeleted(placed.channel, placed);
       (isDeleted ? deleted : objects).push(...objectsOf(placed.file));
     }
-    // The tab that heard of it may have died before they were gone.
+    // The tab that applied the deletion may have died before it deleted the files.
     await this.#dropGone(deleted);
     const lacking = await lackingAt(relay, objects);
     if (lacking === undefined) return false;
@@ -430,7 +459,10 @@ export class LeaderFiles implements Sleeper {
     core.device.tabs.post({ kind: "wish", wish: { kind: "send files", space: core.tag, files } });
   }
 
-  /** A database that fails is told of elsewhere; the next leader, or the next look, does it again. */
+  /**
+   * Runs work in the background and reports a storage failure. The next leader or the next check
+   * repeats the work.
+   */
   #try(work: Promise<unknown>): void {
     const { device, tag } = this.#options.core;
     work.then(
@@ -442,7 +474,10 @@ export class LeaderFiles implements Sleeper {
   }
 }
 
-/** Of the files that stay: a member may have made one that goes up of their pieces. */
+/**
+ * The chunks of the files that are kept. A member may have built a file that is being deleted from
+ * the same chunks.
+ */
 const piecesBut = (all: readonly KeptFile[], goes: (file: KeptFile) => boolean): Set<BlobId> =>
   new Set(all.flatMap((file) => (goes(file) ? [] : file.object.chunks)));
 
@@ -452,7 +487,10 @@ const objectsIn = ({ operations }: Pick<ReadyEntry, "operations">): readonly Obj
     return file === undefined ? [] : objectsOf(file);
   });
 
-/** Renews what is there, and tells what is not; undefined if there is no answer. */
+/**
+ * Renews the objects' leases, and returns the chunks that the relay lacks. Returns undefined if it
+ * does not reply.
+ */
 export async function lackingAt(
   relay: Session,
   objects: readonly ObjectRef[],

@@ -1,7 +1,8 @@
 /**
- * Files that stand in notes. The text names one by the hash of its pieces, so that no copy of the text, also a
- * published one, can open it; the key stands in the log, as an operation `0x38` of the note. By that operation
- * every device knows that the file is to be kept alive (leader-files.ts).
+ * Files that are embedded in notes. The text refers to a file only by the hash of its chunks, so no
+ * copy of the text, even a published one, can decrypt it. The key is in the log, in an operation
+ * `0x38` on the note. That operation also tells every device to renew the file's lease
+ * (leader-files.ts).
  */
 import { type AttachedFile, encodeFile, nameOfObject } from "@skein/shared/chat/file.ts";
 import { orderKey } from "@skein/shared/chat/order-key.ts";
@@ -24,7 +25,8 @@ export class NoteFiles implements NoteFilesApi {
   }
 
   async attach(files: readonly AttachedFile[]): Promise<void> {
-    // There is no message that they belong to.
+    // `back` points before the entry's first operation, which means that the file belongs to no
+    // message.
     const operations = files.map((file, at) =>
       encodeFile({ ...file, back: at + 1, standsIn: false }),
     );

@@ -66,7 +66,10 @@ export async function reclaim(
   return relay.reclaim({ startedMs, graceMs, registers: names, digest });
 }
 
-/** Entries that wait for a dependency or an admission may count later. Undefined if a key is missing. */
+/**
+ * The chunks that unapplied entries refer to. Entries that wait for a dependency or an admission
+ * may become valid later. Undefined if a key is missing.
+ */
 async function unappliedChunks(
   { device: { store }, tag, keyring }: SpaceCore,
   heads: readonly LogHead[],

@@ -13,7 +13,7 @@ import { isRevokedLog } from "@skein/shared/space/membership-revocation.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { RelayStorage } from "./relay-storage.ts";
 
-/** False if something that the relay has could not be read or renewed. */
+/** Returns false if something that the relay has could not be read or renewed. */
 export async function renewPublished(
   core: SpaceCore,
   board: RegisterBoard,
@@ -90,6 +90,6 @@ async function renewHistories({ board, source, relay, writerOf }: Renewal): Prom
   return true;
 }
 
-/** Tells an object that the relay lacks from a download that failed. */
+/** Distinguishes an object that the relay lacks from a download that failed. */
 const isGone = async (relay: RelayStorage, { chunks }: ObjectRef): Promise<boolean> =>
   (await relay.renew(chunks)) === "incomplete";

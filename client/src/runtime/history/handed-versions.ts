@@ -1,6 +1,7 @@
 /**
- * Versions of a note that another device has handed on (shared/device/handed-past.ts), among those that this one
- * has. They belong where it was given what others had made of the note, and not the way there.
+ * Exports a note's version history for other devices, and merges the history that they share
+ * (shared/device/handed-past.ts) into this device's own. Shared versions fill the gaps where this
+ * device received the note from a snapshot, without the edits that led to it.
  */
 import { dominates, type VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { HandedPast, HandedVersion } from "@skein/shared/device/handed-past.ts";
@@ -27,7 +28,9 @@ import {
 } from "../notes/past.ts";
 import { versionBytesMax } from "../../model/history/thinning.ts";
 
-/** What this device knows of a note's past; undefined where that is no more than the note itself tells. */
+/**
+ * Collects the note's history for sharing. Returns undefined if it adds nothing to the note itself.
+ */
 export async function pastToHandOn(
   core: NotesHolder,
   note: DocumentId,
@@ -36,7 +39,7 @@ export async function pastToHandOn(
   if (versions.length < 2 && moved.length === 0) return undefined;
   const handed: HandedVersion[] = [];
   let letters = 0;
-  // Of a long one what is newest.
+  // If the history is too long, keep the newest versions.
   for (const each of versions.toReversed()) {
     const version = await handedVersion(core, note, each);
     if (version === undefined) continue;
@@ -47,7 +50,7 @@ export async function pastToHandOn(
   return { note, versions: handed, moved };
 }
 
-/** In UTF-8 each takes up to three bytes, and an object has room for 32 MiB. */
+/** The limit in characters. Each takes up to three bytes in UTF-8, and an object holds 32 MiB. */
 const handedLettersMax = 8_000_000;
 
 async function handedVersion(
@@ -69,7 +72,7 @@ async function handedVersion(
   };
 }
 
-/** Whether the device was given the note at some time, and does not know how it came to be. */
+/** Whether the device ever received the note from a snapshot, and so lacks part of its history. */
 export async function lacksPast({ device, tag }: NotesHolder, note: DocumentId): Promise<boolean> {
   const { versions } = await keptVersions(device.kv, tag, note);
   if (versions.size > 0) return [...versions.values()].some(wasGiven);
@@ -77,14 +80,17 @@ export async function lacksPast({ device, tag }: NotesHolder, note: DocumentId):
   return snapshot !== undefined && !pending;
 }
 
-/** False if nothing of it was lacking here. @param by the device that hands it on. */
+/**
+ * Merges a shared history into the local one. Returns false if it fills no gap.
+ * @param by the device that shared it.
+ */
 export async function takePast(
   core: NotesHolder,
   { note, versions, moved }: HandedPast,
   by: { readonly replica: ReplicaId; readonly isOwn: boolean },
 ): Promise<boolean> {
   const { device, tag } = core;
-  // What this device was given itself says how far others may tell.
+  // Store the local history first: its gaps limit what other devices may fill in.
   await keepPast(core, note, undefined);
   const mine = await keptVersions(device.kv, tag, note);
   let room = [...mine.versions.values()].reduce(
@@ -96,14 +102,15 @@ export async function takePast(
   const theirs: Handed[] = [];
   for (const [at, version] of [...versions.entries()].toReversed()) {
     const text = textOf(version);
-    // What is newest has room beside what is known here. Nothing else would any editor have written.
+    // Take the newest versions that fit beside the local ones. Skip content that no editor could
+    // have produced.
     room -= text.content.length;
     if (room < 0) break;
     if (readNodes(text.content) === undefined) continue;
     const { letters: _, blocks: __, ...told } = version;
-    // Own devices are believed in whom they had it from.
+    // Only the user's own devices are trusted to say where a version came from.
     const from = (by.isOwn ? version.from : undefined) ?? by.replica;
-    // What was given to one of them has a gap before it here, too.
+    // A version that one of those devices got from a snapshot is preceded by a gap here too.
     const isGiven = own.has(from) && version.fromMs === sinceEver;
     const key = `${isGiven ? givenKey : ""}${by.replica} ${version.toMs} ${at}`;
     theirs.unshift({ ...told, key, from, text, bytes: text.content.length });
@@ -111,10 +118,11 @@ export async function takePast(
   const joined = joinedVersions(mine.versions, theirs, isOwnWord);
   if (joined === undefined) return false;
   const newest = [...mine.versions.keys()].at(-1) ?? 0;
-  // Of letters that came later this device has seen for itself who put them there.
+  // Accept authorship claims only for characters that came in a snapshot. This device saw the later
+  // ones being inserted.
   const given = await lettersGiven(core, note, mine.versions.values());
   const isGiven = ({ client, clock }: MovedLetters) => clock < (given.get(client) ?? 0);
-  // Where a device of this person knows the note from its beginning, no other has a say.
+  // If one of the user's devices knows the note from its start, other members' claims are ignored.
   const isOwnPast = joined.slice(0, 1).some((first) => isOwnWord(first) && !wasGiven(first));
   const known = isOwnPast && by.isOwn ? mine.moved.filter((each) => !isGiven(each)) : mine.moved;
   const said = (isOwnPast && !by.isOwn ? [] : moved).filter(isGiven).map((each) => ({
@@ -140,12 +148,13 @@ function textOf({ blocks, letters }: HandedVersion): VersionText {
 
 type Handed = KeptVersion & { readonly text: VersionText };
 
-/** Another device of this person has seen it for itself. */
+/** Whether another of the user's devices observed the version itself. */
 type IsOwnWord = (version: Pick<KeptVersion, "from">) => boolean;
 
 /**
- * All of them, oldest first; undefined if there is no place for any of `theirs`. A gap that another member has
- * told of is filled anew by who knows more, or by a device of this person; what that has told stays.
+ * Returns the merged versions, oldest first, or undefined if none of `theirs` fits into a gap. A
+ * gap that another member has filled is refilled from a source with more versions, or from one of
+ * the user's devices. Versions from the user's devices are never replaced.
  */
 function joinedVersions(
   mine: ReadonlyMap<number, KeptVersion>,
@@ -171,12 +180,13 @@ function joinedVersions(
     const isOwn = way.some(isOwnWord) && !isOwnWord(version);
     if (first !== undefined && last !== undefined && (isLonger || isOwn)) {
       isMore = true;
-      // Of what stands at the end of the gap this device has the text itself; who wrote it, and when, is told.
+      // This device has its own text for the version at the end of the gap. Only its authors and
+      // times are taken from the shared one.
       const isSame = dominates(last.vector, vector);
       const { by, fromMs, toMs, from } = last;
       const key = isOwnWord(last) ? last.key : version.key;
       const rest = isSame ? { ...placed, key, by, fromMs, toMs, ...(from && { from }) } : placed;
-      // Others' word stays for the times of which an own device knows nothing.
+      // Keep other members' versions for the periods that the user's own device does not cover.
       const before = told.filter((each) => wasGiven(first) && isBefore(each, first));
       const behind = told.filter((each) => isOwn && isBefore(last, each));
       const all = [...before, ...(isSame ? way.slice(0, -1) : way), ...behind, rest];
@@ -191,11 +201,11 @@ function joinedVersions(
 const isBefore = ({ vector: one }: KeptVersion, { vector: other }: KeptVersion): boolean =>
   dominates(other, one) && !dominates(one, other);
 
-/** What came to a device there comes after something here. */
+/** Gives a version from a snapshot a start time, because it now follows other versions. */
 const asMoment = <Version extends KeptVersion>(version: Version): Version =>
   version.fromMs === sinceEver ? { ...version, fromMs: version.toMs } : version;
 
-/** What is said of letters of which nothing is known here, and only one thing of each. */
+/** Returns the claimed moves that overlap neither a known move nor each other. */
 function unknownMoves(
   known: readonly MovedLetters[],
   said: readonly MovedLetters[],

@@ -1,6 +1,6 @@
 /**
- * When the leading tab hands on what notes said earlier, and takes in what others do (history/past-post.ts). What
- * that takes is loaded when there is something to do.
+ * Decides when the leader tab publishes note histories and fetches those of other devices. The code
+ * that does it (history/past-post.ts) is loaded on demand.
  */
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
 import type { RegisterDesk } from "@skein/shared/device/register-desk.ts";
@@ -16,20 +16,23 @@ export interface LeaderPastsOptions {
   readonly sessions: () => Iterable<Session>;
   readonly object: (ref: ObjectRef) => Promise<Uint8Array | "void" | undefined>;
   readonly memberOf: MemberOf;
-  /** All that a snapshot brings is here. */
+  /** Whether all parts of a snapshot have been downloaded. */
   readonly isSettled: () => boolean;
-  /** When nobody has been at work here for long enough. */
+  /** The time at which the user counts as idle. */
   readonly idleAtMs: () => number;
-  /** A register of ours may be due. */
+  /** Called when one of this device's registers may need publishing. */
   readonly onDue: () => void;
 }
 
 export class LeaderPasts {
   readonly #options: LeaderPastsOptions;
   readonly #undo: () => void;
-  /** Versions of others' registers that were looked at since this tab leads. */
+  /**
+   * The version of each other device's register that was last checked since this tab became the
+   * leader.
+   */
   readonly #seen = new Map<ReplicaId, number>();
-  /** Resolves with undefined where its part of the app could not be loaded: the next one tries again. */
+  /** Resolves with undefined if the module could not be loaded. The next job tries again. */
   #post: Promise<PastPost | undefined> | undefined;
   #isClosed = false;
 
@@ -44,23 +47,23 @@ export class LeaderPasts {
     void this.#post?.then((post) => post?.close());
   }
 
-  /** A snapshot of ours went out, or its leases were renewed. */
+  /** Called after this device published a snapshot or renewed its leases. */
   kept(job: "published" | "renewed"): void {
     const { desk } = this.#options;
     const isNew = desk.handedOn.index === undefined && desk.notice.published !== undefined;
     this.#do((post) => (job === "published" || isNew ? post.handOn() : post.renew()));
-    // What was not to be had may be by now.
+    // Histories that were unavailable may be available now.
     this.#seen.clear();
     this.look();
   }
 
-  /** A snapshot of others was taken in. */
+  /** Called after another device's snapshot was installed. */
   arrived(): void {
     this.#do((post) => post.forgetLooks());
     this.#seen.clear();
   }
 
-  /** Others may hand on something new, or all may be here now that it goes with. */
+  /** Fetches newly published histories, once the snapshot that they belong to is complete. */
   look(): void {
     const { core, isSettled } = this.#options;
     if (this.#isClosed || !isSettled()) return;

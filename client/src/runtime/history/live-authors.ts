@@ -1,6 +1,6 @@
 /**
- * Who wrote the letters of a note that is open, while people go on writing in it. It begins with what the history
- * knows, and follows the document from there.
+ * Tracks who wrote each character of an open note while it is being edited. It starts from the
+ * stored history and then follows the document.
  */
 import type * as Y from "yjs";
 import { peerSeed, yjsClientId } from "@skein/shared/crdt/engine/peer.ts";
@@ -17,7 +17,7 @@ import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 /** @public */
 export type { WrittenBy } from "../api/history.ts";
 
-/** Ids under which one tab writes in a note: mostly one. */
+/** The number of Yjs client ids to derive for this tab. It usually needs only one per note. */
 const ownPeersMax = 8;
 
 export class LiveAuthors implements LiveAuthorsApi {
@@ -27,7 +27,7 @@ export class LiveAuthors implements LiveAuthorsApi {
   readonly #fragment: Y.XmlFragment;
   #authorship: Authorship;
   readonly #stopLearning: () => void;
-  /** Of client ids; undefined where nobody knows, or not yet. */
+  /** Maps Yjs client ids to replicas. The value is undefined if the writer is unknown. */
   readonly #writers = new Map<number, ReplicaId | undefined>();
   #isLooking = false;
   #isClosed = false;
@@ -47,7 +47,7 @@ export class LiveAuthors implements LiveAuthorsApi {
     this.#stopLearning = core.onPast.on((known) => {
       if (known === note.id) this.#learn(note);
     });
-    // What this tab writes is its person's before it is in any log.
+    // Attribute this tab's edits to its user even before they are in a log.
     for (let counter = 0; counter < ownPeersMax; counter++) {
       const seed = peerSeed(core.device.suite, core.replica, note.id, core.nonce, counter);
       this.#writers.set(yjsClientId(seed), core.replica);
@@ -74,7 +74,10 @@ export class LiveAuthors implements LiveAuthorsApi {
     this.#authorship.close();
   }
 
-  /** Others have told whose letters were moved before this device knew the note. */
+  /**
+   * Reloads authorship after other devices have shared who wrote text that was moved before this
+   * device had the note.
+   */
   #learn(note: OpenNote): void {
     const { troubles } = this.#core.device;
     movedLetters(this.#core, note.id).then(
@@ -88,7 +91,7 @@ export class LiveAuthors implements LiveAuthorsApi {
     );
   }
 
-  /** The same object for each letter of theirs. */
+  /** Returns the same object for all of an author's characters. */
   #author(client: number, authors: Map<string, Author>): Author | undefined {
     const replica = this.#writers.get(client);
     const id = replica && this.#core.memberOf(replica);
@@ -101,7 +104,7 @@ export class LiveAuthors implements LiveAuthorsApi {
     return [...clients].filter((client) => !this.#writers.has(client));
   }
 
-  /** Of those who have begun to write. */
+  /** Looks up client ids that have newly appeared in the document. */
   #meet(strangers: readonly number[]): void {
     if (this.#isLooking || strangers.length === 0) return;
     this.#isLooking = true;
@@ -119,7 +122,8 @@ export class LiveAuthors implements LiveAuthorsApi {
   async #look(clients: readonly number[]): Promise<void> {
     if (clients.length === 0) return;
     const writers = await writersOf(this.#core, this.#note, clients, []);
-    // Whom nobody knows by now stays a stranger: sessions come before letters.
+    // A writer that is unknown now stays unknown, because a session is always announced before its
+    // edits.
     for (const client of clients) this.#writers.set(client, writers.get(client));
   }
 }

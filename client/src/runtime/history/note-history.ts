@@ -1,6 +1,6 @@
 /**
- * The history of one note, as long as somebody looks at it: versions with their people, what each said, and the
- * ways to bring one back or to give it a name. Loaded when somebody wants it.
+ * A note's version history, while a view shows it: the versions with their authors and content, and
+ * the actions that restore or name one. Loaded on demand.
  */
 import { ySyncPluginKey } from "@tiptap/y-tiptap";
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
@@ -40,15 +40,15 @@ export interface NoteHistoryOptions {
   readonly core: SpaceCore;
   readonly notes: OpenNotes;
   readonly note: DocumentId;
-  /** How far this person had read before they came. */
+  /** How far the user had read before they opened the note. */
   readonly seen: VersionVector | undefined;
 }
 
-/** As an editor's own edits have it: so the person can undo there what they have brought back. */
+/** The same origin as the editor's own edits, so that the user can undo a restore there. */
 export const restoringOrigin: unknown = ySyncPluginKey;
 
 const readAfterMs = 500;
-/** Entries of this very device are applied within moments while any tab leads. */
+/** This device's own entries are applied almost immediately as long as there is a leader tab. */
 const ownWithinMs = 1_500;
 
 export class NoteHistory implements NoteHistoryApi {
@@ -118,7 +118,7 @@ export class NoteHistory implements NoteHistoryApi {
     }
     const { random, clock } = this.#options.core.device.env;
     const versions = this.versions.get();
-    // The newest is what stands there now, with what was typed a moment ago.
+    // For the newest version, use the live document, which includes what was just typed.
     const isNow = versions[0]?.key === key;
     const content = isNow ? await this.#now() : (await this.read(key))?.content;
     if (content === undefined) throw new Error("the version cannot be read");
@@ -148,7 +148,7 @@ export class NoteHistory implements NoteHistoryApi {
     for (const undo of this.#undo) undo();
   }
 
-  /** Each in an entry of its own. Resolves once it shows here. */
+  /** Appends each operation in its own entry. Resolves once the lists show the result. */
   async #say(operations: readonly RawOperation[]): Promise<void> {
     const { core, note } = this.#options;
     let seq = 0;

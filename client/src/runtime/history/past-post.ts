@@ -1,7 +1,8 @@
 /**
- * What notes said earlier, and who wrote it, for devices that come later: they begin with a snapshot, which tells
- * what notes say now. Whoever publishes one hands on beside it what they know of the past, as sealed objects at the
- * relay which a register names (docs/protocol.md section 12.9). Only the leading tab has this, when it is needed.
+ * Shares note histories with devices that join later. Such a device starts from a snapshot, which
+ * has only the notes' current content. So a device that publishes a snapshot also publishes the
+ * earlier versions and authors that it knows, as encrypted objects at the relay that a register
+ * points to (docs/protocol.md section 12.9). Loaded on demand, in the leader tab only.
  */
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import {
@@ -38,34 +39,40 @@ export interface PastPostOptions {
   readonly core: SpaceCore;
   readonly desk: RegisterDesk;
   readonly sessions: () => Iterable<Session>;
-  /** What such an object holds; undefined while it is not to be had. */
+  /** Downloads and decrypts an object. Resolves with undefined while it is unavailable. */
   readonly object: (ref: ObjectRef) => Promise<Uint8Array | "void" | undefined>;
   readonly memberOf: (replica: ReplicaId) => MemberId | undefined;
-  /** Somebody is at work here: nothing is to be in their way. */
+  /** Resolves when the user is idle, so that this work does not slow them down. */
   readonly untilIdle: () => Promise<void>;
-  /** What this device hands on has changed. */
+  /** Called when the history that this device publishes has changed. */
   readonly onHandedOn: () => void;
-  /** More is known of a note's past. */
+  /** Called when more of a note's history is known. */
   readonly onTaken: (note: DocumentId) => void;
 }
 
-/** Of notes of which not much is to be told, as many as fill a piece go together. */
+/** Short histories are packed together, up to the size of one chunk. */
 const packBytes = pieceBytes - 1_024;
 
-/** What others hand on is as good for so long: relays keep each copy for thirty days. */
+/**
+ * A published history that is younger than this is not published again, because relays store each
+ * copy for 30 days.
+ */
 const freshMs = 24 * 3_600_000;
 
-/** How far one who hands on was looked through. */
+/** The progress in reading one publisher's histories. */
 interface Look {
-  /** Of their register. */
+  /** The version of the publisher's register. */
   readonly number: number;
-  /** Objects that need not be fetched again, by their first pieces. */
+  /** The objects that need not be fetched again, identified by their first chunks. */
   readonly packs: readonly string[];
-  /** How often an object was opened since the last one was taken in. */
+  /** The number of attempts to process an object since the last success. */
   readonly tries?: number;
 }
 
-/** What ends this tab is not to end every next one as well; but people also just reload. */
+/**
+ * An object that crashes this tab must not crash every later one. One try is too few, because users
+ * also reload.
+ */
 const triesMax = 3;
 
 interface Sealed {
@@ -76,7 +83,7 @@ interface Sealed {
 export class PastPost {
   readonly #options: PastPostOptions;
   readonly #looked: Records<string, ReadonlyMap<ReplicaId, Look>>;
-  /** Notes of which there was nothing to tell, by their marks. */
+  /** Notes that had no history to publish, each with the update number at which it was checked. */
   readonly #untold = new Map<DocumentId, number>();
   #turn: Promise<void> = Promise.resolve();
   #isClosed = false;
@@ -94,7 +101,10 @@ export class PastPost {
     this.#isClosed = true;
   }
 
-  /** A snapshot of ours went out. One device a day is enough. */
+  /**
+   * Publishes the histories after this device published a snapshot, unless any device has done so
+   * within a day.
+   */
   handOn(): Promise<void> {
     return this.#next(async () => {
       const { core, desk } = this.#options;
@@ -106,7 +116,10 @@ export class PastPost {
     });
   }
 
-  /** Relays keep for thirty days what nobody speaks of. Who has handed on last does. */
+  /**
+   * Renews the published histories' leases, which expire after 30 days. Only the device that
+   * published last does this.
+   */
   renew(): Promise<void> {
     return this.#next(async () => {
       const { desk, onHandedOn } = this.#options;
@@ -129,12 +142,15 @@ export class PastPost {
     });
   }
 
-  /** What others hand on, of notes of which this device does not know the past. */
+  /** Fetches other devices' histories for the notes whose history this device lacks. */
   take(): Promise<void> {
     return this.#next(() => this.#take());
   }
 
-  /** The device was given notes anew: what others hand on is worth another look. */
+  /**
+   * Resets the reading progress, because a new snapshot may have left gaps that published histories
+   * can fill.
+   */
   forgetLooks(): Promise<void> {
     return this.#next(async () => {
       await this.#looked.update(this.#looksName, () => undefined);
@@ -149,7 +165,7 @@ export class PastPost {
     return `pasts/${this.#options.core.tag}`;
   }
 
-  /** One after the other, whatever became of the one before. */
+  /** Runs jobs one at a time. A failure does not affect the next job. */
   #next(job: () => Promise<void>): Promise<void> {
     const done = this.#turn.then(() => (this.#isClosed ? undefined : job()));
     this.#turn = done.catch(() => {});
@@ -168,7 +184,7 @@ export class PastPost {
     return isMalformed(packs) ? [] : packs;
   }
 
-  // Out
+  // Publishing
 
   async #handOn(): Promise<void> {
     const { core, desk, onHandedOn } = this.#options;
@@ -178,7 +194,7 @@ export class PastPost {
     const marks = new Map(
       tails
         .filter(({ document }) => document !== core.documents.catalog && !this.#isErased(document))
-        // What people had in their hands last comes first, should a relay have no room for all.
+        // Recently changed notes come first, in case the relay has no room for all.
         .toSorted((a, b) => (b.changedMs ?? 0) - (a.changedMs ?? 0))
         .map(({ document, upTo }) => [document, upTo] as const),
     );
@@ -221,7 +237,7 @@ export class PastPost {
     onHandedOn();
   }
 
-  /** What was handed on before, of notes that have not changed since, and that the relay still has. */
+  /** The previously published packs whose notes have not changed and that the relay still has. */
   async #stillTrue(relay: Session, marks: ReadonlyMap<DocumentId, number>): Promise<PastPack[]> {
     const before = await this.#packsAt(this.#options.desk.handedOn.index);
     const same = before.filter(({ notes }) =>
@@ -238,7 +254,7 @@ export class PastPost {
     return sealObject(suite, env.random.bytes(objectKeyBytes), plain);
   }
 
-  // In
+  // Fetching
 
   async #take(): Promise<void> {
     const { core } = this.#options;
@@ -248,7 +264,7 @@ export class PastPost {
     });
     if (news.length === 0) return;
     const heads = await core.device.store.heads(core.tag);
-    // Who has all entries from the first one on knows as much as anybody.
+    // A device that has every log from its first entry already has the whole history.
     const hasAll = heads.every(({ from, branch }) => from <= ownFirst(branch));
     for (const [replica, { number, index }] of news) {
       if (this.#isClosed) return;
@@ -266,7 +282,9 @@ export class PastPost {
     }
   }
 
-  /** This person's own devices first: what these tell nobody has to believe. */
+  /**
+   * The other publishers. The user's own devices come first, because their histories are trusted.
+   */
   #offered(): readonly (readonly [ReplicaId, HeldPast])[] {
     const { core, memberOf } = this.#options;
     const rank = (replica: ReplicaId) => (memberOf(replica) === core.me ? 0 : 1);
@@ -275,7 +293,10 @@ export class PastPost {
       .toSorted(([a], [b]) => rank(a) - rank(b) || (a < b ? -1 : 1));
   }
 
-  /** Answers all objects that the index names; undefined unless nothing more is to be had of them. */
+  /**
+   * Fetches one publisher's packs. Returns the names of all packs in its index, or undefined if
+   * some are still to be fetched.
+   */
   async #takeFrom(
     replica: ReplicaId,
     index: ObjectRef,
@@ -324,7 +345,7 @@ export class PastPost {
   }
 }
 
-/** False if the relay has no room for it, or is gone. */
+/** Uploads the blobs. Returns false if the relay has no room or is disconnected. */
 async function bring(relay: Session, blobs: readonly Blob[]): Promise<boolean> {
   for (const { bytes } of blobs) {
     const answer = await relay.askForBlob({ type: "blob", bytes });

@@ -1,7 +1,7 @@
 /**
- * Recognises what earlier imports brought. The id of an imported note starts with a fingerprint of its source, so every
- * member's device recognises it after it was edited, renamed or moved. The rest of the id is random: two devices that
- * import at once must not write into one note.
+ * Recognises notes from earlier imports. The id of an imported note starts with a fingerprint of
+ * its source, so every member's device recognises it after it was edited, renamed or moved. The
+ * rest of the id is random: two devices that import at once must not write into one note.
  */
 import { equalBytes, toHex } from "@skein/shared/bytes/bytes.ts";
 import { fileNameOf, type PlacedFile } from "@skein/shared/chat/file.ts";
@@ -16,7 +16,7 @@ import type { SpaceFiles } from "../api/files.ts";
 import type { SpaceCatalog } from "../catalog/catalog.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
-/** Of the 16 hexadecimal digits of an id. */
+/** How many of an id's 16 hexadecimal digits are the fingerprint. */
 const fingerprintDigits = 11;
 
 export class EarlierNotes {
@@ -32,7 +32,7 @@ export class EarlierNotes {
     this.#core = core;
     this.#catalog = catalog;
     this.#tree = catalog.tree.get();
-    // A stopped import lies in the trash, and must be repeatable.
+    // Ignore trashed notes: a cancelled import is in the trash, and must be repeatable.
     const kept = this.#tree.notes.filter(({ id }) => !this.#tree.is("trashed", id));
     this.#byFingerprint = Map.groupBy(kept, ({ id }) => id.slice(0, fingerprintDigits));
   }
@@ -57,7 +57,10 @@ export class EarlierNotes {
     return this.#byFingerprint.get(this.#fingerprint(source))?.map(({ id }) => id) ?? [];
   }
 
-  /** @param parent undefined for the folder of the whole import. */
+  /**
+   * Finds the folder that an earlier import created for this source.
+   * @param parent undefined for the folder of the whole import.
+   */
   folder(source: string, title: string, parent: DocumentId | undefined): DocumentId | undefined {
     const tree = this.#tree;
     return this.all(source).find((folder) => {

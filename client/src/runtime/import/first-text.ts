@@ -1,6 +1,6 @@
 /**
- * The first text of a note that was just made on this device, put into the log without anybody having the note
- * open. Loads Yjs.
+ * Writes the initial content of a newly created note to the log, without opening the note. Loads
+ * Yjs.
  */
 import { encodeFile, type AttachedFile } from "@skein/shared/chat/file.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
@@ -18,13 +18,13 @@ import { bindAssignees } from "../../model/tasks/bind-assignees.ts";
 
 export interface FirstText {
   readonly content: Content;
-  /** Those that stand in it; `SpaceFiles.say` was told of them. */
+  /** The embedded files. They must already be queued for upload with `SpaceFiles.say`. */
   readonly files: readonly AttachedFile[];
-  /** Comments on it that are there already. */
+  /** Comments that are already written and need anchors in the text. */
   readonly said?: readonly SaidComment[];
 }
 
-/** Resolves once all of it is committed. */
+/** Resolves once everything is committed. */
 export async function writeFirstText(
   core: SpaceCore,
   peers: NotePeers,
@@ -52,10 +52,10 @@ export async function writeFirstText(
   session.flush();
   session.close();
   if (damage !== undefined) throw new Error(`a text that fits no note: ${damage}`);
-  // There is no message that they belong to.
+  // These files belong to no message.
   const attached = files.map((file) => encodeFile({ ...file, back: 1, standsIn: false }));
   const builds = noteEntries(operations, attached);
-  // Many notes may come at once.
+  // Let the entries share a commit, because an import writes many notes at once.
   const written = builds.map((build) => core.append(note, build, { shares: true }));
   const seq = (await Promise.all(written)).at(-1)?.head.to;
   const resumable = session.resumable();

@@ -23,7 +23,8 @@ export async function importMessages(
   const failed = Promise.withResolvers<never>();
   const over = new AbortController();
   const signal = AbortSignal.any([job.signal, over.signal]);
-  // A write waits for free space, but the user must not.
+  // On a full disk a write waits for free space. Fail the import instead of keeping the user
+  // waiting.
   const undo = core.onTrouble.on((error) => {
     if (error === undefined) return;
     failed.reject(error);
@@ -119,11 +120,14 @@ async function lateFiles(
 }
 
 interface Part extends SavedMessage {
-  /** The place of its message in the export. */
+  /** The index of its message in the export. */
   readonly origin: number;
 }
 
-/** A message with too much text or too many files becomes several. */
+/**
+ * Adds the import header to each message, and splits a message that has too much text or too many
+ * files.
+ */
 function marked({ messages, source }: MessageImport): Part[] {
   const parts: Part[] = [];
   const places: number[] = [];

@@ -1,7 +1,7 @@
 /**
- * Brings notes from elsewhere into a space, with their folders, links and files. Texts come first and the list
- * after them, so that nobody sees a note that is still empty. All of it stands in one folder: who did not mean
- * it puts that into the trash.
+ * Imports notes from another app into a space, with their folders, links and files. A note's
+ * content is written before it is added to the catalog, so nobody sees an empty note. Everything
+ * goes into one folder, so trashing that folder undoes the import.
  */
 import { type AttachedFile, fileNameOf, nameOfObject } from "@skein/shared/chat/file.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
@@ -35,15 +35,15 @@ export interface ImportPlace {
   readonly peers: NotePeers;
 }
 
-/** Texts that are read at the same time: they may wait for pictures. */
+/** The number of notes that are read concurrently. Each may wait for its images. */
 const atOnce = 6;
-/** Notes that come into the list together. */
+/** The number of notes that are added to the catalog in one batch. */
 const listedTogether = 60;
 
-/** More often nobody can read it. */
+/** The minimum interval between progress reports. */
 const toldEveryMs = 100;
 
-/** A text that can be written once its files go out. */
+/** A note's content, ready to be written once its files are queued for upload. */
 interface PlacedText {
   readonly id: DocumentId;
   readonly path: string;
@@ -52,7 +52,7 @@ interface PlacedText {
   readonly tags: readonly string[];
 }
 
-/** Rejects with the signal's reason, and with what the device's storage says. */
+/** Rejects with the signal's reason or with a storage error. */
 export function importVault(
   place: ImportPlace,
   vault: Vault,
@@ -65,22 +65,22 @@ class VaultImport {
   readonly #place: ImportPlace;
   readonly #vault: Vault;
   readonly #options: ImportOptions;
-  /** Ends it all, whoever wants that. */
+  /** Aborts the import, on cancellation or failure. */
   readonly #over = new AbortController();
   readonly #reader: VaultReader;
   readonly #earlier: EarlierNotes;
-  /** What this import has listed, with its folder. */
+  /** The items that this import has added to the catalog, each with its parent folder. */
   readonly #created = new Map<DocumentId, DocumentId | undefined>();
   /** By path, the note that a file was attached to. */
   readonly #holders = new Map<string, DocumentId>();
   readonly #folders = new Map<string, DocumentId>();
-  /** Paths of all in which files lie, at any depth. */
+  /** The paths of all folders that contain files, at any depth. */
   readonly #filledFolders = new Set<string>();
   readonly #kept = new Map<string, Promise<AttachedFile | undefined>>();
-  /** Of those the ones that do not go out yet. */
+  /** The stored files that are not queued for upload yet. */
   #staying: AttachedFile[] = [];
   readonly #comments: ReadonlyMap<string, readonly SavedComment[]>;
-  /** Notes by the ids that they had in an export. */
+  /** Maps the ids that notes had in an export to their new ids. */
   readonly #notes = new Map<string, DocumentId>();
   #top: DocumentId | undefined;
   #done = 0;
@@ -107,7 +107,8 @@ class VaultImport {
     };
     const cancel = () => end(signal.reason);
     signal.addEventListener("abort", cancel);
-    // What is to be written waits until there is room; nobody should wait with it.
+    // On a full disk a write waits for free space. Fail the import instead of keeping the user
+    // waiting.
     const undo = core.onTrouble.on((error) => {
       if (error !== undefined) end(error);
     });
@@ -193,11 +194,11 @@ class VaultImport {
     return { id, path, nodes: placed, files: [...files.values()], tags };
   }
 
-  /** All of them go to the disk together: one by one, they would take many times as long. */
+  /** Commits the notes together, which is many times faster than one by one. */
   async #write(texts: readonly PlacedText[]): Promise<void> {
     const { core, files, peers } = this.#place;
     const staying = this.#staying.splice(0);
-    // Notes go out before pictures, which keep the page busy for much longer.
+    // Send notes before images, whose upload keeps the page busy for much longer.
     if (staying.length > 0) await files.say(staying, "later");
     const writing: Promise<void>[] = [];
     await inTurns(texts, async ({ id, path, nodes, files: named }) => {
@@ -210,7 +211,7 @@ class VaultImport {
         ...{ content, files: named },
         ...(said && { said }),
       });
-      // Whoever waits for all of them hears of it.
+      // The `Promise.all` below reports a failure.
       written.catch(() => {});
       writing.push(written);
     });
@@ -218,7 +219,10 @@ class VaultImport {
     this.#over.signal.throwIfAborted();
   }
 
-  /** Files stand in it by where they lay: from now on by what they are here. */
+  /**
+   * Stores the files that the nodes refer to, and replaces their source paths with the stored
+   * files' names.
+   */
   async #withFiles(
     nodes: readonly SavedNode[],
     files: Map<string, AttachedFile>,
@@ -266,7 +270,7 @@ class VaultImport {
       return undefined;
     }
     const blob = await this.#reader.blobOf(file);
-    // There is nothing in it to keep.
+    // The file is unreadable or empty.
     if (blob === undefined || blob.size === 0) {
       if (blob !== undefined) this.#reader.remark("left out", path, "is empty");
       return undefined;
@@ -282,7 +286,10 @@ class VaultImport {
     return kept;
   }
 
-  /** Files that no text names come in notes of their own, one for each folder. Returns how many were imported before. */
+  /**
+   * Puts the files that no note refers to into new notes, one per folder. Returns how many of them
+   * an earlier import already has.
+   */
   async #keepOthers(others: readonly VaultFile[]): Promise<number> {
     const left = others.filter((file) => !this.#kept.has(file.path));
     const holders = [...this.#earlier.found, ...this.#earlier.all("files")];
@@ -346,13 +353,19 @@ class VaultImport {
     await this.#place.catalog.createNotes(plans);
   }
 
-  /** A text beside a folder of the same name belongs into it: Notion has pages with pages in them. */
+  /**
+   * The folder of a note. A note next to a folder of the same name goes into that folder, because
+   * that is how Notion exports nested pages.
+   */
   #home(path: string): string {
     const own = path.replace(/\.[^./]+$/u, "");
     return this.#filledFolders.has(own) ? own : folderOf(path);
   }
 
-  /** Those of the way there that are not in the list yet. */
+  /**
+   * Returns the folder for a path, and plans for the folders along it that are not in the catalog
+   * yet.
+   */
   #foldersTo(path: string): { readonly plans: NotePlan[]; readonly parent: DocumentId } {
     const plans: NotePlan[] = [];
     const folder = (key: string, title: string, parent: DocumentId | undefined): DocumentId => {
@@ -403,7 +416,7 @@ const noNotes = "is not a note: export notes as Markdown, HTML, ENEX, TextBundle
 
 const names = new Intl.Collator(undefined, { numeric: true });
 
-/** As in a list of files: folders first, each by its name. */
+/** Sorts like a file manager: folders first, then by name. */
 function byPlace(a: Item, b: Item): number {
   const [left, right] = [a.path.split("/"), b.path.split("/")];
   for (let at = 0; ; at++) {
@@ -415,7 +428,7 @@ function byPlace(a: Item, b: Item): number {
   }
 }
 
-/** Some at the same time, and the page may do other things between them. */
+/** Processes items with limited concurrency, yielding to the event loop after each. */
 async function inTurns<T>(items: readonly T[], work: (item: T) => Promise<void>): Promise<void> {
   const left = items.values();
   const worker = async () => {

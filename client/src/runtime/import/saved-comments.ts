@@ -1,6 +1,7 @@
 /**
- * Comments of an export, said again by whoever imports them: entries are signed by those who write them. Who said
- * them first stands before their words, and times stay what they were.
+ * Imports the comments of an export. Entries are signed by their writer, so the comments are posted
+ * as the importing user, with the original author's name as a prefix. The original timestamps are
+ * kept.
  */
 import * as Y from "yjs";
 import { encodeAmendment } from "@skein/shared/chat/amendment.ts";
@@ -22,22 +23,22 @@ import { timeOf } from "./saved-messages.ts";
 
 export interface CommentsToSay {
   readonly comments: readonly SavedComment[];
-  /** Notes by the ids that they had. */
+  /** Maps the notes' ids in the export to their new ids. */
   readonly notes: ReadonlyMap<string, DocumentId>;
-  /** Writes before others' words who said them. */
+  /** Whether to prefix other people's comments with their author's name. */
   readonly namesAuthors: boolean;
   /** Finds a comment that an interrupted attempt wrote, so that it is not written again. */
   readonly findWritten?: (timeMs: number, text: string) => Stamp | undefined;
 }
 
-/** What the text of the note is to know of a comment. */
+/** The data needed to anchor an imported comment in the note. */
 export interface SaidComment {
   readonly name: string;
   readonly about: string | undefined;
   readonly isResolved: boolean;
 }
 
-/** Resolves once all of it is committed. */
+/** Posts the comments. Resolves once all are committed. */
 export async function sayComments(
   core: SpaceCore,
   note: DocumentId,
@@ -75,13 +76,13 @@ export async function sayComments(
   return threads.flat();
 }
 
-/** Undefined for what no comment can say. */
+/** Returns undefined if the text is not a valid comment. */
 function postOf(text: string, timeMs: number): RawOperation | undefined {
   const drafted = draftPost(text, timeMs);
   return drafted.kind === "ready" ? drafted.operation : undefined;
 }
 
-/** Marks in the note's document the words that they are about. */
+/** Anchors the comments to their quoted text in the note's document. */
 export function placeSaid(doc: Y.Doc, said: readonly SaidComment[]): void {
   const content = noteContent(doc);
   for (const { name, about, isResolved } of said) {
@@ -90,7 +91,10 @@ export function placeSaid(doc: Y.Doc, said: readonly SaidComment[]): void {
   }
 }
 
-/** The first place that says so. Of words in several blocks the editor looks for itself. */
+/**
+ * Finds the first occurrence of the quote. A quote that spans several blocks is left for the editor
+ * to find.
+ */
 function placeOf(content: Y.XmlFragment, quote: string): CommentPlace {
   const encoded = (position: Y.RelativePosition) => Y.encodeRelativePosition(position);
   for (const text of textsIn(content)) {

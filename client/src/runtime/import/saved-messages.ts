@@ -1,6 +1,6 @@
 /**
- * Says the messages of an export again, with their times, threads and pins, and for as long as they were to stay.
- * Reactions are left out: all of them would be by whoever imports.
+ * Imports the messages of an export, with their timestamps, replies, pins and lifetimes. Reactions
+ * are omitted, because all of them would be attributed to the importing user.
  */
 import { draftEdit, encodeAmendment } from "@skein/shared/chat/amendment.ts";
 import {
@@ -22,13 +22,16 @@ import type { SpaceCore } from "../core/space-core.ts";
 
 export interface MessagesToSay {
   readonly messages: readonly SavedMessage[];
-  /** By place, those that the channel already has. They are skipped, but can get replies. */
+  /** The messages that the channel already has, by index. They are skipped, but can get replies. */
   readonly written?: ReadonlyMap<number, Stamp>;
-  /** Notes by the ids that they had. */
+  /** Maps the notes' ids in the export to their new ids. */
   readonly notes: ReadonlyMap<string, DocumentId>;
-  /** Writes before each who said it. */
+  /** Whether to prefix each message with its author's name. */
   readonly namesAuthors: boolean;
-  /** Puts a file on this device, to go out. Undefined if it is not in the export. */
+  /**
+   * Stores a file on this device and queues its upload. Resolves with undefined if the export lacks
+   * the file.
+   */
   readonly keep: (file: SavedFile) => Promise<AttachedFile | undefined>;
   /** Gets the number of messages written so far. It may throw to stop. */
   readonly beforeEntry?: (done: number) => void;
@@ -37,19 +40,19 @@ export interface MessagesToSay {
 /** An entry costs about the same whatever it holds, so these are close to its limits. */
 const entryMessagesMax = 240;
 const entryBytesMax = 48_000;
-/** Entries that may share a commit. Stopping waits for them. */
+/** The number of entries that may share a commit. Cancelling the import waits for them. */
 const queuedEntriesMax = 16;
 
-/** Of a time that is none, the beginning of time: it is for display only. */
+/** Parses a timestamp. An invalid one becomes 0, since it is only for display. */
 export const timeOf = (text: string): number => Math.max(0, Date.parse(text) || 0);
 
-/** Resolves once all of it is committed. */
+/** Posts the messages. Resolves once all are committed. */
 export async function sayMessages(
   core: SpaceCore,
   channel: DocumentId,
   toSay: MessagesToSay,
 ): Promise<void> {
-  /** By their places in the export. */
+  /** The stamps of the written messages, by their index in the export. */
   const said = new Map<number, Stamp>(toSay.written);
   const append = (operations: readonly RawOperation[], expiry: Expiry | undefined) => {
     const stays = expiry === undefined ? [] : [encodeAmendment({ ...expiry, kind: "expire" })];
@@ -97,7 +100,10 @@ export async function sayMessages(
   }
 }
 
-/** That it is pinned, and that it was edited: of its earlier texts an export has none. */
+/**
+ * The operations that mark a message as pinned or edited. An export has no earlier versions, so the
+ * edit repeats the text.
+ */
 function marksOf(
   saved: SavedMessage | undefined,
   said: RawOperation | undefined,
@@ -112,8 +118,9 @@ function marksOf(
 }
 
 /**
- * What was missing in the export is named in the text: it is not to look as if nothing had been there. Where the
- * message has no room for that, or for its author's name, they are messages `before` and `after` it.
+ * Encodes one message. Files that the export lacks are listed in the text, so that the loss is
+ * visible. If that list or the author's name does not fit, they become separate messages `before`
+ * and `after` it.
  */
 async function operationsOf(
   message: SavedMessage,
@@ -157,7 +164,10 @@ async function filesOf({ files = [] }: SavedMessage, keep: MessagesToSay["keep"]
 
 type Placed = readonly [place: number, message: SavedMessage];
 
-/** Files take up room in their entry, an answer follows that of its question, and an entry disappears as a whole. */
+/**
+ * Whether a message needs its own entry. Files use up an entry's space, a reply must follow its
+ * parent's entry, and an entry expires as a whole.
+ */
 const standsAlone = ({ files = [], answers, disappearsAfterDays }: SavedMessage): boolean =>
   files.length > 0 || answers !== undefined || disappearsAfterDays !== undefined;
 

@@ -1,8 +1,8 @@
 /**
- * Makes a new space of an export. New, because entries are signed by those who wrote them: in the old one they
- * would stand a second time, as somebody else's words, and who still has the old space needs no import, since
- * any device of it brings everything back by syncing. For the same reason everything in the new space is by
- * whoever imports it; times stay what they were.
+ * Creates a new space from an export. Entries are signed by their writer, so everything in it is
+ * authored by the importing user; timestamps are kept. Importing into the original space would
+ * duplicate its content under the wrong author. It is also unnecessary, because any device that
+ * still has that space restores it by syncing.
  */
 import { type AttachedFile, fileNameOf, nameOfObject } from "@skein/shared/chat/file.ts";
 import { type ObjectRef, pieceBytes } from "@skein/shared/crypto/sealed-object.ts";
@@ -38,11 +38,11 @@ export interface SpaceMaker<Made extends NewSpace = NewSpace> {
 type ReadFile = (path: string) => Promise<Blob | undefined>;
 
 export interface ImportOptions {
-  /** Writes before others' words who said them. */
+  /** Whether to prefix other people's messages and comments with their author's name. */
   readonly namesAuthors: boolean;
 }
 
-/** Resolves once everything is on this device's disk. */
+/** Resolves once everything is committed on this device. */
 export async function createFromSaved<Made extends NewSpace>(
   app: SpaceMaker<Made>,
   file: SpaceFile,
@@ -53,7 +53,7 @@ export async function createFromSaved<Made extends NewSpace>(
   const space = app.space(tag);
   if (space === undefined) throw new Error(`no space ${tag}`);
   const notes = new Map<string, DocumentId>();
-  // All of them first: they name each other.
+  // Assign all ids first, because notes link to each other.
   const made = new Map<SavedNote, DocumentId>();
   const plans: NotePlan[] = [];
   const trashed: DocumentId[] = [];
@@ -83,7 +83,7 @@ export async function createFromSaved<Made extends NewSpace>(
   for (const [note, id] of made) await fillNote(space, id, note, read, notes, options);
   const files = await space.files();
   const keep = (each: SavedFile) => keepFile(files, each, read);
-  // A space has its first channel from the start.
+  // Every space starts with a general channel.
   const first = space.channels.get().find(({ general }) => general);
   const savedFirst =
     file.channels.find((each) => each.first === true) ??
@@ -96,7 +96,8 @@ export async function createFromSaved<Made extends NewSpace>(
     if (archived === true) await space.archiveChannel(channel, true);
     if (pinned === true) await space.pinChannel(channel, true);
     if (saved.announcementOnly === true) await restrict(space, channel);
-    // Devices that load a snapshot learn from the channel's past settings how long to spare files.
+    // Set the longest lifetime once: devices that load a snapshot use the channel's past settings
+    // to decide how long to keep files at the relay.
     const longestDays = messages.reduce(
       (days, each) => Math.max(days, each.disappearsAfterDays ?? 0),
       0,
@@ -130,7 +131,7 @@ async function fillNote(
     const kept = await space.files();
     for (const file of files) {
       const attached = await keepFile(kept, file, read);
-      // What was missing in the export is still named in the text.
+      // A file that the export lacks stays referenced in the text.
       if (attached === undefined) continue;
       await open.files.attach([attached]);
       names.set(file.id, nameOfObject(attached.object));
@@ -143,11 +144,11 @@ async function fillNote(
   } finally {
     await open.close();
   }
-  // With its folder it is there already.
+  // A note in a trashed folder is already in the trash.
   if (trashed && !space.tree.get().is("trashed", id)) await space.trashNote(id, true);
 }
 
-/** Notes and files that it names have other ids in the new space. */
+/** Rewrites a node's references to notes and files to their ids in the new space. */
 function leadingTo(names: ReadonlyMap<string, string>, node: SavedNode): SavedNode {
   const { type, attrs, content } = node;
   const field = { noteLink: "note", file: "file" }[type];
@@ -161,7 +162,7 @@ function leadingTo(names: ReadonlyMap<string, string>, node: SavedNode): SavedNo
   };
 }
 
-/** It goes out from then on. Undefined if it is not in the export. */
+/** Stores a file and queues its upload. Returns undefined if the export lacks the file. */
 async function keepFile(
   files: SpaceFiles,
   { name, path, preview }: SavedFile,
@@ -180,6 +181,6 @@ async function keepFile(
   return file;
 }
 
-/** Sealed on this device, piece by piece. */
+/** Encrypts and stores a blob on this device, chunk by chunk. */
 const sealed = (files: SpaceFiles, source: Blob): Promise<ObjectRef> =>
   files.keep(source, () => {}, new AbortController().signal);

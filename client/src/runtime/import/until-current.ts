@@ -1,4 +1,7 @@
-/** An import compares with the read models, which follow the log a moment later. */
+/**
+ * Lets an import wait for the read models, which lag slightly behind the log, before it checks them
+ * for duplicates.
+ */
 import type { SpaceCore } from "../core/space-core.ts";
 
 /** Waits until everything that this device has written is applied. Rejects with the signal's reason. */

@@ -1,7 +1,8 @@
 /**
- * When a device tells the others in a space who it is, in the leading tab: once it has all that there is. What
- * others wrote was for those who were in by then, so a first word that knew of nothing would stand before all that
- * was ever said (`SpaceCore.introduce`). Who may write says it in their log, who may only read in a register.
+ * Decides when a device introduces itself to a space. Runs in the leader tab. It waits until the
+ * device has caught up: earlier messages were addressed to the members of the time, and an
+ * introduction without dependencies would sort before all of them (`SpaceCore.introduce`). A device
+ * that may write introduces itself in its log, and a read-only one in a register.
  */
 import type { RegisterDesk } from "@skein/shared/device/register-desk.ts";
 import { prefixOf } from "@skein/shared/id/id.ts";
@@ -13,7 +14,7 @@ import type { Sleeper } from "../../transport/alarm.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { hasLeftBy } from "./members.ts";
 
-/** Of a space that takes longer to come, a newcomer does not know everything when they come in. */
+/** If catching up takes longer than this, the device introduces itself anyway. */
 const comesInAfterMs = 10_000;
 
 export interface ComingInOptions {
@@ -21,16 +22,16 @@ export interface ComingInOptions {
   readonly desk: RegisterDesk;
   readonly replica: Replica;
   readonly effects: Effects;
-  /** Somebody is there to fetch from. */
+  /** Whether a relay or peer is connected. */
   readonly isMet: () => boolean;
-  /** All that they hold is held and applied here. */
+  /** Whether all of their entries are stored and applied here. */
   readonly hasAll: () => boolean;
   readonly onChanged: () => void;
 }
 
 export class ComingIn implements Sleeper {
   readonly #options: ComingInOptions;
-  /** Since when somebody is there to hear of what there is in the space. */
+  /** When a relay or peer first connected. */
   #metAtMs = Number.POSITIVE_INFINITY;
   #isUnderWay = false;
 
@@ -42,17 +43,18 @@ export class ComingIn implements Sleeper {
     return this.#waits ? this.#metAtMs + comesInAfterMs : Number.POSITIVE_INFINITY;
   }
 
-  /** Also whenever more may have come. */
+  /** Also called whenever more entries may have arrived. */
   tick(): void {
     if (!this.#waits) return;
     const { core, effects, hasAll } = this.#options;
     const nowMs = core.device.env.clock.now();
     this.#metAtMs = Math.min(this.#metAtMs, nowMs);
-    // Who was lowered is no newcomer, and never level while they hold what no relay takes.
+    // A demoted member does not wait. They are not new, and never get in sync while they hold
+    // entries that no relay accepts.
     if (!hasAll() && !core.isIntroduced && nowMs < this.#metAtMs + comesInAfterMs) return;
     this.#isUnderWay = true;
     effects.start(core.mayWrite ? core.introduce() : this.#comeInToRead(), () => {
-      // Who is allowed to write later comes in once more.
+      // A read-only member who is later allowed to write introduces the device again.
       this.#isUnderWay = false;
     });
   }
@@ -61,7 +63,7 @@ export class ComingIn implements Sleeper {
     return !this.#isIn && !this.#isUnderWay && this.#options.isMet();
   }
 
-  /** Others know who we are, or will as soon as they hear of us. */
+  /** Whether the introduction is written or no longer needed. */
   get #isIn(): boolean {
     const { core, desk } = this.#options;
     const { left, removed, admission } = core.record.get();
@@ -87,7 +89,10 @@ export class ComingIn implements Sleeper {
     return Math.max(-1, ...times);
   }
 
-  /** A register says what the first entry of a log would (shared/space/membership.ts, rule 10). */
+  /**
+   * Introduces a read-only device. The register holds what a log's first entry would
+   * (shared/space/membership.ts, rule 10).
+   */
   async #comeInToRead(): Promise<void> {
     const { core, desk, replica, onChanged } = this.#options;
     const leaves = core.record.get().left === "leaving";
@@ -101,9 +106,9 @@ export class ComingIn implements Sleeper {
       .map(({ replica: log, seq }) => ({ replica: prefixOf(log), seq }));
     const latest = Math.max(lamport, core.membership.get().spokenAt, this.#earlierDeparture);
     desk.introduce({
-      // Those of before: a joining is void that knows of its link's being revoked.
+      // Keep the earlier dependencies: a join that depends on its link's revocation is void.
       deps: desk.introduction?.deps ?? deps,
-      // Leaving follows every role that they were given, and coming back their leaving.
+      // A departure must sort after every role change, and a return after the departure.
       lamport: leaves || core.hasLeft ? latest + 1 : lamport,
       document: core.documents.membership,
       operations,

@@ -1,6 +1,6 @@
 /**
- * Where a device has written in a space, and how much: for who looks after it. What it said stays where it stands,
- * for some of it was deleted since.
+ * Summarizes where and how much a device has written in a space, for the space's administrators. It
+ * omits the text, because some of it may have been deleted since.
  */
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { decode } from "@skein/shared/bytes/reader.ts";
@@ -15,10 +15,13 @@ import type { DeviceTrace, PlaceTrace } from "../api/members.ts";
 import { shownMs } from "../core/shown-ms.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
-/** Opened in a moment, also on a telephone. */
+/** The number of recent entries to read. This many are decrypted quickly, even on a phone. */
 const entriesMax = 2_000;
 
-/** How much of a log has an effect: the rest was written by somebody who was no member any more. */
+/**
+ * The last sequence number of a log that takes effect. Later entries were written after their
+ * author's membership ended.
+ */
 export function countingTo({ membership, vector }: SpaceCore, log: ReplicaId, to: number): number {
   const reach = membership.get().reach.get(log) ?? to;
   return Math.max(vector.get().get(log) ?? 0, Math.min(to, reach));
@@ -48,14 +51,14 @@ export async function deviceTrace(core: SpaceCore, log: ReplicaId): Promise<Devi
 class Traces {
   readonly #byPlace = new Map<DocumentId, PlaceTrace>();
   readonly #core: SpaceCore;
-  /** Entries say the time only now and then. */
+  /** The latest timestamp seen. Only some entries have one. */
   #clockMs: number | undefined;
 
   constructor(core: SpaceCore) {
     this.#core = core;
   }
 
-  /** The last one that was written in comes first. */
+  /** The most recently written document comes first. */
   get all(): readonly PlaceTrace[] {
     return [...this.#byPlace.values()].toReversed();
   }
@@ -69,7 +72,7 @@ class Traces {
     }
     if (plain.operations.every(({ kind }) => kind === clockKind)) return;
     const { catalog, membership, settings } = this.#core.documents;
-    // People know these as one: the space and what is in it.
+    // Membership, settings and catalog changes are shown together, as changes to the space.
     const isSpace = [membership, settings].includes(plain.document);
     const document = isSpace ? catalog : plain.document;
     const known = this.#byPlace.get(document);

@@ -1,6 +1,7 @@
 /**
- * Members with a device that this one has not acknowledged, and that is neither revoked nor signed
- * out. A member's keys never change, so this is all that others see of someone who has taken them.
+ * Lists the members with a new device: one that this device has not acknowledged, and that is
+ * neither revoked nor signed out. A member's keys never change, so a new device is the only visible
+ * sign that they were stolen.
  */
 import { compareStamps } from "@skein/shared/crdt/crdt.ts";
 import type { DeviceId, MemberId } from "@skein/shared/id/id.ts";
@@ -32,8 +33,8 @@ export const furtherDevices = (core: SpaceCore): Observable<readonly FurtherDevi
   );
 
 /**
- * Those that there are now are nothing new any more.
- * @param coming this person's own, which follow them into every space.
+ * Acknowledges all current devices.
+ * @param coming the user's own devices, which will join this space if they have not yet.
  */
 export function knowDevices(core: SpaceCore, coming: readonly DeviceId[] = []): Promise<void> {
   const { members } = core.membership.get();
@@ -57,7 +58,10 @@ export function knowDevices(core: SpaceCore, coming: readonly DeviceId[] = []): 
   });
 }
 
-/** A device begins with those that there are when it has come in. In conversations they come one by one. */
+/**
+ * Acknowledges the devices that exist when this device joins a space. Conversations are skipped,
+ * because devices join those one by one.
+ */
 export class FirstDevices {
   readonly #core: SpaceCore;
   readonly #personal: () => SpaceCore | undefined;
@@ -76,17 +80,20 @@ export class FirstDevices {
     if (kind !== "shared" || knownDevices?.by === core.replica || this.#isWriting) return;
     const meIn = (space: SpaceCore | undefined) => space?.membership.get().members.get(core.me);
     if (meIn(core)?.replicas.some(({ replica }) => replica === core.replica) !== true) return;
-    // One that is linked or restored says who it is before it has read anything.
+    // A linked or restored device introduces itself before it has read anything, so wait for the
+    // existing devices.
     if (admission.kind === "named" && !this.#hasReadAll()) return;
     this.#isWriting = true;
     knowDevices(core, devicesOf(meIn(this.#personal())))
-      // The next look tries again.
+      // The next call tries again.
       .catch(() => {})
       .finally(() => (this.#isWriting = false));
   }
 }
 
-/** One that has put the space away and opened it again has two replicas. */
+/**
+ * Deduplicated, because a device that removed the space locally and reopened it has two replicas.
+ */
 const devicesOf = (member: Member | undefined): readonly DeviceId[] => [
   ...new Set(member?.replicas.map(({ device }) => device)),
 ];
@@ -98,7 +105,9 @@ function everyDeviceOf({ membership }: SpaceCore, { id, replicas }: Member): rea
   return [...new Set(all.sort((a, b) => compareStamps(a.since, b.since)).map((one) => one.device))];
 }
 
-/** As the member's other devices report in their `push` registers. */
+/**
+ * Whether the member's other devices report the device as signed out, in their `push` registers.
+ */
 const isSignedOut = ({ board }: SpaceCore, { replicas }: Member, device: DeviceId): boolean =>
   replicas.some((other) => {
     const register = other.device === device ? undefined : board.pushes.get(other.replica);

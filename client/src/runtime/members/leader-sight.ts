@@ -1,7 +1,8 @@
 /**
- * Somebody was removed, and this device had applied more of what they wrote than whoever removed them: it says so
- * once, or it would show for ever what others never see (docs/protocol.md section 4.2). All devices hear of a
- * removal at once, and one word is enough: so each waits for a while, in which another may say it.
+ * Writes a `seen` operation when this device has applied more of a removed member's entries than
+ * the remover had. Otherwise it would show entries forever that others never see (docs/protocol.md
+ * section 4.2). All devices learn of a removal at once and one such operation is enough, so each
+ * waits a random time, during which another may write it.
  */
 import { unsaidSight } from "@skein/shared/space/membership-sight.ts";
 import type { SpaceCore } from "../core/space-core.ts";
@@ -49,11 +50,14 @@ export class LeaderSight {
   #say(): void {
     const logs = this.#unsaid();
     if (logs.length === 0) return;
-    // Whatever goes wrong with the log is told by the log.
+    // The log reports its own write failures.
     this.#core.appendMembership({ kind: "seen", logs }).catch(() => {});
   }
 
-  /** Only who may write is believed. */
+  /**
+   * The applied positions that no operation covers yet. Empty for a member who may not write, whose
+   * claim would be ignored.
+   */
   #unsaid() {
     const membership = this.#core.membership.get();
     const me = membership.members.get(this.#core.me);

@@ -1,4 +1,7 @@
-/** Who came into a space and went, by whom, and what their devices wrote: for who looks after it. */
+/**
+ * The membership history for a space's administrators: who joined and left, who added or removed
+ * them, and how much their devices wrote.
+ */
 import type { OpId } from "@skein/shared/crdt/crdt.ts";
 import type { MemberEvent, MemberHistory, MemberTrace } from "../api/members.ts";
 import { countingTo } from "./device-trace.ts";
@@ -24,10 +27,10 @@ export async function memberHistory(core: SpaceCore): Promise<MemberHistory> {
     events: events.toReversed().map((event, at): MemberEvent => {
       const invite =
         event.kind === "joined" ? invites.find((each) => each.invite === event.invite) : undefined;
-      // Whoever had asked was let in by a person, and by no link.
+      // A member who requested to join was admitted by a person, not by a link.
       const wasLetIn = invite !== undefined && isGiven(invite);
       return {
-        // One entry may say several things.
+        // One entry can hold several events, so the key is the event's position.
         key: `${events.length - at}`,
         kind: wasLetIn ? "let in" : event.kind,
         atMs: timeOf(event),

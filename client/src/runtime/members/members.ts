@@ -1,4 +1,4 @@
-/** The members of a space as views show them: the record, their profiles, and who is here. */
+/** Derives the member rows that views show, from the membership, profiles and presence. */
 import { seqOf, type VersionVector } from "@skein/shared/clock/version-vector.ts";
 import { registerPace, renewEveryMs } from "@skein/shared/device/register-pace.ts";
 import type { MemberId, ReplicaId } from "@skein/shared/id/id.ts";
@@ -51,7 +51,7 @@ export function memberRows(
   settings: Observable<ReadonlyMap<string, string> | undefined>,
 ): Observable<readonly MemberRow[]> {
   const whole = derived([core.vector], (vector) => (isTold(core, vector) ? vector : undefined));
-  // The status is of all spaces, and changes with whatever happens in any of them.
+  // Select this space's part, because the status changes with any activity in any space.
   const present = derived(
     [status],
     ({ spaces }) => {
@@ -89,7 +89,7 @@ export function memberRows(
       const alike = namesakesIn(core);
       const staying = [...members.values()].filter(({ hasLeft }) => !hasLeft);
       return staying.map(({ id, role, replicas: all }) => {
-        // Only one's own devices tell that they were signed out.
+        // Sign-outs are known only for the user's own devices.
         const replicas = all.filter(({ device }) => set?.has(goneKey(device)) !== true);
         const devices = replicas.map(({ replica }): DeviceRow => {
           const isThis = replica === core.replica;
@@ -128,11 +128,17 @@ export function memberRows(
 
 const nothing: Behind = { count: 0, of: "everybody" };
 
-/** Whether everybody soon hears of all that a device has, as soon as it has it. */
+/**
+ * Whether the space has few enough logs for devices to publish their whole clock after every
+ * change.
+ */
 const isTold = ({ device }: SpaceCore, vector: VersionVector): boolean =>
   renewEveryMs(device.platform.registers ?? registerPace, vector.size, false) === 0;
 
-/** @param whole what this device has, where others tell all that they have. */
+/**
+ * How many entries another device lacks.
+ * @param whole this device's version vector, if devices publish their whole clocks.
+ */
 function behindOf(
   core: SpaceCore,
   replica: ReplicaId,
@@ -140,7 +146,8 @@ function behindOf(
   whole: VersionVector | undefined,
 ): Behind | undefined {
   const clock = core.board.clock(replica);
-  // The ledger also remembers what was whispered ahead of the clock, before this tab was opened.
+  // The ledger also has ephemeral acknowledgements that are ahead of the clock, including those
+  // from before this tab opened.
   const ofMine = Math.max(seqOf(clock, core.log), core.ledger.deliveredTo(replica, core.log));
   const lacksMine = Math.max(0, head - ofMine);
   if (whole === undefined || usesInboxes(core) || !isTold(core, clock)) {
@@ -149,7 +156,7 @@ function behindOf(
   if (clock.size === 0) return undefined;
   let count = lacksMine;
   for (const [log, seq] of whole) {
-    // What it wrote itself it has, also before its clock says so.
+    // A device has its own entries, even before its clock says so.
     if (log === core.log || core.signerOf(log) === replica) continue;
     count += Math.max(0, seq - seqOf(clock, log));
   }
@@ -169,8 +176,9 @@ const latest = (facts: readonly PresenceFact[]): PresenceFact | undefined =>
   facts.toSorted((a, b) => b.heardAtMs - a.heardAtMs)[0];
 
 /**
- * Of who may only read, by what their register says. `hasLeft` alone may rest on an entry that had not gone out when
- * they were lowered; the register alone may be older than a role that they were given.
+ * Whether a read-only member has left, according to their register. Both checks are needed:
+ * `hasLeft` alone may rest on an entry that was unsent when they were demoted, and the register
+ * alone may be older than a role that they were given.
  */
 export const hasLeftBy = (core: SpaceCore, introduction: Plain | undefined): boolean =>
   introduction?.operations.at(-1)?.kind === membershipKinds.remove && core.hasLeft;

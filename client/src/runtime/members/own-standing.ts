@@ -1,4 +1,4 @@
-/** Derives the user's own standing in a space. */
+/** Derives the user's own role and sync status in a space. */
 import { numberOfRole } from "@skein/shared/crypto/access-keys.ts";
 import { derived, type Observable } from "../../platform/observable.ts";
 import type { Role } from "../api/members.ts";
@@ -8,7 +8,7 @@ export function ownRole(core: SpaceCore): Observable<Role> {
   return derived([core.membership, core.record], ({ members }, { seeds, removed }) => {
     if (removed !== undefined) return "reader";
     const role = members.get(core.me)?.role ?? seeds.role;
-    // Who was given another role has its keys a little later.
+    // Use the lower role, because the keys for a new role arrive a little later.
     return numberOfRole[role] < numberOfRole[seeds.role] ? role : seeds.role;
   });
 }

@@ -1,9 +1,12 @@
-/** The numbers that members compare, from what this device knows of their keys. */
+/** Computes the safety numbers that members compare to verify each other's keys. */
 import type { MemberId } from "@skein/shared/id/id.ts";
 import { memberListNumber, safetyNumber } from "@skein/shared/space/safety-number.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
-/** @param member undefined: all who are in the space. Undefined is also said of whose keys nobody knows yet. */
+/**
+ * Returns undefined if the member's keys are not known yet.
+ * @param member undefined for the number of the whole member list.
+ */
 export function safetyNumberOf(core: SpaceCore, member: MemberId | undefined): string | undefined {
   const { suite } = core.device;
   const { members } = core.membership.get();

@@ -1,6 +1,6 @@
 /**
- * Whether a person knows that a member is who they seem to be: numbers to compare, what was compared, and who
- * is called like somebody who was here before them (docs/protocol.md sections 4.2 and 9.1).
+ * Protects against impersonation: records which members the user has verified, and finds members
+ * who use an earlier member's name (docs/protocol.md sections 4.2 and 9.1).
  */
 import type { MemberId } from "@skein/shared/id/id.ts";
 import type { Member } from "@skein/shared/space/membership.ts";
@@ -13,7 +13,10 @@ export { toldApart } from "../api/members.ts";
 
 export const verifiedValue = "1";
 
-/** A member's id follows from their keys, so this says nothing of who comes with others. */
+/**
+ * A member's id is derived from their keys, so the verification does not apply to anyone with other
+ * keys.
+ */
 export const verifiedKey = (member: MemberId): string => `verified/${member}`;
 
 export const isVerified = (
@@ -22,8 +25,8 @@ export const isVerified = (
 ): boolean => settings?.get(verifiedKey(member)) === verifiedValue;
 
 /**
- * Of each member who is called like another one: that other one. Who was called so when they came in was it
- * before who has taken the name since; of equals who came first.
+ * Maps each member who shares a name to that name's original holder. A member who joined under the
+ * name takes precedence over one who adopted it later. Otherwise the one who joined first does.
  */
 export function namesakes(
   members: Iterable<Member>,
@@ -45,10 +48,13 @@ export function namesakes(
 }
 
 type Namesakes = ReadonlyMap<MemberId, MemberRow["namesake"]>;
-/** Every conversation asks, and a space may have a thousand members. */
+/** Cached, because every conversation needs it and a space may have a thousand members. */
 const namesakesBySpace = new WeakMap<SpaceCore, Observable<Namesakes>>();
 
-/** In a conversation by all members of its space: whom somebody passes for is hardly there. */
+/**
+ * For a conversation, this compares all members of its parent space, because the impersonated
+ * member is rarely in the conversation.
+ */
 export function namesakesIn(core: SpaceCore): Namesakes {
   const space = core.outer?.() ?? core;
   const known =
@@ -61,5 +67,5 @@ export function namesakesIn(core: SpaceCore): Namesakes {
   return known.get();
 }
 
-/** Names that look the same to somebody who does not look twice. */
+/** Normalizes a name so that names which look alike at a glance compare equal. */
 const folded = (name: string): string => name.normalize("NFKC").trim().toLowerCase();
