@@ -108,7 +108,7 @@ describe("the seed", () => {
     const { app } = phone.tab;
     await untilPersonal(phone, { seeds: { role: "editor" } });
     expect(await app.link()).toEqual({ kind: "refusal", reason: "not from here" });
-    await expect(app.backUp(cheap)).rejects.toThrow("without a seed");
+    await expect(app.backUp(cheap)).rejects.toThrow("A backup needs the recovery words,");
     const manager = await managerOf(phone);
     await expect(manager.revoke(idOf(ana))).rejects.toThrow("needs the recovery words");
     await expect(manager.signOut(idOf(ana))).rejects.toThrow("needs the recovery words");

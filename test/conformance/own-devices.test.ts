@@ -230,7 +230,7 @@ it("a backup brings everything back on a new device, with no relay and while the
   expect(sealed).not.toContain("Nobody else");
 
   const found = await world.browser("a new one").tab();
-  const taken = "somebody has given a name here";
+  const taken = "This device is already in use.";
   await expect(ben.tab.app.restore(file, cheap)).rejects.toThrow(taken);
   // Nothing of his has made room for her.
   const bens = await openGeneral(spaceOf(await ben.browser.tab(), ben.space.tag));

@@ -74,7 +74,7 @@ it("what a reader writes all the same does nothing anywhere, also past a relay t
   for (const each of [ana.space, ben.space, space]) await untilMembers(each, 3);
   const { core } = space;
   const general = core.documents.general;
-  await expect(core.append(general, () => [])).rejects.toThrow("appends nothing");
+  await expect(core.append(general, () => [])).rejects.toThrow("Read-only members cannot write.");
 
   const forged: VerifiedRun[] = [];
   core.onWritten.on(({ run }) => forged.push(run as VerifiedRun));

@@ -70,7 +70,8 @@ export async function makeBackup(
   { passphrase, cost, onSpace = () => {} }: BackupOptions,
   mender: Mender,
 ): Promise<Backup> {
-  if (seed === undefined) throw new Error("a backup of somebody without a seed");
+  if (seed === undefined)
+    throw new Error("A backup needs the recovery words, which this device does not have.");
   const { kv, suite, env } = device;
   const records = await spaceRecords(kv).all();
   // A space that is still being left or removed from this device may hold the only copy of some
@@ -227,7 +228,7 @@ const writeForNobody = (
 ): Promise<void> =>
   kv.write([stores.meta, ...scope], "strict", async (tx) => {
     if ((await identityRecords(kv).read(tx, "identity")) !== undefined) {
-      throw new Error("somebody has given a name here meanwhile");
+      throw new Error("This device is already in use. Restore the backup on an unused device.");
     }
     change(tx);
   });

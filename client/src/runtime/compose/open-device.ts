@@ -25,7 +25,8 @@ export async function openDevice(
   const onBug = options.onBug ?? reportError;
   const name = databaseName(platform.replica);
   const relay = relayOrigin(platform.origin);
-  if (relay === undefined) throw new Error(`a page at ${platform.origin} has no relay`);
+  if (relay === undefined)
+    throw new Error(`No relay address can be derived from the origin ${platform.origin}.`);
   const troubles = new Troubles(platform.env.clock);
   const [opening, suite] = await Promise.all([
     platform.openKv({
@@ -38,7 +39,10 @@ export async function openDevice(
     webSuite(platform.crypto, lazyBulk),
   ]);
   if (opening.kind !== "open") throw new CannotOpenDatabase(opening.kind, opening.detail);
-  const { unlock = () => Promise.reject(new Error("locked, and nobody is here")) } = options;
+  const {
+    unlock = () =>
+      Promise.reject(new Error("The device is locked, and no unlock handler was provided.")),
+  } = options;
   const lock = await DeviceLock.open({
     ...{ platform, name, kv: opening.kv, unlock },
     onHide: () => options.onHide?.(),

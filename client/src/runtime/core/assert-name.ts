@@ -3,5 +3,5 @@ import { nameFault } from "@skein/shared/space/name.ts";
 
 export function assertName(name: string): void {
   const fault = nameFault(name);
-  if (fault !== undefined) throw new RangeError(`a name that is ${fault}`);
+  if (fault !== undefined) throw new RangeError(`The name is ${fault}.`);
 }

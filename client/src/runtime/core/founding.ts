@@ -10,7 +10,7 @@ import type { SpaceRecord } from "./space-records.ts";
 export function foundingOf({ certificates: [first] }: SpaceRecord): Founding {
   const certificate = first && parseAccessCertificate(first);
   if (certificate === undefined || isMalformed(certificate)) {
-    throw new Error("a space without its first access certificate");
+    throw new Error("The space's first access certificate is missing or malformed.");
   }
   return { adminKey: certificate.adminKey, salt: certificate.salt };
 }

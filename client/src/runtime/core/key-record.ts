@@ -43,7 +43,7 @@ export function knownCertificate(
 ): KnownCertificate {
   const parsed = bytes && parseAccessCertificate(bytes);
   if (bytes === undefined || parsed === undefined || isMalformed(parsed)) {
-    throw new Error("a space without a certificate");
+    throw new Error("The space's access certificate is missing or malformed.");
   }
   return { n: parsed.n, bytes, hash: certificateHash(suite, parsed) };
 }

@@ -84,7 +84,7 @@ export class OwnLog {
     build: (position: WriterPosition) => readonly RawOperation[],
     appending?: Appending,
   ): Promise<WrittenEntry> {
-    if (!this.#core.mayWrite) throw new Error("who may only read appends nothing");
+    if (!this.#core.mayWrite) throw new Error("Read-only members cannot write.");
     const write = {};
     this.#core.device.troubles.startSaving(write);
     try {

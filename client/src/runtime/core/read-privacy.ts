@@ -68,7 +68,8 @@ export class ReadPrivacy {
   async known(space: SpaceTag): Promise<Sharing> {
     await this.#opened.promise;
     const sharing = this.#read(space);
-    if (sharing === undefined) throw new Error("settings that were read are not there");
+    if (sharing === undefined)
+      throw new Error("The read receipt setting is unavailable after loading.");
     return sharing;
   }
 
@@ -84,7 +85,8 @@ export class ReadPrivacy {
 
   /** Takes effect immediately, and resolves once it is stored. */
   async set(space: SpaceTag, shares: boolean): Promise<void> {
-    if (this.#settings === undefined) throw new Error("settings before the first name");
+    if (this.#settings === undefined)
+      throw new Error("Settings cannot be changed until the user has entered a name.");
     await this.#settings.set(this.#keyOf(space), shares ? "on" : kept);
   }
 

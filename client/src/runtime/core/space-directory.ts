@@ -41,6 +41,6 @@ export interface SpaceDirectory<Opened extends OpenSpace = OpenSpace> {
 export function personalSpace(held: SpaceDirectory): [SpaceCore, PersonalSettings] {
   const core = held.cores.get().find(({ record }) => record.get().kind === "personal");
   const settings = held.personal.get();
-  if (core === undefined || settings === undefined) throw new Error("nobody is here yet");
+  if (core === undefined || settings === undefined) throw new Error("This device has no user yet.");
   return [core, settings];
 }

@@ -7,7 +7,7 @@ import type { SpaceRecord } from "./space-records.ts";
 
 export function keyringOf(device: Device, tag: SpaceTag, { contentKeys }: SpaceRecord): Keyring {
   const [first, ...later] = contentKeys;
-  if (first === undefined) throw new Error(`no content key of space ${tag}`);
+  if (first === undefined) throw new Error(`Space ${tag} has no content key.`);
   const keyring = new Keyring(device.suite, tag, first);
   for (const key of later) keyring.use(keyring.add(key));
   return keyring;

@@ -324,7 +324,7 @@ async function unless<T>(refusal: string, answer: Promise<T>): Promise<T | undef
 }
 
 function required<T>(value: T | undefined): T {
-  if (value === undefined) throw new Error("WebCrypto answered in part only");
+  if (value === undefined) throw new Error("WebCrypto returned an incomplete result.");
   return value;
 }
 

@@ -36,7 +36,7 @@ export async function ask(
   personal: PersonalSettings,
   { link, preview, relay, asking }: FoundInvite,
 ): Promise<"asked" | InviteRefusal> {
-  if (asking === undefined) return refusal("damaged", "nobody is asked by it");
+  if (asking === undefined) return refusal("damaged", "it does not accept join requests");
   const asked: Asked = {
     ...{ state: "new", atMs: device.env.clock.now(), seed: device.env.random.bytes(seedBytes) },
     ...{ token: link, relay, anteroom: asking.secret, desk: asking.desk, role: preview.role },

@@ -189,7 +189,8 @@ export async function inviteByHand(core: SpaceCore, link: LeaderLink): Promise<H
     ...{ kind: "invite", publicKey, role: "editor", expiresMs, uses, codeHash },
   });
   const carried = parseHandCode(offer.code);
-  if (typeof carried === "string") throw new Error(`an offer that is ${carried}`);
+  if (typeof carried === "string")
+    throw new Error(`The connection offer could not be parsed: ${carried}.`);
   const code = formatHandInvite({ token, preview, keys, offer: encodeHandCode(carried) });
   return { kind: "code", code };
 }

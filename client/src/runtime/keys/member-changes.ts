@@ -6,7 +6,8 @@ import { prepareRuling } from "../core/rulings.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
 /** A newly appointed owner receives the owner keys shortly. */
-const noKeys = (): Error => new Error("this device has no owner's keys yet");
+const noKeys = (): Error =>
+  new Error("This device has not received the owner keys yet. Try again shortly.");
 
 async function prepare(core: SpaceCore, member: MemberId, role?: Role): Promise<void> {
   await prepareRuling(core);
