@@ -1,7 +1,7 @@
 /**
- * Checks and opens long runs beside the page, so that hashing and a thousand calls of the cipher
- * neither hold up what a person sees nor wait for the database. It keeps nothing between messages;
- * the keys it is lent cannot be read, here as there.
+ * A worker that verifies and decrypts long runs of entries, so that hashing and thousands of cipher
+ * calls neither block the UI nor wait behind database work. It keeps no state between messages. The
+ * keys that it receives are non-extractable, as they are in the page.
  */
 import { openBodies } from "@skein/shared/crypto/seal.ts";
 import { checkRun } from "@skein/shared/log/chain.ts";
@@ -39,7 +39,10 @@ function send(answer: FromBulk): void {
   self.postMessage(answer, transfer);
 }
 
-/** One message after the other: what is under way together is alive together, and costs the collector. */
+/**
+ * Messages are handled one at a time. Concurrent ones would keep all their buffers alive and slow
+ * down garbage collection.
+ */
 let last: Promise<void> = Promise.resolve();
 self.addEventListener("message", ({ data }: MessageEvent<ToBulk>) => {
   last = last.then(() => answerTo(data)).then(send, () => send({ kind: "failed", id: data.id }));

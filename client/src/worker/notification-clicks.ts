@@ -41,7 +41,7 @@ const isSameDevice = (tab: Client, { search }: URL): boolean => new URL(tab.url)
 const send = (tab: Client, { hash }: URL): void =>
   tab.postMessage({ kind: "go to", fragment: hash } satisfies FromWorker);
 
-/** In the most recently used tab, or in a new one. */
+/** Opens the destination in the most recently used tab, or in a new one. */
 async function open(destination: URL): Promise<void> {
   const tabs = await self.clients.matchAll({ type: "window", includeUncontrolled: true });
   const tab = tabs.find((each) => isSameDevice(each, destination));

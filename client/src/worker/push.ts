@@ -30,7 +30,7 @@ const generic: NotificationContent = {
 export function listenForPushes(): void {
   self.addEventListener("push", (event) => {
     const payload = event.data?.text() ?? "";
-    // A frozen tab may hold the lock for good.
+    // The wait is limited because a frozen tab may hold the lock forever.
     const announced = navigator.locks
       .request("skein.push", { signal: AbortSignal.timeout(lockWaitMs) }, () => announce(payload))
       .catch(() => announce(payload));
@@ -63,7 +63,9 @@ async function announce(payload: string): Promise<void> {
   await showNotification(registration, same, false);
 }
 
-/** The payload is the tag of the subscribed space, followed by the sealed preview in base64url. */
+/**
+ * The payload is the tag of the subscribed space, followed by the encrypted preview in base64url.
+ */
 async function contentOf(payload: string): Promise<NotificationContent> {
   const subscribed = payload.slice(0, 2 * idBytes.space);
   const devices = await withPushDatabase((database) => database.getAll("devices"));
@@ -91,7 +93,8 @@ async function contentOf(payload: string): Promise<NotificationContent> {
         ? { kind: "channel", space, channel, message }
         : { kind: "note", space, note, message },
     );
-    // The sender may not know yet that this device now shows less.
+    // Apply this device's privacy setting again, because the sender may not know yet that it
+    // changed.
     return {
       tag: `${name} ${space} ${channel}`,
       title: shows === "nothing" || title === "" ? generic.title : title,

@@ -1,4 +1,7 @@
-/** Holds the indexes of spaces' words beside the page, so that neither filling nor asking them holds anybody up. */
+/**
+ * A worker that holds the spaces' full-text indexes, so that indexing and queries do not block the
+ * page.
+ */
 import { carryOut, type FromIndex, type ToIndex } from "../model/search/index-messages.ts";
 import { TextIndex } from "../model/search/text-index.ts";
 

@@ -1,8 +1,9 @@
 /**
- * Opens the app with the network gone. The shell and the editor are kept at install; the parts over a
- * megabyte, which no first load needs, when a page says that it is idle. A new version waits until a
- * person asks for it. Nothing but the app's own files passes through here. Also answers clicks on
- * notifications, which outlive the tabs that showed them.
+ * The service worker, which lets the app start offline. The shell and the editor are cached at
+ * install. The parts over a megabyte, which the first load does not need, are cached when a page
+ * reports that it is idle. A new version waits until the user accepts it. Only the app's own files
+ * are cached. The worker also handles clicks on notifications, which outlive the tabs that showed
+ * them.
  */
 import { createHandlerBoundToURL, precacheAndRoute } from "workbox-precaching";
 import { NavigationRoute, registerRoute } from "workbox-routing";
@@ -13,7 +14,7 @@ import { routeShares } from "./share-target.ts";
 
 interface Kept {
   readonly url: string;
-  /** Null for files whose name carries their hash. */
+  /** Null for files whose name contains their hash. */
   readonly revision: string | null;
 }
 
@@ -24,7 +25,7 @@ const restCache = "skein-rest";
 const isOnDemand = (url: string) => /katex|mermaid/i.test(url);
 const isRest = ({ url }: Kept) => isOnDemand(url) || /automerge|\.wasm$/.test(url);
 
-// The build writes objects only; bare addresses, which workbox takes too, never stand here.
+// The build emits only objects, never the bare URL strings that Workbox also accepts.
 const files = self.__WB_MANIFEST as readonly Kept[];
 const restPaths = files.filter(isRest).map(({ url }) => new URL(url, self.location.href).pathname);
 
@@ -34,14 +35,17 @@ listenForPushes();
 listenForNotificationClicks();
 routeShares();
 
-// Every address of the app is the same page; what the relay itself answers is left to the network.
+// Every app route serves the same page. The relay's own endpoints go to the network.
 registerRoute(
   new NavigationRoute(createHandlerBoundToURL("index.html"), {
     denylist: [/^\/(?:assets|sync|yjs|invites|spaces|blobs|push|healthz|readyz|metrics)(?:\/|$)/],
   }),
 );
 
-/** What of this version has no hash in its address, under the addresses that people and pages open. */
+/**
+ * The prefix of the per-version caches for files without a hash in their name, stored under the
+ * URLs that are actually requested.
+ */
 const pageCaches = "skein-page-";
 const pageCache = `${pageCaches}${files.find(({ url }) => url === "index.html")?.revision}`;
 
@@ -50,15 +54,15 @@ self.addEventListener("install", (event) => {
 });
 
 /**
- * Browsers that can do so take the first load from the caches by themselves: they need not wake this worker,
- * nor ask it for each file. What is not there comes from the network.
+ * Registers static routes, with which a supporting browser serves the first load from the caches
+ * without waking this worker. A cache miss falls back to the network.
  */
 async function routeAround(event: RoutingEvent): Promise<void> {
   if (event.addRoutes === undefined) return;
   const [page, theme] = await Promise.all([fetchNow("/index.html"), fetchNow("/theme.js")]);
   const text = await page.clone().text();
   const assets = [...text.matchAll(/"(\/assets\/[^"]+)"/g)].map(([, path = ""]) => path);
-  // A relay that was renewed meanwhile gives another page.
+  // If the relay was upgraded meanwhile, it serves a page that does not match this worker.
   if (!assets.every((path) => files.some(({ url }) => path === `/${url}`))) {
     throw new Error("the page is of another version");
   }
@@ -80,7 +84,7 @@ async function fetchNow(path: string): Promise<Response> {
   return response;
 }
 
-/** The types of TypeScript lack it. */
+/** TypeScript's library does not declare `addRoutes`. */
 interface RoutingEvent extends ExtendableEvent {
   addRoutes?(rules: readonly Rule[]): Promise<void>;
 }

@@ -1,6 +1,7 @@
 /**
- * Which notes speak of one, for as long as somebody looks at the list: those that link to it, and those that only
- * say its title, with the way to make a link of that. The tab that leads finds them in its index of words.
+ * A note's backlinks, while a view shows them: the notes that link to it, and those that only
+ * contain its title, which `linkIn` turns into a link. The leader tab finds them in its search
+ * index.
  */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { changeNote } from "../notes/change-note.ts";
@@ -31,7 +32,7 @@ export interface NoteMentionsOptions {
   readonly note: DocumentId;
 }
 
-/** What others write meanwhile is told a moment later. */
+/** The delay before the list is refreshed after an edit. */
 const askAgainAfterMs = 700;
 const linkingOrigin = "links a mention";
 
@@ -40,7 +41,7 @@ export class NoteMentions implements NoteMentionsApi {
   readonly #options: NoteMentionsOptions;
   readonly #undo: readonly (() => void)[];
   readonly #ask = Soon.after(askAgainAfterMs, () => void this.#askNow());
-  /** Which was asked about last. */
+  /** The title in the last query. */
   #title: string;
   #asked = 0;
   #isClosed = false;
@@ -101,7 +102,7 @@ export class NoteMentions implements NoteMentionsApi {
     const found = await link.mentions(core.tag, note, this.#title);
     if (this.#isClosed || asked !== this.#asked) return;
     if (found !== undefined) this.mentions.set({ kind: "found", found });
-    // What was found before is no worse for that.
+    // If a refresh fails, the previous result is kept.
     else if (this.mentions.get().kind === "looking") this.mentions.set({ kind: "failed" });
     if (found === undefined || found.isReading) this.#ask.ask();
   }

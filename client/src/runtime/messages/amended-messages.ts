@@ -1,4 +1,4 @@
-/** Messages read from the database with what has become of them since they were written. */
+/** Combines stored messages with their amendments: edits, deletions and reactions. */
 import type { Delivered } from "@skein/shared/crdt/crdt.ts";
 import { AmendedMessage, amendedAt, type Amendment } from "@skein/shared/crdt/op/amendment.ts";
 import type { Message } from "@skein/shared/crdt/op/channel.ts";
@@ -9,7 +9,7 @@ import type { SpaceCore } from "../core/space-core.ts";
 
 /**
  * Omits refused messages, and expired ones even if they are not erased yet.
- * @param messages stand side by side in the channel.
+ * @param messages must be consecutive in the channel.
  */
 export async function amendedMessages(
   core: SpaceCore,
@@ -29,5 +29,5 @@ export async function amendedMessages(
     .filter((amended) => (expiresMs(core, amended) ?? Infinity) > nowMs);
 }
 
-/** What it says now. */
+/** The message's current text. */
 export const textOf = (amended: AmendedMessage): string => amended.versions.at(-1)?.text ?? "";

@@ -1,7 +1,8 @@
 /**
- * What became of the messages that a tab shows: edits, deletions, reactions, pins, and the messages that
- * others answer, wherever in the channel those stand. Read from the database by the time of the messages,
- * and kept up with what is applied.
+ * Caches what a tab needs besides the messages that it shows: their amendments (edits, deletions,
+ * reactions, pins), files and replies, and the parent messages that they quote, wherever those are
+ * in the channel. It is read from the database by the messages' Lamport times, and updated as
+ * entries are applied.
  */
 import { isAmendment, understandAmendment } from "@skein/shared/chat/amendment.ts";
 import {
@@ -31,8 +32,9 @@ import { Cell } from "../../platform/observable.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
 /**
- * Branches of a log are whose the log is. Who turns out to have been no member is an author all the same: what they
- * said stays, and so does that they edited or deleted it.
+ * Resolves the authors of operations. A forked log's branches belong to the log's owner. Someone
+ * whose membership turns out to be void is still an author: their messages remain, and so do their
+ * edits and deletions.
  * @param channel needed to read messages' texts, which depend on the channel's restrictions.
  */
 export const authorsIn = (core: SpaceCore, channel?: DocumentId): Authors => ({
@@ -48,34 +50,43 @@ export const authorsIn = (core: SpaceCore, channel?: DocumentId): Authors => ({
   isRefused: (operation) => channel !== undefined && core.rules.isRefused(channel, operation),
 });
 
-/** Where a message is, as amendments name it. */
+/** The map key for a message, from its stamp as amendments refer to it. */
 const nameOfStamp = (stamp: Stamp): string => orderKey(stamp);
 
-/** Each is read from the database, and anybody can pin any number of messages, also such as never were. */
+/**
+ * Each pin costs a database read, and any member can pin any number of messages, even ones that do
+ * not exist.
+ */
 export const pinsShownMax = 500;
 
-/** What became of messages so close in Lamport time is read in one range, with all that lies between. */
+/** Messages this close in Lamport time are read as one range, including everything between them. */
 const nearTimes = 50;
 
 export class ChannelAmendments {
-  /** Counts changes. */
+  /** Incremented on every change. */
   readonly version = new Cell(0);
-  /** Whoever reads more of the same channel runs that here too: they hear of `remove` and `beginAnew`. */
+  /**
+   * Other reads of the same channel also run through this, so that `remove` and `beginAnew`
+   * invalidate them.
+   */
   readonly reads = new ChannelReads();
   readonly #core: SpaceCore;
   readonly #channel: DocumentId;
-  /** By the Lamport time of the message that is meant, then by their own names. */
+  /** Amendments by their target's Lamport time, then by their own id. */
   readonly #byTime = new Map<number, Map<string, Delivered<Amendment>>>();
-  /** By the message that has them; with its Lamport time. */
+  /** Files by the id of their message. */
   readonly #files = new Map<string, MessageFiles>();
-  /** By the name of the message that is answered; with its Lamport time. */
+  /** Replies by the name of their parent message. */
   readonly #answers = new Map<string, MessageAnswers>();
   readonly #pins = new Map<string, Delivered<Amendment>>();
   readonly #authors: Authors;
   #folded: FoldedPins | undefined;
-  /** Messages that were looked for by name; undefined for those that are not here. */
+  /**
+   * Messages that were looked up by name. The value is undefined if the message is not on this
+   * device.
+   */
   readonly #named = new Map<string, Message | undefined>();
-  /** Names that are being looked for the first time. */
+  /** Names whose first lookup is in progress. */
   readonly #awaited = new Set<string>();
 
   constructor(core: SpaceCore, channel: DocumentId) {
@@ -84,7 +95,7 @@ export class ChannelAmendments {
     this.#channel = channel;
   }
 
-  /** The newest pin first, and `pinsShownMax` at most. */
+  /** The pinned messages, newest pin first, at most `pinsShownMax`. */
   get pinned(): readonly Stamp[] {
     return this.#foldPins().pinned;
   }
@@ -105,7 +116,7 @@ export class ChannelAmendments {
     return this.#core.rules.isRefused(this.#channel, message);
   }
 
-  /** How amendments name a message. */
+  /** The stamp by which amendments refer to a message. */
   stampOf({ id, lamport }: Stamp): Stamp {
     return { id: signedId(this.#authors, id), lamport };
   }
@@ -115,52 +126,55 @@ export class ChannelAmendments {
     return new AmendedMessage(message, [...amendments], this.#authors);
   }
 
-  /** Of a message that was read: how many answer it, wherever they stand. */
+  /** The number of replies to a loaded message, anywhere in the channel. */
   answersTo(message: Stamp): number {
     const replies = this.#answers.get(nameOfStamp(this.stampOf(message)))?.replies.values() ?? [];
     return [...replies].filter((reply) => !this.isRefused(reply)).length;
   }
 
-  /** In the order of the message; the same list each time. */
+  /** A message's files in order. Returns the same array on every call. */
   filesOf(message: Stamp): readonly FileOperation[] {
     return this.#files.get(keyOfId(message.id))?.files ?? noFiles;
   }
 
-  /** Of applied entries, and of own ones as soon as they are committed. */
+  /** Adds the files of applied entries, or of own entries as soon as they are committed. */
   addFiles(placed: readonly PlacedFile[]): void {
     for (const [key, all] of Map.groupBy(placed, keyOfMessage)) {
       const [first] = all;
       if (first === undefined || this.#files.has(key)) continue;
-      // Who sends more than there may be sends them to nobody.
+      // Files beyond the limit are ignored.
       const files = all.slice(0, filesMax).map(({ file }) => file);
       this.#files.set(key, { lamport: first.lamport, files });
     }
     if (placed.length > 0) this.#changed();
   }
 
-  /** A message that was read by `readNamed`. */
+  /** Returns a message that `readNamed` has loaded. */
   named(stamp: Stamp): Message | undefined {
     return this.#named.get(nameOfStamp(stamp));
   }
 
-  /** It is not known yet whether that message is on this device, and will be in a moment. */
+  /** Whether the lookup of this message is still in progress. */
   isAwaited(stamp: Stamp): boolean {
     return this.#awaited.has(nameOfStamp(stamp));
   }
 
-  /** One that is in the window need not be read to be quoted. */
+  /** Caches a message from the window, so that quoting it needs no read. */
   know(message: Message): void {
     this.#named.set(nameOfStamp(this.stampOf(message)), message);
   }
 
-  /** It was applied just now: a pin of it may have come before. */
+  /** Called for a newly applied message, whose pin may have arrived first. */
   came(message: Message): void {
     if (!this.isPinned(message)) return;
     this.know(message);
     this.#changed();
   }
 
-  /** Of applied entries, and of own ones as soon as they are committed. False if there is nothing new. */
+  /**
+   * Adds the amendments of applied entries, or of own entries as soon as they are committed.
+   * Returns false if none is new.
+   */
   add(amendments: readonly Delivered<Amendment>[]): boolean {
     const pins = this.#pins.size;
     let news = false;
@@ -184,7 +198,7 @@ export class ChannelAmendments {
     return true;
   }
 
-  /** What an applied entry of the channel says. */
+  /** Adds the files and amendments of an applied entry. */
   addEntry({ replica, seq, lamport, operations }: ReadyEntry): void {
     this.addFiles(
       operations.flatMap((operation, index) => {
@@ -202,7 +216,7 @@ export class ChannelAmendments {
     );
   }
 
-  /** Reads what became of `messages`, which stand side by side in the channel, and what they answer. */
+  /** Loads the amendments and parents of `messages`, which must be consecutive in the channel. */
   async read(messages: readonly Message[]): Promise<void> {
     const [first, last] = [messages[0], messages.at(-1)];
     if (first === undefined || last === undefined) return;
@@ -212,7 +226,10 @@ export class ChannelAmendments {
     });
   }
 
-  /** As `read`, also of those that were read by name: more may have become of them than was told. */
+  /**
+   * Like `read`, but also refreshes the messages that were loaded by name, in case notifications
+   * were missed.
+   */
   async readAgain(messages: readonly Message[]): Promise<void> {
     const [first = 0, last = -1] = [messages[0]?.lamport, messages.at(-1)?.lamport];
     const named = [...this.#named.values()].flatMap((message) => message ?? []);
@@ -220,7 +237,7 @@ export class ChannelAmendments {
     await Promise.all([this.read(messages), this.readScattered(outside)]);
   }
 
-  /** Reads what became of messages that may stand anywhere, and not what they answer. */
+  /** Loads the amendments of messages anywhere in the channel, but not their parents. */
   async readScattered(messages: readonly Stamp[]): Promise<void> {
     const spans: { readonly first: number; last: number }[] = [];
     for (const time of messages.map(({ lamport }) => lamport).sort((a, b) => a - b)) {
@@ -232,8 +249,8 @@ export class ChannelAmendments {
   }
 
   /**
-   * Those of `shown`, and of those read by name, that were to disappear and have, though nobody told: a snapshot
-   * has neither them nor their deletion.
+   * Returns the disappearing messages, among `shown` and those loaded by name, that were erased
+   * without a notification. A snapshot contains neither them nor their deletion.
    */
   async vanished(shown: readonly Message[]): Promise<readonly Message[]> {
     const applied = this.#core.vector.get();
@@ -249,8 +266,8 @@ export class ChannelAmendments {
   }
 
   /**
-   * Forgets other messages and what became of them, but for those that are quoted by these, pinned, or `needed`.
-   * @param shown stand side by side in the channel.
+   * Evicts everything except the data for `shown`, their parents, pinned messages and `needed`.
+   * @param shown must be consecutive in the channel.
    */
   keep(shown: readonly Message[], needed: readonly Stamp[]): void {
     const kept = new Set([...this.#quotedBy(shown), ...this.pinned, ...needed].map(nameOfStamp));
@@ -264,7 +281,7 @@ export class ChannelAmendments {
     }
   }
 
-  /** Which messages are pinned, and not yet those themselves. */
+  /** Loads the pins, but not the pinned messages. */
   readPins(): Promise<void> {
     const { models } = this.#core.device;
     return this.reads.run(async ({ stands }) => {
@@ -272,24 +289,27 @@ export class ChannelAmendments {
     });
   }
 
-  /** The pinned messages that were not looked for yet. */
+  /** The pinned messages that have not been looked up yet. */
   get unsoughtPins(): readonly Stamp[] {
     return this.pinned.filter((stamp) => !this.#named.has(nameOfStamp(stamp)));
   }
 
   /**
-   * Reads messages that may stand anywhere, at two transactions each. Those that were not found are looked for again.
-   * One that is not `named` afterwards may be about to come again (`Read.isVoid`).
-   * @param atHand messages of which it is known what became of them: these are not read again, unless their log has forked.
+   * Loads messages anywhere in the channel, at two transactions each. Messages that were not found
+   * earlier are looked up again. One that `named` does not return afterwards may be about to be
+   * reapplied (`Read.isVoid`).
+   * @param atHand messages whose amendments are already loaded. They are not read again, unless
+   * their log has forked.
    */
   async readNamed(stamps: readonly Stamp[], atHand: readonly Message[] = []): Promise<void> {
     const missing = stamps.filter((stamp) => this.named(stamp) === undefined);
     const sought = new Map(missing.map((stamp) => [nameOfStamp(stamp), stamp]));
-    // People mostly answer what was said last.
+    // Search backwards, because most replies are to recent messages.
     for (const message of atHand.toReversed()) {
       if (sought.size === 0) break;
       const stamp = this.stampOf(message);
-      // Where a log has forked two messages may bear one name: `find` chooses, wherever somebody has scrolled.
+      // In a forked log two messages can share a name. Let `find` choose, so that the result does
+      // not depend on the scroll position.
       if (this.#core.logsOf(stamp.id.replica).length > 1) continue;
       if (sought.delete(nameOfStamp(stamp))) this.know(message);
     }
@@ -304,7 +324,7 @@ export class ChannelAmendments {
     }
   }
 
-  /** What an entry said was taken back, or has disappeared. */
+  /** Removes the content of an entry that was cancelled or erased. */
   remove(replica: ReplicaId, seq: number): void {
     const isOf = ({ id }: Stamp) => id.replica === replica && id.seq === seq;
     const isNameOf = (name: string) => name.startsWith(`${replica}:${seq}:`);
@@ -322,7 +342,7 @@ export class ChannelAmendments {
     this.#changed();
   }
 
-  /** All is applied anew, and comes again as it is. */
+  /** Clears the cache because the logs are being reapplied, which fills it again. */
   beginAnew(): void {
     this.reads.beginAnew();
     this.#byTime.clear();
@@ -334,7 +354,7 @@ export class ChannelAmendments {
     this.#changed();
   }
 
-  /** Where a log was taken apart a message may stand under a branch's id. */
+  /** Reads a message from the database. In a forked log, it may be stored under a branch's id. */
   async find({ id, lamport }: Stamp): Promise<Message | undefined> {
     const { device, tag } = this.#core;
     for (const replica of this.#core.logsOf(id.replica)) {
@@ -354,7 +374,7 @@ export class ChannelAmendments {
       const message = await this.find(stamp);
       if (message !== undefined) await this.#readTimes(message.lamport, message.lamport);
       if (!stands(message ?? stamp)) return;
-      // It may have come meanwhile.
+      // The message may have been applied during the read.
       this.#named.set(nameOfStamp(stamp), message ?? this.named(stamp));
     });
   }

@@ -1,23 +1,33 @@
 /**
- * The reads of a channel that are under way. An answer of the database may be from before an entry was taken back or
- * disappeared, and arrive after that was heard of: it would bring back what nobody tells of a second time.
+ * Tracks a channel's database reads that are in progress. A read can see an entry just before it is
+ * cancelled or erased, and finish after the notification. Using that result would bring the entry
+ * back for good, because no second notification follows.
  */
 import type { OpId, Stamp } from "@skein/shared/crdt/crdt.ts";
 
 type EntryId = Pick<OpId, "replica" | "seq">;
 
-/** What has happened since a read began. To be asked in the very step that takes in what was read. */
+/**
+ * What has changed since a read started. Check it in the same synchronous step that uses the
+ * result.
+ */
 export interface Read {
-  /** All is applied anew, perhaps under other ids: nothing of it stands, and everything comes again by itself. */
+  /**
+   * The logs are being reapplied, possibly under other ids. The whole result is stale, and the
+   * entries will be announced again.
+   */
   readonly isVoid: boolean;
-  /** False for a message, amendment or file whose entry has gone since. */
+  /** Returns false for a message, amendment or file whose entry has been removed since. */
   readonly stands: (found: Stamp) => boolean;
 }
 
 export class ChannelReads {
   readonly #open = new Set<OpenRead>();
 
-  /** Nothing is remembered beyond it: an id that was shown ahead of the disk and taken back may come again. */
+  /**
+   * Removals are remembered only during `body`: an entry that was shown before its commit and then
+   * withdrawn may arrive again.
+   */
   async run<T>(body: (read: Read) => Promise<T>): Promise<T> {
     const read = new OpenRead();
     this.#open.add(read);

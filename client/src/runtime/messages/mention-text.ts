@@ -23,7 +23,10 @@ export function textToStore(core: SpaceCore, typed: string): string {
   });
 }
 
-/** With current names, and without the parts that are meant for older versions. */
+/**
+ * The text to display: with members' current names, and without the parts that are meant for older
+ * versions.
+ */
 export function textToShow(
   core: SpaceCore,
   stored: string,
@@ -35,7 +38,8 @@ export function textToShow(
 
 const withCurrentNames = (core: SpaceCore, stored: string): MentionedText =>
   resolveMentions(stored, (prefix) => {
-    // In the order of joining, so a later member with the same prefix gains nothing.
+    // Members are in the order of joining, so a later member with the same id prefix cannot take
+    // over the mention.
     for (const id of (core.preview?.outline?.names ?? core.membership.get().members).keys()) {
       if (id.startsWith(prefix)) return { id, name: core.nameOf(id) };
     }

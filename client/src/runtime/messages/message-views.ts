@@ -1,6 +1,6 @@
 /**
- * Messages as views show them: what they say now, who wrote them, who reacted, what they answer. The same
- * object for as long as nothing of it changes.
+ * Builds the `Message` objects that views render: current text, author, reactions and parent
+ * message. An unchanged message keeps the same object.
  */
 import { compareStamps, keyOfId, type Stamp } from "@skein/shared/crdt/crdt.ts";
 import { type FileOperation, wordsSaid } from "@skein/shared/chat/file.ts";
@@ -23,14 +23,17 @@ export { stampOfName } from "../api/chat.ts";
 
 interface View {
   readonly message: Message;
-  /** All that it follows from beside its author's name; undefined where others' names, or the time, count too. */
+  /**
+   * The inputs that the message was built from, apart from its author's name. Undefined if it also
+   * depends on other names or on the time.
+   */
   readonly sources: readonly unknown[] | undefined;
 }
 
 export class MessageViews {
-  /** What own messages answer that are not committed yet, by their keys. */
+  /** The parents of uncommitted own replies, by message key. */
   readonly answering = new Map<string, Stamp>();
-  /** Files of own messages that are not committed yet, likewise. */
+  /** The files of uncommitted own messages, by message key. */
   readonly sending = new Map<string, readonly FileOperation[]>();
   readonly #core: SpaceCore;
   readonly #amendments: ChannelAmendments;
@@ -48,12 +51,15 @@ export class MessageViews {
     this.#hidden = hidden;
   }
 
-  /** Forgets all but these. */
+  /** Evicts all cached views except these. */
   keep(keys: ReadonlySet<string>): void {
     for (const key of this.#views.keys()) if (!keys.has(key)) this.#views.delete(key);
   }
 
-  /** Without those whose time is over, also while nobody has let go of them yet: this device was off then. */
+  /**
+   * Filters out other members' refused messages, and expired ones. An expired message may not be
+   * erased yet if the device was off.
+   */
   standing(messages: readonly Message[]): readonly Message[] {
     const nowMs = this.#core.device.env.clock.now();
     return messages.filter(
@@ -62,7 +68,7 @@ export class MessageViews {
     );
   }
 
-  /** The newest pin first. Those that stand in the window keep their keys. */
+  /** The pinned messages, newest pin first. Those in the window keep their window keys. */
   pinned(rows: readonly WindowRow[]): readonly Message[] {
     return this.#amendments.pinned.flatMap((stamp) => {
       const message = this.named(stamp, rows);
@@ -70,7 +76,7 @@ export class MessageViews {
     });
   }
 
-  /** One that was read by its name, wherever it stands. */
+  /** The view of a message that was loaded by name, anywhere in the channel. */
   named(stamp: Stamp, rows: readonly WindowRow[]): Message | undefined {
     const stored = this.#amendments.named(stamp);
     if (stored === undefined) return undefined;
@@ -78,7 +84,7 @@ export class MessageViews {
     return this.of(row ?? rowOf(stored));
   }
 
-  /** What a quote calls the message it is from. */
+  /** The message's stable name, by which replies refer to it. */
   nameOf = (stamp: Stamp): string => {
     return nameOfStamp(this.#amendments.stampOf(stamp));
   };
@@ -107,7 +113,7 @@ export class MessageViews {
     return { message, state: "here", authorName, text: said || plainName(text) };
   }
 
-  /** What has become of a message, as views show it. */
+  /** The fields of a view that come from the message's amendments. */
   #amended(key: string, amended: AmendedMessage | undefined) {
     const core = this.#core;
     const answered = amended === undefined ? this.answering.get(key) : amended.answers;
@@ -150,7 +156,10 @@ export class MessageViews {
     };
   }
 
-  /** Without those of blocked members. Their votes count, so that everyone sees the same result. */
+  /**
+   * Omits reactions by blocked members. Their poll votes count, so that everyone sees the same
+   * result.
+   */
   #reactions(amended: AmendedMessage): Reaction[] {
     const core = this.#core;
     return countedReactions(amended, authorsIn(core)).flatMap(({ emoji, members }) => {
@@ -162,7 +171,10 @@ export class MessageViews {
     });
   }
 
-  /** Every row of a window is asked for whenever a message or a receipt comes: most are not looked at anew. */
+  /**
+   * Called for every row whenever a message or receipt arrives, so most results come from the
+   * cache.
+   */
   of({ key, stored, text, timeMs }: WindowRow): Message {
     const core = this.#core;
     const sources = [
@@ -214,12 +226,15 @@ export class MessageViews {
   }
 }
 
-/** Undefined if it stays, or nobody else has it yet though its days are over. */
+/**
+ * When the message disappears. Undefined if it does not, or if it is an own message that is overdue
+ * but unsent.
+ */
 export function expiresMs(
   core: SpaceCore,
   { message, expiry }: AmendedMessage,
 ): number | undefined {
-  // One that was written here a moment ago came to this device when it was written.
+  // A message that was just written here has no `appliedAtMs` yet, so its own timestamp is used.
   const { appliedAtMs = message.timeMs }: Partial<KeptMessage> = message;
   const dueMs = expiry && expiresAtMs(expiry, appliedAtMs);
   const { replica, seq } = message.id;
@@ -230,14 +245,17 @@ export function expiresMs(
   return dueMs > core.device.env.clock.now() ? dueMs : core.preview?.miss();
 }
 
-/** Of a message that stands in no window. */
+/** A row for a message outside any window. */
 export function rowOf(stored: StoredMessage): WindowRow {
   return { key: keyOfId(stored.id), stored, text: stored.text, timeMs: stored.timeMs };
 }
 
 const noFiles: readonly FileOperation[] = [];
 
-/** For `OpenChannel.reach`: of a stamp as amendments have it, by the replica that signed. */
+/**
+ * Formats a message's stable name, as `OpenChannel.reach` takes it. The stamp must name the signing
+ * replica, as amendments do.
+ */
 export const nameOfStamp = ({ id, lamport }: Stamp): string => `${lamport}@${keyOfId(id)}`;
 
 const isSame = (a: Stamp, b: Stamp): boolean => compareStamps(a, b) === 0;

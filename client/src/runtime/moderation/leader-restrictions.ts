@@ -1,4 +1,4 @@
-/** Completes and upholds the restrictions of announcement channels, on an owner's leading tab. */
+/** Completes and enforces the restrictions of announcement channels, in an owner's leader tab. */
 import type { SpaceCatalog } from "../catalog/catalog.ts";
 import { trackTask } from "../core/pending-work.ts";
 import type { SpaceCore } from "../core/space-core.ts";

@@ -20,8 +20,9 @@ export async function baselineOf(
 }
 
 /**
- * Records the changes of owners who run an older version or had not heard of the restriction. Then reverts all
- * others in the catalog, which is what older versions show and what applies once the restriction ends.
+ * Records the changes of owners who run an older version or did not know of the restriction. Then
+ * reverts all other changes in the catalog, because older versions show the catalog, and it applies
+ * again once the restriction ends.
  */
 export async function reconcile(
   core: SpaceCore,

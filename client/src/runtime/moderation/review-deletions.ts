@@ -34,7 +34,7 @@ export async function reviewDeletions(
   isClosed: () => boolean,
 ): Promise<boolean> {
   const { kv, env, models } = core.device;
-  // Each part that arrives starts another review.
+  // Wait for the snapshot's remaining parts. Each one that arrives starts another review.
   if ((await models.pending(core.tag)).length > 0) return true;
   const { ownersRevision } = core.rules;
   const isSupported = allSupportModeration(core);
@@ -94,7 +94,10 @@ async function followUp(
   return isDue !== undefined;
 }
 
-/** A relay erases only for the holder of the current admin key. Undefined if it does not answer now. */
+/**
+ * Whether the relay has erased the entry, which it does only for the holder of the current admin
+ * key. Undefined if it does not reply now.
+ */
 export async function isErasedAtRelay(
   sessions: Sessions,
   { replica, seq }: OpId,

@@ -1,4 +1,4 @@
-/** Changes what a note says without an editor, as an edit of this person. */
+/** Changes a note's content without an editor, as an edit by this user. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { OpenNotes } from "./open-notes.ts";
 import type { SpaceCore } from "../core/space-core.ts";
@@ -14,10 +14,13 @@ export interface NoteToChange {
 export type Changed =
   | { readonly kind: "changed"; readonly before: Content; readonly after: Content }
   | { readonly kind: "same" }
-  /** This person may only read, or a newer version of the app wrote the note. */
+  /** The user is read-only, or a newer version of the app wrote the note. */
   | { readonly kind: "refused" };
 
-/** What others write at the same time stays. @param origin of the transaction. */
+/**
+ * Concurrent edits by others are preserved.
+ * @param origin the origin of the Yjs transaction.
+ */
 export async function changeNote(
   { core, notes, note }: NoteToChange,
   origin: unknown,

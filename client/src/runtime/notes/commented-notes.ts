@@ -1,4 +1,7 @@
-/** Which channel has the comments on which note: ids follow from each other in one direction only. */
+/**
+ * Maps between notes and their comment channels. A channel's id is derived from its note's id, so
+ * the reverse lookup needs a table.
+ */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { VerifyingSuite } from "@skein/shared/log/suite.ts";
 import { commentsOn } from "@skein/shared/note/comments-channel.ts";
@@ -34,13 +37,13 @@ export class CommentedNotes {
     return note && notes.find(({ id }) => id === note);
   }
 
-  /** Notes in the trash or `deleted` from it, and the channels of their comments. */
+  /** The ids of the trashed notes and of the `deleted` ones, and of their comment channels. */
   trashed(deleted: Iterable<DocumentId> = []): ReadonlySet<DocumentId> {
     const notes = this.#notes.get().flatMap(({ id, trashed }) => (trashed ? [id] : []));
     return new Set([...notes, ...deleted].flatMap((id) => [id, this.channelOf(id)]));
   }
 
-  /** Without those on notes in the trash. */
+  /** Adds the note to each comment channel's unread state. Omits notes in the trash. */
   newsOf(news: readonly ChannelNews[]): readonly ChannelNews[] {
     return news.flatMap((each) => {
       const note = this.noteOf(each.channel);

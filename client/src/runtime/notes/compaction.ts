@@ -1,7 +1,8 @@
 /**
- * Keeps notes and the catalog quick to open: where a document's tail of updates has grown long, the leading
- * tab puts a snapshot in its place, one document at a time and long after the page was opened. What is in
- * the logs is not touched; another tab that has the note open takes the snapshot in when it meets it.
+ * Keeps notes and the catalog fast to open. When a document's list of updates since its last
+ * snapshot (its tail) grows long, the leader tab replaces it with a snapshot, one document at a
+ * time and well after startup. The logs are not changed. Another tab that has the note open merges
+ * the snapshot on its next read.
  */
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
@@ -15,12 +16,12 @@ export interface CompactionOptions {
   readonly core: SpaceCore;
   readonly catalog: SpaceCatalog;
   readonly leaderEpoch: number;
-  /** How far this person has read in a note. */
+  /** How far the user has read in a note. */
   readonly readMark: (note: DocumentId) => VersionVector;
   readonly onFenced: () => void;
 }
 
-/** Runs until the result is called. */
+/** Returns a function that stops compaction. */
 export function compactWhileLeading(options: CompactionOptions): () => void {
   const { device, tag } = options.core;
   let timer: ReturnType<typeof setTimeout>;
@@ -54,7 +55,8 @@ export async function compactLongTails(
     await device.typing.longPause();
     if (isOver()) break;
     if (core.rules.deletions.erased.get().has(document)) continue;
-    // What the updates tell of the past goes with them.
+    // Store the version history first, because it is derived from the updates that are about to be
+    // replaced.
     if (document !== documents.catalog) {
       const { keepPast } = await import("./past.ts");
       await keepPast(core, document, readMark(document));
@@ -65,7 +67,8 @@ export async function compactLongTails(
         ? await catalog.snapshot()
         : await (await import("./note-snapshot.ts")).noteSnapshot(core, document);
     if (isOver()) break;
-    // A document that cannot be snapshot now (something is not in a log yet) has its turn later.
+    // A document with edits that are not in a log yet cannot be snapshotted. A later run handles
+    // it.
     if (snapshot === undefined) continue;
     const { bytes, upTo } = snapshot;
     const outcome = await device.store.replaceTail(tag, leaderEpoch, document, bytes, upTo);

@@ -1,16 +1,16 @@
 /**
- * Whom a cursor in a note is whispered to. It moves up to twenty times a second: where few are here all of
- * them get it, which costs one whisper and reaches tabs that nobody looks at; in a large space only those
- * who are in that note.
+ * Chooses the recipients of cursor updates in a note, which are sent up to 20 times a second. If
+ * few devices are online, all of them get the update, which takes one ephemeral message and also
+ * reaches background tabs. In a large space, only the devices that are in that note get it.
  */
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import type { PresenceFact } from "../core/status.ts";
 
 const smallCrowd = 20;
-/** For more than these one whisper to everybody is cheaper than sealing it for each. */
+/** For more recipients than this, one broadcast is cheaper than encrypting for each. */
 const singlyMax = 8;
 
-/** Of other devices: those who see a cursor in the note. */
+/** The other devices that should see this device's cursor in the note. */
 export function cursorReaders(
   note: DocumentId,
   presence: readonly PresenceFact[],
@@ -20,7 +20,7 @@ export function cursorReaders(
   return new Set(readers.map(({ replica }) => replica));
 }
 
-/** The whispers it takes: each to one of them, or one to everybody present. */
+/** The addresses to send to: one per recipient, or a single undefined for a broadcast. */
 export function cursorAddresses(
   readers: ReadonlySet<ReplicaId>,
   presence: readonly PresenceFact[],

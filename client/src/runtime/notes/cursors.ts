@@ -1,16 +1,19 @@
 /**
- * Cursors in one open note: the editor's awareness (y-protocols), of which own changes go out as updates
- * and others' come in. A state counts only under a client id that derives from the replica it came from,
- * so nobody moves another's cursor; what is in a state stays unchecked input for the views.
+ * Syncs the cursors in one open note through the editor's y-protocols awareness. A remote state is
+ * accepted only under a client id that is derived from the sending replica, so nobody can move
+ * another's cursor. A state's content is still unchecked input for the views.
  */
 import { isMalformed, type Malformed } from "@skein/shared/bytes/malformed.ts";
 import { decode } from "@skein/shared/bytes/reader.ts";
 import { applyAwarenessUpdate, Awareness, encodeAwarenessUpdate } from "y-protocols/awareness";
 import type * as Y from "yjs";
 
-/** At most twenty a second. */
+/** At most 20 updates a second. */
 const sendEveryMs = 50;
-/** A tab has one cursor in a note; a renewed one may carry its predecessor's end. */
+/**
+ * The limit on clients per update. A tab has one cursor in a note, but an update may also remove
+ * its previous client id.
+ */
 const clientsMax = 4;
 const stateBytesMax = 8_192;
 
@@ -27,10 +30,10 @@ export class Cursors {
   readonly #send: (update: Uint8Array) => void;
   readonly #isSaved: () => boolean;
   #timer: ReturnType<typeof setTimeout> | undefined;
-  /** It stands behind words that others do not have yet. */
+  /** The cursor is held back because it points into text that others do not have yet. */
   #isWaiting = false;
 
-  /** @param isSaved whether all that was typed is on its way to others. */
+  /** @param isSaved whether everything typed so far is committed to the log. */
   constructor(doc: Y.Doc, send: (update: Uint8Array) => void, isSaved: () => boolean) {
     this.awareness = new Awareness(doc);
     this.#send = send;
@@ -43,7 +46,7 @@ export class Cursors {
     });
   }
 
-  /** The document writes under another id now: cursors go with it. */
+  /** Moves the local cursor to the document's new client id. */
   follow(client: number): void {
     const { awareness } = this;
     if (client === awareness.clientID) return;
@@ -53,7 +56,10 @@ export class Cursors {
     awareness.setLocalState(state);
   }
 
-  /** @param isTheirs whether a client id derives from whoever sent this. */
+  /**
+   * Applies a remote update.
+   * @param isTheirs whether a client id is derived from the sender.
+   */
   hear(update: Uint8Array, isTheirs: (client: number) => boolean): void {
     const clients = clientsOf(update);
     if (isMalformed(clients) || !clients.every(isTheirs)) return;
@@ -63,10 +69,10 @@ export class Cursors {
     try {
       applyAwarenessUpdate(awareness, update, fromOutside);
     } catch {
-      // Not JSON: nothing that anybody could show.
+      // The state is not valid JSON, so it is ignored.
       return;
     }
-    // They came after us and have not seen ours.
+    // The sender opened the note after this tab, and has not seen its cursor.
     if (isNew) this.#sendSoon();
   }
 
@@ -74,7 +80,7 @@ export class Cursors {
     if (this.awareness.getLocalState() !== null) this.#sendSoon();
   }
 
-  /** More of what was typed is on its way. */
+  /** Called when more edits are committed. */
   saved(): void {
     if (this.#isWaiting) this.#sendNow();
   }
@@ -102,7 +108,9 @@ export class Cursors {
   }
 }
 
-/** The clients that an update speaks of: `list(client varint ‖ clock varint ‖ state text)`. */
+/**
+ * The client ids in an update, whose layout is `list(client varint ‖ clock varint ‖ state text)`.
+ */
 function clientsOf(update: Uint8Array): number[] | Malformed {
   return decode(update, (reader) =>
     reader.list(clientsMax, (from) => {

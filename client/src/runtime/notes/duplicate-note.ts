@@ -1,19 +1,20 @@
-/** A second note with the text that one has now. Loaded when somebody wants one: Yjs comes with it. */
+/** Copies a note's current content into a new note. Loaded on demand, because it needs Yjs. */
 import * as Y from "yjs";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { markInitialText } from "@skein/shared/note/initial-text.ts";
 import type { OpenNotes } from "./open-notes.ts";
 
 /**
- * @param create makes the empty note.
- * Undefined if the note has parts that this version does not know: they would be missing.
+ * Returns undefined if the note has content that this version does not know, which the copy would
+ * lose.
+ * @param create creates the empty note.
  */
 export async function duplicateNote(
   notes: OpenNotes,
   note: DocumentId,
   create: () => Promise<DocumentId>,
 ): Promise<DocumentId | undefined> {
-  // Nobody has read it for that.
+  // `carry` opens the note without marking it as read.
   const from = await notes.carry(note);
   try {
     if (from.readOnly.get()) return undefined;

@@ -1,4 +1,4 @@
-/** Notes that somebody keeps at hand, among their own settings: docs/protocol.md section 4.2. */
+/** A user's favourite notes, stored in their personal settings (docs/protocol.md section 4.2). */
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 
 export const favouriteKey = (space: SpaceTag, note: DocumentId): string =>
@@ -6,7 +6,7 @@ export const favouriteKey = (space: SpaceTag, note: DocumentId): string =>
 
 export const favouriteValue = "1";
 
-/** What this version does not know counts as not set. */
+/** Unknown values count as not set. */
 export function favouritesIn(
   settings: ReadonlyMap<string, string> | undefined,
   space: SpaceTag,

@@ -1,4 +1,4 @@
-/** Stores the catalog's read model and compacts notes while this tab leads. */
+/** Stores the catalog's read model and compacts notes while this tab is the leader. */
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { SpaceCatalog } from "../catalog/catalog.ts";

@@ -1,4 +1,4 @@
-/** What was written in a note as entries of the log: as few as it fits in. */
+/** Packs a note's updates into as few log entries as possible. */
 import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
 import type { WriterPosition } from "@skein/shared/device/writer.ts";
 import { plainBytesMax } from "@skein/shared/log/plain.ts";
@@ -9,13 +9,16 @@ import { updateKind } from "../core/operation-kinds.ts";
 
 type Build = (position: WriterPosition) => readonly RawOperation[];
 
-/** Left in an entry for dependencies, clock and the heads of operations. */
+/** Leaves room in an entry for dependencies, the clock and operation headers. */
 const entryBytesMax = plainBytesMax - 2_048;
 const entryOperationsMax = 64;
-/** Kind, length and peer. */
+/** An operation's header: kind, length and peer. */
 const operationHeadBytes = 32;
 
-/** @param before operations of another kind that go first: files that the text names. */
+/**
+ * @param before operations of another kind that go first, such as the files that the text refers
+ * to.
+ */
 export function noteEntries(
   operations: readonly NoteOperation<NotePeer>[],
   before: readonly RawOperation[] = [],

@@ -1,7 +1,7 @@
 /**
- * Under which ids this tab edits notes. Each derives from the tab's writer session, the note and a
- * counter; one that was used up to a point that is in the log is continued when the note is opened again,
- * because every id that ever wrote in a note costs its readers something for ever.
+ * Allocates the Yjs client ids ("peers") under which this tab edits notes. Each is derived from the
+ * tab's writer session, the note and a counter. An id whose edits are all in the log is reused when
+ * the note is reopened, because every id that ever wrote in a note adds to its size forever.
  */
 import { peerSeed, yjsClientId } from "@skein/shared/crdt/engine/peer.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
@@ -10,16 +10,16 @@ import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 
 export interface NotePeer {
   readonly client: number;
-  /** The clock its next struct must get. */
+  /** The clock that its next Yjs struct must get. */
   readonly clock: number;
   readonly counter: number;
 }
 
 interface Book {
-  /** The next counter that was never handed out. */
+  /** The first unused counter. */
   next: number;
   resumable: NotePeer | undefined;
-  /** Own seq of the last entry that was written under a peer of the book. */
+  /** The sequence number of the last own entry that was written under one of these peers. */
   writtenTo: number;
 }
 
@@ -29,14 +29,14 @@ export class NotePeers {
   readonly #nonce: Uint8Array;
   readonly #books = new Map<DocumentId, Book>();
 
-  /** @param nonce of the tab's writer session. */
+  /** @param nonce the nonce of the tab's writer session. */
   constructor(suite: VerifyingSuite, replica: ReplicaId, nonce: Uint8Array) {
     this.#suite = suite;
     this.#replica = replica;
     this.#nonce = nonce;
   }
 
-  /** Never the same twice, except that one that was given back is handed out once more. */
+  /** Returns an unused peer, or the one that was last passed to `giveBack`. */
   next(document: DocumentId): NotePeer {
     const book = this.#book(document);
     const { resumable } = book;
@@ -49,14 +49,17 @@ export class NotePeers {
     return { client: yjsClientId(seed), clock: 0, counter };
   }
 
-  /** All that was written under `peer` is in the log: up to `clock`, in the entries up to `seq`. */
+  /**
+   * Makes `peer` available for reuse. All of its edits, up to `clock`, must be in the log, in
+   * entries up to `seq`.
+   */
   giveBack(document: DocumentId, peer: NotePeer, clock: number, seq: number): void {
     const book = this.#book(document);
     book.resumable = { ...peer, clock };
     book.writtenTo = Math.max(book.writtenTo, seq);
   }
 
-  /** Which own entries must be in the note before a peer can be continued. */
+  /** The last own entry that must be applied to the note before a peer can be reused. */
   writtenTo(document: DocumentId): number {
     return this.#book(document).writtenTo;
   }

@@ -7,7 +7,7 @@ import { favouriteKey, favouritesIn, favouriteValue } from "./favourites.ts";
 
 const sortKey = (space: SpaceTag): string => `sort/${space}`;
 
-/** What this version does not know counts as not set. */
+/** Unknown values count as not set. "hand" is the manual order. */
 const sortIn = (value: string | undefined): NoteSort =>
   noteSorts.find((sort) => value === `1 ${sort}`) ?? "hand";
 

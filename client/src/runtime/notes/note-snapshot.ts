@@ -1,4 +1,7 @@
-/** A note as bytes for this device's database, made from what the database holds of it. Loads Yjs. */
+/**
+ * Serializes a note from its stored snapshot and updates, for compaction in this device's database.
+ * Loads Yjs.
+ */
 import { NoteAuthors } from "@skein/shared/device/authored-updates.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { NoteSession } from "@skein/shared/note/note-session.ts";
@@ -12,7 +15,7 @@ export async function noteSnapshot(
   const { snapshot, updates, upTo } = await device.models.document(tag, document);
   const session = new NoteSession({
     clock: device.env.clock,
-    // Nobody edits here: there is nothing to persist, and damage shows as a missing snapshot.
+    // This session never edits, so it has nothing to persist. A corrupted note yields no snapshot.
     emit: () => {},
     snapshot: snapshot?.bytes,
     tail: new NoteAuthors(device.suite, document).authored(updates),

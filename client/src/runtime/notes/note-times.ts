@@ -1,9 +1,11 @@
-/** When each note was written in last, read while somebody has them sorted by it. */
+/**
+ * The time of each note's last edit. It is read only while a view subscribes, to sort notes by it.
+ */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { Cell, type Observable, sameValue, Soon } from "../../platform/observable.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
-/** The list is not to jump with every word that somebody types. */
+/** Limits refreshes, so that the list does not reorder with every word typed. */
 const readEveryMs = 2_000;
 
 export function noteTimes(core: SpaceCore): Observable<ReadonlyMap<DocumentId, number>> {

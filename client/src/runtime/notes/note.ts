@@ -1,8 +1,8 @@
 /**
- * A note that is open in this tab: the editing session (shared/note/note-session.ts) between the editor's
- * Y.Doc and the device's database. Changes of others, and of other tabs, are pulled from the database when
- * something was applied, so nothing is missed, whoever leads; own changes go into the log. Loaded only
- * when a note is opened: Yjs comes with it.
+ * A note that is open in this tab. It connects the editor's Y.Doc to the device's database through
+ * an editing session (shared/note/note-session.ts). Local edits are appended to the log. Edits from
+ * other devices and tabs are pulled from the database after each applied entry, so none is missed
+ * when the leader changes. Loaded on demand, because it needs Yjs.
  */
 import type * as Y from "yjs";
 import type { Awareness } from "y-protocols/awareness";
@@ -29,9 +29,9 @@ import { warnIfInterrupted } from "../core/interrupted-write.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { scheduleWork } from "../core/pending-work.ts";
 
-/** Entries of this very device are applied within moments while any tab leads. */
+/** This device's own entries are applied almost immediately as long as there is a leader tab. */
 const ownWithinMs = 1_500;
-/** In view for so long, with somebody there, counts as seen. */
+/** A note counts as read after it has been visible in an active tab for this long. */
 const seenAfterMs = 1_000;
 
 export interface LiveNoteOptions {
@@ -40,11 +40,11 @@ export interface LiveNoteOptions {
   readonly peers: NotePeers;
   /** For each note, the own log position at which this tab last renamed it. */
   readonly renamedAt?: Observable<Readonly<Record<DocumentId, number>>>;
-  /** Somebody has looked at the note with these entries in it. */
+  /** Called when the user has seen the note with these entries applied. */
   readonly onSeen: (vector: ReadonlyMap<ReplicaId, number>) => void;
-  /** What the note begins with is still to come: it is asked for before other things. */
+  /** Called when the note's content is still downloading, so that it gets priority. */
   readonly onWanted: () => void;
-  /** The cursor in this tab has moved; an update as y-protocols encodes it. */
+  /** Called with a y-protocols awareness update when the local cursor moves. */
   readonly onCursor: (update: Uint8Array) => void;
 }
 
@@ -63,12 +63,12 @@ export class LiveNote {
   readonly #session: NoteSession<NotePeer>;
   readonly #cursors: Cursors;
   readonly #undo: (() => void)[] = [];
-  /** Entries of this note that are in the document, by replica. */
+  /** For each replica, the last entry that the document includes. */
   readonly #vector: Map<ReplicaId, number>;
   readonly #ownSeq: Cell<number>;
   readonly #saving = new Cell(false);
   #upTo: number;
-  /** How many show it to a person. */
+  /** The number of views that show the note to the user. */
   #viewers = 0;
   #pulling = false;
   #pullAgain = false;
@@ -84,15 +84,19 @@ export class LiveNote {
     const { core, document, peers } = options;
     await core.ready;
     await core.know([{ kind: "read", document }]);
-    // What this tab wrote in it a moment ago belongs to it, and to the peer that is continued.
+    // Wait for this tab's recent edits: the document must include them before their client id is
+    // reused.
     await core.untilApplied(peers.writtenTo(document), ownWithinMs);
     return new LiveNote(options, await LiveNote.#whole(options));
   }
 
-  /** The note as the database has it, once all of it has come: of a new device's, parts may be on their way. */
+  /**
+   * Reads the note from the database, waiting for any snapshot parts that a new device is still
+   * downloading.
+   */
   static async #whole({ core, document, onWanted }: LiveNoteOptions): Promise<DocumentState> {
     for (;;) {
-      // Listens before it reads: what comes in between is not missed.
+      // Subscribe before reading, so that a part that arrives in between is not missed.
       const filled = core.untilFilled(document);
       const state = await core.device.models.document(core.tag, document);
       if (!state.pending) {
@@ -125,9 +129,10 @@ export class LiveNote {
     const { doc, peer } = this.#session;
     const isNewer = schemaOf(doc) > noteSchemaVersion;
     this.readOnly.set(isNewer);
-    // Whatever an editor makes of it when it only shows it is nobody's change.
+    // A read-only note gets a separate document, so that changes an editor makes while rendering
+    // are not saved.
     this.doc = isNewer || !core.mayWrite ? this.#session.readingView() : doc;
-    // Cursors go by an id of ours also where nothing is written.
+    // A read-only document still needs one of this tab's client ids for its cursor.
     if (this.doc !== doc && peer !== undefined) this.doc.clientID = peer.client;
     this.#cursors = new Cursors(this.doc, options.onCursor, () => this.#session.saved);
     this.awareness = this.#cursors.awareness;
@@ -137,7 +142,7 @@ export class LiveNote {
         if (entries.some((entry) => entry.document === document)) this.#pull();
       }),
       core.onMissed.on(() => this.#pull()),
-      // Of a space that began anew while the note was open, parts are on their way.
+      // If the space restarted from a snapshot while the note was open, its parts arrive later.
       core.onFilled.on((filled) => {
         if (filled === document) this.#pull();
       }),
@@ -158,7 +163,7 @@ export class LiveNote {
     };
     doc.on("afterAllTransactions", onUpdate);
     this.#undo.push(() => doc.off("afterAllTransactions", onUpdate));
-    // What was applied between reading and listening.
+    // Catch up on entries that were applied between the read and the subscription.
     this.#pull();
     this.#look();
   }
@@ -167,7 +172,7 @@ export class LiveNote {
     return this.#isHeld;
   }
 
-  /** What is the same for all who have opened it. */
+  /** The part of `OpenNote` that all handles to this note share. */
   get shared(): Omit<OpenNote, "changedBy" | "cover" | "close"> {
     const { id, fragment, doc, awareness, level, readOnly, trouble, files } = this;
     const hold = (isHeld: boolean) => {
@@ -178,7 +183,10 @@ export class LiveNote {
     return { id, fragment, doc, awareness, level, readOnly, trouble, files, hold };
   }
 
-  /** A cursor in another tab or on another device; `nonce` is of the writer session that says so. */
+  /**
+   * Applies a cursor update from another tab or device. `nonce` identifies the sender's writer
+   * session.
+   */
   hearCursor(update: Uint8Array, replica: ReplicaId, nonce: Uint8Array): void {
     this.#cursors.hear(update, (client) => {
       for (let counter = 0; counter < countersMax; counter++) {
@@ -188,12 +196,15 @@ export class LiveNote {
     });
   }
 
-  /** Beyond use: whoever opens the note next gets it anew from the log. */
+  /**
+   * Whether the session has failed. The next caller that opens the note gets a new one, loaded from
+   * the log.
+   */
   get isEnded(): boolean {
     return this.#ended;
   }
 
-  /** Others who wrote in it after `seen`; nobody if that is nothing. */
+  /** The other members who edited the note after `seen`. Empty if the user has never read it. */
   changedSince(seen: VersionVector): readonly MemberId[] {
     const { core } = this.#options;
     if (seen.size === 0) return [];
@@ -204,18 +215,18 @@ export class LiveNote {
     return [...new Set(changed)];
   }
 
-  /** Says again where the cursor in this tab is. */
+  /** Sends the local cursor again. */
   tellCursor(): void {
     if (this.#closing === undefined) this.#cursors.tell();
   }
 
-  /** Another view shows it, or (-1) one no longer does. */
+  /** Adds (1) or removes (-1) a view that shows the note. */
   countViewers(by: 1 | -1): void {
     this.#viewers += by;
     this.#look();
   }
 
-  /** Resolves once everything that stands in it now is stored by a relay, too. */
+  /** Resolves once a relay has also stored all current edits. */
   async untilSent(): Promise<void> {
     await this.commit();
     await this.#options.core.untilSent(this.#ownSeq.get());
@@ -223,14 +234,17 @@ export class LiveNote {
 
   /** Unlike `flush`, also waits while the database refuses writes. */
   async commit(): Promise<void> {
-    // What is being written when this is called is one entry, what came since the next.
+    // Two rounds: one for the write in progress, and one for the edits made since it started.
     for (const _ of ["being written", "typed since"]) {
       this.#session.flush();
       await this.#persisting;
     }
   }
 
-  /** Resolves once everything typed so far is committed, or cannot be for now. */
+  /**
+   * Resolves once everything typed so far is committed, or immediately while the database refuses
+   * writes.
+   */
   flush(): Promise<void> {
     this.#session.flush();
     return this.trouble.get() === undefined ? this.#persisting : Promise.resolve();
@@ -249,7 +263,7 @@ export class LiveNote {
     if (this.doc !== this.#session.doc) this.doc.destroy();
     this.#session.close();
     clearTimeout(this.#wake);
-    // While the database refuses, the operations wait in this tab, and the person was told.
+    // If the database refuses writes, the edits stay queued in this tab and the user has been told.
     for (const _ of ["being written", "typed since"]) {
       if (this.trouble.get() !== undefined) return;
       await this.#persisting;
@@ -265,7 +279,8 @@ export class LiveNote {
       case "persist":
         this.#persisting = this.#persist(effect.operations);
         this.#persisting.catch((error: unknown) => {
-          // Another role came while somebody typed: what they see from now on is what all have.
+          // The user may have become read-only while typing. The edit is then not saved, which is
+          // not a bug.
           if (this.#options.core.mayWrite) onBug(error);
           else this.#finishSaving();
         });
@@ -311,7 +326,10 @@ export class LiveNote {
     this.#cancelWarning = undefined;
   }
 
-  /** As few entries as they fit in; each is committed before the next is sealed. */
+  /**
+   * Writes the updates in as few entries as possible. Each is committed before the next is
+   * encrypted.
+   */
   async #persist(operations: readonly NoteOperation<NotePeer>[]): Promise<void> {
     const { core, document } = this.#options;
     this.#setSaving(true);
@@ -326,7 +344,7 @@ export class LiveNote {
     this.#setSaving(!this.#session.saved);
   }
 
-  /** Takes what was applied to the note since the last time, one read at a time. */
+  /** Applies the updates stored since the last pull. Only one read runs at a time. */
   #pull(): void {
     if (this.#isHeld) return;
     if (this.#pulling) {
@@ -352,12 +370,13 @@ export class LiveNote {
     const after = await models.updatesAfter(core.tag, document, this.#upTo);
     if (this.#closing !== undefined || this.#isHeld) return;
     if (after !== undefined) return this.#take(after.updates, after.upTo);
-    // A snapshot has swallowed some of what we lack: it holds all before it. Or the space began with
-    // one anew, which knows nothing of this note: then all that there is comes again.
+    // Either a compaction replaced some of the missing updates with a snapshot, or the space
+    // restarted from a snapshot that lacks this note. In both cases, read the whole document.
     const { snapshot, updates, upTo, pending } = await models.document(core.tag, document);
     if (this.#closing !== undefined || this.#isHeld) return;
     if (pending) return this.#options.onWanted();
-    // If not, what it covers has not arrived, and the session has ended with the reason.
+    // If the merge fails, the snapshot's content is not applied, and the session has ended with the
+    // reason.
     if (snapshot !== undefined && !this.#session.merge(snapshot.bytes)) return;
     for (const [replica, seq] of snapshot?.vector ?? []) {
       this.#vector.set(replica, Math.max(seq, this.#vector.get(replica) ?? 0));
@@ -381,7 +400,7 @@ export class LiveNote {
     }
   }
 
-  /** Somebody is there: what stands in the note counts as seen after a moment. */
+  /** Restarts the timer that marks the note as read while the user is viewing it. */
   #look(): void {
     this.#cancelSeen?.();
     const { core, onSeen } = this.#options;
@@ -433,5 +452,8 @@ export class LiveNote {
   }
 }
 
-/** Peers one tab uses in one note: one, and another when it turns out to be taken. */
+/**
+ * The number of client ids to try per tab and note. A tab uses one, and another only if that one is
+ * already taken.
+ */
 const countersMax = 8;

@@ -1,6 +1,6 @@
 /**
- * The notes of a space that are open in this tab: one editing session each, however often a note is opened,
- * and the cursors in them, to and from other tabs and devices.
+ * Manages a space's open notes in this tab. Each has one editing session, however many times it is
+ * opened. Also exchanges their cursors with other tabs and devices.
  */
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { DocumentId, MemberId, ReplicaId } from "@skein/shared/id/id.ts";
@@ -18,10 +18,10 @@ export interface OpenNotesOptions {
   readonly core: SpaceCore;
   readonly link: LeaderLink;
   readonly peers: NotePeers;
-  /** How far this person has read in a note. */
+  /** How far the user has read in a note. */
   readonly readMark: (document: DocumentId) => VersionVector;
   readonly onSeen: (document: DocumentId, vector: ReadonlyMap<ReplicaId, number>) => void;
-  /** A note that is opened is still to come. */
+  /** Called when an opened note is still downloading. */
   readonly onWanted: (document: DocumentId) => void;
 }
 
@@ -35,12 +35,15 @@ export class OpenNotes {
   readonly #renamedAt = new Cell<Readonly<Record<DocumentId, number>>>({});
   readonly #options: OpenNotesOptions;
   readonly #open = new Map<DocumentId, Shared>();
-  /** The last session of a note hands on its peer when its edits are in the log. */
+  /**
+   * Sessions that are closing. A new session waits for the previous one, which releases its client
+   * id once its edits are in the log.
+   */
   readonly #closing = new Map<DocumentId, Promise<void>>();
 
   readonly #seenBefore = new Map<DocumentId, VersionVector | undefined>();
   readonly #undo: readonly (() => void)[];
-  /** Of each open note: who has been told of the cursor in it. */
+  /** For each open note, the devices that have been sent the local cursor. */
   readonly #readers = new Map<DocumentId, ReadonlySet<ReplicaId>>();
 
   constructor(options: OpenNotesOptions) {
@@ -56,22 +59,26 @@ export class OpenNotes {
     ];
   }
 
-  /** For a person to look at. */
+  /** Opens a note for the user to view. */
   async open(note: DocumentId): Promise<OpenNote> {
     const { live, leave } = await this.#join(note);
     const seen = this.#options.readMark(note);
     const changedBy = live.changedSince(seen);
-    // Nothing stands out in what is new as a whole.
+    // In a note that the user has never read, nothing is highlighted as new.
     this.#seenBefore.set(note, seen.size === 0 ? undefined : seen);
     return handleOf(live, changedBy, leave);
   }
 
-  /** How far this person had read in it when they opened it last; undefined if they never had. */
+  /**
+   * How far the user had read in the note when they last opened it. Undefined if they never had.
+   */
   seenBefore(note: DocumentId): VersionVector | undefined {
     return this.#seenBefore.get(note);
   }
 
-  /** For the carrier of a published note: nobody has seen it for that. */
+  /**
+   * Opens a note for background work, such as syncing a published note. It is not marked as read.
+   */
   async carry(
     note: DocumentId,
   ): Promise<
@@ -132,7 +139,7 @@ export class OpenNotes {
   async #begin(document: DocumentId): Promise<LiveNote> {
     const { core, peers, onSeen, onWanted } = this.#options;
     await this.#closing.get(document);
-    // Yjs comes with the first note that is opened, and so does all that can be whispered.
+    // Yjs and the encoders for ephemeral messages are loaded with the first note.
     const [{ LiveNote: Note }, { tellCursor }] = await Promise.all([
       import("./note.ts"),
       import("./tell-cursor.ts"),
@@ -148,7 +155,7 @@ export class OpenNotes {
     });
   }
 
-  /** Somebody came who was not here: they have seen no cursor yet. */
+  /** Sends the cursor again when a device appears that has not seen it. */
   #meet(): void {
     for (const [document, shared] of this.#open) {
       const readers = cursorReaders(document, this.#presence);
@@ -180,11 +187,11 @@ export class OpenNotes {
 
 function whenOpen({ opening }: Shared, task: (live: LiveNote) => void): void {
   opening.then(task, () => {
-    // Whoever opens the note is told why it does not open.
+    // The failure is reported to the caller that opened the note.
   });
 }
 
-/** Each who opened it closes it for themselves. */
+/** Creates a handle that its caller closes independently of other handles. */
 function handleOf(
   live: LiveNote,
   changedBy: readonly MemberId[],

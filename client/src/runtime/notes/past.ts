@@ -1,7 +1,7 @@
 /**
- * What a note said earlier, as far as this device knows: versions that it has kept, and those that follow from
- * the updates since. These are played back one after the other, so that nothing need be written down while
- * people write; before a snapshot takes their place, what they tell is kept (`keepPast`).
+ * Computes a note's version history from the versions that this device has stored and the updates
+ * since. The updates are replayed on demand, so nothing extra is written during editing. Before a
+ * snapshot replaces them, `keepPast` stores the versions that they yield.
  */
 import * as Y from "yjs";
 import { dominates, type VersionVector } from "@skein/shared/clock/version-vector.ts";
@@ -30,7 +30,7 @@ import { Authorship, type Written } from "../../model/history/authorship.ts";
 import { continues, joined, type Sitting, sittingsOf } from "../../model/history/sittings.ts";
 import { thinned } from "../../model/history/thinning.ts";
 
-/** What of a space is needed for that. */
+/** The part of a space that the history needs. */
 export interface NotesHolder extends Pick<
   SpaceCore,
   "tag" | "ownReplicas" | "memberOf" | "signerOf"
@@ -40,41 +40,46 @@ export interface NotesHolder extends Pick<
 
 export interface PastVersion {
   readonly version: KeptVersion;
-  /** In the database; undefined for one that is not kept yet. */
+  /** The version's number in the database, or undefined if it is not stored yet. */
   readonly number: number | undefined;
-  /** Of those that are not kept yet. */
+  /** The content of a version that is not stored yet. */
   readonly text: PastText | undefined;
-  /** Somebody else had a part in it since this person last looked. */
+  /** Another member contributed to it since the user last read the note. */
   readonly isNew: boolean;
 }
 
-/** What it said, and who had written that (`VersionText`). */
+/** A version's content and its authors (`VersionText`). */
 export type PastText = Omit<VersionText, "content"> & { readonly content: Content };
 
 export interface Past {
   /** Oldest first. */
   readonly versions: readonly PastVersion[];
-  /** A kept version that went on since: it is told by a later one. */
+  /**
+   * The number of a stored version whose editing session continued. A later version replaces it.
+   */
   readonly replaced: number | undefined;
-  /** Number of the newest kept version. */
+  /** The number of the newest stored version. */
   readonly newest: number;
   readonly moved: readonly MovedLetters[];
 }
 
-/** `fromMs` of what a note said when a device began to know it. */
+/** The `fromMs` of the version that a device first received, whose start is unknown. */
 export const sinceEver = 0;
 
-/** Begins the key of a version that a device was given, without the way there. */
+/** The key prefix of a version that came in a snapshot, without the edits that led to it. */
 export const givenKey = "came ";
 
-/** Begins the key of the version that a note was imported or copied as. */
+/** The key prefix of the version that a note was imported or copied as. */
 const initialKey = "initial ";
 
 const isInitial = ({ key }: KeptVersion): boolean => key.startsWith(initialKey);
 
 export const wasGiven = ({ key }: Pick<KeptVersion, "key">): boolean => key.startsWith(givenKey);
 
-/** @param seen how far this person had read when they came; undefined if that is of no interest. */
+/**
+ * @param seen how far the user had read when they opened the note, or undefined to mark nothing as
+ * new.
+ */
 export async function readPast(
   core: NotesHolder,
   note: DocumentId,
@@ -107,7 +112,7 @@ export async function readPast(
     return { isTold: seq <= (told.get(replica) ?? 0), isNew: isNew(replica, seq) };
   });
   if (state.snapshot !== undefined && !dominates(told, state.snapshot.vector)) {
-    // The device was given what others had made of it meanwhile, and not the way there.
+    // The device received a snapshot with other members' edits, but not the edits themselves.
     const came = [...state.snapshot.vector].filter(([log, seq]) => seq > (told.get(log) ?? 0));
     for (const [replica, seq] of came) vector.set(replica, seq);
     const clocks = await device.models.clocks(tag);
@@ -127,7 +132,8 @@ export async function readPast(
       text: player.text(),
     });
   }
-  // What is told already has to be played all the same: it comes first, and makes no version.
+  // Updates that a stored version already covers must still be replayed. They come first, and
+  // produce no version.
   const initial = strokes.findIndex(({ update }) => endsInitialText(update.payload)) + 1;
   const sittings = [
     ...sittingsOf(strokes.slice(0, initial)),
@@ -165,7 +171,8 @@ export async function readPast(
     return { version, number: undefined, text, isNew: sitting.isNew };
   });
 
-  // Whoever wrote on after a snapshot was made is still at the same sitting.
+  // If editing continued across a compaction, the last stored version and the first new one are one
+  // editing session.
   const [last, next] = [before.at(-1), made[0]];
   const isOurs = last?.version.from === undefined;
   if (last === undefined || next === undefined || last.isNew !== next.isNew || !isOurs) {
@@ -187,7 +194,10 @@ export async function readPast(
   return { versions, replaced: last.number, newest, moved: movedNow };
 }
 
-/** By client id how many letters there were when the device was last given the note. */
+/**
+ * For each client id, the number of characters that the note had when the device last received it
+ * in a snapshot.
+ */
 export async function lettersGiven(
   core: NotesHolder,
   note: DocumentId,
@@ -195,7 +205,7 @@ export async function lettersGiven(
 ): Promise<ReadonlyMap<number, number>> {
   const known = [...kept].findLast(({ clocks }) => clocks !== undefined)?.clocks;
   if (known !== undefined) return Y.decodeStateVector(known);
-  // Earlier versions of the app kept none: no more than there are now.
+  // Older app versions stored no clocks. The current snapshot's are an upper bound.
   const { snapshot } = await core.device.models.document(core.tag, note);
   const player = new Player(core, note, snapshot?.bytes, []);
   const { clocks } = player;
@@ -203,7 +213,7 @@ export async function lettersGiven(
   return Y.decodeStateVector(clocks);
 }
 
-/** Whose letters others have moved, as far as this device saw it. */
+/** The original authors of text that others have moved, as far as this device knows. */
 export async function movedLetters(
   core: NotesHolder,
   note: DocumentId,
@@ -222,8 +232,8 @@ export async function movedLetters(
 }
 
 /**
- * Before a snapshot takes the place of updates: what they tell of the past is kept.
- * @param seen so that a version ends where this person has read to; undefined if nobody knows.
+ * Stores the versions that the updates yield. Call it before a snapshot replaces them.
+ * @param seen makes a version end at the user's read position. Undefined if that is unknown.
  */
 export async function keepPast(
   core: NotesHolder,
@@ -240,7 +250,7 @@ export async function keepPast(
   const added: (KeptVersion & { readonly text: VersionText })[] = [];
   let absorbed: KeptVersion | undefined;
   for (const [at, { version, number, text }] of versions.entries()) {
-    // Who changed something between two versions that stay is named with the later one.
+    // The authors of a pruned version are credited in the next version that is kept.
     const whole: KeptVersion =
       absorbed === undefined
         ? version
@@ -269,7 +279,10 @@ function kept(version: KeptVersion, text: PastText): KeptVersion & { readonly te
   return { ...version, bytes: content.length, text: { ...text, content } };
 }
 
-/** Before all of a space is replaced by what somebody else has made of it. */
+/**
+ * Stores the history of all notes. Call it before another device's snapshot replaces the space's
+ * data.
+ */
 export async function keepPasts(core: SpaceCore): Promise<void> {
   for (const { document, updates } of await core.device.models.tails(core.tag)) {
     if (updates > 0 && document !== core.documents.catalog) {
@@ -290,7 +303,7 @@ interface PlacedStroke {
   readonly atMs: number;
   readonly isNew: boolean;
   readonly update: TailUpdate;
-  /** In the tail. */
+  /** The update's index in the document's tail. */
   readonly place: number;
 }
 
@@ -312,7 +325,7 @@ interface PlayedText {
   readonly written: readonly Written[];
 }
 
-/** The note's document, brought from one moment to the next. */
+/** Replays a note's updates one at a time. */
 class Player {
   readonly clients = new Set<number>();
   readonly #session: NoteSession<never>;
@@ -327,7 +340,7 @@ class Player {
     moved: readonly MovedLetters[],
   ) {
     this.#authors = new NoteAuthors(device.suite, note);
-    // Nobody edits here; that a note is damaged is told to who opens it.
+    // This session never edits. A corrupted note is reported when it is opened.
     this.#session = new NoteSession({ clock: device.env.clock, emit: () => {}, snapshot });
     this.#authorship = new Authorship(this.#session.doc, moved);
     this.#content = new LiveContent(noteContent(this.#session.doc));
@@ -370,13 +383,13 @@ function textOf(
   return { content, authors, letters };
 }
 
-/** Ids that one writer session has in a note: mostly one. */
+/** The number of client ids to try per writer session and note. A session usually has only one. */
 const countersMax = 8;
 
 /**
- * Whose client ids those are. They derive from writer sessions, and the device knows the nonces of all that ever
- * were, also where it has none of the entries.
- * @param updates in which they are looked for first.
+ * Finds the replica behind each Yjs client id. The ids are derived from writer sessions, and the
+ * device knows the nonces of all sessions, even those whose entries it lacks.
+ * @param updates their sessions are tried first.
  */
 export async function writersOf(
   core: NotesHolder,

@@ -1,7 +1,8 @@
 /**
- * The notes of a space that are open to any Yjs editor as well. Who publishes which is part of the catalog;
- * here is what follows from it for this device: the tab that leads carries those that are this device's, and
- * tells the others how it goes. What carries them is loaded when there is one.
+ * Syncs a space's published notes, which any Yjs editor can edit in a room on the relay. The
+ * catalog records which device syncs each note: its *carrier*. The leader tab runs the carriers of
+ * this device's notes and reports their state to the other tabs. The carrier code is loaded on
+ * demand.
  */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { Carrier } from "../bridge/carrier.ts";
@@ -20,7 +21,10 @@ import { Cell, sameValue } from "../../platform/observable.ts";
 import type { OpenNotes } from "./open-notes.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
-/** Who lost a note to another carrier, though it is still this device's, tries again after so long. */
+/**
+ * The delay before retrying after yielding to another carrier, if the catalog still assigns the
+ * note to this device.
+ */
 const carryAgainMs = 30_000;
 
 export interface PublishedNotesOptions {
@@ -33,9 +37,9 @@ export interface PublishedNotesOptions {
 interface Carried {
   readonly address: RoomAddress;
   /**
-   * Since it came online, this device has had all that the relay has, and read who is to carry the note.
-   * Before, what another device had carried to the room would look as if it had been deleted here, and that
-   * device may have taken over.
+   * Whether, since coming online, this device has caught up with the relay and checked who carries
+   * the note. Until then, edits that another device wrote to the room would look deleted here, and
+   * that device may have taken over.
    */
   met: "no" | "reading" | "yes";
   carrier?: Carrier;
@@ -55,7 +59,7 @@ export class PublishedNotes implements Publishing {
     const { tabs } = core.device;
     this.#undo = [
       catalog.changed.subscribe(() => this.#look()),
-      // Who may only read from now on carries nothing any more.
+      // A member who becomes read-only stops carrying notes.
       core.record.subscribe(() => this.#look()),
       link.status.subscribe(() => this.#look()),
       tabs.on("carriers", ({ space, carriers }) => {
@@ -65,7 +69,8 @@ export class PublishedNotes implements Publishing {
         if (space === core.tag) this.#carried.get(note)?.carrier?.settle(loss);
       }),
       tabs.on("here", () => this.#tellTabs()),
-      // A tab that somebody looks at asks every second; timers of a hidden leader may sleep.
+      // A visible tab pings every second, which drives the carriers while a hidden leader's timers
+      // are throttled.
       tabs.on("ping", () => {
         for (const { carrier } of this.#carried.values()) carrier?.look();
       }),
@@ -107,7 +112,7 @@ export class PublishedNotes implements Publishing {
     else device.tabs.post({ kind: "settle", space, note, loss });
   }
 
-  /** This tab leads, or leads no longer. */
+  /** Called when this tab becomes the leader or stops being it. */
   lead(leads: boolean): void {
     this.#leads = leads;
     this.#look();
@@ -119,11 +124,12 @@ export class PublishedNotes implements Publishing {
     this.lead(false);
   }
 
-  /** Begins and ends to carry, by what the catalog says now. */
+  /** Starts and stops carriers to match the catalog. */
   #look(): void {
     const { core, link, catalog } = this.#options;
     const mine = new Map<DocumentId, PublishedNote>();
-    // Most spaces have none, and the tree of thousands of notes takes longer than what changed it.
+    // Most spaces publish nothing, so avoid rebuilding a tree of thousands of notes on every
+    // change.
     const mayCarry = this.#leads && core.mayWrite && catalog.hasPublished;
     for (const { id, published, trashed } of mayCarry ? catalog.notes.get() : []) {
       if (published?.by === core.replica && !trashed) mine.set(id, published);

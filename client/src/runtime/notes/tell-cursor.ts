@@ -1,4 +1,4 @@
-/** Tells other tabs and devices where this person's cursor is in a note. */
+/** Sends the user's cursor in a note to other tabs and devices. */
 import { encodeWhisperContent } from "@skein/shared/gossip/whisper-content.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { cursorAddresses, cursorReaders } from "./cursor-readers.ts";
@@ -6,10 +6,10 @@ import type { SpaceCore } from "../core/space-core.ts";
 import type { LeaderLink } from "../core/leader-link.ts";
 import type { PresenceFact } from "../core/status.ts";
 
-/** A name and two positions are a few hundred bytes. */
+/** A generous limit: a name and two positions take a few hundred bytes. */
 const cursorBytesMax = 8_192;
 
-/** @param update as y-protocols encodes it. */
+/** @param update a y-protocols awareness update. */
 export function tellCursor(
   { core, link }: { readonly core: SpaceCore; readonly link: LeaderLink },
   presence: readonly PresenceFact[],

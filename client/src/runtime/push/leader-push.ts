@@ -1,4 +1,7 @@
-/** Web Push in the leading tab: keeps this device subscribed, publishes its user's preferences, and runs the senders. */
+/**
+ * Web Push in the leader tab: keeps this device subscribed, publishes its user's preferences, and
+ * runs the senders.
+ */
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import type { DeviceId, SpaceTag } from "@skein/shared/id/id.ts";
 import { subscriptionIdOf } from "@skein/shared/protocol/push.ts";
@@ -37,10 +40,10 @@ const renewEveryMs = 3_600_000;
 export class LeaderPush {
   readonly #options: LeaderPushOptions;
   readonly #publishing = new RetryingTask(() => this.#publish());
-  /** Apart from publishing, which must not wait for the network. */
+  /** A separate task, because publishing must not wait for the network. */
   readonly #subscribing = new RetryingTask(() => this.#subscribe());
   readonly #watched = new Map<OpenSpace, () => void>();
-  /** By the subscription's secret. */
+  /** Keyed by the subscription's secret. */
   readonly #renewedAtMs = new Map<string, number>();
   readonly #undo: readonly ((() => void) | undefined)[];
   #own: PushDevice | undefined;
@@ -128,7 +131,7 @@ export class LeaderPush {
     return (await this.#options.device.platform.loadNotifications?.())?.push;
   }
 
-  /** Gives the service worker a key for each space, or takes all of them away. */
+  /** Stores a key for each space for the service worker, or deletes all keys if push is off. */
   async #storeKeys(settings: PersonalSettings, me: DeviceId): Promise<void> {
     const { device, spaces, app } = this.#options;
     const { name, env, platform } = device;

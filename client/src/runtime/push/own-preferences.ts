@@ -7,7 +7,7 @@ import { goneKey, isSignedOut, outKey } from "../devices/signed-out.ts";
 import { blockFilter } from "../../model/settings/block-filter.ts";
 import { blockKey } from "../../model/settings/blocking.ts";
 
-/** Of each list, so that both fit a register. */
+/** The limit per channel list, so that both lists fit in a register. */
 const channelsMax = 1_500;
 
 /** Senders on 0.2.0 know no revocations, so these devices are published as signed out. */
@@ -16,7 +16,7 @@ export const revokedWithPush = ({ membership, me, board }: SpaceCore): readonly 
     member === me && replicas.some(({ replica }) => board.pushes.has(replica)) ? [device] : [],
   );
 
-/** The user's personal settings, as far as senders in this space need them. */
+/** The parts of the user's personal settings that push senders in this space need. */
 export function ownPreferences(
   core: SpaceCore,
   settings: PersonalSettings,
@@ -47,7 +47,7 @@ export function ownPreferences(
     ...[...devices, ...revoked].flatMap((device) => [outKey(device), goneKey(device)]),
   ];
   return {
-    // A device that knows more changes arrives at a higher sum.
+    // A device that has seen more changes computes a higher sum.
     version: keys.reduce((sum, key) => sum + (settings.written(key)?.lamport ?? 0), revoked.length),
     muted: channelsAt("none", "left"),
     mentionsOnly: channelsAt("mentions"),
@@ -59,7 +59,10 @@ export function ownPreferences(
   };
 }
 
-/** For a user without push: only the signed-out devices, which end the notice of a new device. */
+/**
+ * The preferences of a user without push. They list only the signed-out devices, so that others
+ * stop showing the new-device notice for them.
+ */
 export function signOutsOnly(
   core: SpaceCore,
   settings: PersonalSettings,

@@ -21,7 +21,7 @@ export interface Recipient extends Pick<
 /** Conversations use the subscriptions of their space, so that their first message can be pushed. */
 export const subscribedSpaceOf = (core: SpaceCore): SpaceCore => core.outer?.() ?? core;
 
-/** What a current member's devices have published, the newest preferences first. */
+/** The preferences that a current member's devices have published, newest first. */
 export function preferencesOf(
   core: SpaceCore,
   member: MemberId,

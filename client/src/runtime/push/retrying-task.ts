@@ -3,7 +3,7 @@ const retryMsMax = 300_000;
 
 /** Runs `work` on request, one run at a time, and again with backoff for as long as it fails or returns false. */
 export class RetryingTask {
-  /** Called when a run starts. Its result is called when the run ends. */
+  /** Called when a run starts. The function that it returns is called when the run ends. */
   onWork?: () => () => void;
   readonly #work: () => Promise<boolean>;
   #timer: ReturnType<typeof setTimeout> | undefined;

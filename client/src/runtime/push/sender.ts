@@ -1,6 +1,7 @@
 /**
- * Gives the relay the pushes for this device's messages in one space, without waiting for an acknowledgement or a
- * receipt: the app may close at any moment. A stored cursor lets the next leading tab continue where this one stopped.
+ * Sends the relay the push notifications for this device's messages in one space. It does not wait
+ * for an acknowledgement or a receipt, because the app may close at any moment. A stored cursor
+ * lets the next leader tab continue where this one stopped.
  */
 import { toBase64Url } from "@skein/shared/bytes/base64url.ts";
 import { fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
@@ -68,16 +69,19 @@ export class PushSender {
     return this.#run().finally(() => this.#releaseTicks(seq));
   });
   readonly #undo: readonly (() => void)[];
-  /** Entries up to here are dealt with. */
+  /** Own entries up to this sequence number have been handled. */
   #cursor: number | undefined;
   #isCursorStored = false;
-  /** The last entry that may hold a message. Other entries cost no search for one. */
+  /** The last own entry that may hold a message. Later entries need not be searched. */
   #postedTo = 0;
   /** The last own entry of any kind that was reported as applied. */
   #heardTo = 0;
-  /** A retry does not wait for confirmations again. */
+  /** The last entry whose confirmations were awaited, so that a retry does not wait again. */
   #awaitedTo = 0;
-  /** Assumed for each connection until the relay shows otherwise. Then this device does the waiting. */
+  /**
+   * Whether the relay can hold a push back until the recipient confirms. Assumed for each
+   * connection until the relay shows otherwise, in which case this device waits instead.
+   */
   #relayHolds = true;
   #ticket: string | undefined;
 
@@ -119,7 +123,10 @@ export class PushSender {
     return !this.#task.isClosed && this.#status()?.network.kind === "connected";
   }
 
-  /** Stored ahead of the first message, which then does not wait for it. */
+  /**
+   * The cursor is stored before the first message, so that the message does not wait for that
+   * write.
+   */
   get #needsCursor(): boolean {
     return !this.#isCursorStored && recipientsIn(this.#space.core).length > 0;
   }
@@ -192,7 +199,7 @@ export class PushSender {
     return stored ?? sentTo;
   }
 
-  /** The cursor is stored only while somebody in the space wants pushes. */
+  /** The cursor is stored only while someone in the space wants pushes. */
   async #moveCursor(seq: number, isToStore: boolean): Promise<void> {
     this.#cursor = seq;
     if (this.#task.isClosed || (!isToStore && !this.#isCursorStored)) return;
@@ -252,7 +259,7 @@ export class PushSender {
     }
   }
 
-  /** Takes back the held pushes of devices that confirm the message. */
+  /** Cancels the held pushes of devices that confirm the message. */
   async #withdraw(seq: number, held: readonly PlannedPush[]): Promise<void> {
     const entry = held.length === 0 ? undefined : await this.#entryAt(seq);
     if (entry === undefined) return;
@@ -265,7 +272,10 @@ export class PushSender {
     }
   }
 
-  /** False if it is to be tried again. @param toHold undefined for a relay that holds nothing. */
+  /**
+   * Returns false if it must be retried.
+   * @param toHold undefined if the relay cannot hold pushes.
+   */
   async #send(
     seq: number,
     atOnce: readonly PlannedPush[],

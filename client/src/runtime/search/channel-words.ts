@@ -1,7 +1,7 @@
 /**
- * Brings the messages of one channel into the index of its space, in stretches of Lamport time and the
- * newest first: from the disk where an earlier search has kept their words (device/word-rows.ts), and else from the
- * messages, whose words are kept then. Whoever has one makes one call at a time.
+ * Loads one channel's messages into its space's search index, in batches by Lamport time, newest
+ * first. A batch comes from the on-disk cache if an earlier search stored it (device/word-rows.ts).
+ * Otherwise it is built from the messages and then cached. Calls must not overlap.
  */
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { type OrderKey, orderKey, timeKey } from "@skein/shared/chat/order-key.ts";
@@ -27,22 +27,22 @@ import { shownMs } from "../core/shown-ms.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { textToShow } from "../messages/mention-text.ts";
 
-/** Of a stretch that is made. An edit costs the next search one. */
+/** The number of messages per batch. After an edit, the next search rebuilds one batch. */
 export const stretchMessages = 500;
-/** At a step: those that are kept, and those that have to be made. */
+/** The number of batches per step: read from the cache, or built. */
 const stretchesAtOnce = { read: 16, made: 8 } as const;
 
 const open = Number.POSITIVE_INFINITY;
 
 interface Indexed extends Span {
-  /** Some of its messages are still on their way to this device. */
+  /** Some of its messages are still downloading. */
   readonly isPartial: boolean;
-  /** How many messages the index has of it. */
+  /** The number of its messages in the index. */
   readonly count?: number;
 }
 
 interface Read extends Indexed {
-  /** All that are here of its times, oldest first. */
+  /** All stored messages in its time range, oldest first. */
   readonly messages: readonly Message[];
 }
 
@@ -52,9 +52,11 @@ export class ChannelWords {
   readonly #channel: DocumentId;
   readonly #kept: KeptWords;
   readonly #messagesAtOnce: number;
-  /** What the index has, the newest first. None overlap. */
+  /** The indexed batches, newest first. They do not overlap. */
   #indexed: readonly Indexed[] = [];
-  /** Some of it was read while a snapshot's edits, deletions and files were still to come. */
+  /**
+   * Some batches were built while a snapshot's edits, deletions and files were still downloading.
+   */
   #lacksAmendments = false;
 
   constructor(core: SpaceCore, index: RemoteIndex, channel: DocumentId, messagesAtOnce: number) {
@@ -69,7 +71,7 @@ export class ChannelWords {
     return this.#lacksAmendments || this.#indexed.some(({ isPartial }) => isPartial);
   }
 
-  /** How many messages the index has. */
+  /** The number of messages in the index. */
   get count(): number {
     return this.#indexed.reduce((sum, { count = 0 }) => sum + count, 0);
   }
@@ -77,13 +79,13 @@ export class ChannelWords {
   /** Treats what is cached as indexed, so that `read` only builds what the cache lacks. */
   async skipCached(): Promise<void> {
     const spans = await this.#kept.spans(this.#channel);
-    // Outdated batches are replaced newest first, so the oldest one speaks for all.
+    // Outdated batches are replaced newest first, so if the oldest is current, all are.
     const [oldest] = await this.#kept.stretches(this.#channel, spans.at(-1)?.to ?? 0, 1);
     if (oldest === undefined || !isOfToday(oldest.words)) return;
     this.#indexed = spans.map((span) => ({ ...span, isPartial: false }));
   }
 
-  /** The newest times that the index lacks; they end with infinity if nothing is newer. */
+  /** The newest time range that the index lacks. It ends at infinity if no newer batch exists. */
   get gap(): Span | undefined {
     let to = open;
     for (const indexed of this.#indexed) {
@@ -93,20 +95,25 @@ export class ChannelWords {
     return to < 0 ? undefined : { from: 0, to };
   }
 
-  /** Messages of these times have come, changed or gone: the index lets go of what it had of them. */
+  /**
+   * Drops the batches with these Lamport times, because messages there were added, changed or
+   * removed.
+   */
   changed(times: readonly number[]): void {
     this.#drop(({ from, to }) => times.some((time) => from <= time && time <= to));
   }
 
-  /** A part of a snapshot has come: messages, or the edits and files of all of them. */
+  /**
+   * Called when a snapshot part arrives: either messages, or the edits and files of all messages.
+   */
   async filled(): Promise<void> {
     const lacked = this.#lacksAmendments;
-    // Where the database does not say, the next step asks it again.
+    // If the database fails, the next step checks again.
     this.#lacksAmendments &&= await this.#areAmendmentsComing().catch(() => false);
     this.#drop(({ isPartial }) => isPartial || lacked !== this.#lacksAmendments);
   }
 
-  /** Makes the gap smaller. Fails if the database or the worker does. */
+  /** Indexes the next part of the gap. Rejects if the database or the worker fails. */
   async read(): Promise<void> {
     const { gap } = this;
     if (gap === undefined) return;
@@ -124,20 +131,20 @@ export class ChannelWords {
   async #make(gap: Span): Promise<void> {
     const [lease, areComing] = await Promise.all([this.#lease(), this.#areAmendmentsComing()]);
     this.#lacksAmendments ||= areComing;
-    // Other channels wait with their newest.
+    // Build only one batch at first, so that other channels' newest messages are not delayed.
     const count = gap.to === open ? 1 : stretchesAtOnce.made;
     const making: Promise<void>[] = [];
     try {
       for (let { to } = gap; to >= gap.from && making.length < count;) {
         const read = await this.#newestOf({ from: gap.from, to });
-        // The worker and the disk do their part while the next one is read.
+        // The worker and the disk process this batch while the next one is read.
         const made = this.#makeOf(read, lease);
         made.catch(() => undefined);
         making.push(made);
         to = read.from - 1;
       }
     } finally {
-      // Also of a step that fails nothing comes into the index later.
+      // Even if the step fails, wait for every batch, so that none enters the index later.
       await Promise.allSettled(making);
     }
     await Promise.all(making);
@@ -152,7 +159,10 @@ export class ChannelWords {
     return row !== undefined;
   }
 
-  /** Undefined in a channel of so few that nothing will be kept. */
+  /**
+   * Takes the lease that permits writing to the cache. Undefined if the channel is too short to
+   * cache.
+   */
   async #lease(): Promise<string | undefined> {
     const { device, tag } = this.#core;
     const counts = await device.models.channel(tag, this.#channel);
@@ -168,16 +178,17 @@ export class ChannelWords {
     const words = await this.#index.ask("wordsOf", await this.#said(amended));
     this.#put(indexed, words);
 
-    // Who has left out what has expired went by a clock, which may be wrong.
+    // Do not cache a batch that omits expired messages, because the clock may be wrong.
     const isLasting = amended.length === messages.length && amended.every(this.#isSettled);
     const to = indexed.to === open ? messages.at(-1)?.lamport : indexed.to;
-    // The newest few are kept with those that come after them; between two others nothing more will.
+    // A small newest batch is cached later, once it has grown. A batch between two others will not
+    // grow.
     const isWorth = indexed.to !== open || this.#isWorthKeeping(messages.length);
     if (isPartial || !isWorth || !isLasting || to === undefined || lease === undefined) return;
     await this.#kept.keep(this.#channel, lease, { from, to, words });
   }
 
-  /** A stretch that ends where the gap does. */
+  /** Reads the batch at the end of the gap. */
   async #newestOf(gap: Span): Promise<Read> {
     const { device, tag } = this.#core;
     let before = gap.to === open ? undefined : (timeKey(gap.to + 1) as OrderKey);
@@ -192,7 +203,7 @@ export class ChannelWords {
       const [oldest] = read;
       const isPartial = page.pending !== undefined && (oldest?.lamport ?? open) >= gap.from;
       const isAll = oldest === undefined || !page.hasMore || isPartial;
-      // Of the oldest time there may be more.
+      // More messages may share the oldest Lamport time, so leave that time to the next batch.
       const from = isAll ? gap.from : Math.max(gap.from, oldest.lamport + 1);
       const messages = read.filter(({ lamport }) => lamport >= from);
       if (isAll || from === gap.from || this.#isWorthKeeping(messages.length))
@@ -201,7 +212,7 @@ export class ChannelWords {
     }
   }
 
-  /** Fewer are read in no time. */
+  /** Fewer messages are read quickly enough without a cache. */
   #isWorthKeeping(messages: number): boolean {
     return 2 * messages >= this.#messagesAtOnce;
   }
@@ -227,7 +238,7 @@ export class ChannelWords {
       });
   }
 
-  /** Whether an edit counts cannot be told before this tab knows whose the devices are. */
+  /** An edit's validity is unknown until this tab knows which member each device belongs to. */
   readonly #isSettled = ({ message, amendments }: AmendedMessage): boolean => {
     if (amendments.length === 0) return true;
     const authors = authorsIn(this.#core);

@@ -8,9 +8,12 @@ export interface IdleIndexerOptions {
   readonly untilIdle: () => Promise<void>;
   /** A search fills the cache itself, and the two would end each other's leases. */
   readonly isSearching: () => boolean;
-  /** A channel is indexed when it has grown by this many. A search reads fewer without delay. */
+  /**
+   * A channel is indexed when it has grown by this many messages. A search reads fewer without a
+   * noticeable delay.
+   */
   readonly messagesMin?: number;
-  /** From the start, or a change, to the next check. */
+  /** The delay from startup, or from a change, to the next check. */
   readonly delayMs?: number;
 }
 

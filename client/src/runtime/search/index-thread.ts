@@ -1,4 +1,7 @@
-/** The page's side of the search worker (worker/search-worker.ts). Where there are no workers it does without. */
+/**
+ * The page's client for the search worker (worker/search-worker.ts). Without worker support, the
+ * index runs on the main thread.
+ */
 import { scriptUrl } from "../../platform/trusted-types.ts";
 // oxlint-disable-next-line import/default -- Vite makes it of the query.
 import workerAddress from "../../worker/search-worker.ts?worker&url";
@@ -8,7 +11,7 @@ import { type Answer, IndexHere, type RemoteIndex } from "./local-index.ts";
 /** @public */
 export type { RemoteIndex };
 
-/** One for all indexes: each conversation has an index, and a worker takes megabytes. */
+/** One worker serves all indexes: each conversation has an index, and a worker takes megabytes. */
 let thread: IndexThread | undefined;
 
 const startWorker = (): Worker => new Worker(scriptUrl(workerAddress), { type: "module" });
@@ -24,7 +27,7 @@ export function openIndex(newWorker = startWorker): RemoteIndex {
   }
 }
 
-/** Ends with its last index. */
+/** A worker that is terminated when its last index closes. */
 class IndexThread {
   readonly #worker: Worker;
   readonly #asked = new Map<number, PromiseWithResolvers<unknown>>();
@@ -40,7 +43,7 @@ class IndexThread {
     });
     for (const failure of ["error", "messageerror"] as const) {
       worker.addEventListener(failure, (event) => {
-        // Whoever asks is told.
+        // The error is reported by rejecting the pending requests.
         event.preventDefault();
         this.#end();
       });

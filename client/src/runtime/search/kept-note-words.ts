@@ -1,13 +1,16 @@
-/** The words of notes: from the disk where an earlier search has kept them, and else from the notes, which takes Yjs. */
+/**
+ * Gets the searchable text of notes: from the on-disk cache if an earlier search stored it,
+ * otherwise from the notes themselves, which loads Yjs.
+ */
 import { type KeptNoteWords, KeptWords } from "@skein/shared/device/word-rows.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { NoteWords } from "./note-words.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
-/** Raised when `noteWords` makes something else of a note. */
+/** The cache's schema version. Raise it when the output of `noteWords` changes. */
 const form = 2;
 
-/** Without those of which a part is still to come. */
+/** Omits notes that are still downloading. */
 export async function wordsOfNotes(
   core: SpaceCore,
   notes: readonly DocumentId[],

@@ -5,10 +5,13 @@ import { TextIndex } from "../../model/search/text-index.ts";
 type Given<Called extends Verb> = Parameters<TextIndex[Called]>;
 export type Answer<Called extends Verb> = ReturnType<TextIndex[Called]>;
 
-/** A `TextIndex`, wherever it is. Its methods are carried out in the order in which they are called. */
+/**
+ * A `TextIndex` in this thread or in a worker. Calls run in order. `tell` ignores the method's
+ * result, and `ask` returns it.
+ */
 export interface RemoteIndex {
   tell<Called extends Verb>(verb: Called, ...given: Given<Called>): void;
-  /** Fails once the worker has, which takes the index with it. */
+  /** Rejects once the worker has failed, which loses the index. */
   ask<Called extends Verb>(verb: Called, ...given: Given<Called>): Promise<Answer<Called>>;
   clear(): void;
   close(): void;

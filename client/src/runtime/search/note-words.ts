@@ -1,4 +1,4 @@
-/** The words of a note, read from what the database holds of it. Loads Yjs. */
+/** Extracts a note's searchable text from the database. Loads Yjs. */
 import * as Y from "yjs";
 import { NoteAuthors } from "@skein/shared/device/authored-updates.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
@@ -10,24 +10,30 @@ import type { SpaceCore } from "../core/space-core.ts";
 import { isMentionAddress } from "../../model/note/mention-address.ts";
 
 export interface NoteWords {
-  /** Blocks stand on lines of their own. */
+  /** The plain text, with one line per block. */
   readonly text: string;
-  /** Where its links to the web lead, each with a space behind it. */
+  /** The URLs of its web links, each followed by a space. */
   readonly addresses: string;
   /** Its front matter, if it has any. */
   readonly properties?: string;
-  /** Stretches of it that can become no link to a note, in order: they are one, or another link, or code. */
+  /**
+   * The ranges of `text`, in order, that cannot be turned into a note link because they are already
+   * links or code.
+   */
   readonly taken: readonly Taken[];
 }
 
 export interface Taken {
   readonly from: number;
   readonly to: number;
-  /** To which it links. */
+  /** The note that the range links to, if any. */
   readonly note: DocumentId | undefined;
 }
 
-/** With the number of the last update that is in them. Undefined while a part of the note is still to come. */
+/**
+ * Also returns the number of the last update included. Undefined while part of the note is still
+ * downloading.
+ */
 export async function noteWords(
   core: SpaceCore,
   note: DocumentId,
@@ -37,7 +43,7 @@ export async function noteWords(
   if (pending) return undefined;
   const session = new NoteSession({
     clock: device.env.clock,
-    // Nobody edits here; that a note is damaged is told to who opens it.
+    // This session never edits. A corrupted note is reported when it is opened.
     emit: () => {},
     snapshot: snapshot?.bytes,
     tail: new NoteAuthors(device.suite, note).authored(updates),
@@ -58,7 +64,7 @@ class Reading implements NoteWords {
   read(node: unknown): void {
     if (node instanceof Y.XmlText) return this.#readText(node);
     if (!(node instanceof Y.XmlFragment)) return;
-    // An element is a fragment, too.
+    // `Y.XmlElement` extends `Y.XmlFragment`.
     const name = node instanceof Y.XmlElement ? node.nodeName : "";
     const from = this.text.length;
     if (node instanceof Y.XmlElement && name === "noteLink") {
@@ -74,7 +80,7 @@ class Reading implements NoteWords {
     } else {
       const children = node.toArray();
       for (const [at, child] of children.entries()) {
-        // A line that was split and joined again stays two texts.
+        // A line that was split and joined again remains two text nodes.
         const areTexts = child instanceof Y.XmlText && children[at - 1] instanceof Y.XmlText;
         const goesOn = areTexts && node instanceof Y.XmlElement;
         if (at > 0 && !goesOn) this.text += "\n";
@@ -109,5 +115,5 @@ class Reading implements NoteWords {
   }
 }
 
-/** An attribute is whatever somebody has sent, and `String` throws for some objects. */
+/** Attributes are untrusted input, and `String` throws for some objects. */
 const wordsOf = (value: unknown): string => (typeof value === "string" ? value : "");

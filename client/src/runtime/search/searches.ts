@@ -1,4 +1,7 @@
-/** The indexes of the tab that leads: made when somebody searches, and given up when nobody has for a while. */
+/**
+ * Holds the leader tab's search indexes. One is built at the first search in a space, and all are
+ * dropped after a while without searches.
+ */
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { TextQuery } from "../../model/search/text-query.ts";
 import type { FoundMentions } from "../api/notes.ts";
@@ -26,7 +29,10 @@ export class Searches {
     return this.#ask(core, (search) => search.mentions(note, title));
   }
 
-  /** Prepares the cache until the result is called. Programs without a page index only when they search. */
+  /**
+   * Fills the cache in the background, until the returned function is called. Headless programs
+   * index only when they search.
+   */
   indexWhileIdle(core: SpaceCore): (() => void) | undefined {
     const user = this.#user;
     if (user === undefined || core.record.get().kind === "personal") return undefined;
@@ -41,7 +47,7 @@ export class Searches {
     };
   }
 
-  /** Undefined if it fails; the next question begins anew then. */
+  /** Returns undefined on failure. The next query then rebuilds the index. */
   async #ask<T>(core: SpaceCore, ask: (search: SpaceSearch) => Promise<T>): Promise<T | undefined> {
     if (this.#closed) return undefined;
     clearTimeout(this.#idle);
@@ -51,14 +57,14 @@ export class Searches {
     try {
       return await ask(await opening);
     } catch {
-      // The worker has died, or the database does not answer, which others tell about.
+      // The worker died or the database failed. Other code reports database failures.
       if (this.#bySpace.get(core.tag) === opening) this.#bySpace.delete(core.tag);
       closeOpened(opening);
       return undefined;
     }
   }
 
-  /** The words of a space that the device has parted with leave the memory at once. */
+  /** Immediately drops the indexes of spaces that the device no longer has. */
   keepOnly(spaces: ReadonlySet<SpaceTag>): void {
     for (const [tag, opening] of this.#bySpace) {
       if (spaces.has(tag)) continue;
@@ -80,7 +86,10 @@ export class Searches {
   }
 }
 
-/** Not before the space knows its members: whose a message is, and which edits count, goes by them. */
+/**
+ * Waits for the space's members to load, because authorship and the validity of edits depend on
+ * them.
+ */
 async function openSearch(core: SpaceCore): Promise<SpaceSearch> {
   const [{ SpaceSearch: Opened }, thread] = await Promise.all([
     import("./space-search.ts"),

@@ -1,8 +1,7 @@
 /**
- * Full text search over one space, in the tab that leads. The index lives in a worker's memory, and is filled a step
- * at a time from what earlier searches have kept and from the read models. What an answer shows is read anew from
- * the database, so that an index that lags behind never shows a text that has changed.
- * docs/design/search.md says why.
+ * Full-text search over one space, in the leader tab. The index is in a worker's memory, and is
+ * filled step by step from the on-disk cache and the read models. Results are read again from the
+ * database, so a lagging index never shows outdated text. See docs/design/search.md.
  */
 import { isAmendment, understandAmendment } from "@skein/shared/chat/amendment.ts";
 import { type OrderKey, stampOfKey } from "@skein/shared/chat/order-key.ts";
@@ -28,11 +27,14 @@ import type { SpaceCore } from "../core/space-core.ts";
 import { textToShow } from "../messages/mention-text.ts";
 import { lineageOf } from "../../model/note/derived-ids.ts";
 
-/** At a step. */
+/** The number of notes indexed per step. */
 const notesAtOnce = 32;
-/** A small space is read by then, and answers at once with everything. */
+/**
+ * How long a query waits for indexing. A small space is fully indexed by then, so its first result
+ * is complete.
+ */
 const waitMsMax = 200;
-/** More of either kind nobody looks through. */
+/** The limit on linked mentions, and on unlinked ones. */
 const mentionsMax = 100;
 
 export class SpaceSearch {
@@ -42,14 +44,17 @@ export class SpaceSearch {
   readonly #channels = new Map<DocumentId, ChannelWords>();
   readonly #notes = new Map<DocumentId, NoteWords>();
   readonly #unreadNotes = new Set<DocumentId>();
-  /** Of which a part is still to come. */
+  /** Notes that are still downloading. */
   readonly #partialNotes = new Set<DocumentId>();
   readonly #undo: readonly (() => void)[];
   #isListed = false;
-  /** In all channels, when they were listed. */
+  /** The number of messages in all channels when they were listed. */
   #messageCount = 0;
   #reading: Promise<void> | undefined;
-  /** Reading and indexing are one step each: what was read before a deletion is not put in after it. */
+  /**
+   * The tail of the step queue. Reading and indexing form one step, so text that was read before a
+   * deletion is never indexed after it.
+   */
   #last: Promise<unknown> = Promise.resolve();
   #closed = false;
 
@@ -74,10 +79,11 @@ export class SpaceSearch {
     ];
   }
 
-  /** Fails if the database or the worker does. */
+  /** Rejects if the database or the worker fails. */
   async find(query: TextQuery): Promise<FoundTexts> {
     await this.#read();
-    // Of the index as it is asked: what comes in while the answer is read is not in that.
+    // Capture this before the query: text that is indexed while the results are read is not in
+    // them.
     const isReading = this.#isReading;
     const channels = [...this.#channels].filter(([, { isPartial }]) => isPartial);
     const partial = [...channels.map(([channel]) => channel), ...this.#partialNotes];
@@ -94,7 +100,10 @@ export class SpaceSearch {
     };
   }
 
-  /** Other notes that link to `note`, and those that only say its title. Fails as `find` does. */
+  /**
+   * Finds other notes that link to `note`, and those that only contain its title. Rejects as `find`
+   * does.
+   */
   async mentions(note: DocumentId, title: string): Promise<FoundMentions> {
     await this.#read();
     const isReading = this.#isReading;
@@ -127,7 +136,7 @@ export class SpaceSearch {
     this.#index.close();
   }
 
-  /** What there is to read, as far as that takes no time. */
+  /** Starts indexing if needed, and waits briefly for it. */
   async #read(): Promise<void> {
     this.#reading ??= this.#readAll().finally(() => {
       this.#reading = undefined;
@@ -158,7 +167,10 @@ export class SpaceSearch {
     }
   }
 
-  /** The newest messages of every channel, then notes, then older messages of all channels by their time. */
+  /**
+   * The order is: every channel's newest messages, then notes, then older messages of all channels,
+   * newest first.
+   */
   #nextStep(): (() => Promise<void>) | undefined {
     if (!this.#isListed) return () => this.#list();
     let next: { readonly channel: ChannelWords; readonly to: number } | undefined;
@@ -194,7 +206,7 @@ export class SpaceSearch {
     }
     for (const [note, words] of wordsByNote) this.#notes.set(note, words);
     const texts = [...wordsByNote].map(([id, { text, addresses }]) => ({ id, text, addresses }));
-    // Waited for, or the worker would answer nobody before it has taken in all notes.
+    // Wait for each batch, or queries would queue in the worker behind all the notes.
     await this.#index.ask("putNotes", texts);
   }
 
@@ -229,7 +241,9 @@ export class SpaceSearch {
     return channel;
   }
 
-  /** As it is now; undefined if it is not there, deleted or a blocked member's. */
+  /**
+   * Reads a result's current state. Undefined if it is missing, deleted, or by a blocked member.
+   */
   async #found(id: string, words: string): Promise<FoundText | undefined> {
     const [document, key] = id.split(" ") as [DocumentId, OrderKey | undefined];
     if (key === undefined) {
@@ -260,7 +274,7 @@ export class SpaceSearch {
     return message && (await amendedMessages(this.#core, channel, [message]))[0];
   }
 
-  /** A step that is under way may have read what was there before. */
+  /** Runs a change after the current step, which may have read the earlier state. */
   #afterStep(change: () => void | Promise<void>): void {
     this.#inTurn(async () => change()).catch(this.#core.device.onBug);
   }
@@ -272,7 +286,7 @@ export class SpaceSearch {
   }
 }
 
-/** Lamport times of the messages that an entry brings, or makes say something else. */
+/** The Lamport times of the messages that an entry adds or whose text it changes. */
 function timesChangedBy({ lamport, operations }: ReadyEntry): number[] {
   return operations.flatMap((operation) => {
     if (operation.kind === postKind) return lamport;
@@ -281,7 +295,7 @@ function timesChangedBy({ lamport, operations }: ReadyEntry): number[] {
   });
 }
 
-/** Where a note says it in words that could become a link. */
+/** The offset of the first match that could be turned into a link. */
 function untaken({ text, taken }: NoteWords, said: RegExp | undefined): number | undefined {
   for (const { index, 0: match } of said === undefined ? [] : text.matchAll(said)) {
     const isTaken = taken.some(({ from, to }) => from < index + match.length && index < to);
@@ -290,9 +304,9 @@ function untaken({ text, taken }: NoteWords, said: RegExp | undefined): number |
   return undefined;
 }
 
-/** Waits for it, but not long. */
+/** Waits for `work`, but at most `waitMsMax`. */
 async function soon(work: Promise<void>): Promise<void> {
-  // It may fail when nobody waits any more; the next question tells.
+  // It may fail after the wait has ended. The next query reports that.
   work.catch(() => undefined);
   let timer: ReturnType<typeof setTimeout> | undefined;
   const enough = new Promise<void>((done) => {

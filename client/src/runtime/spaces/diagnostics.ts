@@ -1,6 +1,6 @@
 /**
- * A report for somebody who helps: versions, storage, connections and counts. No content, no names, no keys;
- * spaces and devices appear by the first letters of their ids.
+ * Builds a diagnostic report for support: versions, storage, connections and counts. It has no
+ * content, names or keys. Spaces and devices appear as id prefixes.
  */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { LogHead } from "@skein/shared/log/store.ts";
@@ -79,7 +79,10 @@ async function spaceLines(core: SpaceCore, status: SpaceStatus | undefined): Pro
   ];
 }
 
-/** What somebody wrote after they were removed, or may only read, does nothing. */
+/**
+ * Lists entries that have no effect because their author was removed or read-only when writing
+ * them.
+ */
 function heldBackLines(core: SpaceCore, heads: readonly LogHead[]): string[] {
   const { reach } = core.membership.get();
   const applied = core.vector.get();
@@ -112,7 +115,7 @@ const faultWords: Partial<Record<IgnoredBecause, string>> = {
   foreign: "of another space or device than it says",
 };
 
-/** What was taken in on its author's word alone is said to be so. */
+/** A snapshot that was installed without a witness is reported as unverified. */
 function snapshotLines({ phase, coming, arrived, disputed, offers }: SnapshotFacts): string[] {
   const came =
     arrived === undefined

@@ -1,4 +1,7 @@
-/** The relay's part where a space is deleted for everybody (ending.ts): an owner's device tells it before it goes. */
+/**
+ * Tells the relay that a space is deleted for everyone (ending.ts). An owner's device does this
+ * before it leaves.
+ */
 import type { Answer, RelayRequest } from "@skein/shared/device/link.ts";
 import {
   encodeTruncation,
@@ -7,7 +10,10 @@ import {
 } from "@skein/shared/log/truncation.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
-/** What its relay has of it goes when its retention is over: nobody reads it any more. */
+/**
+ * Revokes the invites and truncates all logs. The relay deletes the data when its retention period
+ * ends.
+ */
 export async function letGoAtRelay(
   core: SpaceCore,
   request: (request: RelayRequest) => Promise<Answer>,
@@ -24,7 +30,7 @@ export async function letGoAtRelay(
     ...{ publicKey, seq, hash },
     ...(branch && { branch: { seq: branch.seq, hash: branch.hash } }),
   }));
-  // Greater than that of any snapshot, which covers no more than there is.
+  // Greater than any snapshot's number, since a snapshot cannot cover more entries than exist.
   const number = heads.reduce((sum, { to }) => sum + to, 1);
   const { secret } = await suite.signingPairFromSeed(seeds.admin);
   const statement = { suite: suite.id, space: tag, number, snapshot: new Uint8Array(32), rows };

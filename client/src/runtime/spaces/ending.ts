@@ -1,6 +1,7 @@
 /**
- * An owner deletes a space for everybody (docs/protocol.md section 10.5): they say when, in its settings, and each
- * device leaves it then. Until then everybody is told, and any owner can take it back.
+ * Deletes a space for everyone (docs/protocol.md section 10.5). An owner writes the deletion time
+ * into the space's settings, and every device leaves the space at that time. Until then all members
+ * see a notice, and any owner can cancel.
  */
 import { isMalformed, Malformed } from "@skein/shared/bytes/malformed.ts";
 import { decode } from "@skein/shared/bytes/reader.ts";
@@ -16,10 +17,10 @@ const key = "ending";
 const format = 1;
 const dayMs = 86_400_000;
 const endsAfterMs = 7 * dayMs;
-/** Who hears of it late has so long to save what they want to keep. */
+/** A member who learns of the deletion late still gets this long to save their data. */
 const toldForMs = dayMs;
 
-/** Undefined takes it back. */
+/** Schedules the deletion, or cancels it if `ends` is false. */
 export async function sayEnding(core: SpaceCore, ends: boolean): Promise<void> {
   const atMs = core.device.env.clock.now() + endsAfterMs;
   const value = ends ? new Writer().u8(format).varint(atMs).finish() : undefined;
@@ -50,7 +51,7 @@ export class Ending {
         if (entries.some(({ document }) => document === core.documents.settings)) look();
       }),
     ];
-    // A conversation ends with the space that it belongs to.
+    // A conversation is deleted with its parent space.
     if (core.record.get().within === undefined) core.ready.then(look, () => {});
   }
 
@@ -59,7 +60,7 @@ export class Ending {
   }
 }
 
-/** As the database has it now; undefined if the space goes on. */
+/** Reads the scheduled deletion from the database. Undefined if there is none. */
 export async function readEnding(core: SpaceCore): Promise<SpaceEnding | undefined> {
   const { device, tag, documents, membership } = core;
   const { members, memberByReplica } = membership.get();

@@ -1,4 +1,4 @@
-/** How a device parts with a space. */
+/** Deletes a space's data from this device. */
 import { outgoingFiles } from "@skein/shared/device/file-shelf.ts";
 import type { Kv } from "@skein/shared/device/kv.ts";
 import { deviceStores } from "@skein/shared/device/stores.ts";
@@ -16,7 +16,9 @@ import { placeKeysOf } from "../../platform/place-keys.ts";
 
 const lookEveryMs = 1_000;
 
-/** What was said with a file is to reach the others with it, unless that `isGivenUp`. */
+/**
+ * Waits until the files of sent messages are uploaded, except those for which `isGivenUp` is true.
+ */
 export async function untilFilesAreSent(
   kv: Kv,
   tag: SpaceTag,
@@ -27,7 +29,10 @@ export async function untilFilesAreSent(
   }
 }
 
-/** Takes away all that the device keeps of it, but for the record that says so. A retained space waits. */
+/**
+ * Deletes all of the space's data except its record, which says that it was left. A retained space
+ * is kept until its retention ends.
+ */
 export async function forgetSpace(device: Device, tag: SpaceTag): Promise<void> {
   const record = await spaceRecords(device.kv).get(tag);
   if (isBack(record)) return;

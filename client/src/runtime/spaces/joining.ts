@@ -27,7 +27,7 @@ export class Joining {
   }
 
   async join(link: string): Promise<SpaceTag | InviteRefusal> {
-    // Before the invite is used.
+    // This throws without an identity, so it comes before the invite is used up.
     const identity = this.#account.current;
     const { findInvite, redeemInvite, refusal } = await loadInvites();
     const found = await findInvite(this.#device, this.#sharedCores, link);

@@ -5,7 +5,9 @@ import type { ReplicaId, MemberId } from "@skein/shared/id/id.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { PresentDevices } from "./present-devices.ts";
 
-/** How often an owner's device answers a plea that two others would answer. */
+/**
+ * The probability that an owner's device replies to a key request that two others should handle.
+ */
 const othersAnswer = 0.25;
 
 /** Encrypts under the space's first key, which every member has. */

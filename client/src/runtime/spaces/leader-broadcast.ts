@@ -9,8 +9,8 @@ import type { SpaceCore } from "../core/space-core.ts";
 const nothing = new Uint8Array(0);
 
 /**
- * Other tabs read updates of notes and of the catalog from the database, not from here. Operations keep
- * their places, which are part of their ids.
+ * Strips note and catalog updates, which other tabs read from the database. The operations stay in
+ * place, because their indexes are part of their ids.
  */
 const withoutUpdates = (entry: ReadyEntry): ReadyEntry => ({
   ...entry,
@@ -36,7 +36,10 @@ export class LeaderBroadcast {
     return this.#pending;
   }
 
-  /** What somebody says is seen before it is on the disk here; notes and all else are not. */
+  /**
+   * Shows chat messages before they are stored on this device. Notes and all other entries wait for
+   * the commit.
+   */
   arriving(entry: ReadyEntry): boolean {
     const core = this.#core;
     if (!entry.operations.some(({ kind }) => kind === postKind)) return false;

@@ -1,7 +1,8 @@
 /**
- * Which logs of a space have forked, for the people in front of it. Most forks heal within seconds
- * (docs/protocol.md 4.6): then both branches are held, and there is nothing to do. One that does not
- * is told after a while, because what is written on one of its branches reaches nobody.
+ * Tracks which of a space's logs have forked, for display to the user. Most forks heal within
+ * seconds (docs/protocol.md 4.6): both branches are then stored, and nothing needs doing. A fork
+ * that does not heal is reported after a while, because entries on one of its branches reach
+ * nobody.
  */
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import { signerOf } from "@skein/shared/log/branch.ts";
@@ -11,19 +12,24 @@ import type { ForkFact } from "../core/status.ts";
 /** @public */
 export type { ForkFact } from "../core/status.ts";
 
-/** Healing takes comparisons, which are seconds apart, and where nobody writes a minute. */
+/**
+ * Healing takes several sync comparisons, which are seconds apart, or a minute when nobody writes.
+ */
 const unhealedToldAfterMs = 120_000;
 
 export class ForkWatch {
-  /** Since when it has not healed; undefined while it has: a later fork of that log has its own time. */
+  /**
+   * When each log's open fork was first seen. Undefined once it has healed, so that a later fork
+   * starts its own timer.
+   */
   readonly #sinceMs = new Map<ReplicaId, number | undefined>();
 
-  /** @param replica whose log it is, or is a branch of. */
+  /** @param replica the replica that signs the forked log or branch. */
   saw(replica: ReplicaId, nowMs: number): void {
     this.#sinceMs.set(replica, this.#sinceMs.get(replica) ?? nowMs);
   }
 
-  /** @param isForked whether somebody who is connected holds another branch of that log. */
+  /** @param isForked whether a connected relay or peer has a different branch of that log. */
   facts(
     logs: Iterable<LogHead>,
     isForked: (log: ReplicaId) => boolean,
@@ -46,7 +52,7 @@ export class ForkWatch {
     return facts;
   }
 
-  /** When there is more to tell by itself, after `nowMs`. */
+  /** The next time after `nowMs` at which a fork becomes due for reporting. */
   wakeAtMs(nowMs: number): number {
     let wakeAtMs = Number.POSITIVE_INFINITY;
     for (const sinceMs of this.#sinceMs.values()) {

@@ -1,20 +1,21 @@
 /**
- * Entries of a space that cannot be read on this device, for the people in front of it. They are asked for at once
- * (shared/sync/mending.ts), and what a relay gives back within seconds is not worth a word.
+ * Tracks ranges of entries that are unreadable on this device (holes), for display to the user.
+ * They are requested from peers immediately (shared/sync/mending.ts), and a hole that is repaired
+ * within seconds is not reported.
  */
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import type { Hole } from "@skein/shared/sync/mending.ts";
 import type { HoleFact } from "../core/status.ts";
 
-/** How long others have to bring damaged entries again before a person hears of it. */
+/** How long a repair may take before the user is told. */
 const toldAfterMs = 3_000;
 
 export class HoleWatch {
-  /** Of each log with holes, when that is to be told; infinite once it is. */
+  /** When to report each log with holes. Infinity once it has been reported. */
   readonly #tellAtMs = new Map<ReplicaId, number>();
 
-  /** The holes of that log are others than before. */
+  /** Called when a log's holes have changed. */
   saw(log: ReplicaId, hasHoles: boolean, nowMs: number): void {
     if (!hasHoles) this.#tellAtMs.delete(log);
     else if (!this.#tellAtMs.has(log)) this.#tellAtMs.set(log, nowMs + toldAfterMs);
@@ -24,14 +25,14 @@ export class HoleWatch {
     return Math.min(...this.#tellAtMs.values());
   }
 
-  /** Whether there is more to tell than before. */
+  /** Returns true if more holes have become due for reporting. */
   tick(nowMs: number): boolean {
     const due = [...this.#tellAtMs].filter(([, atMs]) => atMs <= nowMs);
     for (const [log] of due) this.#tellAtMs.set(log, Number.POSITIVE_INFINITY);
     return due.length > 0;
   }
 
-  /** Those that have lasted. */
+  /** The holes that have outlasted the delay. */
   facts(
     holesByLog: ReadonlyMap<ReplicaId, readonly Hole[]>,
     applied: VersionVector,

@@ -6,7 +6,7 @@ import { type Outline, outlineKey } from "../core/space-preview.ts";
 
 const refreshMs = 2_000;
 
-/** @param membersMin a smaller space loads within a frame or two. */
+/** @param membersMin smaller spaces need no outline, because they load within a frame or two. */
 export function maintainOutline(core: SpaceCore, membersMin = 32): { close(): void } {
   let stored: Outline | undefined | "unknown" = "unknown";
   let isClosed = false;
@@ -17,7 +17,7 @@ export function maintainOutline(core: SpaceCore, membersMin = 32): { close(): vo
     const outline = outlineOf(core);
     if (sameValue(outline, stored)) return;
     stored = outline;
-    // Without it the next start is only slower.
+    // A failure only makes the next start slower.
     storeOutline(core, outline).catch(() => (stored = "unknown"));
   };
   const soon = Soon.after(refreshMs, refresh);

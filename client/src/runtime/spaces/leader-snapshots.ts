@@ -1,7 +1,7 @@
 /**
- * The snapshots of one space in the leading tab (shared/device/snapshot/keeper.ts) with what only a
- * browser has around them: engines that are loaded when they are needed, a person who may be busy, and an
- * owner's keys.
+ * Runs a space's snapshots in the leader tab. It wraps `SnapshotKeeper`
+ * (shared/device/snapshot/keeper.ts) and supplies what only the app has: CRDT engines that load on
+ * demand, whether the user is idle, and an owner's keys.
  */
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import { readErasures } from "@skein/shared/device/erasing.ts";
@@ -44,13 +44,18 @@ export interface LeaderSnapshotsOptions {
   readonly replica: KeptReplica & { tick(): void };
   readonly isPartial: boolean;
   readonly onChanged: () => void;
-  /** The log of this device has forked: what it wrote would be lost by taking a snapshot in. */
+  /**
+   * Called when this device's log has forked, so that installing a snapshot would lose its entries.
+   */
   readonly onOwnAtStake: () => void;
-  /** Resolves with what is to be done once a snapshot of that vector is taken in. */
+  /**
+   * Called before a snapshot with that vector is installed. Resolves with a function to call
+   * afterwards.
+   */
   readonly beforeInstalling: (vector: VersionVector) => Promise<() => Promise<unknown>>;
-  /** Disappearing entries that a snapshot covers were added to the read models. */
+  /** Called when disappearing entries that a snapshot covers were added to the read models. */
   readonly onBackfilled?: (entries: readonly ReadyEntry[]) => void;
-  /** Asks every relay of the space that is connected. */
+  /** Sends a request to every connected relay of the space. */
   readonly request: (request: RelayRequest) => Promise<Answer>;
 }
 
@@ -60,7 +65,7 @@ export class LeaderSnapshots {
   readonly #options: LeaderSnapshotsOptions;
   readonly #pasts: LeaderPasts;
   readonly #undo: (() => void)[] = [];
-  /** Parts that are still to come. */
+  /** The number of snapshot parts that are still to be downloaded. */
   readonly #coming = new Cell(0);
   readonly #disputed = new Set<ReplicaId>();
   #arrived: SnapshotFacts["arrived"];
@@ -72,7 +77,7 @@ export class LeaderSnapshots {
     const { device, keyring, gate, board } = core;
     const { env, store, models, onBug } = device;
     const usual = device.platform.snapshots ?? snapshotPolicy;
-    // What was written under keys that it lacks a device has from a snapshot alone.
+    // A device that lacks old keys can get the content encrypted with them only from a snapshot.
     const isLacking = lacksOldKeys(device.suite, core.record.get());
     const policy = isLacking ? { ...usual, worthEntries: 1 } : usual;
     const idleAtMs = () => this.#writtenAtMs + policy.idleAfterMs;
@@ -84,7 +89,7 @@ export class LeaderSnapshots {
       mayOrder: (log) => mayOrderDrops(core, log),
       onApplied: (entries) => {
         options.onBackfilled?.(entries);
-        // Open channels read the changes that were stored before these messages.
+        // Make open channels reload, to pick up amendments that were stored before these messages.
         for (const channel of new Set(entries.flatMap(({ document }) => document ?? [])))
           core.tellFilled(channel);
       },
@@ -145,7 +150,7 @@ export class LeaderSnapshots {
           onChanged();
         },
         onChanged: () => {
-          // A notice of ours may be due.
+          // This device's snapshot register may need publishing.
           replica.tick();
           this.#pasts.look();
           onChanged();
@@ -171,19 +176,25 @@ export class LeaderSnapshots {
     );
   }
 
-  /** The history that this device has published may contain them. */
+  /**
+   * Called after notes were erased, because the history that this device has published may contain
+   * them.
+   */
   notesErased(): void {
     this.#pasts.kept("renewed");
   }
 
-  /** What notes said earlier follows from updates that are about to go. */
+  /**
+   * Stores the notes' version histories, which are derived from updates that the snapshot will
+   * replace.
+   */
   async #keepPasts(): Promise<void> {
     const { core } = this.#options;
     try {
       const { keepPasts } = await import("../notes/past.ts");
       await keepPasts(core);
     } catch (error) {
-      // What the notes say now matters more.
+      // Install the snapshot anyway: current content matters more than history.
       core.device.onBug(error);
     }
   }
@@ -204,7 +215,7 @@ export class LeaderSnapshots {
     };
   }
 
-  /** Who was removed has no voice. */
+  /** Removed members and revoked devices count neither as authors nor as witnesses. */
   readonly #memberOf: MemberOf = (replica) => {
     if (isRevokedLog(this.#options.core.membership.get(), replica)) return undefined;
     const { memberByReplica, members } = this.#options.core.membership.get();
@@ -246,6 +257,6 @@ export class LeaderSnapshots {
   }
 }
 
-/** What a `snapshot` register is called in the space. */
+/** The opaque name of the `snapshot` register in this space. */
 export const noticeNameOf = (core: SpaceCore): Promise<RegisterName> =>
   core.keyring.registerName(topicName({ kind: "snapshot" }));

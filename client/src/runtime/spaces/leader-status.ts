@@ -18,7 +18,10 @@ import type { LogDamage } from "./log-damage.ts";
 import type { SyncProgress } from "./sync-progress.ts";
 
 const logsWarningShare = 0.8;
-/** Refused for too many logs. The network state says so only between attempts. */
+/**
+ * Replicas that the relay refused because the space has too many logs. The network state shows this
+ * only between connection attempts.
+ */
 const refusedReplicas = new WeakSet<Replica>();
 
 interface StatusSources {
@@ -86,7 +89,10 @@ export function statusOf(space: StatusSources, network: Network, peers: PeerFact
   };
 }
 
-/** A device that does not fit is refused before it has all the logs. */
+/**
+ * A device beyond the limit is refused before it has all the logs, so its own count would be too
+ * low.
+ */
 function logsUsedIn({ core, replica }: StatusSources, network: Network): number {
   if (network.kind === "waiting" && network.reason.endsWith(tooManyLogs))
     refusedReplicas.add(replica);

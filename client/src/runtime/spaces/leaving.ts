@@ -1,4 +1,7 @@
-/** Leaving a space, or putting it away: the others are to have all that this device has to tell before it forgets. */
+/**
+ * Completes leaving a space, or removing it from this device only ("putting it away"). All unsent
+ * data must reach the others before the device deletes it.
+ */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import type { Standstill } from "@skein/shared/device/file-transfers.ts";
 import type { BlobId } from "@skein/shared/id/id.ts";
@@ -17,10 +20,10 @@ import { hasLeftBy } from "../members/members.ts";
 export { hasLeftBy } from "../members/members.ts";
 
 const registerGoesOutMs = 3_000;
-/** Why a file may stand still and go out all the same, with nothing done about it. */
+/** Reasons for a stalled upload that clear up by themselves. */
 const passing: ReadonlySet<Standstill> = new Set(["offline", "disk fails"]);
 
-/** What a tab has around the space. */
+/** The tab's state outside the space. */
 export interface Around {
   readonly status: Observable<LeaderStatus>;
   readonly personal: Observable<PersonalSettings | undefined>;
@@ -28,30 +31,35 @@ export interface Around {
 }
 
 /**
- * Of a space whose record says that it is being left. Takes as long as the device is cut off. Resolves with true
- * once the record has no keys any more, with false if the tab was closed before, or the record says otherwise by then.
+ * Finishes a departure that the space's record has begun. It waits for as long as the device is
+ * offline. Resolves with true once the record's keys are deleted, or false if the tab closed or the
+ * record changed first.
  */
 export async function finishLeaving(core: SpaceCore, around: Around): Promise<boolean> {
   const { left, replica } = core.record.get();
   await core.ready;
   const mayGo = () => left !== "putting away" || canComeBack(core, around);
-  // Sending comes last: somebody may write for as long as it is in sight. Keys may change meanwhile, too.
+  // Send last, because the user can write for as long as the space is visible. Repeat if the keys
+  // changed meanwhile.
   do {
     await until(listChanges(core, around), mayGo);
-    // Nobody listens to who was removed.
+    // A removed member can no longer send anything.
     if (core.record.get().removed === undefined) await tellOthers(core, around);
   } while (!around.isClosed() && !mayGo());
   if (around.isClosed()) return false;
   let isOver = false;
   await core.changeRecord((record) => {
-    // Another tab may have been faster, and the person may want otherwise by now.
+    // Another tab may have finished first, or the user may have changed their mind.
     isOver = record.left === left && equalBytes(record.replica.certificate, replica.certificate);
     return isOver ? recordAfter(record, "over") : record;
   });
   return isOver;
 }
 
-/** What is put away comes back by the keys in the person's list, which the tab that leads writes. */
+/**
+ * A space that is put away is restored from the keys in the user's list, so the leader tab must
+ * have written them there.
+ */
 const canComeBack = ({ tag, record }: SpaceCore, { personal }: Around): boolean =>
   record.get().left !== "putting away" || isListed(personal.get(), tag, record.get());
 
@@ -68,16 +76,18 @@ async function tellOthers(core: SpaceCore, around: Around): Promise<void> {
       .spaces.get(core.tag)
       ?.forks.some((fork) => fork.isStranded) === true;
   const isUnsentGivenUp = () => core.givesUp.get() && (core.mayOnlyRead || isStranded());
-  // Who puts it away still sees the space, and what stands in the way. Who has left does not, and would wait for ever.
+  // A user who puts a space away still sees it and what is blocking. One who has left does not, and
+  // would wait forever.
   const isGivenUp = (file: BlobId): boolean => {
     if (isUnsentGivenUp()) return true;
     const { stands } = status.get().spaces.get(core.tag)?.transfers.get(file) ?? {};
     return isLeaving && (isShutOut(core, status) || (stands !== undefined && !passing.has(stands)));
   };
   const untilFilesAreOut = () => untilFilesAreSent(core.device.kv, core.tag, isGivenUp);
-  // Keys change as soon as an owner hears of the leaving.
+  // Upload files first, because the keys are rotated as soon as an owner learns of the departure.
   if (isLeaving) await untilFilesAreOut();
-  // Who stays a member gets in again, and has everything sent then. No relay takes what a reader has not sent.
+  // Resolves when sending should be abandoned. A member who stays can reconnect and send later, but
+  // no relay accepts a read-only member's unsent entries.
   const isRemoved = () => core.record.get().removed !== undefined;
   const shutOut = isLeaving
     ? Promise.race([
@@ -88,10 +98,10 @@ async function tellOthers(core: SpaceCore, around: Around): Promise<void> {
     : until(derived([core.givesUp, core.record, status], isUnsentGivenUp), isUnsentGivenUp).then(
         () => true,
       );
-  // Who may only read says so in a register, which the leading tab writes.
+  // A read-only member announces the departure in a register, which the leader tab writes.
   if (isLeaving) await Promise.race([shutOut, until(core.record, () => core.mayWrite)]);
   if (isLeaving && core.mayWrite) await leave(core);
-  // Somebody may go on writing meanwhile, in another tab.
+  // The user may keep writing in another tab meanwhile.
   for (let isOver = false; !isOver && !around.isClosed();) {
     const head = core.head.get();
     isOver = await Promise.race([core.untilSent(head).then(() => false), shutOut]);
@@ -101,7 +111,7 @@ async function tellOthers(core: SpaceCore, around: Around): Promise<void> {
   }
 }
 
-/** The space's keys open it at its relay no more: nobody there will hear anything. */
+/** Whether the relay rejects the space's keys, so that nothing more can be sent there. */
 function isShutOut({ tag }: SpaceCore, status: Observable<LeaderStatus>): boolean {
   const network = status.get().spaces.get(tag)?.network;
   return network?.kind === "refused" && network.code === codes.unproven;
@@ -110,7 +120,10 @@ function isShutOut({ tag }: SpaceCore, status: Observable<LeaderStatus>): boolea
 const untilShutOut = (core: SpaceCore, status: Observable<LeaderStatus>): Promise<void> =>
   until(status, () => isShutOut(core, status));
 
-/** A register goes out a moment after it was written, if somebody is there. */
+/**
+ * Waits until a read-only member's departure is in their register and has had time to be sent over
+ * a live connection.
+ */
 async function untilLeftAsReader(core: SpaceCore, { status }: Around): Promise<void> {
   const isTold = (): boolean => {
     const space = status.get().spaces.get(core.tag);

@@ -14,7 +14,7 @@ export class LogDamage implements LeaderService {
   readonly #replica: Replica;
   readonly #onChanged: () => void;
   #lookedAtMs = Number.NEGATIVE_INFINITY;
-  /** Where the own log began when a snapshot was last refused. */
+  /** The first sequence number of this device's log when a snapshot was last refused. */
   #refusedFrom: number | undefined;
   #wasStranded = false;
 

@@ -30,27 +30,27 @@ type LoadIdle = () => Promise<{ readonly IdleConversations: typeof IdleConversat
 
 export interface OpenSpacesOptions<Space> {
   readonly device: Device;
-  /** Throws before the first name. */
+  /** Throws until the user has created an identity. */
   readonly me: () => OwnIdentity;
   readonly status: Observable<LeaderStatus>;
   readonly newSpace: (core: SpaceCore, listed?: ListedConversation) => Space;
-  /** One more is among `all`. */
+  /** Called when a space has been added to `all`. */
   readonly onOpened: () => void;
 }
 
 export class OpenSpaces<Space extends ManagedSpace> {
-  /** With the personal space. */
+  /** Includes the personal space. */
   readonly cores = new Cell<readonly SpaceCore[]>([]);
-  /** Spaces and conversations, in the order in which they were entered. */
+  /** Spaces and conversations, in the order in which they were joined. */
   readonly all = new Cell<readonly Space[]>([]);
   readonly summaries = new Cell<readonly SpaceSummary[]>([]);
   readonly away = new Cell<readonly SpacePutAway[]>([]);
-  /** Undefined before the first name. */
+  /** Undefined until the user has created an identity. */
   readonly personal = new Cell<PersonalSettings | undefined>(undefined);
   readonly isWhole = new Cell(false);
-  /** Whether conversations may stay unopened. Programs without a screen open all of them. */
+  /** Whether conversations may stay unopened. Headless programs open all of them. */
   allowsIdle = false;
-  /** Those that are not among `all` and `cores` yet. */
+  /** The conversations that are not in `all` and `cores` yet. */
   idle: IdleConversations | undefined;
   protected readonly entry: SpaceEntry;
   protected readonly exit: SpaceExit;
@@ -92,12 +92,12 @@ export class OpenSpaces<Space extends ManagedSpace> {
     });
   }
 
-  /** Resolves once the conversations are open or listed that the first paint did without. */
+  /** Resolves once the conversations that the first paint skipped are open or listed. */
   get whole(): Promise<void> {
     return this.#whole;
   }
 
-  /** Opens an idle conversation. */
+  /** Returns a space, opening it first if it is an idle conversation. */
   space(tag: SpaceTag): Space | undefined {
     this.idle?.wake(tag);
     return this.#waking.get(tag) ?? this.all.get().find((space) => space.tag === tag);
@@ -107,12 +107,18 @@ export class OpenSpaces<Space extends ManagedSpace> {
     return this.cores.get().find((core) => core.tag === tag);
   }
 
-  /** For `begin` and `follow`, which need the identity first: it is read at the same time. */
+  /**
+   * Reads the records for `begin` and `follow`. It is separate so that callers can read the
+   * identity in parallel.
+   */
   records(): Promise<Kept> {
     return this.#records.all();
   }
 
-  /** Opens all spaces, and the conversations that `isFirst` names; the others follow when these are shown. */
+  /**
+   * Opens all spaces, and the conversations that `isFirst` selects. The others are opened after the
+   * first paint.
+   */
   async begin(records: Kept, isFirst: (conversation: SpaceTag) => boolean): Promise<void> {
     const kept = records.filter(({ value }) => !isLetGo(value));
     this.#noteAway(records);
@@ -123,7 +129,7 @@ export class OpenSpaces<Space extends ManagedSpace> {
     else this.#whole = this.#device.shown.then(() => this.#openOthers());
   }
 
-  /** Opens and shuts as the records say, which somebody else has written. */
+  /** Opens and closes spaces to match records that were changed elsewhere. */
   async follow(records: Kept): Promise<void> {
     await this.#findingIdle;
     for (const { key, value } of records) {
@@ -149,13 +155,16 @@ export class OpenSpaces<Space extends ManagedSpace> {
     this.#summarise();
   }
 
-  /** Also of those that are opened later. Undefined: another tab leads. */
+  /**
+   * Sets the leadership of all spaces, including those opened later. Undefined means that another
+   * tab is the leader.
+   */
   lead(leading: Leading): void {
     this.#leading = leading;
     for (const space of this.all.get()) space.lead(leading);
   }
 
-  /** Nothing more is begun: the database is gone. */
+  /** Stops starting new work, because the database is gone. */
   stop(): void {
     this.#closed = true;
   }
@@ -168,7 +177,7 @@ export class OpenSpaces<Space extends ManagedSpace> {
     for (const core of this.cores.get()) core.close();
   }
 
-  /** A tab may have been closed before it had deleted what it held of a conversation that was left. */
+  /** Deletes the data of spaces that were left, in case a tab closed before it had done so. */
   async forgetLeft(): Promise<void> {
     if (!this.#hasLeftAny) return;
     const { store } = this.#device;
@@ -179,7 +188,10 @@ export class OpenSpaces<Space extends ManagedSpace> {
     }
   }
 
-  /** By their records as they are now: another tab may have left one since. */
+  /**
+   * Opens the remaining conversations. It reads the records again, because another tab may have
+   * left one since.
+   */
   async #openOthers(): Promise<void> {
     try {
       const records = this.#closed ? [] : await this.#records.all();
@@ -206,7 +218,8 @@ export class OpenSpaces<Space extends ManagedSpace> {
       isOpen: (tag) => this.#opening.has(tag),
       open: (core, listed) => {
         this.#waking.set(core.tag, this.#options.newSpace(core, listed));
-        // A view may ask for it while it renders, when no observable may change.
+        // Deferred, because a view may request the space while it renders, when no observable may
+        // change.
         this.#opening.set(
           core.tag,
           Promise.resolve().then(() => this.#opened(core)),
@@ -216,7 +229,9 @@ export class OpenSpaces<Space extends ManagedSpace> {
     await this.idle.begin(records);
   }
 
-  /** A conversation that cannot be opened is told of, and keeps nobody from the others. */
+  /**
+   * A conversation that cannot be opened is reported, and does not prevent the others from opening.
+   */
   async #openKept(tag: SpaceTag, record: SpaceRecord): Promise<SpaceCore | undefined> {
     const { troubles } = this.#device;
     try {
@@ -317,5 +332,5 @@ export class OpenSpaces<Space extends ManagedSpace> {
   }
 }
 
-/** What is put away stays in sight for as long as something of it is nowhere else. */
+/** A space that is being put away stays listed until all of its data is stored elsewhere. */
 const isShown = ({ left }: SpaceRecord): boolean => left === undefined || left === "putting away";

@@ -1,4 +1,4 @@
-/** Reads back this device's stored registers, so that new values get higher numbers. */
+/** Reads back this device's stored registers, so that new values get higher version numbers. */
 import { type RegisterTopic, topicName } from "@skein/shared/device/register-board.ts";
 import { RegisterDesk } from "@skein/shared/device/register-desk.ts";
 import type { RegisterName } from "@skein/shared/id/id.ts";
@@ -12,7 +12,7 @@ import { hostsGuests } from "../core/space-kind.ts";
 export class OwnRegisters {
   readonly desk: RegisterDesk;
   readonly #core: SpaceCore;
-  /** By opaque name, for the registers that were written or read back. */
+  /** The topics of the registers that were written or read back, by their opaque names. */
   readonly #topics = new Map<RegisterName, RegisterTopic>();
 
   constructor(core: SpaceCore) {
@@ -31,7 +31,7 @@ export class OwnRegisters {
       own.filter(isAddressed).map((each) => this.desk.readBackAddressed(each, readBack)),
     );
     this.desk.setProfile(core.identity().name);
-    // A conversation relies on the register in its space.
+    // A conversation relies on the features register in its parent space.
     if (core.record.get().within === undefined || hostsGuests(core))
       advertiseFeatures(this.desk, core.device.platform.traits);
   }
@@ -52,7 +52,7 @@ export class OwnRegisters {
     if (held !== undefined) await this.desk.readBack(topic, held);
   }
 
-  /** Another party may return a register that this device wrote and has since lost. */
+  /** A relay or peer may return a register that this device wrote and has since lost. */
   async received(register: StoredRegister, replica?: Replica): Promise<void> {
     if (register.replica !== this.#core.replica) return;
     if (isAddressed(register)) {
@@ -65,7 +65,7 @@ export class OwnRegisters {
     if (topic !== undefined) await this.desk.readBack(topic, register);
   }
 
-  /** Stops offering a register to other parties. */
+  /** Stops offering a register to relays and peers. */
   async withhold(topic: RegisterTopic, { exchange }: Replica): Promise<void> {
     const name = await this.#nameOf(topic);
     exchange.holdings.removeRegister(this.#core.replica, name);

@@ -29,7 +29,7 @@ export function peerSpaceOf(
       mayWrite: (replica) => {
         if (!devices.isWelcome(replica)) return false;
         const member = devices.memberAt(replica);
-        // They may have been given another role since, which only they can tell us.
+        // Undecided: the peer may have been promoted since, and only the peer can prove that.
         return member === undefined || member.role === "reader" ? undefined : true;
       },
       newestCertificate: () => core.record.get().certificates.at(-1),

@@ -14,14 +14,14 @@ export class PresentDevices {
     this.#presence = presence;
   }
 
-  /** Other devices that are here. */
+  /** The other devices that are online. */
   present(): readonly ReplicaId[] {
     return this.#presence
       .facts()
       .flatMap(({ replica, presence }) => (presence === "offline" ? [] : [replica]));
   }
 
-  /** Who has gone is connected with no more. */
+  /** Whether to connect to a device. False if it is revoked or its member has left. */
   isWelcome(replica: ReplicaId): boolean {
     return (
       this.memberAt(replica)?.hasLeft !== true &&
@@ -34,7 +34,10 @@ export class PresentDevices {
     return member && this.#core.membership.get().members.get(member);
   }
 
-  /** Owners' devices that are here and come before this one. */
+  /**
+   * The number of online owner devices with a lower replica id than this one, ignoring the members
+   * in `but`.
+   */
   ownersFirst(but: readonly MemberId[] = []): number {
     const core = this.#core;
     return this.present().filter((replica) => {

@@ -33,13 +33,16 @@ export class SpaceEntry {
     this.#host = host;
   }
 
-  /** By an invite. False where its keys are those of this person's personal space. */
+  /**
+   * Joins by an invite. Returns false if the invite's keys are those of the user's personal space.
+   */
   async join(tag: SpaceTag, entrance: Entrance, identity: OwnIdentity): Promise<boolean> {
     const replica = await newReplica(this.#host.device.suite, identity, tag);
     const record = await this.#host.records.add(tag, { ...entrance, replica, isAnew: true });
     if (record.kind === "personal") return false;
     const { kv, suite } = this.#host.device;
-    // What is written before the first connection can then be moved below the history.
+    // This allows entries written before the first connection to be reordered after the space's
+    // history.
     if (equalBytes(record.replica.publicKey, replica.publicKey))
       await endHanding(kv, tag, replicaIdOf(suite, replica.publicKey));
     await this.#enter(tag, record);
@@ -80,7 +83,7 @@ export class SpaceEntry {
     );
   }
 
-  /** With keys that this person has already, and a replica of this device's own. */
+  /** Joins with keys that the user already has, under a new replica for this device. */
   async enterOwn(tag: SpaceTag, entrance: Entrance): Promise<void> {
     const replica = await newReplica(this.#host.device.suite, this.#host.me(), tag);
     const record = { ...entrance, replica };
@@ -90,7 +93,7 @@ export class SpaceEntry {
     await this.#enter(tag, await this.#host.records.add(tag, shared || record));
   }
 
-  /** A space that is new to this device: open in all tabs once we have introduced ourselves. */
+  /** Opens a space that is new to this device, and tells the other tabs once it is ready. */
   async #enter(tag: SpaceTag, record: SpaceRecord): Promise<SpaceCore> {
     const core = await this.#host.open(tag, record);
     await core.ready;
@@ -101,7 +104,7 @@ export class SpaceEntry {
 }
 
 /**
- * Also offline: the service worker has it.
+ * Works offline too, because the service worker caches the module.
  * @public
  */
 export const loadBeginnings = () => import("../devices/beginnings.ts");

@@ -1,4 +1,7 @@
-/** Removes a space and its conversations from the device when the user leaves it or puts it away. */
+/**
+ * Removes a space and its conversations from the device when the user leaves it or puts it away
+ * (removes it from this device only).
+ */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { after, type Parting } from "@skein/shared/space/parting.ts";
 import { type Observable, until } from "../../platform/observable.ts";
@@ -29,7 +32,10 @@ export class SpaceExit {
     this.#host = host;
   }
 
-  /** With the conversations that belong to it. One that could not be opened goes as soon as it can be. */
+  /**
+   * Starts removing a space and its conversations. A conversation that could not be opened is
+   * removed once it can be.
+   */
   async part(tag: SpaceTag, event: Exclude<Parting, "over">): Promise<void> {
     await this.#host.openWithin(tag);
     const records = await this.#host.records.all();
@@ -39,7 +45,7 @@ export class SpaceExit {
     const inner = isNews ? records.filter(({ value }) => value.within === tag) : [];
     const parting: SpaceCore[] = [];
     for (const { key, value } of [...inner, itself]) {
-      // The list has a line for each conversation, which may not say so yet.
+      // The user's list has an entry for each conversation, which may not be marked as left yet.
       const its = key !== tag && event === "listed as left" ? "leave" : event;
       const part = (record: SpaceRecord) => recordAfter(record, its);
       if (part(value) === value) continue;
@@ -48,7 +54,8 @@ export class SpaceExit {
       if (core === undefined) this.#host.device.tabs.post({ kind: "records" });
       else if (part(value).left !== value.left) parting.push(core);
     }
-    // Only now: a conversation that is away while its space is here would be brought back.
+    // Finish only after all records have changed: a conversation that is put away while its space
+    // is still here would be restored.
     for (const core of parting) this.finish(core);
     await this.#host.onRecordsChanged();
   }
@@ -67,8 +74,8 @@ export class SpaceExit {
   }
 
   /**
-   * A conversation is put away after its space: until then the person may leave instead, which takes its keys. False
-   * if they did.
+   * Delays putting a conversation away until its space is gone. Until then the user may choose to
+   * leave instead, which needs the conversation's keys. Returns false if they did.
    */
   async #isToGo({ record }: SpaceCore): Promise<boolean> {
     const { within, left } = record.get();

@@ -9,7 +9,10 @@ export function spaceNameOf(core: SpaceCore): Observable<string> {
   return derived([core.membership, core.record], ({ spaceName }, { name }) => spaceName ?? name);
 }
 
-/** Copies the name to the space's record, which the next start reads first. Returns a function that stops. */
+/**
+ * Copies the name to the space's record, which the next start reads first. Returns the unsubscribe
+ * function.
+ */
 export function storeName(core: SpaceCore, current: Observable<string>): () => void {
   return current.subscribe(() => {
     const name = current.get();

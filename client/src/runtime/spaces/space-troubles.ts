@@ -1,11 +1,14 @@
-/** What the leading tab says is wrong with a space, as troubles that people see, and when those are over. */
+/** Raises and clears the problems shown to the user, from the leader tab's status of a space. */
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
 import type { Network } from "../api/sync.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { HoleFact, SpaceStatus } from "../core/status.ts";
 
-/** @param isSeen false for what others handed over, and is no conversation that anybody sees. */
+/**
+ * @param isSeen false for a conversation whose keys were received but that is not shown to the
+ * user.
+ */
 export function tellTroubles(
   core: SpaceCore,
   status: SpaceStatus,
@@ -56,19 +59,20 @@ function tellRefusal(core: SpaceCore, network: Network, isSeen: boolean, isRevok
       trouble.space === space &&
       trouble.kind !== kind,
   );
-  // What nobody sees is nobody's loss.
+  // Do not report a conversation that the user cannot see.
   if (network.kind !== "refused" || !isSeen) return;
   const { code, relay, reason: detail } = network;
   const atMs = env.clock.now();
   const { kind: spaceKind, admission, removed, left } = core.record.get();
-  // Who leaves is shut out by their own wish.
+  // Losing access is expected when the user is leaving.
   if (kind === "access ended" && left !== "leaving" && left !== "gone") {
     const by = removed?.by && core.nameOf(removed.by);
     const why = isRevoked ? "revoked" : removed !== undefined ? "removed" : "new keys";
     const reason = code === codes.unproven ? ({ why, ...(by && { by }) } as const) : {};
     troubles.raise({ kind, atMs, space, code, detail, ...reason });
   }
-  // The personal space, and conversations that others began, follow once a shared space is admitted.
+  // The personal space, and conversations that others started, need no token: the relay admits them
+  // once it has admitted a shared space.
   const isOwn = spaceKind === "shared" || (spaceKind !== "personal" && admission.kind !== "named");
   if (kind === "token needed" && isOwn) troubles.raise({ kind, atMs, space, relay });
 }
@@ -99,7 +103,7 @@ function tellDamage(core: SpaceCore, holes: readonly HoleFact[]): void {
   }
 }
 
-/** Undefined for this device itself. */
+/** The name of a replica's member, or undefined for this device. */
 function othersName(core: SpaceCore, replica: ReplicaId): string | undefined {
   if (replica === core.replica) return undefined;
   const member = core.membership.get().memberByReplica.get(replica);

@@ -1,4 +1,4 @@
-/** How far the leading tab's replica is in sync with those it is connected to. */
+/** Reports how far the leader tab's replica is in sync with its connected relays and peers. */
 import type { Replica } from "@skein/shared/replica.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
@@ -15,12 +15,12 @@ export class SyncProgress {
     return [...this.#replica.exchange.sessions].some(({ withRelay }) => withRelay);
   }
 
-  /** Somebody is there to fetch from. */
+  /** Whether a relay or peer is connected and syncing. */
   get isMet(): boolean {
     return [...this.#replica.exchange.sessions].some((session) => session.isFollowing);
   }
 
-  /** Somebody who is there holds what we hold. */
+  /** Whether some connected relay or peer has the same entries as this device. */
   get isLevel(): boolean {
     return [...this.#replica.exchange.sessions].some((session) => session.equal);
   }
@@ -41,12 +41,15 @@ export class SyncProgress {
   }
 
   /**
-   * Entries that are held and not applied: on their way, some of them under keys that this device lacks, or of an
-   * author nobody knows. Those that do not count, since somebody was removed, are neither.
+   * Counts entries that are stored but not applied. `missing` includes those encrypted with keys
+   * that this device lacks. `unknownDevices` counts logs whose author is unknown. Entries that are
+   * void because their author was removed are in neither.
    */
   backlog(): {
     readonly missing: number;
-    /** Those of the missing that are applied in a moment, if no more keys and entries come. */
+    /**
+     * The missing entries that will be applied shortly, without waiting for more keys or entries.
+     */
     readonly coming: number;
     readonly unknownDevices: number;
   } {

@@ -15,7 +15,7 @@ interface LedSpace {
   readonly effects: Effects;
 }
 
-/** What any tab knows, whether it leads or not. */
+/** The work that any tab can report, whether or not it is the leader. */
 export function tabWork(
   device: Device,
   held: SpaceDirectory,

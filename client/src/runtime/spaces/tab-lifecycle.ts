@@ -1,4 +1,4 @@
-/** Starts a tab's services, those that the first paint needs first, and stops them. */
+/** Starts and stops a tab's services. Those that the first paint needs are started first. */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { DatabaseEnd } from "../../storage/idb-kv.ts";
 import type { DeviceBackups } from "../backup/device-backups.ts";
@@ -12,7 +12,7 @@ import type { StorageWatch } from "../core/storage-state.ts";
 import type { Account } from "../devices/account.ts";
 import { followTabs, applyStatus } from "./tab-updates.ts";
 
-/** What the browser says of room changes slowly. */
+/** The browser's storage estimate changes slowly. */
 const lookAtStorageEveryMs = 60_000;
 
 interface TabServices {
@@ -48,7 +48,7 @@ export class TabLifecycle {
   /** @param isFirst whether a conversation must be open for the first paint. */
   async begin(isFirst: (conversation: SpaceTag) => boolean): Promise<void> {
     const { device, held, link, account, settingsRecord, network, storage } = this.#services;
-    // Another tab may change them between their being read and this one's listening.
+    // Another tab may change the records after they are read and before this tab starts listening.
     let isChanged = false;
     const stopNoting = device.tabs.on("records", () => (isChanged = true));
     const [identity, records, settings] = await Promise.all([
@@ -61,7 +61,8 @@ export class TabLifecycle {
     network.relayOnly.set(settings.relayOnly ?? false);
     if (identity === undefined) account.lookForReason(settings.signedOutAtMs);
     else storage.rememberKept();
-    // A space is read long before the last one is, and the leader goes on meanwhile.
+    // Subscribe first: some spaces load long before the last one, and the leader keeps applying
+    // entries meanwhile.
     this.#undo.push(...followTabs(device, held, link, network));
     await held.begin(records, isFirst);
     stopNoting();
@@ -101,14 +102,15 @@ export class TabLifecycle {
     if (this.#closed) return;
     const { isPrivate, persistent } = await storage.look();
     if (this.#closed) return;
-    // Peers say "safe to close" on this word, and a private window cannot always be detected.
+    // Peers show "safe to close" based on this claim, and a private window cannot always be
+    // detected.
     role.begin(persistent && !isPrivate);
     const looking = setInterval(() => {
       if (platform.page.visible.get()) void storage.look();
       void role.endSpaces();
     }, lookAtStorageEveryMs);
     this.#undo.push(() => clearInterval(looking));
-    // The tab that was giving itself a name was closed half-way.
+    // The tab that created the identity was closed before it created the personal space.
     if (identity !== undefined && held.personal.get() === undefined) {
       await held.foundPersonal(identity);
     }

@@ -14,7 +14,7 @@ import { NoteFiles } from "../files/note-files.ts";
 import type { OpenNotes } from "../notes/open-notes.ts";
 import { type IndexedNote, lastUpdates, loadTasks, saveTasks } from "./stored-tasks.ts";
 
-/** Fewer changed notes than this wait until the list is opened. */
+/** The batch size. `prepare` leaves fewer changed notes than this until the list is opened. */
 const batchNotes = 25;
 const showEveryNotes = 250;
 const refreshEveryMs = 300;
@@ -166,7 +166,7 @@ export class TaskIndex implements SpaceTasks {
     await saveTasks(this.#core, this.#indexed);
   }
 
-  /** True if its tasks have changed. */
+  /** Reads a note's tasks. Returns true if they have changed. */
   async #read(note: DocumentId): Promise<boolean> {
     const { readTasks } = await import("./read-tasks.ts");
     this.#stale.delete(note);

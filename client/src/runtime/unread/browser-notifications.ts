@@ -1,6 +1,7 @@
 /**
- * Notifications by the browser's service worker, which stays to answer a click when every tab is closed
- * (worker/service-worker.ts). `Notification` alone would do without, but not on phones.
+ * Shows notifications through the service worker, which can handle a click after every tab is
+ * closed (worker/service-worker.ts). The `Notification` constructor needs no worker, but does not
+ * work on phones.
  */
 import { browserPush } from "../../platform/browser-push.ts";
 import { claimMessages } from "../../platform/push-database.ts";
@@ -16,12 +17,12 @@ import type {
   SystemNotification,
 } from "../../platform/ports.ts";
 
-/** After a first visit the worker is still being installed. */
+/** How long to wait for the worker, which is still being installed on a first visit. */
 const installedWithinMs = 10_000;
 
 export function browserNotifications(): NotificationPort {
   const isThere = "Notification" in globalThis && "serviceWorker" in navigator;
-  /** Undefined where the browser refuses it, as in some private windows. */
+  /** Resolves with undefined if the browser refuses service workers, as in some private windows. */
   const worker = async () => {
     const late = new Promise<undefined>((done) => setTimeout(done, installedWithinMs));
     return Promise.race([navigator.serviceWorker.ready, late]);
@@ -59,7 +60,8 @@ export function browserNotifications(): NotificationPort {
         if (isPushed && !(await all()).some(({ tag }) => tag === notification.tag)) return;
         await showNotification(registration, notification, isNews && !isPushed);
       };
-      // Refused where the permission was taken away a moment ago: then nobody wants to be told.
+      // This fails if the permission was just revoked, in which case the user wants no
+      // notification.
       await navigator.locks.request("skein.push", show).catch(() => {});
     },
     async close(tag) {
@@ -68,7 +70,7 @@ export function browserNotifications(): NotificationPort {
     },
     badge(count) {
       if (!("setAppBadge" in navigator)) return;
-      // Refused where the app is not installed, which is nobody's trouble.
+      // This fails if the app is not installed, which is not an error.
       (count === 0 ? navigator.clearAppBadge() : navigator.setAppBadge(count)).catch(() => {});
     },
   };

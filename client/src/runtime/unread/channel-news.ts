@@ -1,4 +1,6 @@
-/** What is new to this person in a channel, as views tell it: how much, by whom, and who names them. */
+/**
+ * Summarizes a channel's unread messages for views: how many, by whom, and which mention the user.
+ */
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
 import { everybody } from "../../model/chat/inlines.ts";
@@ -11,7 +13,7 @@ import type { SpaceCore } from "../core/space-core.ts";
 import type { Looking } from "./unread-messages.ts";
 
 export interface Told {
-  /** Undefined if there is none. */
+  /** Undefined if nothing is unread. */
   readonly news: ChannelNews | undefined;
   /** See `News`. */
   readonly before: VersionVector;
@@ -45,7 +47,7 @@ export async function channelNews(
   return { news: { channel, count, isMore, authors, mentions, first }, before };
 }
 
-/** The line in which this person is called, by name or with everybody. */
+/** An excerpt around the mention of the user, or of everyone. */
 function excerptWith(words: string, name: string): string {
   const places = [name, everybody].map((each) =>
     words.toLowerCase().indexOf(`@${each.toLowerCase()}`),

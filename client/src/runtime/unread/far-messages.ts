@@ -1,6 +1,7 @@
 /**
- * Messages that came late from long ago and stand so far back in a channel that nobody comes across them by
- * looking through it: found by the entries that brought them, which say where they stand.
+ * Finds unread messages that were written long ago but arrived late. They sort too far back in the
+ * channel for the normal scan to reach, so they are located through their log entries, which give
+ * their positions.
  */
 import { type OrderKey, orderKey } from "@skein/shared/chat/order-key.ts";
 import { postOf } from "@skein/shared/chat/post.ts";
@@ -14,9 +15,12 @@ import { DamagedEntries } from "@skein/shared/log/damage.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
 export interface FarMessages {
-  /** In the order of the channel. */
+  /** In channel order. */
   readonly messages: readonly KeptMessage[];
-  /** Of each author the last one before those, if it stands before `since` or its entry is not here any more. */
+  /**
+   * For each author, the last entry before those messages, if it precedes `since` or is no longer
+   * stored.
+   */
   readonly before: VersionVector;
 }
 

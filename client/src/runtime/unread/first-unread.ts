@@ -1,6 +1,7 @@
 /**
- * Where in an open channel new messages begin for this person: found when it opens, drawn anew for what comes
- * while nobody looks, and moved by whoever marks a message unread.
+ * Tracks the first unread message in an open channel, where the "new messages" line is drawn. It is
+ * found when the channel opens, and moves when messages arrive unseen or the user marks one as
+ * unread.
  */
 import { type OrderKey, orderKey } from "@skein/shared/chat/order-key.ts";
 import { covers, seqOf, type VersionVector } from "@skein/shared/clock/version-vector.ts";
@@ -11,28 +12,39 @@ import { Cell } from "../../platform/observable.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { type UnreadHere, unreadMessages } from "./unread-messages.ts";
 
-/** Who has more than this before them sees the newest first: where they left off is a way to go. */
+/**
+ * With more unread messages than this, the channel opens at the newest ones, and the first unread
+ * is found in the background.
+ */
 const unreadMax = 500;
 const unreadMaxFar = 20_000;
 
 export interface Reading {
-  /** How far this person has read here. */
+  /** How far the user has read in the channel. */
   readonly mark: () => VersionVector;
-  /** From which message on all is unread, whatever the mark says. */
+  /**
+   * The "mark unread" flag: the message from which on everything is unread, regardless of `mark`.
+   */
   readonly flag: () => OrderKey | undefined;
   readonly setFlag: (from: OrderKey | undefined) => Promise<void>;
 }
 
 export class FirstUnread {
-  /** Key of the message. */
+  /** The key of the first unread message. */
   readonly key = new Cell<string | undefined>(undefined);
   #first: StoredMessage | undefined;
   readonly #core: SpaceCore;
   readonly #channel: DocumentId;
   readonly #reading: Reading;
-  /** It was set or taken away while the channel was open, and is left alone until the next time. */
+  /**
+   * The flag was set or cleared while the channel was open, so reading does not clear it until the
+   * channel is reopened.
+   */
   #isFlagDone = false;
-  /** As it was when the line was drawn. One that was set elsewhere since has led nobody here to its message. */
+  /**
+   * The flag when the line was drawn. A flag that was set elsewhere since is cleared only when its
+   * own message is read.
+   */
   #flagFound: OrderKey | undefined;
 
   constructor(core: SpaceCore, channel: DocumentId, reading: Reading) {
@@ -41,7 +53,9 @@ export class FirstUnread {
     this.#reading = reading;
   }
 
-  /** What the channel is to be opened at, oldest first; nothing if that is too much to begin with. */
+  /**
+   * Returns the unread messages to open the channel at, oldest first. Empty if there are too many.
+   */
   async find(): Promise<readonly StoredMessage[]> {
     this.#flagFound = this.#reading.flag();
     const found = await this.#read(unreadMax);
@@ -58,8 +72,8 @@ export class FirstUnread {
   }
 
   /**
-   * What comes where nobody looks begins below a line, unless there is one that nobody has come to yet.
-   * @param isAtEnd false for what somebody wrote while they were cut off, which stands further up.
+   * Moves the line to a message that arrives unseen, unless it is already at an earlier unread one.
+   * @param isAtEnd false for a message that sorts further up because it was written offline.
    */
   came(message: StoredMessage, isAtEnd: boolean): void {
     const isSeen = isAtEnd && this.#core.device.platform.page.active.get();
@@ -74,7 +88,10 @@ export class FirstUnread {
     this.key.set(key);
   }
 
-  /** What that entry said is gone. True if the line stood at it, and is to be found anew. */
+  /**
+   * Called when an entry is removed. Returns true if the line was at its message and must be found
+   * again.
+   */
   forget(replica: ReplicaId, seq: number): boolean {
     const id = this.#first?.id;
     if (id?.replica !== replica || id.seq !== seq) return false;
@@ -82,12 +99,12 @@ export class FirstUnread {
     return true;
   }
 
-  /** The first one, if that is its key, wherever it stands. */
+  /** Returns the first unread message if it has this key, even outside the window. */
   message(key: string): StoredMessage | undefined {
     return key === this.key.get() ? this.#first : undefined;
   }
 
-  /** Somebody has looked at the message. True if that is news to its author. */
+  /** Called when the user has seen a message. Returns true if the read mark must advance. */
   read(message: StoredMessage): boolean {
     if (this.#isMine(message)) return false;
     const from = this.#reading.flag();
@@ -101,7 +118,7 @@ export class FirstUnread {
     return !covers(this.#reading.mark(), message.id.replica, message.id.seq);
   }
 
-  /** Somebody wants nothing to be unread. Resolves with the mark that covers all that others wrote here. */
+  /** Marks everything as read. Resolves with the read mark that covers all messages by others. */
   async readAll(): Promise<VersionVector> {
     const core = this.#core;
     const counts = await core.device.models.channel(core.tag, this.#channel);
@@ -109,7 +126,7 @@ export class FirstUnread {
     this.begin(undefined);
     const own = core.ownReplicas();
     const others = [...(counts?.authors ?? [])].filter(([replica]) => !own.has(replica));
-    // None is listed of somebody whose newest messages have all disappeared.
+    // `seqs` is empty for an author whose newest messages have all disappeared.
     const applied = core.vector.get();
     return new Map(others.map(([log, { seqs }]) => [log, seqs.at(-1) ?? seqOf(applied, log)]));
   }
@@ -125,7 +142,7 @@ export class FirstUnread {
     return unreadMessages(this.#core, this.#channel, mark(), looking);
   }
 
-  /** Of those that came late from long ago. */
+  /** The first of the old messages that arrived late. */
   async #firstOf({ far, since }: UnreadHere): Promise<StoredMessage | undefined> {
     const { farMessages } = await import("./far-messages.ts");
     return firstOf(await farMessages(this.#core, this.#channel, far, since));
@@ -135,7 +152,10 @@ export class FirstUnread {
     return this.#core.memberOf(id.replica) === this.#core.me;
   }
 
-  /** As it is counted: nothing from before this person came, or that they have read elsewhere. */
+  /**
+   * Uses the same rule as the unread count: excludes own messages, those from before the user
+   * joined, and those read on another device.
+   */
   #isNews(message: StoredMessage): boolean {
     const me =
       this.#core.preview?.outline ?? this.#core.membership.get().members.get(this.#core.me);

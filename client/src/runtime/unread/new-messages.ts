@@ -1,7 +1,7 @@
 /**
- * Which messages are new to this person, and which of them name them: the one answer that notifications,
- * counts and lists of mentions rest on. New is what somebody else wrote and `mark` does not cover, a vector
- * of what was read, or of what was told already.
+ * Determines which messages are new to the user, and which of those mention them. Notifications,
+ * unread counts and mention lists all rely on this. A message is new if someone else wrote it and
+ * `mark` does not cover it. `mark` is a version vector of what was read or already notified.
  */
 import { mergeVectors, type VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { OpId } from "@skein/shared/crdt/crdt.ts";
@@ -20,23 +20,26 @@ import { textToShow } from "../messages/mention-text.ts";
 
 export interface NewMessage {
   readonly stored: KeptMessage;
-  /** For `OpenChannel.reach`. */
+  /** The message's stable name, for `OpenChannel.reach`. */
   readonly message: string;
   readonly author: MemberId | undefined;
-  /** As it reads now. */
+  /** The current text. */
   readonly text: string;
-  /** It mentions this person, or everybody in the channel. */
+  /** Whether it mentions the user, or everyone in the channel. */
   readonly namesMe: boolean;
-  /** The edit by which it first did, if it did not from the beginning. */
+  /** The edit that added the mention, if the original text had none. */
   readonly namedBy: OpId | undefined;
 }
 
 export interface News {
   /** Oldest first, without those that were deleted or imported. */
   readonly messages: readonly NewMessage[];
-  /** How many more are on their way to this device, with the history of the channel. */
+  /** The number of further messages that are still downloading with the channel's history. */
   readonly coming: number;
-  /** Added to the mark this spares the next look what this one found out. */
+  /**
+   * Entries that were found not to be new. Merging this into the mark saves the next call from
+   * checking them again.
+   */
   readonly before: VersionVector;
 }
 
@@ -54,7 +57,7 @@ export async function newsIn(
     amended.unshift(...(await amendedMessages(core, channel, [message])));
   }
   const authors = authorsIn(core);
-  // Most channels have nothing new, and a space may have a thousand names.
+  // Skip the names if nothing is new, which is usual, since a space may have a thousand members.
   const members = amended.length === 0 ? [] : [...core.membership.get().members.keys()];
   const names = members.map((member) => core.nameOf(member));
   const me = { id: core.me, name: core.nameOf(core.me) };

@@ -1,17 +1,19 @@
 /**
- * Tells a person of new messages while they are at no tab of this device. The leading tab alone decides, from
- * what the database holds and not from what just went by, and keeps up to where it has told: so a message is
- * told once, whoever leads, and however often the page is loaded.
+ * Notifies the user of new messages while no tab on this device is active. Only the leader tab
+ * decides. It works from the database, not from events, and stores how far it has notified. So a
+ * message is announced once, across leader changes and reloads.
  *
- *   seen ─────── told ─────── applied        (version vectors, each covers the one before)
- *        shown now     to be heard
+ *     seen ─────── told ─────── applied        (version vectors, each covers the one before)
+ *          on display   to announce
  *
  * Invariants:
- *  1. What is heard is behind `told`, and `told` moves past it before anything else is decided.
- *  2. A leader that dies after it has shown something and before it could keep that leaves the notification
- *     itself behind: the next one finds it and stays silent.
- *  3. Somebody who comes back has seen that there is news: `seen` moves up, and notifications go away. They
- *     also go when everything they are about was read on another device, or deleted.
+ *  1. Only messages beyond `told` alert the user, and `told` moves past them before the next
+ *     decision.
+ *  2. A leader that dies after showing a notification and before storing `told` leaves the
+ *     notification on display. The next leader finds it and does not alert again.
+ *  3. A user who returns counts as informed: `seen` advances and the notifications are closed. They
+ *     are
+ *     also closed when all their messages were read on another device, or deleted.
  */
 import { isAmendment } from "@skein/shared/chat/amendment.ts";
 import { postOf } from "@skein/shared/chat/post.ts";
@@ -38,11 +40,14 @@ import { putTold, readTold, type Told } from "./told-rows.ts";
 import type { NotificationPort, SystemNotification } from "../../platform/ports.ts";
 import { addWorkSource, namesWhere } from "../core/pending-work.ts";
 
-/** What comes together is told together. */
+/** Messages that arrive within this interval share one notification. */
 const gatherMs = 1_000;
-/** Who is at another device has read by then what stands before their eyes, and this one has heard of it. */
+/**
+ * If the user is active on another device, this is long enough for them to read a visible message
+ * and for the read mark to arrive here.
+ */
 const readElsewhereMs = 3_000;
-/** Whoever was away gets all that was said meanwhile first, but not for ever. */
+/** A device that was offline catches up before it notifies, but for at most this long. */
 const catchUpMsMax = 20_000;
 const countMax = 999;
 const nothingTold: Told = { seen: new Map(), told: new Map() };
@@ -51,10 +56,10 @@ export interface NotifierOptions {
   readonly device: Device;
   readonly leaderEpoch: number;
   readonly onlookers: Onlookers;
-  /** What is set for this device and for this person (notify-settings.ts). */
+  /** The notification settings of this device and of the user (notify-settings.ts). */
   readonly notifies: Observable<string | undefined>;
   readonly quiet: Observable<string | undefined>;
-  /** Resolves when the settings are read. */
+  /** Resolves when the settings are loaded. */
   readonly settled: () => Promise<void>;
   readonly spaces: Observable<readonly OpenSpace[]>;
   readonly summaries: Observable<readonly SpaceSummary[]>;
@@ -64,19 +69,22 @@ export interface NotifierOptions {
 
 interface Asked {
   readonly sinceMs: number;
-  /** Entries that were still to come when it was looked at last. */
+  /** The number of missing entries at the last check. */
   missing: number;
 }
 
 export class Notifier {
   readonly #options: NotifierOptions;
   readonly #watched = new Map<OpenSpace, readonly (() => void)[]>();
-  /** Spaces in which something may have changed. */
+  /** The spaces that need a check. */
   readonly #asked = new Map<OpenSpace, Asked>();
-  /** Those that were there when this tab began to lead. */
+  /** The spaces that existed when this tab became the leader. */
   readonly #old: WeakSet<OpenSpace>;
   readonly #undo: (() => void)[];
-  /** One that was swept away does not come back with the next message. */
+  /**
+   * Join requests that were announced, so that a dismissed notification does not return with the
+   * next message.
+   */
   readonly #toldAskers = new Set<string>();
   #timer: ReturnType<typeof setTimeout> | undefined;
   #isLooking = false;
@@ -92,7 +100,8 @@ export class Notifier {
       spaces.subscribe(() => this.#watch()),
       summaries.subscribe(() => this.#count()),
       notifies.subscribe(() => {
-        // Who switches them on and leaves is told of what comes from that moment on.
+        // Check immediately, so that a user who enables notifications and leaves is notified from
+        // that moment on.
         clearTimeout(this.#timer);
         this.#timer = undefined;
         for (const space of spaces.get()) this.#ask(space, 0);
@@ -114,12 +123,13 @@ export class Notifier {
 
   #watch(): void {
     const spaces = this.#options.spaces.get();
-    // One that is brought back has the same tag, and is another object.
+    // A restored space has the same tag, but is a different object.
     for (const [space, undo] of this.#watched) {
       if (spaces.includes(space)) continue;
       for (const each of undo) each();
       this.#watched.delete(space);
-      // In its turn: something of it may be on its way to the screen.
+      // Close its notifications through the queue, because a running check may be about to show
+      // one.
       this.#ask(space, 0);
     }
     for (const space of spaces) {
@@ -132,7 +142,7 @@ export class Notifier {
         }),
         core.onMissed.on(ask),
         core.onFilled.on(ask),
-        // Also when something was read elsewhere, or a channel muted.
+        // These also fire when messages were read elsewhere or a channel was muted.
         space.news.subscribe(ask),
         space.channels.subscribe(ask),
         space.askers.subscribe(ask),
@@ -178,13 +188,16 @@ export class Notifier {
         await (this.#watched.has(space) ? this.#tell(space) : this.#takeAway(space.tag));
         device.troubles.storage("notifications", undefined);
       } catch (error) {
-        // The next change is occasion enough to try again.
+        // The next change triggers a retry.
         device.troubles.storage("notifications", error);
       }
     }
   }
 
-  /** More comes all the time. What never comes, since nobody has it any more, is not waited for. */
+  /**
+   * Whether entries are still arriving. Missing entries that make no progress, because nobody has
+   * them, are not waited for.
+   */
   #isCatchingUp({ tag }: OpenSpace, asked: Asked): boolean {
     const { device, status } = this.#options;
     if (device.env.clock.now() - asked.sinceMs > catchUpMsMax) return false;
@@ -201,7 +214,7 @@ export class Notifier {
     const applied = core.vector.get();
     const isWanted = deviceNotifiesOf(this.#options.notifies.get()) !== "off";
     if (isWanted && !onlookers.areThere && isLookedAtElsewhere(space)) {
-      // What comes meanwhile is beyond `applied`, and waits its turn.
+      // Messages that arrive meanwhile are beyond `applied`, so the next check handles them.
       await new Promise((done) => setTimeout(done, readElsewhereMs));
       if (this.#closed || !this.#watched.has(space)) return;
     }
@@ -211,7 +224,7 @@ export class Notifier {
     const isOn = notifies !== "off" && (await port.permission()) === "granted";
     if (!isOn && kept === undefined) return;
     const isConversation = space.within !== undefined;
-    // A conversation comes together with its first words, and they are news.
+    // A new conversation arrives together with its first messages, which must be announced.
     const row = kept ?? (isConversation && !this.#old.has(space) ? nothingTold : undefined);
     const isKnown = !isConversation || space.conversation.get() !== undefined;
     const isAway = isOn && row !== undefined && !onlookers.areThere;
@@ -238,7 +251,7 @@ export class Notifier {
         );
         const isNews = !isQuiet && untold.length > 0;
         const names = untold.map(({ message }) => message);
-        // One that was swept away comes back for nothing but news.
+        // A dismissed notification is shown again only for new messages.
         if ((isNews || before !== undefined) && !sameValue(before, notification) && !this.#closed)
           await port.show(notification, isNews, names);
       }
@@ -252,7 +265,7 @@ export class Notifier {
           await port.show(asking, isNews);
       }
     }
-    // What these were about was read, or deleted, or somebody is here.
+    // Close the remaining notifications: their messages were read or deleted, or the user is back.
     for (const old of shown.values()) {
       // A push may arrive before its message does.
       const { id } = stampOfName(old.newest) ?? {};
@@ -262,12 +275,13 @@ export class Notifier {
       if (!isAhead || !isOn || onlookers.areThere) await port.close(old.tag);
     }
     const told = isAway && !isKnown ? row.told : applied;
-    // Who switches them on again later is not told of what came until then.
+    // While notifications are off the row is deleted, so enabling them later does not announce
+    // earlier messages.
     const after = isOn ? { seen: isAway ? row.seen : applied, told } : undefined;
     if (!sameValue(kept, after)) await putTold(device.kv, leaderEpoch, tag, after);
   }
 
-  /** Of a space that this device has no more. */
+  /** Closes the notifications of a space that this device no longer has. */
   async #takeAway(space: SpaceTag): Promise<void> {
     const { port } = this.#options;
     for (const { tag } of await port.shown()) {
@@ -275,7 +289,7 @@ export class Notifier {
     }
   }
 
-  /** Somebody wants to come in, and this person may let them. */
+  /** The notification for pending join requests that the user may approve. */
   #askingOf(space: OpenSpace): SystemNotification | undefined {
     const askers = space.askers.get();
     const newest = askers.at(-1);
@@ -298,7 +312,7 @@ export class Notifier {
     return `/${replica === undefined ? "" : `?replica=${replica}`}#${path}`;
   }
 
-  /** The notification that says all that is new in a channel; undefined if nothing is. */
+  /** Builds the notification for all new messages in a channel. Undefined if there are none. */
   async #newsOf(
     space: OpenSpace,
     channel: DocumentId,
@@ -324,7 +338,7 @@ export class Notifier {
     );
     const [first, newest] = [messages[0], messages.at(-1)];
     if (first === undefined || newest === undefined) return undefined;
-    // Reading begins with the first.
+    // Link to the first new message.
     const path = pathOf(
       note === undefined
         ? { kind: "channel", space: tag, channel, message: first.message }
@@ -335,9 +349,9 @@ export class Notifier {
         channel: row?.name,
         note: note && (note.title.trim() || "Untitled"),
         isDirect: row !== undefined && space.conversation.get()?.kind === "direct",
-        // Who has left it is still in its name, and has its keys.
+        // Members who left still count: they remain in the conversation's name and have its keys.
         isGroup: core.membership.get().members.size > 2,
-        // Conversations stand in other spaces, and are known by their own names.
+        // A conversation is identified by its own name, so it needs no space name.
         space:
           this.#options.summaries.get().length > 1 && !space.within ? space.name.get() : undefined,
         messages: messages.map(({ author, text, namesMe }) => ({
@@ -355,7 +369,7 @@ export class Notifier {
     return { notification, messages };
   }
 
-  /** Whole devices may stand side by side in one browser. */
+  /** The tag includes the device name, because one browser profile can hold several devices. */
   #tagOf(space: SpaceTag, channel = ""): string {
     return `${this.#options.device.name} ${space} ${channel}`;
   }

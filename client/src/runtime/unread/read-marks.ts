@@ -1,7 +1,7 @@
 /**
- * How far this person has read in each document of a space: what their devices have published, and what
- * the tabs of this one have seen since. Also what is unread, channel by channel: only where something
- * changed is counted anew, and after a long count it rests.
+ * Tracks how far the user has read in each document of a space: the marks that their devices have
+ * published, plus what this device's tabs have shown since. Also counts each channel's unread
+ * messages. Only changed channels are recounted, and a slow count delays the next one.
  */
 import { isAmendment } from "@skein/shared/chat/amendment.ts";
 import type { OrderKey } from "@skein/shared/chat/order-key.ts";
@@ -15,19 +15,22 @@ import type { SpaceCore } from "../core/space-core.ts";
 import { type Settings, UnreadFlags } from "./unread-flags.ts";
 import { trackTask } from "../core/pending-work.ts";
 
-/** Counted at most; views say "more than". */
+/** The highest unread count. Views show "more than" beyond it. */
 const newsMax = 999;
-/** Likewise, while somebody looks at what is new. */
+/** The same limit while a view lists the unread messages. */
 const newsMaxWatched = 5_000;
 const countAfterMs = 50;
-/** Messages that come all the time are not to keep the tab busy; a count that is old for long is no good. */
+/**
+ * After a count, wait this many times its duration, up to `restMsMax`. A stream of messages must
+ * not keep the tab busy, but counts must not get too stale.
+ */
 const restShare = 4;
 const restMsMax = 1_000;
 
 const none: VersionVector = new Map();
 
 export class ReadMarks {
-  /** By channel; channels without unread messages are left out. */
+  /** The unread state by channel. Channels without unread messages are omitted. */
   readonly news = new Cell<ReadonlyMap<DocumentId, ChannelNews>>(new Map());
   /** Whether any channel has had a message since this tab was opened. */
   readonly hasMessages = new Cell(false);
@@ -36,14 +39,14 @@ export class ReadMarks {
   readonly #seen = new Map<DocumentId, VersionVector>();
   readonly #undo: (() => void)[];
   readonly #count: Soon;
-  /** Marks that channels were counted with. */
+  /** The mark that each channel was last counted with. */
   readonly #counted = new Map<DocumentId, VersionVector>();
-  /** What need not be looked for again: it was said before this person came. */
+  /** Messages that need not be checked again, because they were written before the user joined. */
   readonly #before = new Map<DocumentId, VersionVector>();
   readonly #stale = new Set<DocumentId>();
-  /** All channels are to be counted. */
+  /** Whether all channels need recounting. */
   #isStale = true;
-  /** How this person was called when it was counted who mentions them. */
+  /** The user's name when mentions were last counted. */
   #name = "";
   #counting = false;
   #tookMs = 0;
@@ -72,7 +75,8 @@ export class ReadMarks {
       core.onFilled.on((document) => this.#recount(document)),
       core.registersVersion.subscribe(() => this.#compareRegisters()),
       core.device.privacy.version.subscribe(() => this.#compareRegisters()),
-      // From then on marks stand in the personal space, and have to be looked for there.
+      // Once read receipts have been turned off, marks are stored in the personal space and must be
+      // loaded from there.
       core.device.privacy.sharing(core.tag).subscribe(() => {
         if ((core.device.privacy.sharing(core.tag).get()?.since ?? 0) > 0) recount();
       }),
@@ -94,12 +98,12 @@ export class ReadMarks {
     return scope.narrow(mark, vector.get());
   }
 
-  /** Whether `news` is up to date, and follows from stored marks alone. */
+  /** Whether `news` is up to date and derived from stored marks alone. */
   get isCounted(): boolean {
     return !this.#counting && !this.#isStale && this.#stale.size + this.unkept.length === 0;
   }
 
-  /** Where tabs of this device have shown more than any leader has kept. */
+  /** The documents in which this device's tabs have read further than the leader has stored. */
   get unkept(): readonly DocumentId[] {
     const ahead = [...this.#seen].filter(
       ([document, seen]) => !dominates(this.#kept(document), seen),
@@ -115,7 +119,7 @@ export class ReadMarks {
     return mark;
   }
 
-  /** A tab of this device has shown so much. False if it was known. */
+  /** Records what a tab has shown. Returns false if the mark already covered it. */
   saw(document: DocumentId, vector: VersionVector): boolean {
     const core = this.#core;
     return this.#merge(document, core.scope.qualify(vector, core.vector.get()));
@@ -130,17 +134,22 @@ export class ReadMarks {
     return true;
   }
 
-  /** From where on a channel counts as unread whatever the mark says. */
+  /**
+   * The "mark unread" flag: the message from which on a channel is unread, regardless of the mark.
+   */
   flag(channel: DocumentId): OrderKey | undefined {
     return this.#flags.of(channel);
   }
 
-  /** Resolves once it is kept; undefined takes the flag away. */
+  /** Resolves once the flag is stored. Undefined clears it. */
   setFlag(channel: DocumentId, from: OrderKey | undefined): Promise<void> {
     return this.#flags.set(channel, from);
   }
 
-  /** Somebody looks at what is new, and is told of more of it. Returns its own undo. */
+  /**
+   * Raises the count limit while a view lists the unread messages. Returns a function that undoes
+   * this.
+   */
   watch(): () => void {
     if (this.#watchers++ === 0) this.#recount();
     let isOver = false;
@@ -150,7 +159,7 @@ export class ReadMarks {
     };
   }
 
-  /** For who cannot wait until all is counted to know `hasMessages`. */
+  /** Updates `hasMessages` without waiting for a full count. */
   async lookForMessages(): Promise<void> {
     if (this.hasMessages.get()) return;
     const { device, tag } = this.#core;
@@ -164,13 +173,13 @@ export class ReadMarks {
   #applied(entries: readonly ReadyEntry[]): void {
     for (const { document, operations } of entries) {
       if (document === undefined || this.#stale.has(document)) continue;
-      // Others change nothing of what is unread.
+      // Other operations do not affect unread counts.
       if (operations.some(({ kind }) => kind === postKind || isAmendment(kind)))
         this.#recount(document);
     }
   }
 
-  /** Registers change all the time; own marks and the own name, which others mention, seldom. */
+  /** Recounts only if the user's marks or name changed. Other registers change constantly. */
   #compareRegisters(): void {
     if (this.#core.nameOf(this.#core.me) !== this.#name) return this.#recount();
     for (const [channel, counted] of this.#counted) {
@@ -192,7 +201,7 @@ export class ReadMarks {
     const done = (error?: unknown) => {
       this.#counting = false;
       troubles.storage("unread", error);
-      // After a failure the next change is occasion enough.
+      // After a failure, the next change triggers a retry.
       if (error !== undefined) this.#isStale = true;
       else if (this.#isStale || this.#stale.size > 0) this.#count.ask();
     };

@@ -1,6 +1,7 @@
 /**
- * Up to where this device has told its person of messages, space by space, so that neither a reload nor
- * another leading tab tells again. Relaxed: after a power cut something may be told twice.
+ * Stores, per space, how far this device has notified its user, so that a reload or a new leader
+ * tab does not notify again. Writes use relaxed durability, so a notification may repeat after a
+ * power cut.
  */
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { Kv } from "@skein/shared/device/kv.ts";
@@ -8,9 +9,12 @@ import { stores } from "@skein/shared/device/stores.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 
 export interface Told {
-  /** All that was there when somebody was last at this device. Notifications are about what came since. */
+  /**
+   * The entries that existed when the user was last active on this device. Notifications cover what
+   * came since.
+   */
   readonly seen: VersionVector;
-  /** All that it was decided about whether to notify. */
+  /** The entries for which it has been decided whether to notify. */
   readonly told: VersionVector;
 }
 
@@ -21,7 +25,7 @@ interface Row {
 
 const keyOf = (space: SpaceTag) => `told ${space}`;
 
-/** "fenced" if another tab leads: then it is its matter. */
+/** Returns "fenced" if another tab has become the leader. */
 export async function readTold(
   kv: Kv,
   leaderEpoch: number,
@@ -30,12 +34,12 @@ export async function readTold(
   return kv.read([stores.leadership, stores.meta], async (tx) => {
     if ((await tx.get(stores.leadership, "epoch")) !== leaderEpoch) return "fenced";
     const row = (await tx.get(stores.meta, keyOf(space))) as Row | undefined;
-    // Of a newer version there is no saying what it means: as on the first day.
+    // A row in a newer format is treated as missing.
     return row?.form === 1 ? row.value : undefined;
   });
 }
 
-/** Undefined takes the row away. */
+/** Undefined deletes the row. */
 export async function putTold(
   kv: Kv,
   leaderEpoch: number,

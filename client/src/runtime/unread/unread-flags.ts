@@ -1,7 +1,7 @@
 /**
- * "Mark unread": from which message on a channel counts as unread once more. It is nobody else's business, so
- * it stands among the person's own settings and not in their read marks, which tell authors what was read and
- * never go back.
+ * Stores "Mark unread" flags: the message from which on a channel is unread again. A flag is
+ * private, so it is a personal setting. Read marks cannot hold it, because authors see them and
+ * they never move backwards.
  */
 import type { OrderKey } from "@skein/shared/chat/order-key.ts";
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
@@ -10,7 +10,7 @@ import type { Observable } from "../../platform/observable.ts";
 
 export type Settings = Pick<App, "setting" | "setSetting">;
 
-/** Version 1, and the key of the message: docs/protocol.md section 4.5. */
+/** The value is the format version, 1, and the message's key (docs/protocol.md section 4.5). */
 const form = /^1 ([0-9a-f]{62})$/;
 
 const flagOf = (value: string | undefined): OrderKey | undefined =>
@@ -47,7 +47,7 @@ export class UnreadFlags {
     return flagOf(flag.get());
   }
 
-  /** Undefined takes it away. */
+  /** Undefined clears the flag. */
   set(channel: DocumentId, from: OrderKey | undefined): Promise<void> {
     return this.#settings.setSetting(this.#keyOf(channel), from === undefined ? "" : `1 ${from}`);
   }

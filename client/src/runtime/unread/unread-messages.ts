@@ -1,4 +1,4 @@
-/** What of a channel is unread to this person, as the database has it. */
+/** Reads the user's unread messages in a channel from the database. */
 import { type OrderKey, orderKey } from "@skein/shared/chat/order-key.ts";
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { Unread } from "@skein/shared/device/message-rows.ts";
@@ -6,18 +6,18 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
 export interface Looking {
-  /** As many of the newest are looked at. */
+  /** How many of the newest messages to examine. */
   readonly countMax: number;
-  /** From here on all is unread, whatever the mark says: this person wants it so. */
+  /** The "mark unread" flag: everything from here on is unread, regardless of the mark. */
   readonly from?: OrderKey | undefined;
 }
 
 export interface UnreadHere extends Unread {
-  /** Where this person came into the space: what was said before is not unread to them. */
+  /** The position at which the user joined the space. Earlier messages do not count as unread. */
   readonly since: OrderKey;
 }
 
-/** Undefined before this person is in. */
+/** Returns undefined until the user is a member. */
 export async function unreadMessages(
   core: SpaceCore,
   channel: DocumentId,
