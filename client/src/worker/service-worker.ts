@@ -64,7 +64,7 @@ async function routeAround(event: RoutingEvent): Promise<void> {
   const assets = [...text.matchAll(/"(\/assets\/[^"]+)"/g)].map(([, path = ""]) => path);
   // If the relay was upgraded meanwhile, it serves a page that does not match this worker.
   if (!assets.every((path) => files.some(({ url }) => path === `/${url}`))) {
-    throw new Error("the page is of another version");
+    throw new Error("The relay served a page from another version of the app.");
   }
   const cache = await caches.open(pageCache);
   await Promise.all([cache.put("/", page), cache.put("/theme.js", theme)]);

@@ -16,7 +16,7 @@ export async function planDeletion(
 ): Promise<DeletionPlan> {
   await held.whole;
   const space = held.space(tag);
-  if (space === undefined) throw new Error(`no space ${tag}`);
+  if (space === undefined) throw new Error(`The space ${tag} is not open on this device.`);
   let traces = await traceAll(held, space, notes);
   if (!traces.every(({ isComplete }) => isComplete)) {
     // A conversation whose notes are all deleted can be idle, and still has their move records.

@@ -52,7 +52,7 @@ export async function createGuestLink(
   });
   try {
     const space = held.space(tag);
-    if (space === undefined) throw new Error(`no space ${tag}`);
+    if (space === undefined) throw new Error(`The space ${tag} is not open on this device.`);
     await space.catalog.createNotes([{ id: guestNoteId(tag), title: row.title }]);
     await (await import("./guest-copy.ts")).syncGuestCopy(source, space, role);
     await recordLink(core, tag, { note: source.note, role });

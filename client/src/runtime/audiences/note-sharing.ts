@@ -52,7 +52,7 @@ export class LiveNoteSharing implements NoteSharing {
 
   static async open(held: NoteSpaces, tag: SpaceTag, note: DocumentId): Promise<NoteSharing> {
     const space = held.space(tag);
-    if (space === undefined) throw new Error(`no space ${tag}`);
+    if (space === undefined) throw new Error(`The space ${tag} is not open on this device.`);
     const sharing = new LiveNoteSharing(held, { space, note });
     await sharing.#refresh();
     return sharing;

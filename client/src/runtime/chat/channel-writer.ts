@@ -309,7 +309,8 @@ export class ChannelWriter {
         continue;
       }
       const understood = understandAmendment(operation);
-      if (understood.kind !== "known") throw new Error(`an amendment is ${understood.kind}`);
+      if (understood.kind !== "known")
+        throw new Error(`A committed amendment could not be decoded (${understood.kind}).`);
       this.#amendments.add([{ id, lamport, op: understood.op }]);
     }
     this.#amendments.addFiles(files);

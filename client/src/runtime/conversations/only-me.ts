@@ -5,7 +5,8 @@ import type { SpaceDirectory } from "../core/space-directory.ts";
 
 export async function onlyMe(held: SpaceDirectory, within: SpaceTag): Promise<SpaceTag> {
   const parent = held.space(within);
-  if (parent === undefined || parent.within !== undefined) throw new Error(`no space ${within}`);
+  if (parent === undefined || parent.within !== undefined)
+    throw new Error(`No top-level space ${within} is open on this device.`);
   const { device, record, identity } = parent.core;
   await held.whole;
   return device.platform.locks.request(`${device.name}/only-me/${within}`, async () => {

@@ -27,7 +27,8 @@ export async function startConversation(
 ): Promise<SpaceTag> {
   if (kind === "private") assertName(name ?? "");
   const parent = held.space(within);
-  if (parent === undefined || parent.within !== undefined) throw new Error(`no space ${within}`);
+  if (parent === undefined || parent.within !== undefined)
+    throw new Error(`No top-level space ${within} is open on this device.`);
   const known =
     kind === "direct"
       ? await held.whole
@@ -44,7 +45,7 @@ export async function startConversation(
   }
   // The conversation's keys are sent through the parent space, which a removed member cannot write
   // to.
-  if (parent.isRemoved.get()) throw new Error(`removed from ${within}`);
+  if (parent.isRemoved.get()) throw new Error(`You were removed from the space ${within}.`);
   const { relays } = parent.core.record.get();
   const admission = { kind: "founder", others: others.slice(0, namedAtOnceMax) } as const;
   const core = await held.found(kind, name ?? "direct", account.current, {

@@ -57,7 +57,7 @@ export class Account {
   /** Throws until the user has given a name. */
   get current(): OwnIdentity {
     const identity = this.identity.get();
-    if (identity === undefined) throw new Error("nobody has given a name yet");
+    if (identity === undefined) throw new Error("This device has no identity yet.");
     return identity;
   }
 
@@ -77,7 +77,8 @@ export class Account {
   async called(name: string): Promise<void> {
     if (name === this.current.name) return;
     const identity = await this.record.rename(name);
-    if (identity === undefined) throw new Error("renamed before the first name");
+    if (identity === undefined)
+      throw new Error("The user cannot be renamed before this device has an identity.");
     this.identity.set(identity);
     this.#device.tabs.post({ kind: "records" });
     this.#link.wish({ kind: "name", name });
@@ -103,7 +104,8 @@ export class Account {
 
   async setSetting(key: string, value: string): Promise<void> {
     const personal = this.#held.personal.get();
-    if (personal === undefined) throw new Error("settings before the first name");
+    if (personal === undefined)
+      throw new Error("Settings cannot be changed before this device has an identity.");
     if (value === "" || !/^device\/\w+\/out$/u.test(key)) return personal.set(key, value);
     const { setSigned } = await import("./signed-settings.ts");
     const { removeOther } = await import("./removal-lock.ts");

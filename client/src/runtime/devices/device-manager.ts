@@ -54,7 +54,8 @@ export class LiveDeviceManager implements DeviceManager {
     if (device === me.deviceId) throw new Error("a device cannot revoke itself");
     if (!(await this.#untilSynced())) return "offline";
     const isRevoked = ownRevoked(core).some((each) => each.device === device);
-    if (!isRevoked && !this.#devices().includes(device)) throw new Error("not one of your devices");
+    if (!isRevoked && !this.#devices().includes(device))
+      throw new Error("That is not one of your devices.");
     if (isRevoked && (await isPersonalSafe(core))) return "revoked";
     const proof = await signRevocation(core.device.suite, member, device);
     await removeOther(this.#personal, () => rotateWithout(core, me.seed, device, proof));

@@ -242,7 +242,7 @@ async function partyOf(
       },
     });
   }
-  if (personal === undefined) throw new Error("a person without a personal space");
+  if (personal === undefined) throw new Error("This device has an identity but no personal space.");
   const { memberKeys, name } = identity;
   const member = await memberOf(device, identity);
   return new LinkingHost({
@@ -273,7 +273,7 @@ async function keep(
   const { kv, suite, env } = device;
   const chain = await verifyCertificateChain(suite, keys.certificates);
   if (chain.kind === "refused" || !(await fits(device, keys, chain.newest))) {
-    throw new Error("the keys that were handed over do not open the personal space");
+    throw new Error("The keys from the other device do not open the personal space.");
   }
   const record: SpaceRecord = {
     ...{ kind: "personal", name: stored.name, ...openedBy(device, keys) },
@@ -285,7 +285,8 @@ async function keep(
   const identities = identityRecords(kv);
   await kv.write(["meta", "spaces"], "strict", async (tx) => {
     const held = await identities.read(tx, "identity");
-    if (held !== undefined) throw new Error("somebody has given a name here meanwhile");
+    if (held !== undefined)
+      throw new Error("This device was set up with another identity in the meantime.");
     identities.put(tx, "identity", stored);
     spaceRecords(kv).put(tx, chain.space, record);
   });
@@ -297,7 +298,7 @@ async function restore({ device, onLinked }: LinkingPlace, seed: Uint8Array<Arra
   const stored = await newPerson(device, "Me", seed);
   await identityRecords(device.kv).update("identity", (held) => {
     if (held !== undefined && !equalBytes(held.seed ?? new Uint8Array(), seed)) {
-      throw new Error("somebody has given a name here meanwhile");
+      throw new Error("This device was set up with another identity in the meantime.");
     }
     return held ?? { ...stored, isFurther: true };
   });

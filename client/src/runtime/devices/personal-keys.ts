@@ -72,7 +72,8 @@ export const rotateWithout = (
     // The first device's genesis entry must stay valid. Only the first operation is used: any
     // further ones could only cover a thief's entries.
     const [revocation] = revocationOperations(target, membership, core.vector.get());
-    if (revocation === undefined) throw new Error("no revocation to append");
+    if (revocation === undefined)
+      throw new Error("The revocation produced no operation to append.");
     core.announceKeys();
     const { head } = await core.appendMembership(revocation, [epoch]);
     await core.changeRecord((record) =>
@@ -88,7 +89,8 @@ function nextKeys({ device, record }: SpaceCore, seed: Uint8Array | undefined): 
   const [certificate, { seeds }] = [newestOf(record.get()), record.get()];
   if (seed !== undefined) return nextPersonalKeys(device.suite, seed, certificate);
   // An identity without a seed has the admin key on its first device.
-  if (seeds.role !== "owner") throw new Error("no admin key for the personal space");
+  if (seeds.role !== "owner")
+    throw new Error("This device lacks the admin key of the personal space.");
   return newKeys(device.suite, device.env.random, { certificate, admin: seeds.admin }, false);
 }
 

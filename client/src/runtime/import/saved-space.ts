@@ -51,7 +51,7 @@ export async function createFromSaved<Made extends NewSpace>(
 ): Promise<Made> {
   const tag: SpaceTag = await app.createSpace(file.name);
   const space = app.space(tag);
-  if (space === undefined) throw new Error(`no space ${tag}`);
+  if (space === undefined) throw new Error(`The space ${tag} is not open on this device.`);
   const notes = new Map<string, DocumentId>();
   // Assign all ids first, because notes link to each other.
   const made = new Map<SavedNote, DocumentId>();

@@ -86,6 +86,7 @@ export async function readEnding(core: SpaceCore): Promise<SpaceEnding | undefin
 }
 
 function readEnd(reader: Parameters<Parameters<typeof decode>[1]>[0]): number {
-  if (reader.u8() !== format) throw new Malformed("an end of a later version", "version");
+  if (reader.u8() !== format)
+    throw new Malformed("the space deletion was written by a newer version", "version");
   return reader.varint();
 }

@@ -33,7 +33,8 @@ export class Joining {
     const found = await findInvite(this.#device, this.#sharedCores, link);
     if (!("preview" in found)) return found;
     if (found.preview.mine !== undefined) return found.preview.mine;
-    if (found.preview.asks) return refusal("unknown or revoked", "one can only ask by it");
+    if (found.preview.asks)
+      return refusal("unknown or revoked", "this link only allows requesting to join");
     const entrance = await redeemInvite(this.#device, found);
     if ("kind" in entrance) return entrance;
     const { tag } = entrance;

@@ -40,7 +40,7 @@ export class SpaceExit {
     await this.#host.openWithin(tag);
     const records = await this.#host.records.all();
     const itself = records.find(({ key, value }) => key === tag && value.kind !== "personal");
-    if (itself === undefined) throw new Error(`no space ${tag}`);
+    if (itself === undefined) throw new Error(`The space ${tag} is not open on this device.`);
     const isNews = after(itself.value, event).left !== itself.value.left;
     const inner = isNews ? records.filter(({ value }) => value.within === tag) : [];
     const parting: SpaceCore[] = [];
