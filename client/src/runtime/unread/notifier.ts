@@ -12,8 +12,7 @@
  *  2. A leader that dies after showing a notification and before storing `told` leaves the
  *     notification on display. The next leader finds it and does not alert again.
  *  3. A user who returns counts as informed: `seen` advances and the notifications are closed. They
- *     are
- *     also closed when all their messages were read on another device, or deleted.
+ *     are also closed when all their messages were read on another device, or deleted.
  */
 import { isAmendment } from "@skein/shared/chat/amendment.ts";
 import { postOf } from "@skein/shared/chat/post.ts";
