@@ -1,4 +1,7 @@
-/** Composes the app in a tab: looks whether it can run here, opens what the device holds, and shows it. */
+/**
+ * The app's entry point. It checks that the browser is supported, opens the device's storage, and
+ * renders the app.
+ */
 import { flushSync } from "react-dom";
 import { createRoot } from "react-dom/client";
 import "./ui/theme.css";
@@ -26,14 +29,15 @@ import { discardUnsaved, guardUnsaved, hasUnsaved } from "./features/common/unsa
 import { watchUpdates } from "./features/common/updates.ts";
 import type { LockedDoor } from "./runtime/api/devices.ts";
 
-// Before anything else may see it: the secret of an invite stands in the address.
+// Remove the invite's secret from the URL before any other code can see it.
 const invite = takeInvite({ location, history });
 
 // Routes live in the fragment, but people also type the lab's address as a path.
 if (/^\/lab\/?$/.test(location.pathname)) {
   history.replaceState(null, "", `/${location.search}${location.hash || "#/lab"}`);
 }
-// The service worker holds it in memory only, so this cannot wait for a passphrase.
+// Fetch shared content now. The service worker holds it only in memory, so this cannot wait for a
+// passphrase.
 const shared = location.hash === "#/share" ? fetch("/share") : undefined;
 
 const element = document.getElementById("root");
@@ -92,14 +96,14 @@ async function start(): Promise<void> {
   } catch (error) {
     root.render(<CannotOpen error={error} />);
   }
-  // What stands in the page is on the screen, which takes other threads until the next frame.
+  // Wait until the rendered page is on screen, which takes the browser until the next frame.
   await afterFrames(2);
   shown.resolve();
   collectDestination();
   watchUpdates();
   import("./ui/keyboard-ways.ts").then(
     ({ watchKeyboardWays }) => watchKeyboardWays(),
-    // Tab leads everywhere without it, and the next page tries again.
+    // The Tab key still reaches everything without it, and the next page load tries again.
     () => {},
   );
 }
@@ -124,7 +128,7 @@ function reloadWhenSaved(): void {
   }
 }
 
-/** Somebody who looks at the lock is shown nothing else, and the way there stays in the address. */
+/** Shows only the lock screen. The route stays in the URL until the user unlocks. */
 async function askForPassphrase(door: LockedDoor): Promise<void> {
   const { LockScreen } = await import("./features/lock/lock-screen.tsx");
   collectDestination();
@@ -133,7 +137,10 @@ async function askForPassphrase(door: LockedDoor): Promise<void> {
   });
 }
 
-/** The lab opens tabs of the app that do what it says, on a device of their own. */
+/**
+ * Lets the convergence lab remote-control this tab, if the lab opened it. Such tabs use a separate
+ * device identity.
+ */
 function lendHandToLab(app: App): void {
   const query = new URLSearchParams(location.search);
   const tab = Number(query.get("hand"));
@@ -141,7 +148,7 @@ function lendHandToLab(app: App): void {
   void import("./lab/hand.ts").then(({ lendHand }) => lendHand(app, tab));
 }
 
-/** A file that is dropped beside a target would replace the app by the file. */
+/** Stops the browser from navigating to a file that is dropped outside a drop target. */
 function refuseFilesBesideFields(): void {
   const refuse = (event: DragEvent) => {
     if (event.dataTransfer?.types.includes("Files") === true) event.preventDefault();

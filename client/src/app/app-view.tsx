@@ -1,6 +1,6 @@
 /**
- * The whole app on the screen: which place is shown, what lies over it, and the keys that work
- * everywhere. Dialogs are parts of their own and load when they are first asked for.
+ * The root component. It renders the current route and any open dialog, and handles global keyboard
+ * shortcuts. Dialogs are loaded on first use.
  */
 import { useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from "react";
 import { useHashLocation } from "wouter/use-hash-location";
@@ -44,7 +44,7 @@ import type { Space } from "../runtime/api/space.ts";
 
 const FirstMinute = later(async () => (await import("./first-minute.tsx")).FirstMinute);
 const Lab = later(async () => (await import("../lab/lab-view.tsx")).LabView);
-// Where they cannot be loaded buttons say the same by other means.
+// Tooltips are optional: if they fail to load, buttons still have their own labels.
 const Tips = later(() =>
   import("../ui/tips.tsx").then(
     (part) => part.Tips,
@@ -58,9 +58,12 @@ const Dialogs = later(async () => (await import("./dialogs.tsx")).Dialogs);
 
 export interface AppViewProps {
   readonly app: App;
-  /** The invite link that this page was opened with, already gone from the address bar. */
+  /**
+   * The invite link that the page was opened with. It has already been removed from the address
+   * bar.
+   */
   readonly invite: string | undefined;
-  /** What another app has shared with this one. */
+  /** Content that another app shared with this one. */
   readonly shared?: Promise<Response> | undefined;
 }
 
@@ -72,11 +75,12 @@ export function AppView({ app, invite, shared }: AppViewProps) {
   const isShown = useShown(app);
   const isAlone = useFirstFrame();
 
-  // The first minute lasts until it says so, though the first space appears in its midst.
+  // Onboarding continues until it navigates away, even though the first space appears partway
+  // through.
   const [beginning, setBeginning] = useState(me === undefined || spaces.length === 0);
-  /** An invite for the first minute; later ones are a dialog over what was open. */
+  /** The invite to use during onboarding. Later invites open a dialog instead. */
   const [link, setLink] = useState(
-    // Who has just begun knows nobody to compare with.
+    // A new user has no contacts yet, so a key comparison link is ignored.
     beginning && invite !== undefined && !isComparison(invite) ? invite : undefined,
   );
   const [overlay, setOverlay] = useState<Overlay | undefined>(
@@ -110,12 +114,12 @@ export function AppView({ app, invite, shared }: AppViewProps) {
 
   useKeys(setOverlay, me !== undefined && spaces.length > 0);
   const home = spaces[0]?.tag;
-  // A conversation has a space of its own, and stands in the one whose members have it.
+  // A conversation is a space of its own, but it is displayed inside its parent space.
   const open = place.kind === "start" ? undefined : app.space(place.space);
   const space = open?.within === undefined ? open : app.space(open.within);
   useEffect(() => {
     if (isLab || beginning || home === undefined || space !== undefined) return;
-    // It may be a conversation that is about to be opened.
+    // The route may name a conversation that has not loaded yet.
     if (!isStart && !isWhole) return;
     navigate(pathOf({ kind: "space", space: home, list: undefined }), { replace: true });
   }, [isLab, beginning, home, space, isStart, isWhole, navigate]);
@@ -195,7 +199,10 @@ export function AppView({ app, invite, shared }: AppViewProps) {
   );
 }
 
-/** `go` reports each navigation at once, even to the same place, so a panel that opens after it stays. */
+/**
+ * The open side panel. `go` reports each navigation synchronously, even to the current route, so a
+ * panel opened right after it is not closed.
+ */
 function useSide(): readonly [Side | undefined, Ways["setSide"]] {
   const [side, setSide] = useState<Side>();
   const isSheet = useNarrow();
@@ -210,7 +217,7 @@ function useSide(): readonly [Side | undefined, Ways["setSide"]] {
   return [side, setSide];
 }
 
-/** Every address in a guest space leads to its note. */
+/** Redirects every route in a guest space to the shared note. */
 function useGuestPlace(app: App, place: Place): Place {
   const space = place.kind === "start" ? undefined : app.space(place.space);
   const note = useMaybeObservable(space?.guestNote);
@@ -224,7 +231,10 @@ const overlayOf = (link: string): Overlay => ({
   link,
 });
 
-/** Then it is about the space of a conversation, where it is one. */
+/**
+ * Whether the dialog names its own space, which may be a conversation rather than the displayed
+ * space.
+ */
 const isOfChannel = (overlay: Overlay) =>
   overlay.kind === "day" ||
   overlay.kind === "channel" ||
@@ -232,14 +242,14 @@ const isOfChannel = (overlay: Overlay) =>
   overlay.kind === "primary owner" ||
   overlay.kind === "remove member";
 
-/** At the start, until what the page was opened for is drawn. */
+/** True until the first frame has been painted. */
 function useFirstFrame(): boolean {
   const [isFirst, setFirst] = useState(true);
   useEffect(() => void afterFrames(1).then(() => setFirst(false)), []);
   return isFirst;
 }
 
-/** What nobody looks for at first waits until then. */
+/** True once the initial content is visible. Non-essential parts wait for this. */
 function useShown(app: App): boolean {
   const [isShown, setShown] = useState(false);
   useEffect(() => void app.shown.then(() => setShown(true)), [app]);
@@ -254,8 +264,9 @@ function useTheme(app: App): void {
 }
 
 /**
- * The path, and the way to another. A link that is pasted into the address bar of an open app changes
- * nothing but the fragment: it is taken out at once, and the person stays where they were.
+ * Returns the current path and a function to navigate. Pasting an invite link into the address bar
+ * of a running app changes only the fragment. The link is removed immediately and passed to
+ * `onInvite`, and the route stays the same.
  */
 function usePathWithoutInvites(
   onInvite: (link: string) => void,
@@ -292,8 +303,8 @@ function useKeys(show: (overlay: Overlay) => void, ready: boolean): void {
 }
 
 /**
- * Where the focus was before dialogs were open, one after the other maybe, it is again when all are
- * closed. Each dialog by itself only knows the one before it, which has gone by then.
+ * Restores the focus after the last dialog closes. A dialog that replaced another cannot do this
+ * itself, because the element that opened it no longer exists.
  */
 function useFocusBack(isFree: boolean): void {
   const before = useRef<HTMLElement>(undefined);
@@ -305,14 +316,18 @@ function useFocusBack(isFree: boolean): void {
     return () => document.removeEventListener("focusin", remember);
   }, []);
   useEffect(() => {
-    // The dialog's effects are undone by now, and nothing is inert. What takes the focus itself later still gets it.
+    // The dialog's effects have been cleaned up, so nothing is inert. A component can still take
+    // the focus later.
     if (isFree && document.activeElement === document.body) {
       before.current?.focus({ preventScroll: true });
     }
   }, [isFree]);
 }
 
-/** An address that leads to a message or a comment (a notification's) opens it, and is that of its channel or note then. */
+/**
+ * Handles a route to a message or comment, such as a notification's. It reveals the message, then
+ * replaces the route with that of the channel or note.
+ */
 function useSoughtMessage(app: App, place: Place, go: Ways["go"], setSide: Ways["setSide"]): void {
   const path = pathOf(place);
   useEffect(() => {
@@ -330,7 +345,10 @@ function useSoughtMessage(app: App, place: Place, go: Ways["go"], setSide: Ways[
   }, [app, path, go, setSide]);
 }
 
-/** Opens a space where it was left on this device, on screens that show list and content side by side. */
+/**
+ * Reopens a space at the note or channel last viewed on this device, if the screen shows the list
+ * and the content side by side.
+ */
 function useLastPlace(place: Place, exists: boolean, go: Ways["go"]): void {
   const started = useRef(new Set<string>());
   const document = documentOf(place);
@@ -347,7 +365,7 @@ function useLastPlace(place: Place, exists: boolean, go: Ways["go"]): void {
         if (last.kind !== "start" && last.space === tag) go(last, { replace: true });
       }
     } catch {
-      // Without localStorage a space opens at its beginning.
+      // Without localStorage, a space opens on its home page.
     }
     started.current.add(tag);
   }, [tag, exists, document, path, isRoot, go]);

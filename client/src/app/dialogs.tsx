@@ -1,4 +1,7 @@
-/** What may lie over the app, as one part of it that the first paint does without. */
+/**
+ * Renders the dialog that an `Overlay` describes. This module is loaded lazily, because the first
+ * paint does not need it.
+ */
 import { BackupDialog } from "../features/devices/backup-dialog.tsx";
 import { RecoveryWords } from "../features/devices/recovery-words.tsx";
 import { SignOutDialog } from "../features/devices/sign-out-dialog.tsx";

@@ -1,4 +1,4 @@
-/** The first minute: a name, then a space of one's own or somebody else's. No account, nothing else asked. */
+/** Onboarding: the user enters a name, then creates or joins a space. No account is needed. */
 import { useState } from "react";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { useApp, useWays } from "../features/common/app-context.ts";
@@ -25,7 +25,10 @@ const LinkDevice = later(
 const Arriving = later(async () => (await import("../features/devices/arriving.tsx")).Arriving);
 
 export interface FirstMinuteProps {
-  /** An invite that was opened, which decides what the second step begins with; or the link of another device. */
+  /**
+   * The link that the user opened. An invite makes the second step start with joining; a device
+   * link starts device linking.
+   */
   readonly link: string | undefined;
   readonly onLinkDone: () => void;
 }
@@ -56,7 +59,7 @@ export function FirstMinute({ link, onLinkDone }: FirstMinuteProps) {
     if (me === undefined) {
       return <NameStep invited={invite !== undefined} onLink={() => setLinks(true)} />;
     }
-    // Who comes by an invite on a new device of theirs wants to go there.
+    // A user who opened an invite on a newly linked device goes straight to joining.
     return me.isFurther && !skips && invite === undefined ? (
       <Arriving onSkip={() => setSkips(true)} />
     ) : (

@@ -1,7 +1,8 @@
 /**
- * The pages in place of the app where it cannot run: over plain HTTP on a foreign address, where a browser
- * offers no cryptography, no locks and no service worker; in browsers that lack something; and where
- * the browser refuses storage. Each says what to do. Plain elements: nothing here may need what is missing.
+ * Error pages that replace the app when it cannot run: on plain HTTP outside localhost (no Web
+ * Crypto, locks or service worker), in a browser that lacks a feature, or when storage is denied.
+ * Each page says what to do. They use plain elements, so that they do not depend on the missing
+ * feature.
  */
 import { NewerRecord } from "@skein/shared/device/records.ts";
 import { CannotOpenDatabase } from "../storage/cannot-open.ts";
@@ -23,7 +24,7 @@ interface Surroundings {
   readonly Promise: { readonly withResolvers?: unknown };
 }
 
-/** Why the app cannot run here; undefined when it can. */
+/** Returns the reason that the app cannot run here, or undefined if it can. */
 export function obstacleIn(surroundings: Surroundings): Obstacle | undefined {
   if (!surroundings.isSecureContext) {
     return { kind: "insecure", host: surroundings.location.host };
@@ -76,7 +77,7 @@ export function Gate({ obstacle }: { readonly obstacle: Obstacle }) {
   );
 }
 
-/** Storage was refused, is full or broken, or belongs to a newer version: there is nothing to show. */
+/** Shown when storage is denied, full or corrupted, or was written by a newer version. */
 export function CannotOpen({ error }: { readonly error: unknown }) {
   const detail = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
   const [title, what, ...ways] = cannotOpenWords(error);
@@ -115,7 +116,7 @@ export function SavingBeforeLock({
   );
 }
 
-/** The title, what has happened, and what a person can do. */
+/** Returns the title, an explanation, and the steps that the user can take. */
 function cannotOpenWords(error: unknown): readonly [string, string, ...string[]] {
   if (isOutdated(error)) {
     return [

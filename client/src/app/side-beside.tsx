@@ -1,4 +1,6 @@
-/** The right side where there is room for it: no dialog, so it sees to the keyboard itself. */
+/**
+ * The side panel on wide screens. It is not a dialog, so it manages the focus and Escape itself.
+ */
 import { type ReactNode, useEffect, useRef } from "react";
 import { type Side, useWays } from "../features/common/app-context.ts";
 import { isTyping } from "../ui/keys.ts";
@@ -15,7 +17,7 @@ export function SideBeside({
   const element = useRef<HTMLElement>(null);
   const opener = useRef<HTMLElement>(undefined);
   const wasInside = useRef(false);
-  // Those about a message are opened to be read now; with the others somebody goes on working.
+  // A panel about a message takes the focus. Other panels leave it where the user is working.
   const message = "message" in side ? `${side.kind} ${side.message}` : undefined;
   useEffect(() => {
     if (message !== undefined) element.current?.focus({ preventScroll: true });
@@ -23,7 +25,7 @@ export function SideBeside({
   useEffect(
     () => () => {
       if (document.activeElement !== document.body || !wasInside.current) return;
-      // It may have been opened from a menu, which is gone.
+      // The opener may be a menu that has closed, so fall back to the message list's tab stop.
       const stop = document.querySelector<HTMLElement>('[data-message][tabindex="0"]');
       (opener.current?.isConnected === true ? opener.current : stop)?.focus({
         preventScroll: true,
@@ -32,7 +34,7 @@ export function SideBeside({
     [],
   );
   return (
-    // Escape anywhere in it closes it.
+    // Escape closes the panel from anywhere inside it.
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
     <aside
       ref={element}
@@ -43,7 +45,8 @@ export function SideBeside({
       onFocus={({ currentTarget, relatedTarget: from }) => {
         wasInside.current = true;
         if (!(from instanceof HTMLElement) || currentTarget.contains(from)) return;
-        // A message's buttons are there only while it has the focus.
+        // Remember the message rather than its button, which exists only while the message has the
+        // focus.
         opener.current = from.closest<HTMLElement>("[data-message]") ?? from;
       }}
       onKeyDown={({ key, target, currentTarget, nativeEvent }) => {

@@ -1,4 +1,7 @@
-/** The right side, a sheet where there is no room beside: none of it is needed before somebody opens it. */
+/**
+ * The content of the side panel, and the sheet that holds it on narrow screens. This module is
+ * loaded lazily.
+ */
 import { useEffect } from "react";
 import { MessageInfoPanel } from "../features/chat/message-info.tsx";
 import { ThreadPanel } from "../features/chat/thread-panel.tsx";
@@ -26,7 +29,7 @@ const HistoryPanel = later(
 export function SideSheet({ side }: { readonly side: Side }) {
   const { setSide } = useWays();
   useEffect(() => {
-    // A link to the place behind the sheet does not change the address.
+    // A link to the route behind the sheet causes no navigation, so the sheet is closed here.
     const close = ({ target }: MouseEvent): void => {
       if (target instanceof Element && target.closest("a")?.href === location.href)
         setSide(undefined);

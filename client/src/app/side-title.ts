@@ -1,3 +1,4 @@
+/** The title of each side panel. */
 import type { Side } from "../features/common/app-context.ts";
 
 export function sideTitle(side: Side): string {

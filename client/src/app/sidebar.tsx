@@ -1,4 +1,7 @@
-/** The left side: which space, what is in it, who is in it, and how far everything has come. */
+/**
+ * The left sidebar: the space switcher, the lists of notes, channels and members, and the sync
+ * status.
+ */
 import type { ReactNode } from "react";
 import { Search, Settings } from "lucide-react";
 import { MembersList } from "../features/presence/members-list.tsx";

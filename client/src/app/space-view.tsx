@@ -1,4 +1,6 @@
-/** One space on the screen: the sidebar, what is open, and the right side; on phones one pane and tabs. */
+/**
+ * The layout of a space: sidebar, main content and side panel. Phones get a single pane with tabs.
+ */
 import { useEffect, type ReactNode } from "react";
 import { FileText, MessageSquare, Settings, Users } from "lucide-react";
 import type { Space } from "../runtime/api/space.ts";
@@ -53,10 +55,13 @@ const UnreadView = later(
 
 export interface SpaceViewProps {
   readonly space: Space;
-  /** The space itself, or a conversation in it, which is a space of its own. */
+  /** The space that holds the open document: `space` itself, or one of its conversations. */
   readonly open: Space;
   readonly place: Exclude<Place, { kind: "start" }>;
-  /** What is open is drawn first, and the sidebar in the next frame, where it has its room already. */
+  /**
+   * Whether to render only the main content. The sidebar reserves its width and is filled in the
+   * next frame.
+   */
   readonly isAlone: boolean;
 }
 
@@ -67,13 +72,14 @@ export function SpaceView({ space, open, place, isAlone }: SpaceViewProps) {
   const isGuest = useMaybeObservable(space.guestNote) !== undefined;
   useFocusOf(open, place);
   useEffect(() => {
-    // Before somebody wants it: the network may be gone by then. Who opens it is told if it fails.
+    // Preload these in case the network goes away. A failure is reported only when the user opens
+    // one.
     void app.shown.then(() => Promise.allSettled([loadSide(), loadPopovers()]));
   }, [app]);
   return (
     <SpaceContext value={space}>
       {!phone && <SkipLinks hasChannels={!isGuest} />}
-      {/* One tree for both, so that what is open stays as it is when a phone is turned. */}
+      {/* Both layouts share one tree, so rotating a phone does not remount the content. */}
       <div className={phone ? "phone" : "frame"}>
         {phone ? (
           <PhoneBar slim={!isGuest && documentOf(place) !== undefined} />
@@ -106,7 +112,7 @@ export function SpaceView({ space, open, place, isAlone }: SpaceViewProps) {
   );
 }
 
-/** Tells the space where this person is, while it is in front. */
+/** Reports the open document to the space, for presence, while the tab is in the foreground. */
 function useFocusOf(space: Space, place: Place): void {
   const document = documentOf(place);
   const isInFront = useObservable(inFront);
@@ -163,7 +169,7 @@ function Content({ open, place }: Pick<SpaceViewProps, "open" | "place">) {
   }
 }
 
-/** What is a page of its own, on phones too. */
+/** Whether the list is shown as a full page, on phones too. */
 const isPage = (list: List | undefined): boolean =>
   list === "trash" ||
   list === "archive" ||
@@ -186,12 +192,12 @@ function SidePart({
   const space = useSpace();
   const conversations = useObservable(space.conversations);
   const spaceOfSide = (): Space => {
-    // How far everything has come is told of the whole space.
+    // The sync panel always covers the whole space.
     if (side.kind === "sync") return space;
     if ("note" in side && !open.tree.get().get(side.note))
       return audienceWith(space, side.note)?.space ?? space;
     if (!("channel" in side)) return open;
-    // It stays while somebody looks at a note.
+    // A channel's panel stays open beside a note, so look up the channel's own space.
     const row = conversations.find(({ channel }) => channel === side.channel);
     return (row && app.space(row.space)) ?? space;
   };
@@ -232,7 +238,7 @@ function PhoneList({ place }: { readonly place: Extract<Place, { kind: "space" }
   );
 }
 
-/** Slim above what is open, which has a bar of its own. */
+/** The top bar on phones. It is `slim` above a note or channel, which has its own header. */
 function PhoneBar({ slim }: { readonly slim: boolean }) {
   const { app, show } = useWays();
   const me = useObservable(app.me);

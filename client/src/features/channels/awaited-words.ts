@@ -1,9 +1,12 @@
-/** Who parts with a conversation hands its keys to nobody any more. */
+/**
+ * Warns before leaving a conversation. A member who leaves can no longer send its keys to members
+ * who have not received them.
+ */
 import type { ConversationRow } from "../../runtime/api/chat.ts";
 import type { MemberRow } from "../../runtime/api/members.ts";
 import { namesInWords } from "../../model/text/list-words.ts";
 
-/** A warning for whoever is about to; undefined if all have come in who are still `members` of the space. */
+/** Returns the warning, or undefined if every invitee who is still in `members` has joined. */
 export function awaitedWords(
   conversations: readonly Pick<ConversationRow, "others" | "awaited">[],
   members: readonly Pick<MemberRow, "id">[],

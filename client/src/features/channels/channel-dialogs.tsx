@@ -1,4 +1,4 @@
-/** A new channel, and the name and topic of one that is there. */
+/** Dialogs to create a channel and to edit its name and topic. */
 import { useState, type ReactNode } from "react";
 import type { DocumentId, MemberId, SpaceTag } from "@skein/shared/id/id.ts";
 import { foldedName } from "../../model/chat/channel-names.ts";
@@ -55,14 +55,15 @@ export function NewChannelDialog({ onClose }: Closes) {
   );
 }
 
-/** A direct conversation is called after those in it, and has a topic alone. */
+/** A direct conversation is named after its members, so only its topic can be edited. */
 export function DescribeChannelDialog({
   channel,
   onClose,
 }: Closes & { readonly channel: DocumentId }) {
   const space = useSpace();
   const isDirect = useObservable(space.conversation)?.kind === "direct";
-  // As it was when the dialog opened: what others change meanwhile is not taken back.
+  // The values from when the dialog opened. Only edited fields are saved, so concurrent changes are
+  // not reverted.
   const [row] = useState(() => space.channels.get().find(({ id }) => id === channel));
   if (row === undefined) return null;
   const { name: before, topic: topicBefore = "" } = row;
@@ -90,7 +91,7 @@ interface ChannelFormProps {
   readonly name: string;
   /** Whether the name may be changed. */
   readonly isNamed?: boolean;
-  /** Then no other channel of the space is to have its name. */
+  /** Whether the channel is public, in which case its name must be unique in the space. */
   readonly isPublic: boolean;
   readonly topic: string;
   readonly submit: string;

@@ -1,4 +1,4 @@
-/** What can be done with a channel, by its menu or by keys. */
+/** The actions on a channel, shared by its menu and its keyboard shortcuts. */
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import { levelKey, levelValue, type NotifyLevel } from "../../model/settings/notify-settings.ts";
 import type { ChannelRow } from "../../runtime/api/chat.ts";
@@ -10,34 +10,45 @@ import { useSpace, useWays, type Ways } from "../common/app-context.ts";
 import { bringBack } from "../common/bring-back.ts";
 import { focusChannels } from "./focus-channels.ts";
 
-/** By id, because asking for the space opens an idle conversation. */
+/**
+ * Identifies a channel by ids, because getting the `Space` object would open an idle conversation.
+ */
 export interface ChannelTarget {
   readonly tag: SpaceTag;
   readonly id: DocumentId;
   readonly isCurrent: boolean;
 }
 
-/** A conversation is pinned and archived in this person's list alone. */
+/**
+ * Whether the user may pin and archive. A conversation always allows it, because that affects only
+ * the user's own list.
+ */
 export const mayMoveIn = ({ myRole, within }: Space): boolean =>
   myRole.get() !== "reader" || within !== undefined;
 
-/** In an announcement-only channel, only owners change the name, topic, lifetime and place in the list. */
+/**
+ * In an announcement-only channel, only owners can change the name, topic, retention and list
+ * position.
+ */
 export const isLockedFor = ({ myRole }: Space, { isAnnouncementOnly }: ChannelRow): boolean =>
   isAnnouncementOnly === true && myRole.get() !== "owner";
 
 export interface ChannelGestures {
   readonly describe: () => void;
   readonly pin: () => void;
-  /** Undefined for the first channel, which stays, and for one that is archived. */
+  /** Undefined for the general channel, which cannot be archived, and for an archived channel. */
   readonly archive: (() => void) | undefined;
   readonly bringBack: () => void;
-  /** For this person alone. Undefined for the first channel, and for conversations, which are left for good. */
+  /**
+   * Hides the channel for this user only. Undefined for the general channel, and for conversations,
+   * where leaving is permanent.
+   */
   readonly leave: (() => void) | undefined;
 }
 
 export function useChannelGestures(channel: ChannelRow, isCurrent: boolean): ChannelGestures {
   const space = useSpace();
-  // The gestures depend on the role.
+  // Re-render when the role changes, because the actions depend on it.
   useObservable(space.myRole);
   return channelGestures(useWays(), space, channel, isCurrent);
 }

@@ -1,4 +1,4 @@
-/** A channel or a conversation in the lists. */
+/** The sidebar row of a channel or conversation. */
 import { BellOff, Hash, Lock, Pin, Users } from "lucide-react";
 import { memo, type ReactNode } from "react";
 import type { ChannelRow, ConversationRow } from "../../runtime/api/chat.ts";
@@ -18,7 +18,7 @@ export function ConversationIcon({ row }: { readonly row: ConversationRow }) {
   return <Avatar id={first.id} name={first.name} size={20} />;
 }
 
-/** Drawn from its row alone, so that an idle conversation stays unopened. */
+/** Uses only the summary row, so that rendering does not open an idle conversation. */
 export function ConversationItem({
   row,
   place,

@@ -1,4 +1,4 @@
-/** The menu button of a channel or conversation, in the list and in its own bar. */
+/** The menu button of a channel or conversation, in the sidebar and in its header. */
 import { MoreHorizontal } from "lucide-react";
 import type { ReactNode } from "react";
 import type { ChannelRow } from "../../runtime/api/chat.ts";
@@ -16,7 +16,7 @@ const ChannelPopover = later(async () => (await import("./channel-popover.tsx"))
 export interface ChannelMenuProps {
   readonly channel: ChannelRow;
   readonly isCurrent: boolean;
-  /** In the list, where it shows when it is wanted. */
+  /** Whether the button is in a sidebar row, where it appears on hover or focus. */
   readonly inRow?: boolean;
 }
 

@@ -1,4 +1,4 @@
-/** Of which messages a channel notifies, as entries of its menu. */
+/** The menu entries that set a channel's notification level. */
 import { AtSign, Bell, BellOff, Check } from "lucide-react";
 import type { ChannelRow } from "../../runtime/api/chat.ts";
 import {

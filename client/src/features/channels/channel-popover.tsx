@@ -120,7 +120,7 @@ function Entries({
                 : entry("Pin to the top", <Pin aria-hidden />, pin),
             ]
           : [],
-        // People may go on writing in one that is archived.
+        // Archived channels keep these entries, because members can still post there.
         notify,
         [
           ...(archived && mayMove

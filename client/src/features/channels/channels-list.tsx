@@ -1,4 +1,4 @@
-/** The channels of a space, with how much is unread. */
+/** The list of a space's channels, with unread counts. */
 import { Archive, Plus } from "lucide-react";
 import { useSpace, useWays } from "../common/app-context.ts";
 import { IconButton } from "../../ui/button.tsx";

@@ -1,4 +1,4 @@
-/** Who is to be in a conversation, from its first word or later, and leaving one. */
+/** Dialogs to start a conversation, add members to one, and leave one. */
 import { useState } from "react";
 import type { MemberId, SpaceTag } from "@skein/shared/id/id.ts";
 import { useSpace, useWays } from "../common/app-context.ts";
@@ -19,7 +19,7 @@ interface Closes {
   readonly onClose: () => void;
 }
 
-/** Or with others in a private channel that is there. */
+/** Starts a direct conversation, or adds members to `conversation` if it is given. */
 export function ConverseDialog({
   conversation,
   onClose,
@@ -107,7 +107,7 @@ export function LeaveDialog({
   const { app, go } = useWays();
   const space = useSpace();
   const listed = useObservable(space.conversations).find((each) => each.space === conversation);
-  // As it is called now: it is gone from the list before the dialog is.
+  // Remember the row, because leaving removes it from the list before the dialog closes.
   const [opened] = useState(listed);
   const row = listed ?? opened;
   const isLoading = useMaybeObservable(app.space(conversation)?.isLoaded) === false;

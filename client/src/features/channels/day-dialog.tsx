@@ -1,4 +1,4 @@
-/** Leads to what was said in a channel on a day. */
+/** A dialog that jumps to a channel's messages from a chosen date. */
 import { useState } from "react";
 import { Input, Label, TextField } from "react-aria-components";
 import type { DocumentId } from "@skein/shared/id/id.ts";
@@ -11,7 +11,7 @@ import { SubmitAction } from "../../ui/dialog-actions.tsx";
 
 export interface DayDialogProps {
   readonly channel: DocumentId;
-  /** Where somebody is now; today if nobody is anywhere. */
+  /** The initially selected date. Defaults to today. */
   readonly atMs: number | undefined;
   readonly onClose: () => void;
 }
@@ -33,13 +33,13 @@ export function DayDialog({ channel, atMs, onClose }: DayDialogProps) {
           soughtMessage.set({ channel, sinceMs: beginsMs });
         }}
       >
-        {/* The browser's own: it knows how people write dates, and has a calendar for every finger. */}
+        {/* The native date input handles local formats and has a touch-friendly calendar. */}
         <TextField
           className="field"
           type="date"
           value={day}
           onChange={setDay}
-          // oxlint-disable-next-line jsx-a11y/no-autofocus -- only where a dialog begins
+          // oxlint-disable-next-line jsx-a11y/no-autofocus -- the first field of the dialog
           autoFocus
         >
           <Label className="field-label">Date</Label>

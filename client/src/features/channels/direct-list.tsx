@@ -1,4 +1,4 @@
-/** Direct conversations of this person with other members of the space. */
+/** The list of the user's direct conversations in a space. */
 import { Plus } from "lucide-react";
 import { useSpace, useWays } from "../common/app-context.ts";
 import { IconButton } from "../../ui/button.tsx";

@@ -1,11 +1,12 @@
-/** A channel leaves the list, and with it what had the focus: the keys are to go on from there, not from the top. */
+/** Keeps the keyboard focus in the channel list when the focused channel is removed from it. */
 import { focusWhenFree } from "../../ui/focus-when-free.ts";
 import { isLedByPointer } from "../../ui/pointer.ts";
 
-/** @param leaving in the address of the one that goes. */
+/** @param leaving an id that occurs in the link of the removed channel. */
 export function focusChannels(leaving: string): void {
   if (isLedByPointer()) return;
-  // The button above them comes first: at another channel a second Delete would archive that.
+  // Prefer the header button. With another channel focused, a second Delete would archive that
+  // channel too.
   const other = `[aria-label="Channels"] :is(.list-head button, .row-link:not([href*="${leaving}"]))`;
   focusWhenFree(() => document.querySelector(other));
 }

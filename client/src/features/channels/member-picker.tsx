@@ -1,4 +1,4 @@
-/** Other members of the space, of whom some are chosen. */
+/** A checkbox list for selecting other members of the space. */
 import { useState } from "react";
 import type { MemberId } from "@skein/shared/id/id.ts";
 import { useSpace } from "../common/app-context.ts";
@@ -9,14 +9,14 @@ import { findIn } from "../../model/search/palette-search.ts";
 import { toldApart } from "../../runtime/api/members.ts";
 import "./member-picker.css";
 
-/** Fewer are looked over at once. */
+/** The number of members at which a search field is shown. */
 const soughtMin = 9;
 
 export interface MemberPickerProps {
   readonly label: string;
   readonly chosen: ReadonlySet<MemberId>;
   readonly onChange: (chosen: ReadonlySet<MemberId>) => void;
-  /** They are in already. */
+  /** Members to omit because they have already been added. */
   readonly without?: ReadonlySet<MemberId>;
   readonly startsFocused?: boolean;
 }
@@ -65,7 +65,7 @@ export function MemberPicker({
               <bdi className="row-label">{called}</bdi>
               <input
                 type="checkbox"
-                // oxlint-disable-next-line jsx-a11y/no-autofocus -- the dialog begins here
+                // oxlint-disable-next-line jsx-a11y/no-autofocus -- the first field of the dialog
                 autoFocus={startsFocused && !isLong && index === 0}
                 checked={chosen.has(id)}
                 onChange={() => toggle(id)}

@@ -1,4 +1,4 @@
-/** How long what is written in a channel from now on stays. */
+/** A dialog that sets how long a channel's new messages are retained before they disappear. */
 import { useState } from "react";
 import { expiryDaysMax } from "@skein/shared/crdt/op/expiry.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
@@ -45,7 +45,8 @@ export function StaysDialog({ channel, onClose }: StaysDialogProps) {
     setBusy(true);
     const saved = () => {
       onClose();
-      // The button beside the composer goes with what it said: the focus cannot return there.
+      // Turning expiry off removes the button beside the composer, so the focus cannot return to
+      // it.
       if (isFromHint && days === 0 && !isLedByPointer()) {
         focusWhenFree(() => document.querySelector(".composer-field"));
       }

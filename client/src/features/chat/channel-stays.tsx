@@ -1,4 +1,7 @@
-/** That messages of a channel disappear: where somebody has set it, at those that do, and where the next one is written. */
+/**
+ * Indicators for disappearing messages: a line where the setting changed, a mark on each expiring
+ * message, and a hint by the composer.
+ */
 import { Timer } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { ChannelStays } from "@skein/shared/space/catalog-view.ts";
@@ -14,7 +17,10 @@ export function useStays(channel: DocumentId): ChannelStays | undefined {
   return useShown(useSpace().channels, (all) => all.find(({ id }) => id === channel)?.stays);
 }
 
-/** In place of the words of a message that is answered. Of one that has disappeared nothing is left that would tell. */
+/**
+ * The placeholder for a missing parent message. An expired message leaves no trace, so it looks the
+ * same as one that has not synced.
+ */
 export function NotHere({ channel }: { readonly channel: DocumentId }) {
   return useStays(channel) === undefined
     ? "A message that is not on this device"
@@ -31,7 +37,10 @@ export function StaysLine({ stays: { days, setBy } }: { readonly stays: ChannelS
   );
 }
 
-/** What is set now does not tell: a message keeps the time that it was written with. */
+/**
+ * Marks an expiring message. A message keeps the expiry that it was sent with, whatever the
+ * channel's current setting.
+ */
 export function Disappears() {
   return (
     <span className="message-time stays-sign">
@@ -41,7 +50,7 @@ export function Disappears() {
   );
 }
 
-/** Below the messages; nothing where messages stay. */
+/** Shows the retention period by the composer. Renders nothing if messages do not expire. */
 export function StaysHint({ channel }: { readonly channel: DocumentId }) {
   const { show } = useWays();
   const space = useSpace();

@@ -58,7 +58,8 @@ export function ChannelView({ id }: { readonly id: DocumentId }) {
     return undefined;
   });
   const opened = channel.kind === "open" ? channel.value : undefined;
-  // A duplicate can arrive while the user types, so the composer stays until the merged timeline is open.
+  // A duplicate conversation can arrive while the user types. Keep the previous channel, and its
+  // composer, until the merged timeline is open.
   const [last, setLast] = useState({ channel: opened, parts });
   if (opened !== undefined && opened !== last.channel) setLast({ channel: opened, parts });
   const openChannel = last.channel;
@@ -70,7 +71,7 @@ export function ChannelView({ id }: { readonly id: DocumentId }) {
     });
     attempt(led, "Those messages could not be loaded. Try again.");
   }, []);
-  // Of one that has disappeared nothing is left that would tell.
+  // An expired message leaves no trace, so it looks the same as one that has not synced.
   const notHere =
     row?.stays === undefined
       ? "That message is not on this device yet."
@@ -196,7 +197,7 @@ interface PinnedProps {
   readonly seek: (message: string) => void;
 }
 
-/** Nothing while there are none: the way to the first pin is at the message. */
+/** Renders nothing while no message is pinned. Messages are pinned from their own menu. */
 function Pinned({ channel, seek }: PinnedProps) {
   const pinned = useObservable(channel.pinned);
   if (pinned.length === 0) return null;
@@ -207,7 +208,10 @@ function Pinned({ channel, seek }: PinnedProps) {
   );
 }
 
-/** It can still be written in: others may not have heard, and nothing that they write is to be lost. */
+/**
+ * The banner of an archived or left channel. Posting stays allowed, because other members may not
+ * know of the archiving yet and their messages must not be lost.
+ */
 function AwayLine({ channel }: { readonly channel: ChannelRow }) {
   const app = useApp();
   const space = useSpace();
@@ -242,7 +246,7 @@ function AwayLine({ channel }: { readonly channel: ChannelRow }) {
 
 async function whereItWasLeft(channel: OpenChannel): Promise<OpenChannel> {
   const place = placeIn(channel.id);
-  // If that cannot be read it opens as ever.
+  // If the saved position cannot be loaded, the channel opens at its default position.
   if (place !== undefined) await channel.reach(place.message).catch(() => undefined);
   return channel;
 }
@@ -291,7 +295,7 @@ const Conversation = memo(function Conversation({
       answerWanted.set(undefined);
       write("answer", wanted.name);
     };
-    // Somebody may have wanted it before the channel was open.
+    // A reply may have been requested before the channel was open.
     const timer = setTimeout(look);
     const undo = answerWanted.subscribe(look);
     return () => {
@@ -306,12 +310,12 @@ const Conversation = memo(function Conversation({
   const mentionable = useMentionable();
   const [isDropping, setDropping] = useState(false);
   const [app, space] = [useApp(), useSpace()];
-  // So that the message info on the right side can ask the channel that is open.
+  // Register the channel so that the message info panel can find it.
   useEffect(() => openChannels.add(channel), [channel]);
   return (
     <ConversingContext value={conversing}>
       <MentionContext value={mentionable}>
-        {/* Whoever cannot drag has a button and the clipboard. */}
+        {/* Users who cannot drag can use the attach button or paste. */}
         <div
           className="conversation"
           data-dropping={isDropping || undefined}
@@ -343,7 +347,8 @@ const Conversation = memo(function Conversation({
           )}
           {hasComposer ? (
             <Composer
-              // An edit has a text of its own; the draft waits for it to end.
+              // An edit gets a fresh composer with its own text. The draft returns when the edit
+              // ends.
               key={edited}
               channel={channel}
               name={name}

@@ -1,4 +1,7 @@
-/** How files come into a composer: chosen, pasted or dropped. What handles them is loaded with the first. */
+/**
+ * Attaches picked, pasted or dropped files to a channel's draft. The file-handling code is loaded
+ * with the first file.
+ */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { ChosenFiles } from "../files/chosen-files.ts";
 import type { App } from "../../runtime/api/app.ts";
@@ -11,7 +14,10 @@ import { openChannels } from "../common/open-channels.ts";
 import { beginWork } from "../common/work.ts";
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 
-/** They outlive a composer: somebody looks something up in another channel, or edits a message. */
+/**
+ * Attachments by channel. They outlive the composer, which unmounts when the user switches channel
+ * or edits a message.
+ */
 const byChannel = new Map<DocumentId, Cell<ChosenFiles | undefined>>();
 
 export function chosenIn(channel: DocumentId): Cell<ChosenFiles | undefined> {
@@ -24,7 +30,7 @@ export async function choose(
   channel: DocumentId,
   files: Iterable<File>,
 ): Promise<void> {
-  // The browser empties the list as soon as it has told of it.
+  // Copy the list now, because the browser empties it after the event.
   const list = [...files];
   if (list.length === 0) return;
   const title = channelTitle(space, channel);
@@ -86,8 +92,8 @@ function chosenFor(channel: DocumentId, open: () => ChosenFiles): ChosenFiles {
 const followed = new Set<DocumentId>();
 
 /**
- * From the first call on a channel has the files of its draft: what was chosen there before this page was loaded, and
- * whatever other tabs do.
+ * Restores a channel's draft attachments from storage, then keeps them in sync with other tabs.
+ * Repeated calls do nothing.
  */
 export async function followChosen(space: Space, channel: DocumentId): Promise<void> {
   const files = await space.files();
@@ -111,8 +117,9 @@ export async function followChosen(space: Space, channel: DocumentId): Promise<v
 export const unreadableWords = "Your attachments could not be read. Attach them again.";
 
 /**
- * Who copies from a document or a table copies a picture of it as well, and means the words. A picture from a page
- * comes with HTML, too, but without any.
+ * Returns the pasted files, unless the user meant to paste text. Copying from a document or
+ * spreadsheet also copies an image of the selection. An image copied from a web page comes with
+ * HTML too, but with no plain text.
  */
 export function pastedFiles(pasted: DataTransfer): FileList | undefined {
   const hasWords = pasted.types.includes("text/html") && pasted.getData("text/plain").trim() !== "";

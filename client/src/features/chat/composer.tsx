@@ -1,6 +1,7 @@
 /**
- * Where a message is written, answered or edited. Enter sends, Shift+Enter breaks the line, the field grows with the
- * text, and nothing typed is ever lost: the draft is kept with every keystroke and stays when sending is refused.
+ * The input for writing, replying to and editing messages. Enter sends, Shift+Enter inserts a line
+ * break, and the field grows with its text. The draft is saved on every keystroke and kept if
+ * sending fails.
  */
 import { useContext, useEffect, useId, useLayoutEffect, useRef, useState } from "react";
 import { ArrowUp, ChartBar, Check, Mic, Paperclip } from "lucide-react";
@@ -46,7 +47,9 @@ const ChosenList = later(async () => (await import("../files/chosen-list.tsx")).
 const PollDialog = later(async () => (await import("./poll-dialog.tsx")).PollDialog);
 const VoiceDialog = later(async () => (await import("../files/voice-dialog.tsx")).VoiceDialog);
 
-/** Channels in which a message waits for its files, which may take longer than its composer stays. */
+/**
+ * Channels in which a message is waiting for its attachments. The wait can outlast the composer.
+ */
 const waitingForFiles = new Cell<ReadonlySet<DocumentId>>(new Set());
 
 function setWaiting(channel: DocumentId, isWaiting: boolean): void {
@@ -57,12 +60,12 @@ function setWaiting(channel: DocumentId, isWaiting: boolean): void {
 export interface ComposerProps {
   readonly channel: OpenChannel;
   readonly name: string;
-  /** Counts how often somebody wanted to answer or edit. */
+  /** Incremented whenever the user starts a reply or an edit, to focus the field. */
   readonly asked: number;
   readonly onSent: () => void;
 }
 
-/** Whoever edits another message gets another one. */
+/** The parent must remount this component (with a new `key`) for each edited message. */
 export function Composer({ channel, name, asked, onSent }: ComposerProps) {
   const app = useApp();
   const space = useSpace();
@@ -75,7 +78,7 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
   const isAbout = edited !== undefined || answered !== undefined;
   const { notes, tree } = linkableNotes(space, spaceOfNotes(app, space));
   const [before, setBefore] = useState<string>();
-  // An edit that another tab has begun is here before its message is.
+  // An edit started in another tab can arrive before its message has loaded.
   if (before === undefined && edited && about)
     setBefore(writtenNotes(editableText(about, roster), notes.get(), tree.get()));
   const text = edited === undefined ? draft.text : (edited.text ?? before ?? "");
@@ -89,7 +92,7 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
   const field = useRef<HTMLTextAreaElement>(null);
   const picker = useRef<HTMLInputElement>(null);
   const chosenFiles = useObservable(chosenIn(channel.id));
-  // An edit changes words, not files.
+  // An edit can change the text but not the attachments.
   const attached = edited === undefined ? chosenFiles : undefined;
   const hasFiles = (useMaybeObservable(attached?.all)?.length ?? 0) > 0;
   const isEmpty = text.trim() === "" && !(edited ? about?.files.length : hasFiles);
@@ -106,11 +109,11 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
 
   useStrayKeys(field);
   useGrowing(field, text);
-  // Who answers or edits wants to write, also by touch.
+  // Starting a reply or an edit focuses the field, on touch screens too.
   useEffect(() => {
     if (isAbout) focusEnd(field.current);
   }, [isAbout, asked]);
-  // A mouse or keyboard is at hand: the caret waits in the composer. On touch a keyboard would jump up.
+  // Autofocus only with a mouse. On a touch screen it would open the on-screen keyboard.
   useEffect(() => {
     if (hasMouse()) focusEnd(field.current);
   }, [channel]);
@@ -132,7 +135,7 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
     setChosen(0);
   };
 
-  /** The caret goes behind the name as soon as that stands there. */
+  /** The caret position to set once an inserted name or emoji has been rendered. */
   const caretAfter = useRef<number>(undefined);
   useLayoutEffect(() => {
     if (caretAfter.current === undefined) return;
@@ -160,7 +163,7 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
 
   const leave = () => {
     setProblem(undefined);
-    // After an edit goes on what was written before it.
+    // Ending an edit brings back the previous draft.
     if (edited === undefined) channel.changeDraft({ answers: undefined });
     else if (channel.draft.get().edit?.message === edited.message) {
       channel.changeDraft({ edit: undefined });
@@ -169,7 +172,7 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
   };
 
   const post = async (said: string) => {
-    // From then on the files go out: not for words that no message can have.
+    // Validate the text first, because the next step starts uploading the files.
     const drafted = said.trim() === "" ? undefined : draftPost(said, 0);
     if (drafted?.kind === "refused") return drafted;
     setWaiting(channel.id, true);
@@ -177,7 +180,7 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
     let result: PostResult | undefined;
     try {
       const files = await attached?.say().finally(() => setWaiting(channel.id, false));
-      // One of them could not be kept, which it says itself.
+      // A file could not be stored. The attachment list shows the error.
       if (files === undefined) return undefined;
       result = await channel.post(said, answered, files);
       if (result.kind === "posted") attached?.sent(files);
@@ -206,7 +209,7 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
         if (result === undefined) return;
         if (result.kind === "posted" && edited !== undefined) return leave();
         if (result.kind === "posted") {
-          // What was typed or begun meanwhile stays.
+          // Keep any text that was typed, or reply that was started, while sending.
           const now = channel.draft.get();
           channel.changeDraft({
             text: typedAfter(text, now.text),
@@ -225,12 +228,12 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
       })
       .finally(() => {
         isBusy.current = false;
-        // Not from wherever somebody has gone while it waited for its files.
+        // Do not steal the focus if the user moved it while the message waited for its files.
         if ([focused, document.body].includes(document.activeElement)) field.current?.focus();
       });
   };
 
-  /** False for what the field does itself. */
+  /** Handles a key press. Returns false to leave the key to the text area. */
   const press = (key: string): boolean => {
     if (completion !== undefined) {
       return pressInNames(key, {
@@ -306,9 +309,9 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
               aria-label="Files to send"
               onChange={({ target }) => {
                 take(target.files ?? []);
-                // The same file may be chosen again.
+                // Reset the input so that the same file can be picked again.
                 target.value = "";
-                // Enter is to send it, and not to ask for another.
+                // Focus the field, so that Enter sends instead of reopening the file picker.
                 goOn();
               }}
             />
@@ -373,7 +376,7 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
           className="composer-send"
           aria-label={edited === undefined ? "Send" : "Save"}
           isDisabled={isEmpty}
-          // The focus stays in the field, and the keyboard of a phone open.
+          // Keep the focus in the field, so that the on-screen keyboard stays open.
           onMouseDown={(event) => event.preventDefault()}
         >
           {edited === undefined ? <ArrowUp aria-hidden /> : <Check aria-hidden />}
@@ -401,14 +404,17 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
   );
 }
 
-/** What stays in the field once `sent` has gone out. All of it where those words were changed meanwhile. */
+/**
+ * Returns the text to leave in the field after `sent` was posted. If the user changed the sent part
+ * meanwhile, all of the text stays.
+ */
 function typedAfter(sent: string, now: string): string {
   const rest = now.slice(sent.length);
   const isWordChanged = /\p{L}$/u.test(sent) && /^\p{L}/u.test(rest);
   return now.startsWith(sent) && !isWordChanged ? rest.trimStart() : now;
 }
 
-/** Mostly they are ready, and it would only flash. */
+/** The notice is delayed, because files are usually ready and it would only flash. */
 function WaitingForFiles() {
   return (
     <output className="composer-about">
@@ -434,7 +440,10 @@ function problemWords(result: Exclude<PostResult, { kind: "posted" }>): string {
 
 const hasMouse = (): boolean => matchMedia("(pointer: fine)").matches;
 
-/** A field that is filled before it has the focus has its caret at the beginning. */
+/**
+ * Focuses the field with the caret at the end. By default, a prefilled field has the caret at the
+ * start.
+ */
 function focusEnd(field: HTMLTextAreaElement | null): void {
   field?.focus({ preventScroll: true });
   field?.setSelectionRange(field.value.length, field.value.length);

@@ -5,13 +5,13 @@ import { FormError } from "../../ui/form.tsx";
 import type { MessageFormProps } from "./message-dialog.tsx";
 
 interface Warnings {
-  /** Given if the copy may reach people who cannot read the message. */
+  /** The warning to show if the copy may reach people who cannot read the original. */
   readonly audience: string | false | undefined;
-  /** Used if the message, or any new one in its channel, disappears. */
+  /** The warning to show if the message expires, or its channel has disappearing messages. */
   readonly expiry: string;
 }
 
-/** What the user must confirm before copying. Empty if nothing. */
+/** Returns the warning that the user must confirm before copying, or an empty string. */
 export function copyWarning(
   { place, from, message }: Omit<MessageFormProps, "onClose">,
   { audience, expiry }: Warnings,

@@ -1,4 +1,4 @@
-/** A button that opens all emoji to choose from. */
+/** A button that opens the emoji picker. */
 import { SmilePlus } from "lucide-react";
 import { IconButton } from "../../ui/button.tsx";
 import { Panel } from "../../ui/menu.tsx";

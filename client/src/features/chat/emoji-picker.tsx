@@ -1,6 +1,6 @@
 /**
- * All emoji, by search and by group: frimousse, with Emojibase's data from the relay that the app itself
- * comes from (vite.config.ts puts it there). Loaded when somebody opens it.
+ * The emoji picker, built on frimousse and loaded on first use. Its Emojibase data is served by the
+ * relay that serves the app (vite.config.ts adds it to the build).
  */
 import { EmojiPicker, type SkinTone } from "frimousse";
 import { useApp } from "../common/app-context.ts";
@@ -8,7 +8,7 @@ import { attempt } from "../../ui/attempt.ts";
 import { useObservable } from "../../ui/observable.ts";
 import "./emoji-picker.css";
 
-/** The person's choice, on all their devices. */
+/** The key of the skin tone setting, which is synced across the user's devices. */
 const toneSetting = "emoji-tone";
 const tones: readonly (readonly [SkinTone, hand: string, words: string])[] = [
   ["none", "✋", "No skin tone"],
@@ -31,7 +31,7 @@ export function Picker({ onPick }: { readonly onPick: (emoji: string) => void })
       emojibaseUrl="/emoji"
       onEmojiSelect={({ emoji }) => onPick(emoji)}
     >
-      {/* It opens because somebody wants to choose. */}
+      {/* Autofocus is appropriate, because the user opened the picker to choose an emoji. */}
       {/* oxlint-disable-next-line jsx-a11y/no-autofocus */}
       <EmojiPicker.Search className="emoji-search" aria-label="Find an emoji" autoFocus />
       <EmojiPicker.Viewport className="emoji-viewport">

@@ -1,10 +1,10 @@
-/** A message can go while it has the focus: it was taken back, or its time is over. The keys are to go on working. */
+/** Keeps keyboard navigation working when the focused message is deleted or expires. */
 import { useEffect, useRef } from "react";
 import type { Row } from "./rows.ts";
 
 /**
- * Answers with handlers for the list's element.
- * @param onGone gets the message before it, or else the one after.
+ * Returns focus handlers for the list element.
+ * @param onGone receives the key of the previous message, or of the next one if there is none.
  */
 export function useFocusKept(
   rows: readonly Row[],
@@ -24,7 +24,7 @@ export function useFocusKept(
     const neighbour = before.slice(0, at).findLast(stays) ?? before.slice(at).find(stays);
     if (neighbour !== undefined) onGone(neighbour.key);
   }, [rows, active, onGone]);
-  // No blur is told of what is taken out of the page.
+  // Removing the focused element fires no blur event, so `hasFocus` stays true in that case.
   return {
     onFocus: () => void (hasFocus.current = true),
     onBlur: () => void (hasFocus.current = false),

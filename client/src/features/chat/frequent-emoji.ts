@@ -1,4 +1,7 @@
-/** The emoji that stand ready beside a message: those this person took last, on any device. */
+/**
+ * The quick reactions shown beside a message: the emoji that the user picked most recently on any
+ * device.
+ */
 import { isEmoji } from "@skein/shared/chat/amendment.ts";
 import { bareEmoji } from "@skein/shared/crdt/op/amendment.ts";
 import type { App } from "../../runtime/api/app.ts";
@@ -8,14 +11,17 @@ const usual = ["👍", "❤️", "😂"];
 
 export const emojiSetting = (app: App) => app.setting(key);
 
-/** As many as stand there, from the setting's value. */
+/** Parses the setting and fills up with the defaults, to three distinct emoji. */
 export function frequentEmoji(setting: string | undefined): readonly string[] {
   const all = [...(setting ?? "").split(" ").filter(isEmoji), ...usual];
   const each = [...Map.groupBy(all, bareEmoji).values()].flatMap((alike) => alike.slice(0, 1));
   return each.slice(0, usual.length);
 }
 
-/** The row keeps its order while it has the emoji: nothing moves under the pointer. */
+/**
+ * Adds an emoji to the front. If it is already listed, the order is unchanged, so that buttons do
+ * not move under the pointer.
+ */
 export async function rememberEmoji(app: App, emoji: string): Promise<void> {
   const before = frequentEmoji(emojiSetting(app).get());
   if (before.map(bareEmoji).includes(bareEmoji(emoji))) return;

@@ -1,4 +1,7 @@
-/** A click on a pushed notification opens the app before the message, or even its conversation, has synced. */
+/**
+ * Waits for a linked message to sync. Clicking a push notification can open the app before the
+ * message, or even its conversation, has arrived.
+ */
 import type { Place } from "../../model/places/place.ts";
 import type { App } from "../../runtime/api/app.ts";
 import type { OpenChannel } from "../../runtime/api/chat.ts";

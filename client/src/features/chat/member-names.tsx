@@ -1,6 +1,7 @@
 /**
- * Names to choose from while one is written. The field keeps the focus and its keys, and says which one is
- * chosen (`aria-activedescendant`); no element but one with a role can be that.
+ * The autocomplete list for member names and note titles. The text field keeps the focus, handles
+ * the keys, and points to the selected option with `aria-activedescendant`. That is why the options
+ * use ARIA roles instead of native elements.
  */
 /* oxlint-disable jsx-a11y/prefer-tag-over-role, jsx-a11y/click-events-have-key-events */
 import type { Roster } from "../../model/chat/roster.ts";
@@ -26,7 +27,7 @@ export interface NamesKeys {
   readonly onClose: () => void;
 }
 
-/** What a key does in the field while names are there to choose from. False for what the field does itself. */
+/** Handles a key press while the list is open. Returns false to leave the key to the text field. */
 export function pressInNames(
   key: string,
   { count, chosen, onMove, onChoose, onClose }: NamesKeys,
@@ -61,7 +62,9 @@ export function MemberNames({ id, label, names, roster, chosen, onChoose }: Memb
   );
 }
 
-/** The avatar has the colour of that member's messages. */
+/**
+ * Distinguishes members with the same name. The avatar has the colour of that member's messages.
+ */
 export function NamesakeHint({ roster, label }: Pick<MemberNamesProps, "roster" | "label">) {
   const hint = roster?.hint(label);
   const member = roster?.called(label)[0];

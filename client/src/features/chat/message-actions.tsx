@@ -1,6 +1,6 @@
 /**
- * What can be done with a message: react, answer, and behind the dots all the rest. It stands beside the
- * message that the pointer or the focus is on, so that a finger finds it by a tap.
+ * The toolbar of a message: reactions, reply, and a menu with the other actions. It appears on the
+ * hovered or focused message, so a tap reveals it on touch screens.
  */
 import { useMemo } from "react";
 import {
@@ -42,7 +42,7 @@ import "./message-actions.css";
 export interface MessageActionsProps {
   readonly channel: OpenChannel;
   readonly message: Message;
-  /** Something of it is open and keeps it there. */
+  /** Reports whether a menu or picker is open, in which case the toolbar must stay mounted. */
   readonly onOpenChange: (isOpen: boolean) => void;
 }
 

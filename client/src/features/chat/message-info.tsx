@@ -1,4 +1,7 @@
-/** Who has read a message, who has got it, who is still without it; with checkpoints and devices. */
+/**
+ * The message info panel. It shows which members and devices have read or received a message and by
+ * when, plus votes, reactions and earlier versions.
+ */
 import { useEffect, useMemo } from "react";
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
 import type { Message, MessageInfo, OpenChannel } from "../../runtime/api/chat.ts";
@@ -138,7 +141,7 @@ function Members({ info }: { readonly info: MessageInfo }) {
   );
 }
 
-/** Otherwise it would look as if nobody ever read anything. */
+/** Explains that read receipts are off. Without this, it would look as if nobody reads anything. */
 function Unseen() {
   const shares = useObservable(useSpace().sharesReads);
   if (shares) return null;
@@ -150,11 +153,11 @@ function Unseen() {
   );
 }
 
-/** Of a text that is edited all day the newest are enough. */
+/** The maximum number of earlier versions to show, newest first. */
 const versionsMax = 50;
 const reactionsMax = 200;
 
-/** Who reacted, and what it said before. */
+/** Lists the reactions and earlier versions of a message. */
 function Changes({ message }: { readonly message: Message }) {
   const nowMs = useNow(30_000);
   const reactions = reactionsBesideVotes(message);
@@ -180,7 +183,7 @@ function Changes({ message }: { readonly message: Message }) {
             .toReversed()
             .slice(0, versionsMax)
             .map(({ text, timeMs }, at) => (
-              // They are only added to, and at the end.
+              // Versions are only ever appended, so the position is a stable key.
               <blockquote key={message.earlier.length - at} className="info-quote" dir="auto">
                 {withoutNoteLinks(text)}
                 <footer className="info-when">{momentWords(timeMs, nowMs)}</footer>
@@ -238,7 +241,7 @@ function memberWords(
   nowMs: number,
 ): string {
   const when = member.byMs === undefined ? "" : byWords(member.byMs, nowMs);
-  // Others' marks would stay away for ever, and nobody should wait for them.
+  // Say when a member has read receipts off, so that the sender does not wait for one.
   const isSilent = member.level === "delivered" && !member.sharesReads;
   const silent = isSilent ? "read receipts off" : "";
   const words = [when, isHere ? silent : "no longer a member"]

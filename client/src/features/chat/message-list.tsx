@@ -1,6 +1,6 @@
 /**
- * The messages of a channel: virtualised, steady while older ones are loaded above, at the bottom when
- * newer ones arrive and the reader was there. Arrow keys lead from message to message.
+ * The virtualised message list of a channel. It holds its position while older messages load, and
+ * follows new messages if the user is at the bottom. Arrow keys move between messages.
  */
 import { useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from "react";
 import { ArrowDown, ArrowUp } from "lucide-react";
@@ -34,30 +34,35 @@ import "./message-list.css";
 export interface MessageListProps {
   readonly channel: OpenChannel;
   readonly name: string;
-  /** If it is one, who can read it. */
+  /** Set if the channel is a conversation. Used to say who can read it. */
   readonly conversation?: ConversationRow | undefined;
-  /** Counts what this person sent here: after each the list is at the bottom. */
+  /** The number of messages that the user has sent here. Each increase scrolls to the bottom. */
   readonly sent: number;
-  /** A message that somebody wants to be led to. */
+  /** The message to scroll to and highlight. */
   readonly sought: Sought | undefined;
 }
 
-/** The same message may be sought twice. */
+/**
+ * A request to jump to a message. It is an object so that a second jump to the same message is a
+ * new value.
+ */
 export interface Sought {
   readonly message: string;
 }
 
-/** So near the bottom counts as being there. */
+/** Within this distance of the bottom, the list counts as being at the bottom. */
 const bottomPx = 48;
-/** Of what was read last so much stands above the line. */
+/** How much of the already read messages is shown above the unread line. */
 const beforeUnreadPx = 64;
 const none: readonly number[] = [];
-/** By then the list stands where it was sent; virtua waits for sizes on the way. */
+/**
+ * The time that a programmatic scroll needs to settle, because virtua measures rows along the way.
+ */
 const placedAfterMs = 200;
 const newestNotRead = "The newest messages could not be loaded. Try again.";
-/** So near an end loads what comes next there. */
+/** While at the bottom, more messages load when an end of the list is within this distance. */
 const nearPx = 800;
-/** Likewise for who is on their way: the page is there before they are, also after a fling. */
+/** The same distance while the user scrolls. It is large enough to load ahead of a fling. */
 const aheadPx = 2_400;
 
 export function MessageList({ channel, name, conversation, sent, sought }: MessageListProps) {
@@ -84,24 +89,28 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
   const scroller = useRef<HTMLDivElement>(null);
   const list = useRef<VirtualizerHandle>(null);
   const atBottom = useRef(true);
-  /** Where the list has last scrolled to by itself; "pending" while it waits for a new row's height. */
+  /**
+   * The offset of the last programmatic scroll, or "pending" while waiting for a new row's height.
+   */
   const ownTop = useRef<number | "pending">(undefined);
   const { part, shift } = useMoves(rows, () =>
     atBottom.current ? undefined : list.current?.findItemIndex(list.current.scrollOffset),
   );
-  // Virtua counts from the top of what scrolls: not told, it leaves out rows that are in view.
+  // Virtua measures from the top of the scroller. Without the header's height, it would omit
+  // visible rows.
   const [abovePx, measureAbove] = useHeight();
-  // Who comes back to where they were may have been led there.
+  // A restored position may be the result of an earlier jump, so it is treated like one.
   const [leftAt] = useState(() => placeIn(channel.id)?.message);
   const watch = useReadWatch(channel, attention, sought ? channel.nameOf(sought.message) : leftAt);
 
-  // Where the reader is
+  // Scroll position
 
   const [far, setFar] = useState(false);
   const [away, setAway] = useState(false);
   const settled = useLate(1_000);
   const [unseen, setUnseen] = useState(0);
-  // Not virtua's `scrollToIndex`, which goes on for a while and would pull back who scrolls away.
+  // Avoid virtua's `scrollToIndex`, which keeps adjusting for a while and would pull back a user
+  // who scrolls away.
   const toBottom = useCallback(() => {
     const element = scroller.current;
     if (element === null) return;
@@ -135,7 +144,8 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
     return element === null ? undefined : watchPlace(channel, element, () => atBottom.current);
   }, [channel]);
 
-  // Another part of the channel: at its end, unless somebody is led to one of its messages.
+  // A different range of messages was loaded. Scroll to the bottom if it includes the newest
+  // message.
   useLayoutEffect(() => {
     if (part === 0) return;
     mayLoad.current = false;
@@ -149,13 +159,14 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
     previousLast.current = { messages, hasNewer };
     const previousKey = previous.messages.at(-1)?.key;
     const wasAt = messages.findIndex(({ key }) => key === previousKey);
-    // More came than is kept, and who is at the bottom stays there. Who was led elsewhere has left it.
+    // More messages arrived than the loaded range holds. Load the newest if the user is at the
+    // bottom and did not jump elsewhere.
     if (hasNewer && !previous.hasNewer && wasAt >= 0 && atBottom.current && attention.get()) {
       return attempt(channel.toNewest(), newestNotRead);
     }
-    // What is read further on did not just arrive.
+    // Messages loaded by scrolling down are not new arrivals.
     if (previousKey === lastKey || previous.hasNewer || hasNewer) return;
-    // The one that was last may be gone.
+    // The previous last message may have been removed.
     const known = new Set(wasAt < 0 ? previous.messages.map(({ key }) => key) : []);
     const from = wasAt < 0 ? messages.findLastIndex(({ key }) => known.has(key)) : wasAt;
     const arrived = messages.slice(from + 1).filter(({ isMine }) => !isMine).length;
@@ -179,12 +190,12 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
   }, [lastKey, hasNewer, messages, channel, toBottom, keepBottom, missedLine]);
 
   useLayoutEffect(() => {
-    // Who is there already stays there as the message comes.
+    // If the list is already at the bottom, the effect above follows the new message.
     if (sent > 0 && !atBottom.current) toBottom();
   }, [sent, toBottom]);
 
   const loading = useRef(false);
-  /** Rows above would move the place that the list is still on its way to. */
+  /** False while a programmatic scroll settles, because rows loaded above would move its target. */
   const mayLoad = useRef(false);
   const loadMore = useCallback(() => {
     const element = scroller.current;
@@ -193,7 +204,7 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
     const toOlderPx = channel.hasOlder.get() ? element.scrollTop : Infinity;
     const toNewerPx = channel.hasNewer.get() ? belowIn(element) : Infinity;
     if (Math.min(toOlderPx, toNewerPx) >= withinPx) return;
-    // The nearer end: at the other one there may be nothing to be had yet.
+    // Load at the nearer end, because the other end may have nothing available yet.
     const isNearTop = toOlderPx <= toNewerPx;
     loading.current = true;
     const more = (isNearTop ? channel.loadOlder() : channel.loadNewer()).finally(() => {
@@ -205,7 +216,8 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
   const onScroll = useCallback(() => {
     const element = scroller.current;
     if (element === null) return;
-    // Of its own scrolling it hears a frame later. If the bottom has moved by then, nobody has left it.
+    // The event for a programmatic scroll arrives a frame later. If the list has grown since, the
+    // user still counts as being at the bottom.
     if (ownTop.current === "pending" || ownTop.current === element.scrollTop) keepBottom();
     const below = belowIn(element);
     atBottom.current = below <= bottomPx && !channel.hasNewer.get();
@@ -215,7 +227,8 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
     lookForLine();
     loadMore();
   }, [channel, keepBottom, lookForLine, loadMore]);
-  // Nothing scrolls for who is near the top already, is led to where they are, or sees the whole list.
+  // No scroll event fires if the list starts near the top, jumps to its current position, or fits
+  // on screen. Check after a delay instead.
   useEffect(() => {
     const timer = setTimeout(() => {
       mayLoad.current = true;
@@ -226,15 +239,17 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
     return () => clearTimeout(timer);
   }, [rows, olderComing, sought, onScroll, loadMore, lookForLine]);
 
-  // From message to message
+  // Keyboard navigation
 
   const [active, setActive] = useState<string>();
   const isThere = (key: string | undefined) =>
     key !== undefined && rows.some((row) => row.key === key);
-  // Who tabs into the list is not to be taken past what they have not read.
+  // Tabbing into the list must not skip past unread messages.
   const activeKey = [active, away ? firstUnread : undefined].find(isThere) ?? lastKey;
   const activeIndex = rows.findIndex(({ key }) => key === activeKey);
-  /** The message that takes the focus as soon as it is drawn; being active keeps it mounted. */
+  /**
+   * The message to focus once it is rendered. It is also the active row, which keeps it mounted.
+   */
   const [wanted, setWanted] = useState<string>();
   const focusRow = useCallback(
     (index: number, align: "nearest" | "center" = "nearest") => {
@@ -252,7 +267,7 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
   }, []);
   const focusWatch = useFocusKept(rows, active, onFocusGone);
   const toNewest = () => {
-    // The button goes, and would take the focus along.
+    // The button is about to disappear, so keyboard focus has to move to a message.
     const isByKeys = document.activeElement?.matches(":focus-visible") === true;
     if (!hasNewer) toBottom();
     setUnseen(0);
@@ -274,7 +289,7 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
   useEffect(() => {
     if (wanted === undefined) return;
     let frame = 0;
-    // A message far away is drawn, and then made visible, a few frames after the list scrolled to it.
+    // Retry, because a distant message is rendered and made visible a few frames after the scroll.
     const focus = (triesLeft: number) => {
       const row = rowIn(scroller.current, wanted);
       row?.focus({ preventScroll: true });
@@ -284,10 +299,10 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
     focus(30);
     return () => cancelAnimationFrame(frame);
   }, [wanted]);
-  /** The browser has scrolled by a page, and the focus has stayed behind. */
+  /** True after Page Up or Page Down, which scroll without moving the focus. */
   const isPaged = useRef(false);
   const onKeyDown = (event: React.KeyboardEvent) => {
-    // React also hands on the keys of what a row has opened over the page.
+    // Ignore key events that bubble through React portals from a row's popovers.
     if (!event.currentTarget.contains(event.target as Node)) return;
     if (event.altKey || event.ctrlKey || event.metaKey) return;
     const step = { ArrowUp: -1, ArrowDown: 1, Home: -Infinity, End: Infinity }[event.key];
@@ -305,7 +320,7 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
       onMessageKey(event);
     }
   };
-  /** On the message itself, not on something in it. */
+  /** Handles shortcuts while the message itself has the focus, rather than a control inside it. */
   const onMessageKey = (event: React.KeyboardEvent) => {
     const message = messages.find(({ key }) => key === activeKey);
     if (message === undefined || message.isDeleted || message.pending) return;
@@ -331,16 +346,16 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
   );
   return (
     <div className="log-frame">
-      {/* Moving through the list is the list's own business; rows are its stops. */}
+      {/* The list handles the arrow keys itself and moves the focus between its rows. */}
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions */}
       <div
         ref={scroller}
         className="log"
         role="log"
-        // Firefox would stop at whatever scrolls, before the message that Tab leads to.
+        // Otherwise Firefox would make the scroller a tab stop before the active message.
         tabIndex={-1}
         aria-label={`Messages in ${name}`}
-        // Rows that are drawn because somebody scrolls are no news; those that arrive at the bottom are.
+        // Announce messages that arrive at the bottom, but not rows rendered by scrolling.
         aria-live={settled && !away ? "polite" : "off"}
         aria-relevant="additions"
         onScroll={onScroll}
@@ -365,7 +380,7 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
           scrollRef={scroller}
           startMargin={abovePx}
           keepMounted={activeIndex < 0 ? none : [activeIndex]}
-          // Rows were measured, the composer grew, a keyboard opened: stay at the bottom.
+          // Stay at the bottom when rows are measured, the composer grows or a keyboard opens.
           onResize={keepBottom}
         >
           {(row) => {
@@ -373,7 +388,7 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
               case "day":
                 return (
                   <div key={row.key} className="log-day">
-                    {/* By keyboard from the channel's menu: the list is one stop. */}
+                    {/* Not a tab stop, because the whole list is one. Keyboard users have the channel's menu. */}
                     <BareButton
                       className="log-day-button"
                       excludeFromTabOrder
@@ -491,7 +506,10 @@ function nextMessage(rows: readonly Row[], here: number, step: number): number {
   return here;
 }
 
-/** From where a step leads to a row in view: `index` itself if that is in view. */
+/**
+ * Returns the index from which one `step` lands on a visible row, or `index` itself if that row is
+ * visible.
+ */
 function intoView(list: VirtualizerHandle, index: number, step: number): number {
   const first = list.findItemIndex(list.scrollOffset);
   const last = list.findItemIndex(list.scrollOffset + list.viewportSize - 1);
@@ -505,7 +523,7 @@ const rowIn = (list: HTMLElement | null, key: string): HTMLElement | null | unde
 const belowIn = ({ scrollHeight, scrollTop, clientHeight }: HTMLElement): number =>
   scrollHeight - scrollTop - clientHeight;
 
-/** How high the element is that is given the ref; 0 while there is none. */
+/** Returns the height of an element (0 while it is unmounted) and the ref to attach to it. */
 function useHeight(): readonly [number, React.RefCallback<HTMLElement>] {
   const [heightPx, setHeightPx] = useState(0);
   const ref = useCallback((element: HTMLElement) => {

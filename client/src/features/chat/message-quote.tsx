@@ -1,4 +1,4 @@
-/** The message that another one answers, in a line above it; pressing it leads there. */
+/** The one-line quote of the parent message above a reply. Pressing it jumps to the parent. */
 import type { ReactNode } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { plainName } from "../../model/files/file-words.ts";
@@ -9,9 +9,9 @@ import { useConversing } from "../common/writing.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
 import "./message-quote.css";
 
-/** More than a line never shows. */
+/** The maximum excerpt length in UTF-16 code units. One line never shows more. */
 const unitsMax = 300;
-/** With the longest address that a link among them may have. */
+/** How much Markdown is parsed for an excerpt. It leaves room for the longest allowed link URL. */
 const readMax = 3_000;
 
 export function MessageQuote({
@@ -51,10 +51,10 @@ function quotedWords({ state, text }: Quote, channel: DocumentId): ReactNode {
   }
 }
 
-/** What a message says, or how its files are called where it has no words. */
+/** Returns the message's text, or its file names if it has no text. */
 export const wordsOrFiles = ({ text, files }: Pick<Message, "text" | "files">): string =>
   text || files.map(({ name }) => plainName(name)).join(", ");
 
-/** The first words of a message, in one line. */
+/** Returns the start of a message as one line of plain text. */
 export const excerpt = (text: string): string =>
   plainWords(text.slice(0, readMax)).slice(0, unitsMax).toWellFormed();

@@ -1,4 +1,4 @@
-/** Who reacted to a message with what; pressing one joins in or takes it back. */
+/** The reactions below a message. Pressing one adds or removes the user's own reaction. */
 import type { Message, OpenChannel, Reaction } from "../../runtime/api/chat.ts";
 import { useWays } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
@@ -13,7 +13,7 @@ export interface MessageReactionsProps {
   readonly isStop: boolean;
 }
 
-/** More than anybody means; message info has the rest. */
+/** The maximum number of reactions shown here. The message info panel shows more. */
 export const reactionsMax = 24;
 
 export function MessageReactions({ channel, message, isStop }: MessageReactionsProps) {
@@ -55,5 +55,5 @@ export function MessageReactions({ channel, message, isStop }: MessageReactionsP
   );
 }
 
-/** Message info has them all. */
+/** Lists up to 12 names. The message info panel lists all of them. */
 const reactedWords = ({ names }: Reaction): string => namesInWords(names, 12);

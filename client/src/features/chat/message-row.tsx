@@ -1,4 +1,7 @@
-/** One message: what it answers, what it says, who reacted; on my own also how far it has come. */
+/**
+ * One message in the list, with its parent quote, text, files and reactions. The user's own
+ * messages also show their delivery status.
+ */
 import { memo, useContext, useEffect, useId, useMemo, useRef, useState } from "react";
 import { reactionsBesideVotes } from "../../model/chat/poll-results.ts";
 import type { Message, OpenChannel } from "../../runtime/api/chat.ts";
@@ -30,9 +33,9 @@ export interface MessageRowProps {
   readonly channel: OpenChannel;
   readonly message: Message;
   readonly opensRun: boolean;
-  /** The one message that Tab stops at; the arrow keys move it. */
+  /** Whether this message is the list's single tab stop. The arrow keys move the stop. */
   readonly isStop: boolean;
-  /** Somebody was led here a moment ago. */
+  /** Whether the user just jumped to this message, which highlights it. */
   readonly isSought: boolean;
   readonly isFirstUnread: boolean;
   readonly watch: ReadWatch;
@@ -60,19 +63,21 @@ export const MessageRow = memo(function MessageRow({
   const hasFocus = useRef(false);
   const hasMouse = useRef(false);
   useEffect(() => {
-    // Its menu or a reaction had the focus, and is gone: the keys of the list are to go on working.
+    // If the focused menu or reaction was removed, focus the row so that the list's keys keep
+    // working.
     if (hasFocus.current && document.activeElement === document.body) {
       element.current?.focus({ preventScroll: true });
     }
   }, [message]);
   useEffect(() => {
     if (!isNear || isOpen) return;
-    // To React its menu is a part of it, and neither mouse nor focus ever leaves a menu that closes.
+    // React treats the menu's portal as part of the row, and a closing menu fires no leave or blur
+    // event. Check the real state instead.
     const look = () => {
       const isHeld = element.current?.matches(
         hasMouse.current ? ":hover, :focus-within" : ":focus-within",
       );
-      // From the body the focus is about to come back to the menu's button.
+      // If the body has the focus, it is about to return to the menu's button.
       if (isHeld === false && document.activeElement !== document.body) setNear(false);
     };
     look();
@@ -88,7 +93,7 @@ export const MessageRow = memo(function MessageRow({
   const unknown = author === undefined;
   const namesake = author && namesakes[author];
   return (
-    // The focus tells the list where the reader is.
+    // Focus events tell the list which message is active.
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
     <article
       ref={element}
@@ -100,7 +105,7 @@ export const MessageRow = memo(function MessageRow({
       {...(message.text === "" && !message.isDeleted && message.isBlocked !== true
         ? { "aria-description": wordsOrFiles(message) }
         : { "aria-describedby": textId })}
-      // A stop of the list, as the pattern for feeds has it.
+      // The row is focusable, as in the ARIA feed pattern.
       // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
       tabIndex={isStop ? 0 : -1}
       onFocus={() => {
@@ -176,7 +181,7 @@ export const MessageRow = memo(function MessageRow({
           </Failure>
         )}
         {isMine && message.files.length > 0 && <FilesWaiting {...{ channel, message, isStop }} />}
-        {/* Words that were added to files have no earlier version. */}
+        {/* An edit that adds text to a files-only message has no earlier version, so it needs its own indicator. */}
         {isMine && message.files.length > 0 && message.earlier.length === 0 && (
           <ChangeWaiting channel={channel} message={key} />
         )}
@@ -239,7 +244,10 @@ interface TickButtonProps {
   readonly isStop: boolean;
 }
 
-/** The tick is the message's, and never goes back: that nobody has its edit or deletion yet stands beside that. */
+/**
+ * Shows that an edit or deletion has not left this device. The delivery tick covers only the
+ * original message and never regresses.
+ */
 function ChangeWaiting({ channel, message }: Omit<TickButtonProps, "isStop">) {
   const { waitsFor } = useReceipt(channel, message);
   return waitsFor === "change" ? <OnlyHere /> : null;
@@ -252,7 +260,7 @@ function FilesWaiting({ channel, message, isStop }: FilesProps) {
   return waitsFor === "file" ? <StopSending {...{ channel, message, isStop }} /> : null;
 }
 
-/** Small files are out before anybody could press it. */
+/** The button is delayed, because small files finish uploading before it could be pressed. */
 function StopSending({ channel, message, isStop }: FilesProps) {
   const mayWrite = useMayWrite();
   if (!useLate(1_000) || !mayWrite) return null;
@@ -269,7 +277,7 @@ function StopSending({ channel, message, isStop }: FilesProps) {
   );
 }
 
-/** With a relay at hand it would only flash. */
+/** The label is delayed, because it would only flash while a relay is connected. */
 function OnlyHere() {
   if (!useLate()) return null;
   return (
@@ -289,7 +297,8 @@ function TickButton({ channel, message, isStop }: TickButtonProps) {
     <BareButton
       className={`tick tick-${glyph.replace(" ", "-")}`}
       excludeFromTabOrder={!isStop}
-      // No hidden text: it would be laid out for every own message, and copied with what somebody selects.
+      // Use aria-label, since hidden text would be laid out for every own message and copied with a
+      // selection.
       aria-label={`${sentence.replace(/\.$/, "")}. Message info`}
       tip={{ words: sentence }}
       onPress={() => setSide({ kind: "message", message })}

@@ -1,4 +1,4 @@
-/** What a message says: tokens of its Markdown as elements. Nothing of it is ever read as HTML. */
+/** Renders a message's Markdown tokens as React elements. The text is never interpreted as HTML. */
 import { createContext, memo, useContext, useMemo } from "react";
 import { useApp, useSpace } from "../common/app-context.ts";
 import { useShown } from "../../ui/observable.ts";
@@ -20,12 +20,18 @@ import { parseUrl } from "../../platform/parse-url.ts";
 import { useRoster } from "../common/use-roster.ts";
 import "./message-words.css";
 
-/** Whom messages may mention. The same object while nobody comes, goes or is renamed. */
+/**
+ * The members that messages can mention. The object stays the same until a member joins, leaves or
+ * is renamed.
+ */
 export interface Mentionable {
   readonly names: readonly string[];
   readonly mine: string | undefined;
   readonly roster?: Roster;
-  /** Who is called like somebody before them, and has other keys, which this person has not compared. */
+  /**
+   * Unverified members who have the name of an earlier member but different keys. The value says
+   * whether the earlier member is still in the space.
+   */
   readonly namesakes: Readonly<Record<string, "here" | "gone">>;
 }
 
@@ -49,7 +55,10 @@ export function useMentionable(): Mentionable {
   return useMemo(() => ({ ...shown, roster }), [shown, roster]);
 }
 
-/** The bound mentions of the message being drawn, by slot name. Undefined if it mentions nobody. */
+/**
+ * The mentions of the message being rendered that are bound to member ids, by placeholder name.
+ * Undefined for a forwarded message, which mentions nobody.
+ */
 const SlotContext = createContext<
   ReadonlyMap<string, MemberMention & { readonly name: string }> | undefined
 >(undefined);
@@ -76,7 +85,7 @@ export const MessageWords = memo(function MessageWords({
   return (
     <div id={id} className={/\p{M}/u.test(text) ? "message-text message-marked" : "message-text"}>
       <SlotContext value={slots}>
-        {/* A text's parts change only all at once, so their places are their keys. */}
+        {/* The blocks only ever change all together, so indexes are safe as keys. */}
         {blocks.map((block, at) => (
           <BlockOf key={at} block={block} />
         ))}

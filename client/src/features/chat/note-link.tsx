@@ -1,4 +1,4 @@
-/** A note that a message names, by the title that it has now. */
+/** A link to a note from a message, labelled with the note's current title. */
 import { FileText } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { pathOf } from "../../model/places/place.ts";
@@ -6,7 +6,7 @@ import { useLinkTarget } from "../common/use-link-target.ts";
 
 export interface NoteLinkProps {
   readonly note: DocumentId;
-  /** What stands there where the note is not on this device. */
+  /** The fallback text if the note is not on this device. */
   readonly text: string;
   /** Shown instead of the title and the anchor. */
   readonly label?: string;

@@ -1,12 +1,12 @@
 /**
- * The channel that the page's address names is opened before anything is drawn, so that the first that somebody
- * sees has its messages, and the app is drawn once and not twice.
+ * Opens the channel in the page's URL before the first render. The first paint then includes its
+ * messages, and the app renders once instead of twice.
  */
 import type { App } from "../../runtime/api/app.ts";
 import type { OpenChannel } from "../../runtime/api/chat.ts";
 import { placeOf } from "../../model/places/place.ts";
 
-/** Then the rest of the app is shown without them. */
+/** After this time, the app is rendered without waiting for the messages. */
 const waitMsMax = 300;
 
 let ahead: OpenChannel | undefined;
@@ -21,7 +21,7 @@ export async function openAhead(app: Pick<App, "space">, path: string): Promise<
       if (isLate) channel.close();
       else ahead = channel;
     },
-    // Whoever shows it tries again, and tells.
+    // The channel view tries again and reports the error.
     () => {},
   );
   const waiting = new Promise<void>((resolve) => setTimeout(resolve, waitMsMax));
@@ -29,7 +29,7 @@ export async function openAhead(app: Pick<App, "space">, path: string): Promise<
   isLate = true;
 }
 
-/** Whoever takes it closes it. */
+/** Hands over the preloaded channel. The caller must close it. */
 export function takeAhead(id: OpenChannel["id"]): OpenChannel | undefined {
   if (ahead?.id !== id) return undefined;
   const taken = ahead;

@@ -1,4 +1,4 @@
-/** What is pinned in a channel, behind a button in its header. */
+/** The header button that lists a channel's pinned messages. */
 import { Pin } from "lucide-react";
 import type { OpenChannel } from "../../runtime/api/chat.ts";
 import { BareButton } from "../../ui/bare-button.tsx";

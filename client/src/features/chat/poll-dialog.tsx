@@ -1,4 +1,4 @@
-/** Writes a poll. */
+/** A dialog that creates a poll. */
 import { type ReactNode, useState } from "react";
 import { pollOptionsMax, pollText } from "@skein/shared/chat/poll.ts";
 import type { OpenChannel } from "../../runtime/api/chat.ts";

@@ -1,13 +1,13 @@
 /**
- * Decides when a message counts as read: in view for one whole second without a break, while the person
- * is looking (ui/attention.ts). Time comes in with every event, so that it
- * runs and is tested without a clock.
+ * Decides when a message counts as read: after one uninterrupted second in view while the user is
+ * attentive (see ui/attention.ts). Callers pass in the time, so the class can be tested without a
+ * clock.
  */
 
 const readAfterMs = 1_000;
 
 export class ReadTimer {
-  /** Since when each message in view has been looked at. */
+  /** For each visible unread message, the time at which its second started. */
   readonly #sinceMsByKey = new Map<string, number>();
   readonly #read = new Set<string>();
   #looking: boolean;
@@ -24,7 +24,7 @@ export class ReadTimer {
     this.#sinceMsByKey.delete(key);
   }
 
-  /** Whether the person is looking; a look that is interrupted begins anew. */
+  /** Sets whether the user is looking. After an interruption, all timers restart. */
   look(looking: boolean, nowMs: number): void {
     if (looking && !this.#looking) {
       for (const key of this.#sinceMsByKey.keys()) this.#sinceMsByKey.set(key, nowMs);
@@ -32,7 +32,7 @@ export class ReadTimer {
     this.#looking = looking;
   }
 
-  /** What has become read by now; each message once. */
+  /** Returns the messages that have become read. Each message is returned only once. */
   take(nowMs: number): string[] {
     if (!this.#looking) return [];
     const due: string[] = [];
@@ -45,7 +45,7 @@ export class ReadTimer {
     return due;
   }
 
-  /** When to ask again though nothing happens. */
+  /** Returns the time at which to call `take` again if nothing else happens. */
   nextAtMs(): number | undefined {
     if (!this.#looking || this.#sinceMsByKey.size === 0) return undefined;
     return Math.min(...this.#sinceMsByKey.values()) + readAfterMs;

@@ -1,14 +1,20 @@
 /**
- * Watches which messages are in view and reports those that have been looked at for a second. The rule
- * is in read-timer.ts; this is its eyes: an IntersectionObserver, the page's attention, one timer. It
- * watches as long as there is something to watch.
+ * Reports messages that have been in view for a second. It feeds the rule in read-timer.ts from an
+ * IntersectionObserver, the page's attention state and one timer. These run only while at least one
+ * message is watched.
  */
 import type { Observable } from "../../platform/observable.ts";
 import { ReadTimer } from "./read-timer.ts";
 
-/** A message counts as in view when this much of it is, or when it fills half of the list. */
+/**
+ * A message counts as in view when this fraction of it is visible, or when it fills half of the
+ * list.
+ */
 const shareMin = 0.6;
-/** The browser tells at these shares only. However long a message is, one lies between half of the list and all. */
+/**
+ * The observer fires only at these ratios. For a message of any height, one of them falls between
+ * filling half of the list and all of it.
+ */
 const thresholds = [0, shareMin, ...Array.from({ length: 24 }, (_, step) => Math.SQRT1_2 ** step)];
 
 export class ReadWatch {
@@ -26,7 +32,7 @@ export class ReadWatch {
     this.#onRead = onRead;
   }
 
-  /** Returns its own undo. */
+  /** Starts watching a message. Returns a function that stops watching it. */
   watch(message: Element, key: string): () => void {
     this.#open();
     this.#keyByMessage.set(message, key);
@@ -41,7 +47,7 @@ export class ReadWatch {
 
   #open(): void {
     if (this.#observer !== undefined) return;
-    // The list cuts off what scrolled out of it, so the window serves as the frame.
+    // The list clips rows that are scrolled out, so the viewport works as the root.
     this.#observer = new IntersectionObserver((entries) => this.#look(entries), {
       threshold: thresholds,
     });
@@ -64,7 +70,7 @@ export class ReadWatch {
     for (const { target, isIntersecting, intersectionRatio, intersectionRect } of entries) {
       const key = this.#keyByMessage.get(target);
       if (key === undefined) continue;
-      // Comments stand in a panel that is about as high as the window.
+      // Comments are not in a message list. Their panel is about as high as the window.
       const listPx = target.closest("[role=log]")?.clientHeight ?? innerHeight;
       const fills = intersectionRect.height >= listPx / 2;
       if (isIntersecting && (intersectionRatio >= shareMin || fills)) {

@@ -1,4 +1,7 @@
-/** Tells an editor which of their changes to a channel came too late for its restriction. */
+/**
+ * Tells an editor which of their changes to a channel were rejected because an owner had made it
+ * announcement-only.
+ */
 import { type ReactNode, useEffect, useState } from "react";
 import { namesInWords } from "../../model/text/list-words.ts";
 import type { ChannelRow } from "../../runtime/api/chat.ts";
@@ -17,7 +20,7 @@ export function RefusedChanges({ channel }: { readonly channel: ChannelRow }): R
   const [setting] = useState(() => app.setting(settingKey(space.tag, id)));
   const dismissed = useObservable(setting) ?? "";
   const [changes, setChanges] = useState<readonly RefusedChange[]>([]);
-  // A refusal changes one of these back.
+  // A rejection reverts one of these fields, so check again when any of them changes.
   const shown = JSON.stringify([name, topic, archived, pinned, stays]);
   useEffect(() => {
     let isCurrent = true;

@@ -1,15 +1,21 @@
-/** What a virtual list has to be told of new rows, so that those in view stay where they are. */
+/** Works out how the virtual list must treat changed rows so that the visible rows do not move. */
 import { useState } from "react";
 import type { Row } from "./rows.ts";
 
 export interface Moves {
-  /** Another one where the rows differ at both ends, as when somebody was led elsewhere. */
+  /** A key for the list. It is incremented when the rows change at both ends, as after a jump. */
   readonly part: number;
-  /** They differ by what stands above the view: the list keeps its distance from the end, not from the beginning. */
+  /**
+   * True if the rows changed above the viewport. The list then keeps its distance from the end
+   * instead of the start.
+   */
   readonly shift: boolean;
 }
 
-/** @param firstInView its index among the rows before; undefined for who is at the bottom. */
+/**
+ * @param firstInView returns the index of the first visible row in the previous rows, or undefined
+ * at the bottom.
+ */
 export function useMoves(rows: readonly Row[], firstInView: () => number | undefined): Moves {
   const [seen, setSeen] = useState({ rows, part: 0, shift: false });
   if (seen.rows === rows) return seen;
@@ -19,7 +25,8 @@ export function useMoves(rows: readonly Row[], firstInView: () => number | undef
   const isOther = ends[0] !== first && ends[1] !== last && isShorter && seen.rows.length > 0;
   const added = rows.length - seen.rows.length;
   const above = addedAbove(seen.rows, rows, firstInView());
-  // Late messages may come on both sides at once, and the list knows of one side only: the one with more.
+  // Late messages can arrive above and below at once. The list can compensate on one side only, so
+  // pick the side with more.
   const isAbove =
     above === undefined ? last === ends[1] : Math.abs(added - above) < Math.abs(above);
   const now = { rows, part: isOther ? seen.part + 1 : seen.part, shift: added !== 0 && isAbove };
@@ -27,7 +34,10 @@ export function useMoves(rows: readonly Row[], firstInView: () => number | undef
   return now;
 }
 
-/** How many more rows stand above the first message from an index on; undefined if that is gone. */
+/**
+ * Returns how many rows were added above the first message at or after `from`, or undefined if that
+ * message is gone.
+ */
 function addedAbove(before: readonly Row[], now: readonly Row[], from: number | undefined) {
   if (from === undefined) return undefined;
   const was = before.findIndex(({ kind }, at) => at >= from && kind === "message");
@@ -35,6 +45,6 @@ function addedAbove(before: readonly Row[], now: readonly Row[], from: number | 
   return is < 0 ? undefined : is - was;
 }
 
-/** Of the first message and the last. */
+/** Returns the keys of the first message and the last row. */
 const endsOf = (rows: readonly Row[]) =>
   [rows.find(({ kind }) => kind === "message")?.key, rows.at(-1)?.key] as const;

@@ -1,7 +1,7 @@
 /**
- * From a window of messages to the rows of the list: day separators, the line before what is unread,
- * and runs of one author that need their name only once. Messages come in causal order, which no wall
- * clock changes; separators merely tell what the authors' clocks said.
+ * Turns the loaded messages into list rows: day separators, the unread line, and groups of
+ * consecutive messages by one author, which show the name only once. Messages stay in causal order.
+ * Authors' clocks affect only the separators.
  */
 import type { Message } from "../../runtime/api/chat.ts";
 import { sameDay } from "../../ui/time-words.ts";
@@ -9,29 +9,29 @@ import { sameDay } from "../../ui/time-words.ts";
 export type Row =
   | { readonly kind: "day"; readonly key: string; readonly atMs: number }
   | { readonly kind: "unread"; readonly key: string }
-  /** Somebody has set how long messages stay. */
+  /** Marks where the retention setting was changed. */
   | { readonly kind: "stays"; readonly key: string }
   | {
       readonly kind: "message";
       readonly key: string;
       readonly message: Message;
-      /** Opens a run: carries avatar, name and time for those that follow. */
+      /** Whether the message starts a group, and so shows the avatar, name and time. */
       readonly opensRun: boolean;
     };
 
-/** A pause after which the same author is named again. */
+/** A longer pause between an author's messages starts a new group. */
 export const runPauseMsMax = 5 * 60_000;
 
 export interface SetStays {
   readonly atMs: number;
-  /** They disappear no more. */
+  /** True if the change turned disappearing messages off. */
   readonly isForEver?: boolean;
-  /** Whether there are more messages than these. */
+  /** Whether there are messages outside the loaded range. */
   readonly hasOlder: boolean;
   readonly hasNewer: boolean;
 }
 
-/** @param set when somebody has set how long messages stay. */
+/** @param set the latest change to the channel's retention setting, if any. */
 export function rowsOf(
   messages: readonly Message[],
   firstUnread: string | undefined,
@@ -56,9 +56,12 @@ export function rowsOf(
   return rows;
 }
 
-/** Before which of them it was set; undefined if that is not among these. */
+/**
+ * Returns the index of the message that follows the change, or undefined if the change is outside
+ * the loaded range.
+ */
 function placeOf({ atMs, isForEver, hasOlder, hasNewer }: SetStays, messages: readonly Message[]) {
-  // Where clocks disagree, no message that stays for ever is to stand among those that disappear.
+  // If clocks disagree, avoid placing a permanent message among the disappearing ones.
   const first = isForEver === true ? messages.findIndex((message) => message.atMs > atMs) : -1;
   const next = first >= 0 ? first : messages.findLastIndex((message) => message.atMs <= atMs) + 1;
   if (next === messages.length) return hasNewer ? undefined : next;
@@ -67,7 +70,8 @@ function placeOf({ atMs, isForEver, hasOlder, hasNewer }: SetStays, messages: re
 
 function continues(before: Message, message: Message): boolean {
   if (before.author !== message.author || before.authorName !== message.authorName) return false;
-  // The head of a run says whether it disappears. Of what is still being saved that is not known.
+  // A group's header says whether its messages expire, so they must all agree. A pending message's
+  // expiry is not known yet.
   const isAlike = (before.expiresMs === undefined) === (message.expiresMs === undefined);
   if (!isAlike && !before.pending && !message.pending) return false;
   return Math.abs(message.atMs - before.atMs) <= runPauseMsMax;

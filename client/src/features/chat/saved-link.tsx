@@ -1,4 +1,4 @@
-/** The link to the saved messages of a space. It appears with the first one. */
+/** The sidebar link to a space's saved messages. It is hidden until a message has been saved. */
 import type { ReactNode } from "react";
 import { Bookmark } from "lucide-react";
 import { pathOf, type Place } from "../../model/places/place.ts";

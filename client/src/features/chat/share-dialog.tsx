@@ -35,7 +35,7 @@ function Chooser({
   readonly onClose: () => void;
 }) {
   const { app, go } = useWays();
-  // The app has just started, and its spaces may still be opening.
+  // Re-render periodically, because the app has just started and its spaces may still be opening.
   useNow(500);
   const destinations = destinationsIn(app);
   const [chosen, setChosen] = useState<DocumentId>();

@@ -1,12 +1,13 @@
 /**
- * People click on a message or a reaction and type on without looking. Those letters are for the composer: where the
- * focus is they would be commands, and "see you" would edit a message. Who came there by keys means the commands.
+ * Redirects typing to the composer. Users often click a message or reaction and keep typing, and
+ * those keys would otherwise act as shortcuts: "see you" would edit a message. Shortcuts still work
+ * if the user reached the message by keyboard.
  */
 import { type RefObject, useEffect } from "react";
 import { hasMod, isInOverlay, isTyping, letterOf } from "../../ui/keys.ts";
 import { isLedByPointer } from "../../ui/pointer.ts";
 
-/** Gives the field the focus while the key goes down, so that the browser writes or pastes there. */
+/** Focuses the field during keydown, so that the browser types or pastes into it. */
 export function useStrayKeys(field: RefObject<HTMLElement | null>): void {
   useEffect(() => {
     const press = (event: KeyboardEvent) => {
@@ -17,7 +18,7 @@ export function useStrayKeys(field: RefObject<HTMLElement | null>): void {
       const isPasting = hasMod(event) && letterOf(event) === "v";
       if (!isPasting && !(isWriting(event) && (isNowhere || isLedByPointer()))) return;
       field.current?.focus({ preventScroll: true });
-      // Not under a dialog.
+      // Focusing fails while a dialog is open. Leave the event alone in that case.
       if (document.activeElement === field.current) event.stopPropagation();
     };
     addEventListener("keydown", press, { capture: true });
@@ -25,7 +26,10 @@ export function useStrayKeys(field: RefObject<HTMLElement | null>): void {
   }, [field]);
 }
 
-/** Not the space, which presses and scrolls, nor the question mark, which lists the keys. */
+/**
+ * Whether the key types a character. Space (press or scroll) and "?" (list the shortcuts) are
+ * excluded.
+ */
 const isWriting = (event: KeyboardEvent): boolean =>
   /^(?:[^\s?]|Dead|Process)$/u.test(event.key) &&
   (!(event.ctrlKey || event.metaKey) || event.getModifierState("AltGraph"));

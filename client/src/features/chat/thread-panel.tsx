@@ -1,4 +1,7 @@
-/** A message with all that answers it, beside the channel; each line leads to where it stands there. */
+/**
+ * The side panel that shows a message with all its replies. Each one links to its position in the
+ * channel.
+ */
 import { memo, useCallback } from "react";
 import { CornerDownLeft, Reply } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
@@ -23,7 +26,7 @@ import "./thread-panel.css";
 
 export interface ThreadPanelProps {
   readonly channel: DocumentId;
-  /** Any of it, by its name. */
+  /** The name (stable id) of any message in the thread. */
   readonly message: string;
 }
 
@@ -62,7 +65,7 @@ function close(thread: OpenThread | typeof nowhere): void {
 interface MessagesProps {
   readonly channel: DocumentId;
   readonly thread: OpenThread;
-  /** The name of the message by which it was opened. */
+  /** The name of the message from which the thread was opened. */
   readonly chosen: string;
 }
 
@@ -76,7 +79,7 @@ function Messages({ channel, thread, chosen }: MessagesProps) {
   const [first] = messages;
   const lead = useCallback(() => {
     go({ kind: "channel", space: space.tag, channel });
-    // Where there is no room beside the channel the panel lies over it.
+    // On narrow screens the panel covers the channel.
     if (isNarrow) setSide(undefined);
   }, [go, space, channel, isNarrow, setSide]);
   const seek = useCallback(
@@ -90,7 +93,7 @@ function Messages({ channel, thread, chosen }: MessagesProps) {
   const answer = () => {
     const name = first && thread.nameOf(first.key);
     if (name === undefined) return;
-    // It need not be in the part of the channel that is shown.
+    // Refer to the parent by name, because it may be outside the channel's loaded range.
     answerWanted.set({ channel, name });
     lead();
   };

@@ -1,4 +1,4 @@
-/** Who is typing, in words that fit one line. */
+/** Returns the one-line text of the typing indicator. */
 import { namesInWords } from "../../model/text/list-words.ts";
 
 export function typingWords(names: readonly string[]): string {

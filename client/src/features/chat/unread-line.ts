@@ -1,21 +1,27 @@
-/** The line before new messages: where it is from here, until somebody has come to it. */
+/**
+ * Tracks whether the line before the first unread message is above or below the viewport, until the
+ * user has seen it.
+ */
 import { type RefObject, useCallback, useEffect, useRef, useState } from "react";
 import type { VirtualizerHandle } from "virtua";
 import { attention } from "../../ui/attention.ts";
 import { useObservable } from "../../ui/observable.ts";
 import type { Row } from "./rows.ts";
 
-/** So much of the list below the line is needed to see it. */
+/** The line counts as visible only if this much of the list shows below it. */
 const seenPx = 40;
-/** Who is led past it on their way elsewhere has not come to it. */
+/** How long the line must be visible to count as seen. Passing it during a jump does not count. */
 const seenAfterMs = 1_000;
 
 export interface UnreadLine {
-  /** Undefined where it is in view, or was. */
+  /** The direction of the line. Undefined if it is visible or has been seen. */
   readonly away: "above" | "below" | undefined;
-  /** To be called whenever the list has moved. */
+  /** Updates `away`. Call it after every scroll. */
   readonly look: () => void;
-  /** How far above the view the line is, if nobody looked while it left. */
+  /**
+   * Returns how many pixels the line is above the viewport if it scrolled out while the user was
+   * not looking, otherwise 0.
+   */
   readonly missed: () => number;
 }
 
@@ -37,7 +43,10 @@ export function useUnreadLine(
     return fill + handle.getItemOffset(index) - element.scrollTop;
   }, [scroller, list, index]);
 
-  /** The message whose line somebody has left above while they looked: nothing leads back there by itself. */
+  /**
+   * The first unread message, if its line scrolled off the top while the user was looking. The list
+   * then never scrolls back to it automatically.
+   */
   const passed = useRef<string>(undefined);
   const look = useCallback(() => {
     const [from, height] = [top(), scroller.current?.clientHeight ?? 0];

@@ -1,4 +1,4 @@
-/** Marks as read what somebody looks at in a list of messages. */
+/** Marks messages as read when the user looks at them in a list. */
 import { useEffect, useState } from "react";
 import type { ChannelNews, OpenChannel } from "../../runtime/api/chat.ts";
 import type { Observable } from "../../platform/observable.ts";
@@ -7,9 +7,9 @@ import type { Marking } from "../unread/marking.ts";
 import { ReadWatch } from "./read-watch.ts";
 
 /**
- * @param channel the same for as long as the list is shown.
- * @param attention likewise: whether somebody looks at where it stands.
- * @param ledTo the name of a message up to which somebody may not have seen everything.
+ * @param channel must not change while the list is mounted.
+ * @param attention whether the user is looking at the list. It must not change either.
+ * @param ledTo the name of a message that the user jumped to, possibly skipping unread ones.
  */
 export function useReadWatch(
   channel: OpenChannel,
@@ -30,7 +30,10 @@ function reading(
   news: Observable<readonly ChannelNews[]>,
   attention: Observable<boolean>,
 ) {
-  /** Nothing is passed until somebody is led. Where it cannot be loaded, what they see is marked as ever. */
+  /**
+   * Loaded on the first jump, because no messages are skipped before that. If loading fails,
+   * visible messages are marked as usual.
+   */
   let marking: Promise<Marking | undefined> | undefined;
   const seen = new Set<string | undefined>();
   return {

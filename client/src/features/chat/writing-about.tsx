@@ -1,4 +1,7 @@
-/** Above the composer: which message is answered or edited, and the way out of that. */
+/**
+ * The bar above the composer that shows the message being replied to or edited, with a cancel
+ * button.
+ */
 import { X } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { Message } from "../../runtime/api/chat.ts";

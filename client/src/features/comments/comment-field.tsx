@@ -1,4 +1,7 @@
-/** Where a comment is written or changed: it is sent as messages are, `@` names a member, nothing typed is lost. */
+/**
+ * The input for writing or editing a comment. It uses the same send keys as chat, completes `@`
+ * mentions, and keeps its text if sending fails.
+ */
 import { useContext, useId, useLayoutEffect, useRef, useState } from "react";
 import { MemberNames, nameId, pressInNames } from "../chat/member-names.tsx";
 import { type Completion, completed, completionAt } from "../../model/chat/mentions.ts";
@@ -15,10 +18,10 @@ export interface CommentFieldProps {
   readonly action: string;
   readonly before: string;
   readonly startsFocused?: boolean;
-  /** Of all that is typed. */
+  /** Called with the full text on every change. */
   readonly onText: (text: string) => void;
   readonly onSend: (text: string) => Promise<PostResult>;
-  /** Then there is a way out of it. */
+  /** If set, the field has a Cancel button and handles Escape. */
   readonly onCancel?: () => void;
 }
 
@@ -39,7 +42,7 @@ export function CommentField({
   const [chosen, setChosen] = useState(0);
   const [problem, setProblem] = useState<string>();
   const [isBusy, setBusy] = useState(false);
-  /** The caret goes behind a name as soon as that stands there. */
+  /** The caret position to set once a completed name has been rendered. */
   const caretAfter = useRef<number>(undefined);
   useGrowing(field, text);
   useLayoutEffect(() => {
@@ -65,7 +68,7 @@ export function CommentField({
     try {
       const result = await onSend(text);
       if (result.kind === "posted") {
-        // What was typed meanwhile stays.
+        // Keep the text if the user changed it while sending.
         setText((now) => (now === text ? "" : now));
         setProblem(undefined);
       } else setProblem(problemWords(result));
@@ -76,7 +79,7 @@ export function CommentField({
     }
   };
 
-  /** False for what the field does itself. */
+  /** Handles a key press. Returns false to leave the key to the text area. */
   const press = (key: string): boolean => {
     if (completion !== undefined) {
       return pressInNames(key, {
@@ -106,7 +109,7 @@ export function CommentField({
         className="input comment-input"
         rows={1}
         dir="auto"
-        // oxlint-disable-next-line jsx-a11y/no-autofocus -- who asked for the field wants to write
+        // oxlint-disable-next-line jsx-a11y/no-autofocus -- the user opened the field to type
         autoFocus={startsFocused}
         aria-label={label}
         placeholder={label}

@@ -1,4 +1,6 @@
-/** All comments on a note beside it: what they are about, who said what, and what is settled. */
+/**
+ * The side panel with a note's open and resolved comment threads and the text that each refers to.
+ */
 import { useCallback, useContext, useEffect, useRef, useState } from "react";
 import { Check, MoreHorizontal, Pencil, RotateCcw, Trash2 } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
@@ -68,7 +70,8 @@ function Threads({ comments }: { readonly comments: NoteComments }) {
   const mayWrite = useMayWrite();
   const links = useEditLinks(note);
   const [showsResolved, setShowsResolved] = useState(false);
-  // They stand in the order of the text, so that any may be seen before an older one.
+  // Threads are sorted by text position, so the user may see a newer comment before an older one.
+  // Treat that like a jump to the newest.
   const newest = useShown(channel.messages, (all) => all.findLast(({ pending }) => !pending)?.key);
   const looking = useNarrow() ? attentionInSheet : attention;
   const watch = useReadWatch(channel, looking, newest && channel.nameOf(newest));
@@ -76,7 +79,7 @@ function Threads({ comments }: { readonly comments: NoteComments }) {
     if (commentedWords.get() === undefined) selectedWords.get()?.();
     return () => {
       threadInText.set(undefined);
-      // One of another note is for the panel that takes this one's place.
+      // Leave a request for another note to the panel that replaces this one.
       if (threadInList.get()?.note === note) threadInList.set(undefined);
       commentedWords.set(undefined);
     };
@@ -96,14 +99,16 @@ function Threads({ comments }: { readonly comments: NoteComments }) {
   const has = ({ messages }: CommentThread, name: string | undefined) =>
     name !== undefined && messages.some(({ key }) => channel.nameOf(key) === name);
   const isSought = (thread: CommentThread) => thread.name === soughtName || has(thread, soughtName);
-  // Search leads to resolved ones, too. One that is resolved while it is looked at goes out of sight as any does.
+  // A search result can be in a resolved thread, so expand those, once per request. A thread that
+  // is resolved later is hidden as usual.
   const [ledTo, setLedTo] = useState<typeof sought>();
   const soughtThread = soughtName === undefined ? undefined : threads.find(isSought);
   if (soughtThread !== undefined && ledTo !== sought) {
     setLedTo(sought);
     if (soughtThread.mark.isResolved) setShowsResolved(true);
   }
-  // What is counted as unread is to be seen, also where it is resolved, and not to go while it is being read.
+  // Resolved threads with unread comments are shown, and they stay visible once the comments become
+  // read.
   const [standsOut, setStandsOut] = useState<ReadonlyMap<string, boolean>>(new Map());
   const letStandOut = (some: readonly CommentThread[], isSo: boolean) =>
     setStandsOut(new Map([...standsOut, ...some.map(({ name }) => [name, isSo] as const)]));
@@ -113,7 +118,8 @@ function Threads({ comments }: { readonly comments: NoteComments }) {
   );
   if (unseen.length > 0) letStandOut(unseen, true);
   const shownResolved = resolved.filter(({ name }) => showsResolved || standsOut.get(name));
-  // A thread goes into the other list, and its button with it: the keyboard follows as far as that is shown.
+  // Resolving or reopening moves a thread, and its button, to the other list. The focus follows it,
+  // or goes to the toggle if the thread is hidden.
   const moving = useRef<string>(undefined);
   const toggle = useRef<HTMLDivElement>(null);
   const onResolve = (thread: CommentThread) => {
@@ -182,7 +188,10 @@ function Threads({ comments }: { readonly comments: NoteComments }) {
   );
 }
 
-/** About words that somebody has just selected, or about which they had begun to write; else about all of it. */
+/**
+ * The fields for new comments: one for the selected text and one per draft on a range, or else one
+ * for the whole note.
+ */
 function NewComments({ comments }: { readonly comments: NoteComments }) {
   const { note, drafts } = comments;
   const words = useObservable(commentedWords);
@@ -253,10 +262,10 @@ interface ThreadProps {
   readonly comments: NoteComments;
   readonly thread: CommentThread;
   readonly isSought: boolean;
-  /** The words that it is about are not in the note any more. */
+  /** Whether the commented text has been deleted from the note. */
   readonly isGone: boolean;
   readonly watch: ReadWatch;
-  /** Or opens it again. */
+  /** Resolves the thread, or reopens it if it is resolved. */
   readonly onResolve: () => void;
 }
 
@@ -286,7 +295,7 @@ function Thread({ comments, thread, isSought, isGone, watch, onResolve }: Thread
             className="comment-quote"
             onPress={() => {
               threadInText.set({ note: comments.note, name });
-              // Where there is no room beside the text the list lies over it.
+              // On narrow screens the panel covers the text.
               if (isNarrow) setSide(undefined);
             }}
           >
@@ -336,7 +345,10 @@ function Comment({ comments, thread, message, watch }: CommentProps) {
   const mayModerate = useMayModerate();
   const { drafts, channel } = comments;
   const draft = draftName.edit(channel.nameOf(message.key) ?? message.key);
-  /** `before`: as somebody left it when they were here last. */
+  /**
+   * "before" means that an unfinished edit was restored from a draft, so the field does not take
+   * the focus.
+   */
   const [editing, setEditing] = useState<"now" | "before" | undefined>(
     drafts.of(draft) === "" ? undefined : "before",
   );

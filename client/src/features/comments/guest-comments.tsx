@@ -1,4 +1,7 @@
-/** Leads from a note's comments to those on its guest copies, which stay there until the link ends. */
+/**
+ * Links from a note's comments to the comments on its guest copies. Guest comments stay on the copy
+ * until the guest link ends.
+ */
 import { type ReactNode, useCallback } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { guestNoteId } from "../../model/note/derived-ids.ts";

@@ -1,4 +1,7 @@
-/** What every view may reach without it being handed down: the app, and the way to other places. */
+/**
+ * The React contexts that every view can use: the app, the current space, and functions to navigate
+ * and to open dialogs and panels.
+ */
 import { createContext, useContext } from "react";
 import type { DeviceId, DocumentId, MemberId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { App } from "../../runtime/api/app.ts";
@@ -9,31 +12,31 @@ import type { MessagePlace } from "../../model/settings/bookmarks.ts";
 
 export type SettingsSection = "profile" | "devices" | "notifications" | "privacy" | "appearance";
 
-/** What may lie over the app: one at a time. */
+/** The dialog to show. Only one is open at a time. */
 export type Overlay =
   | { readonly kind: "invite" }
   | { readonly kind: "member history" }
   | ({ readonly kind: "forward" | "message task" } & MessagePlace)
   | { readonly kind: "settings"; readonly section?: SettingsSection }
   | { readonly kind: "storage" }
-  /** `space`: that of the conversation, if one is open. */
+  /** `space` is the open conversation's space, if there is one. */
   | { readonly kind: "relay storage"; readonly space: SpaceTag }
-  /** The space, or one of its conversations. */
+  /** Exports the space, or one of its conversations. */
   | { readonly kind: "export"; readonly conversation?: SpaceTag }
-  /** The space itself. */
+  /** Leaves or deletes the current space. */
   | { readonly kind: "part" }
   | { readonly kind: "import" }
   | { readonly kind: "activity"; readonly audience?: SpaceTag }
   | { readonly kind: "share note"; readonly note: DocumentId }
   | { readonly kind: "save note"; readonly note: DocumentId; readonly isShown: boolean }
-  /** `typed`: what is looked for already. */
+  /** `typed` is the initial search text. */
   | { readonly kind: "find"; readonly typed?: string }
   | { readonly kind: "shortcuts" }
   | { readonly kind: "new space" }
   | { readonly kind: "join"; readonly link: string | undefined }
-  /** `link`: what the other device has shown, if it was opened here. */
+  /** `link` is the other device's link, if it was opened here. */
   | { readonly kind: "link device"; readonly link: string | undefined }
-  /** `device`: another one of this person's. */
+  /** `device` is another of the user's devices. */
   | { readonly kind: "sign out"; readonly device: DeviceId; readonly name: string }
   | { readonly kind: "new keys" }
   | ({ readonly kind: "revoke device" } & Pick<OwnDevice, "device" | "name" | "custody">)
@@ -41,7 +44,7 @@ export type Overlay =
   | { readonly kind: "recovery words" }
   | { readonly kind: "install" }
   | { readonly kind: "backup" }
-  /** `relay`: where an owner has moved the space. */
+  /** `relay` is the relay to which an owner has moved the space. */
   | { readonly kind: "relay"; readonly space: SpaceTag; readonly relay?: string }
   | { readonly kind: "passphrase" }
   | { readonly kind: "new channel" }
@@ -52,17 +55,17 @@ export type Overlay =
     }
   | { readonly kind: "move note"; readonly note: DocumentId }
   | { readonly kind: "note icon"; readonly note: DocumentId }
-  /** Name and topic of a channel. `space`: that of the conversation, if it is one. */
+  /** Edits a channel's name and topic. For a conversation, `space` is its own space. */
   | { readonly kind: "channel"; readonly space: SpaceTag; readonly channel: DocumentId }
-  /** How long messages stay; `space` as above. */
+  /** Sets the message retention period. `space` is as above. */
   | { readonly kind: "stays"; readonly space: SpaceTag; readonly channel: DocumentId }
-  /** A new direct one, or more members for a private channel. */
+  /** Starts a direct conversation, or adds members to a private channel. */
   | { readonly kind: "converse"; readonly conversation: SpaceTag | undefined }
   | { readonly kind: "leave"; readonly conversation: SpaceTag }
-  /** `space`: that of the conversation, if it is one. */
+  /** For a conversation, `space` is its own space. */
   | { readonly kind: "primary owner"; readonly space: SpaceTag; readonly member: MemberId }
   | { readonly kind: "remove member"; readonly space: SpaceTag; readonly member: MemberId }
-  /** Leads to what was said there on a day; `atMs` is on the day that is shown now. */
+  /** Jumps to a date in a channel. `atMs` is the initially selected date. */
   | {
       readonly kind: "day";
       readonly space: SpaceTag;
@@ -70,26 +73,28 @@ export type Overlay =
       readonly atMs?: number;
     }
   | { readonly kind: "token"; readonly space: SpaceTag; readonly relay: string }
-  /** Safety numbers: with a member, or (undefined) of the list of all. */
+  /** Compares safety numbers with a member, or shows all members if `member` is undefined. */
   | { readonly kind: "compare"; readonly member: MemberId | undefined }
-  /** Somebody's code was scanned. */
+  /** Shows the result of scanning a member's safety code. */
   | { readonly kind: "compared"; readonly link: string }
   | { readonly kind: "publish"; readonly note: DocumentId }
-  /** `code`: what the other device has shown already. */
+  /**
+   * Syncs without a relay by exchanging codes. `code` is the other device's code, if already known.
+   */
   | { readonly kind: "by hand"; readonly space: SpaceTag; readonly code?: string };
 
-/** What the right side shows. */
+/** The side panel to show. */
 export type Side =
   | { readonly kind: "members" }
   | { readonly kind: "sync" }
   | { readonly kind: "files"; readonly channel: DocumentId }
-  /** `isAway`: begins with what others changed since this person last looked. */
+  /** `isAway` opens the changes that others made since the user last viewed the note. */
   | { readonly kind: "history"; readonly note: DocumentId; readonly isAway: boolean }
   | { readonly kind: "comments"; readonly note: DocumentId }
-  /** Which other notes speak of it. */
+  /** The notes that link to this one. */
   | { readonly kind: "mentions"; readonly note: DocumentId }
   | { readonly kind: "message"; readonly message: string }
-  /** `message`: any of it, by its name. */
+  /** `message` is the name (stable id) of any message in the thread. */
   | { readonly kind: "thread"; readonly channel: DocumentId; readonly message: string };
 
 export interface Ways {

@@ -1,7 +1,9 @@
-/** Which channels and conversations stand under *Archived* and not in a person's list. */
+/**
+ * Decides which channels and conversations are listed under *Archived* instead of in the sidebar.
+ */
 import type { ChannelRow, ConversationRow } from "../../runtime/api/chat.ts";
 
 type Row = Pick<ConversationRow, "archived"> & Partial<Pick<ChannelRow, "notify">>;
 
-/** Archived, by whoever, or left by this person. */
+/** True if anyone archived it or the user left it. */
 export const isAway = ({ archived, notify }: Row): boolean => archived || notify === "left";

@@ -1,7 +1,10 @@
 import type { ReactNode } from "react";
 import { Fleeting } from "../../ui/fleeting.tsx";
 
-/** One line of the bar above what is open. Its buttons end it, and hand the focus back. */
+/**
+ * One notice in the bar above the main content. When one of its buttons removes it, the focus
+ * returns to where it was.
+ */
 export function BarLine({
   weight = "calm",
   children,

@@ -3,7 +3,10 @@ import type { App } from "../../runtime/api/app.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import { levelKey, levelValue } from "../../model/settings/notify-settings.ts";
 
-/** Into this person's list: it may be archived and left at once. Who may only read does what they can. */
+/**
+ * Returns a channel to the user's list. It can be both left and archived: rejoining always works,
+ * but unarchiving needs permission.
+ */
 export async function bringBack(app: App, space: Space, channel: DocumentId): Promise<void> {
   const row = space.channels.get().find(({ id }) => id === channel);
   if (row?.notify === "left") await app.setSetting(levelKey(space.tag, channel), levelValue("all"));

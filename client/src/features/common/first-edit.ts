@@ -1,6 +1,6 @@
 /**
- * After the first thing a person wrote: ask the browser to keep it, and offer to install the app, once per
- * device. Before that there is nothing worth a question.
+ * After the user's first edit on a device, requests persistent storage and offers to install the
+ * app. Before that, there is no data to justify a prompt.
  */
 import { install } from "./install.ts";
 import { oncePerDevice } from "../../platform/once.ts";

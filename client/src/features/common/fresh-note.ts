@@ -3,7 +3,7 @@ import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import { tell } from "../../ui/notices.tsx";
 import type { Ways } from "./app-context.ts";
 
-/** The note that was just made here: its title takes the caret once. */
+/** The note that was just created in this tab. Its title is focused once. */
 let fresh: DocumentId | undefined;
 
 export function takeFresh(note: DocumentId): boolean {
@@ -12,7 +12,10 @@ export function takeFresh(note: DocumentId): boolean {
   return true;
 }
 
-/** In a conversation, or (`me`) among the user's private notes of that space. */
+/**
+ * Creates and opens a note in a conversation or, with `me`, among the user's private notes in that
+ * space.
+ */
 export function newNoteFor({ app, go }: Ways, tag: SpaceTag, audience?: "me"): void {
   const create = async (): Promise<void> => {
     const space = audience === "me" ? await app.onlyMe?.(tag) : tag;

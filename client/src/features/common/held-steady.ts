@@ -1,10 +1,13 @@
-/** The hysteresis of steady.ts as an observable: it keeps the time while somebody watches, and only then. */
+/**
+ * Wraps an observable with the hysteresis of steady.ts. Its timer runs only while there are
+ * subscribers.
+ */
 import type { Observable } from "../../platform/observable.ts";
 import { settlesAtMs, steady, type Steady, type SteadyRules } from "./steady.ts";
 
 export interface Timer {
   now(): number;
-  /** Returns its own undo. */
+  /** Schedules `run`. Returns a function that cancels it. */
   after(ms: number, run: () => void): () => void;
 }
 
@@ -38,7 +41,7 @@ export function heldSteady<T>(
   return {
     get: () => state?.shown ?? source.get(),
     subscribe(listener) {
-      // Each subscription is one of its own, though a listener is given twice.
+      // Wrap the listener, so that subscribing the same function twice makes two subscriptions.
       const own = () => listener();
       if (listeners.size === 0) {
         unwatch = source.subscribe(look);

@@ -1,11 +1,11 @@
-/** The browser's own offer to install the app, kept until a person asks for it. */
+/** Captures the browser's install prompt, so that it can be shown when the user asks for it. */
 import { Cell } from "../../platform/observable.ts";
 
 interface InstallPromptEvent extends Event {
   prompt(): Promise<unknown>;
 }
 
-/** Asks the browser to install; undefined where it does not offer that (or did already). */
+/** Shows the install prompt. Undefined if the browser offers none or it has been used. */
 export const install = new Cell<(() => Promise<void>) | undefined>(undefined);
 
 export function watchInstall(): void {

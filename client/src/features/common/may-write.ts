@@ -1,5 +1,8 @@
 import { useSpace } from "./app-context.ts";
 import { useObservable } from "../../ui/observable.ts";
 
-/** Whether this person may write in the space that is shown: nobody is offered what they may not do. */
+/**
+ * Whether the user can write in the current space. Views use it to hide actions that are not
+ * allowed.
+ */
 export const useMayWrite = (): boolean => useObservable(useSpace().myRole) !== "reader";

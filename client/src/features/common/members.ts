@@ -1,11 +1,14 @@
-/** Who is in the space that is shown, as all but the panels about devices need it. */
+/** The members of the current space without device details, which most views do not need. */
 import type { MemberRow } from "../../runtime/api/members.ts";
 import { useSpace } from "./app-context.ts";
 import { useShown } from "../../ui/observable.ts";
 
 export type ShownMember = Omit<MemberRow, "devices">;
 
-/** What each device has of the space, and when it was heard of, changes with every key of anybody. */
+/**
+ * Drops the fields that change on every keystroke by any member (device sync state and last-seen
+ * time), to avoid re-rendering.
+ */
 const shown = (members: readonly MemberRow[]): readonly ShownMember[] =>
   members.map((member) => ({
     ...member,

@@ -1,4 +1,6 @@
-/** What views of messages need for owners' deletions, announcement channels and blocking. */
+/**
+ * Hooks and components for moderation: deletion by owners, announcement-only channels and blocking.
+ */
 import { type ReactNode, useState } from "react";
 import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
 import type { Message } from "../../runtime/api/chat.ts";
@@ -7,7 +9,10 @@ import { BareButton } from "../../ui/bare-button.tsx";
 import { useMaybeObservable, useObservable, useShown } from "../../ui/observable.ts";
 import { useSpace } from "./app-context.ts";
 
-/** False in a conversation, although every participant has the owner's role there. */
+/**
+ * Whether the user can moderate. False in a conversation, although every participant is an owner
+ * there.
+ */
 export function useMayModerate(): boolean {
   const space = useSpace();
   return useObservable(space.myRole) === "owner" && space.within === undefined;
@@ -32,7 +37,7 @@ export const deletedText = (message: Message, noun = "Message"): string =>
 
 interface UnlessBlockedProps {
   readonly message: Message;
-  /** Of the line that replaces the content. */
+  /** The DOM id of the line that replaces the content. */
   readonly id?: string;
   readonly isStop?: boolean;
   readonly children: ReactNode;

@@ -1,4 +1,7 @@
-/** Goes where a clicked notification leads. On the lock screen, the address keeps the destination until unlocking. */
+/**
+ * Navigates to the target of a clicked notification. On the lock screen, the URL holds the target
+ * until the user unlocks.
+ */
 import type { FromWorker, ToWorker } from "../../platform/messages.ts";
 
 export function followNotifications(): void {
@@ -11,7 +14,10 @@ export function followNotifications(): void {
   document.addEventListener("visibilitychange", collectDestination);
 }
 
-/** Asks for a click that this page missed. This wakes the service worker, so it should not precede the first screen. */
+/**
+ * Asks the service worker for a click that this page missed. That wakes the worker, so call it
+ * after the first paint.
+ */
 export function collectDestination(): void {
   if ("serviceWorker" in navigator && !document.hidden) send({ kind: "collect destination" });
 }

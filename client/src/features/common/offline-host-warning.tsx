@@ -2,7 +2,10 @@ import type { ReactNode } from "react";
 import { useObservable } from "../../ui/observable.ts";
 import { useSpace } from "./app-context.ts";
 
-/** Leaving ends the user's guest links, and an offline device cannot fetch what the guests sent last. */
+/**
+ * Warns a user who is about to leave while offline. Leaving ends their guest links, and the device
+ * cannot fetch the guests' latest changes first.
+ */
 export function OfflineHostWarning(): ReactNode {
   if (useObservable(useSpace().sync).network.kind === "connected") return null;
   return (

@@ -1,4 +1,7 @@
-/** Chrome grants persistent storage more readily to an app that is installed or may notify, so Skein asks again then. */
+/**
+ * Requests persistent storage again after the app is installed or allowed to notify, because Chrome
+ * is then more likely to grant it.
+ */
 import { oncePerDevice } from "../../platform/once.ts";
 import type { App } from "../../runtime/api/app.ts";
 

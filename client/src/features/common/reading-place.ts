@@ -1,28 +1,37 @@
-/** Where somebody was in a channel, for who looks elsewhere for a moment or turns their phone. Of this tab alone. */
+/**
+ * Remembers the scroll position in each channel, for a user who briefly navigates away or rotates
+ * their phone. Positions are local to the tab.
+ */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { OpenChannel } from "../../runtime/api/chat.ts";
 
 export interface ReadingPlace {
-  /** The topmost one in view, as quotes name it. */
+  /** The name (stable id) of the topmost visible message. */
   readonly message: string;
-  /** How much of it was above the view. */
+  /** How much of that message was above the viewport. */
   readonly abovePx: number;
 }
 
-/** Who comes later wants to know what is new. */
+/** After this time, the channel opens at the unread messages instead. */
 const keptMs = 10 * 60_000;
 const places = new Map<DocumentId, ReadingPlace & { readonly leftAtMs: number }>();
 
-/** Those that are to open by what is unread, wherever they are left. */
+/** Channels whose position must not be saved, so that they reopen at the unread messages. */
 const unkept = new Set<DocumentId>();
 
-/** Somebody has said what is unread there: to begin behind that would make it read. */
+/**
+ * Call this when the user marks a channel read or unread. Restoring a later position would mark
+ * unread messages as read.
+ */
 export function forgetPlace(channel: DocumentId): void {
   places.delete(channel);
   unkept.add(channel);
 }
 
-/** While the list is shown. The answer keeps the place, and is called while the list is still in the page. */
+/**
+ * Call this when the list mounts. The returned function saves the position, and must be called
+ * while the list is still in the DOM.
+ */
 export function watchPlace(
   channel: OpenChannel,
   scroller: Element,

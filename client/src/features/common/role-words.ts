@@ -1,3 +1,4 @@
+/** The display names of member roles. */
 import type { Role } from "../../runtime/api/members.ts";
 
 const words: Readonly<Record<Role, string>> = {

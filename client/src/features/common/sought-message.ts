@@ -1,15 +1,18 @@
-/** Where in a channel somebody wants to be led from elsewhere in the app: it takes that when it is open. */
+/**
+ * A request from elsewhere in the app to jump to a message. The channel view consumes it once the
+ * channel is open.
+ */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { Cell } from "../../platform/observable.ts";
 
 export type SoughtMessage = { readonly channel: DocumentId } & (
   | {
-      /** As `OpenChannel.reach` takes it. */
+      /** The argument for `OpenChannel.reach`. */
       readonly message: string;
-      /** A push may have announced it before it was synced. */
+      /** Wait for the message, because a push notification can arrive before it has synced. */
       readonly mayBeLate?: true;
     }
-  /** The first from then on. */
+  /** Jumps to the first message at or after this time. */
   | { readonly sinceMs: number }
 );
 

@@ -1,9 +1,9 @@
-/** How long messages of a channel stay, in words. */
+/** Interface text for a channel's message retention period. */
 import { counted } from "../../model/text/list-words.ts";
 
 export const daysWords = (days: number): string => (days === 0 ? "Forever" : counted(days, "day"));
 
-/** What somebody has set, as a line between the messages. */
+/** The line shown between messages where a member changed the setting. */
 export const setWords = (name: string, days: number): string =>
   days === 0
     ? `${name} turned off disappearing messages. Earlier ones still disappear.`

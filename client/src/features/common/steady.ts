@@ -1,24 +1,25 @@
 /**
- * Hysteresis for what is shown of a state that may flap. A new kind of state shows once the shown one
- * has been untrue for a while without a break; fresh figures of the same kind show at once. Measured
- * from when the shown state ceased to be true, not from when the next one began, so that a state which
- * keeps changing can never keep an untrue one on the screen.
+ * Hysteresis for displaying a state that may flap. A new kind of state is shown once the displayed
+ * state has been stale for `holdMs` without a break. New figures of the same kind are shown
+ * immediately, unless they are `near`. The delay counts from when the displayed state became stale,
+ * not from when the latest state began, so a state that keeps changing cannot hold a stale one on
+ * screen.
  */
 
 export interface Steady<T> {
   readonly shown: T;
-  /** Since when `shown` has been untrue without a break; undefined while it is true. */
+  /** When `shown` last became stale. Undefined while it is accurate. */
   readonly untrueSinceMs: number | undefined;
-  /** Since when its kind is true and its figures are a little off. */
+  /** When the figures of `shown` became slightly inaccurate, while its kind was still right. */
   readonly offSinceMs?: number;
 }
 
 export interface SteadyRules<T> {
-  /** One kind of state, perhaps with other figures. */
+  /** Whether two states are of the same kind. Their figures may differ. */
   readonly same: (a: T, b: T) => boolean;
-  /** Figures of one kind that differ too little to be shown before `holdMs` is over. */
+  /** Whether two states of one kind are so close that the update can wait for `holdMs`. */
   readonly near?: (a: T, b: T) => boolean;
-  /** Must show at once in place of `shown`: trouble, and what the person did themselves. */
+  /** Whether `state` must replace `shown` immediately, as errors and the user's own actions do. */
   readonly urgent: (state: T, shown: T) => boolean;
   readonly holdMs: number;
 }
@@ -43,7 +44,9 @@ export function steady<T>(
   return { ...before, untrueSinceMs };
 }
 
-/** When to look again though nothing happens; undefined when all is settled. */
+/**
+ * Returns when to call `steady` again if nothing changes, or undefined if the state has settled.
+ */
 export function settlesAtMs<T>(state: Steady<T>, rules: SteadyRules<T>): number | undefined {
   const sinceMs = state.untrueSinceMs ?? state.offSinceMs;
   return sinceMs === undefined ? undefined : sinceMs + rules.holdMs;

@@ -1,6 +1,6 @@
 /**
- * How far a message of mine has come, as one glyph, a short text beside it and a sentence. The levels
- * and their order are those of docs/guide.md.
+ * Describes the delivery status of the user's own message as a glyph, a short label and a sentence.
+ * The levels and their order follow docs/guide.md.
  */
 import type { Receipt } from "../../runtime/api/chat.ts";
 import { faultWords } from "../../runtime/api/trouble-words.ts";
@@ -11,7 +11,7 @@ export type { Glyph } from "../../ui/shape.tsx";
 
 export interface Tick {
   readonly glyph: Glyph;
-  /** Stands beside the glyph: "3/5", "read 2/5", "Read". */
+  /** The text beside the glyph, such as "3/5", "read 2/5" or "Read". */
   readonly label: string | undefined;
   /** For tooltips and screen readers. */
   readonly sentence: string;
@@ -46,7 +46,8 @@ function tickOfMessage({ level, delivered, read, of, sharing, reason, waitsFor }
   }
   const readPart = read > 0 ? `, read by ${read} of ${sharing}` : "";
   if (level === "delivered") {
-    // Somebody may turn out to have been there, too: the tick stays, and the words are exact.
+    // More recipients may be discovered later. The double tick stays, but the sentence gives the
+    // exact count.
     const whom = delivered < of ? `${delivered} of ${of}` : "everyone";
     return {
       glyph: "double tick",

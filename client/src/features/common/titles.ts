@@ -1,4 +1,7 @@
-/** How people call what is written in: a channel, a note, what is said about one. */
+/**
+ * Returns a function that gives the display name of a document: a channel, a conversation, a note
+ * or a note's comments.
+ */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import { useObservable } from "../../ui/observable.ts";

@@ -1,7 +1,8 @@
 /**
- * Has the browser ask before a tab is closed that holds what is not saved: no room, a disk that is slow or
- * fails, or a database that a newer version took over. Only then: a tab with such a listener is not kept
- * for "back", and the question is a nuisance.
+ * Makes the browser ask before closing a tab with unsaved changes, which happens when storage is
+ * full, slow or failing, or a newer version took over the database. The `beforeunload` listener
+ * exists only while needed, because it disables the back/forward cache and the prompt is a
+ * nuisance.
  */
 import type { Observable } from "../../platform/observable.ts";
 

@@ -1,14 +1,14 @@
 /**
- * Installs the service worker and notices when a newer app waits behind it. It never takes over by
- * itself: the person reloads when it suits them, and until then this tab and its parts come from the
- * version it began with. Where another tab took the update, this one offers to reload.
+ * Installs the service worker and detects when a newer version of the app is waiting. An update
+ * never activates by itself: the tab keeps loading its own version until the user reloads. If
+ * another tab activated the update, this tab offers to reload.
  */
 import type { Trouble } from "../../runtime/api/app.ts";
 import { scriptUrl } from "../../platform/trusted-types.ts";
 import { Cell } from "../../platform/observable.ts";
 import type { ToWorker } from "../../platform/messages.ts";
 
-/** The update that waits, for the list of troubles. */
+/** The pending update, which is shown in the list of problems. */
 export const waitingUpdate = new Cell<Trouble | undefined>(undefined);
 
 const checkEveryMs = 60 * 60_000;
@@ -18,15 +18,18 @@ export function watchUpdates(): void {
   if (!("serviceWorker" in navigator) || !import.meta.env.PROD) return;
   const start = () => {
     register().catch(() => {
-      // Refused (a private window, a policy): the app works without, only not offline.
+      // Registration was denied (private window or policy). The app still works, but not offline.
     });
   };
-  // After the page has all it needs: the first install fetches the rest of the app.
+  // Wait for the page to load, because the first install downloads the rest of the app.
   if (document.readyState === "complete") start();
   else addEventListener("load", start, { once: true });
 }
 
-/** The first install fetches the app: where the network goes in the middle of it, it begins again. */
+/**
+ * Registers the service worker. The first install downloads the app, and is retried with backoff if
+ * the network fails.
+ */
 async function installed(): Promise<ServiceWorkerRegistration> {
   for (let waitMs = installAgainMs.first; ; waitMs = Math.min(2 * waitMs, installAgainMs.max)) {
     try {
@@ -37,7 +40,7 @@ async function installed(): Promise<ServiceWorkerRegistration> {
       if (active !== null || installing === null) return registration;
       if ((await endOfInstall(installing)) !== "redundant") return registration;
     } catch (error) {
-      // What is refused for good has another name.
+      // Network failures are TypeErrors. Any other error is permanent.
       if (!(error instanceof TypeError)) throw error;
     }
     await new Promise((resolve) => setTimeout(resolve, waitMs));
@@ -56,8 +59,8 @@ const endOfInstall = (worker: ServiceWorker): Promise<ServiceWorkerState> =>
 async function register(): Promise<void> {
   const { serviceWorker } = navigator;
   const registration = await installed();
-  // At the first install there is no older version to replace: there is no controller, or, in WebKit, it is
-  // already the worker that has yet to take over.
+  // The first install replaces no older version. There is then no controller or, in WebKit, the
+  // controller is the waiting worker itself.
   let { controller } = serviceWorker;
   let askedHere = false;
 
@@ -87,7 +90,7 @@ async function register(): Promise<void> {
   const check = () => {
     if (document.visibilityState === "visible" && navigator.onLine) {
       registration.update().catch(() => {
-        // Not reachable now; the next check will tell.
+        // The server is unreachable. The next check tries again.
       });
     }
   };
@@ -98,7 +101,7 @@ async function register(): Promise<void> {
   const keep = () => {
     if (ready.active !== null) send(ready.active, { kind: "keep the rest" });
   };
-  // What only some actions need, when the page has nothing else to do.
+  // Cache the rarely needed parts of the app once the page is idle.
   if ("requestIdleCallback" in globalThis) requestIdleCallback(keep, { timeout: 15_000 });
   else setTimeout(keep, 5_000);
 }

@@ -1,3 +1,4 @@
+/** Finds the note that a link points to, and updates when that note changes. */
 import { useMemo } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { derived, sameValue } from "../../platform/observable.ts";

@@ -8,6 +8,6 @@ import { useApp, useSpace } from "./app-context.ts";
 export function useParts(id: DocumentId): readonly ChannelPart[] {
   const [app, space] = [useApp(), useSpace()];
   const tags = useShown(space.conversation, (row) => row?.parts?.map((part) => part.space).join());
-  // oxlint-disable-next-line react/exhaustive-deps -- `partsOf` reads them from the space
+  // oxlint-disable-next-line react/exhaustive-deps -- `tags` tracks what `partsOf` reads
   return useMemo(() => partsOf(app, space, id), [app, space, id, tags]);
 }

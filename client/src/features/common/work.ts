@@ -1,4 +1,7 @@
-/** Tasks that outlive their view. Locking waits for them, closing asks first, and the next page reports a loss. */
+/**
+ * Tracks tasks that outlive their view. Locking waits for them, closing the tab asks for
+ * confirmation, and the next page load reports an interrupted task.
+ */
 import { Cell } from "../../platform/observable.ts";
 import type { App } from "../../runtime/api/app.ts";
 import type { Space } from "../../runtime/api/space.ts";
@@ -6,7 +9,7 @@ import type { Work } from "../../runtime/api/work.ts";
 import { tell } from "../../ui/notices.tsx";
 import { guardUnsaved } from "./unsaved.ts";
 
-/** @param message what the user reads if the tab ends first. */
+/** @param message the text to show later if the tab closes before the task ends. */
 export function beginWork(app: App, { tag }: Space, message: string): Work {
   const isRunning = new Cell(true);
   guardUnsaved(isRunning, globalThis);

@@ -1,4 +1,7 @@
-/** What the composer is for at the moment, and how the messages around it may change that. */
+/**
+ * Actions on messages and channels that several views share: reply, edit, delete, mark read or
+ * unread, and open a thread.
+ */
 import { createContext, useContext } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { Message, OpenChannel } from "../../runtime/api/chat.ts";
@@ -12,12 +15,12 @@ import { openChannels } from "./open-channels.ts";
 import { forgetPlace } from "./reading-place.ts";
 import { type ChannelPart, openTimeline } from "../../runtime/api/conversations.ts";
 
-/** What is done to a message. */
+/** The composer's mode: "answer" (reply) or "edit". */
 export type WritingKind = "answer" | "edit";
 
 export interface Conversing {
   readonly write: (kind: WritingKind, message: Message) => void;
-  /** Goes to a message, by its key or as a quote names it. */
+  /** Jumps to a message, given its key or its name (the stable id that replies use). */
   readonly seek: (message: string) => void;
 }
 
@@ -45,26 +48,28 @@ export function removeMessage(channel: OpenChannel, message: Message): void {
   });
 }
 
-/** Somebody wants to answer from beside the channel, which takes that. */
+/** A request from the side panel to reply to a message. The channel view consumes it. */
 export const answerWanted = new Cell<
   { readonly channel: DocumentId; readonly name: string } | undefined
 >(undefined);
 
-/** For this person alone: what they have no time for now meets them again. */
+/** Marks the channel unread from this message on, for this user only. */
 export function markUnread(channel: OpenChannel, message: Message): void {
   forgetPlace(channel.id);
   attempt(channel.markUnread(message.key), "That could not be saved.");
   announce("Marked unread from this message");
 }
 
-/** The same of a whole channel, whether it is on the screen or not: from the newest one that others wrote. */
+/**
+ * Marks a channel unread from the newest message by another member. The channel need not be open.
+ */
 export function markNewestUnread(
   space: Space,
   id: DocumentId,
   parts: readonly ChannelPart[] = [{ space, id }],
 ): void {
   inChannel(parts, id, async (channel) => {
-    // It may stand at a message of long ago that somebody was led to.
+    // The loaded range may be far back after a jump.
     if (channel.hasNewer.get()) await channel.toNewest();
     const newest = channel.messages
       .get()
@@ -74,7 +79,10 @@ export function markNewestUnread(
   });
 }
 
-/** A mark covers what one device wrote: who jumps to the end has not read those who said nothing there. */
+/**
+ * Marks the whole channel read. Read marks are per writing device, so viewing the newest messages
+ * does not cover devices that wrote only earlier ones.
+ */
 export function markAllRead(space: Space, id: DocumentId): void {
   inChannel([{ space, id }], id, async (channel) => {
     await channel.markAllRead();
@@ -97,7 +105,10 @@ function inChannel(
   attempt(opened(), "That could not be saved.");
 }
 
-/** The composer turns to a message, by its name. Words of an edit that have to make way can be had back. */
+/**
+ * Starts a reply to, or an edit of, the named message. If that discards an unfinished edit, a
+ * notice offers to resume it.
+ */
 export function turnTo(channel: OpenChannel, kind: WritingKind, message: string): void {
   const { edit } = channel.draft.get();
   if (kind === "edit" && edit?.message === message) return;
@@ -114,7 +125,7 @@ export function turnTo(channel: OpenChannel, kind: WritingKind, message: string)
   });
 }
 
-/** Beside the channel: a message with what it answers and what answers it. */
+/** Opens a message's thread in the side panel. */
 export function showThread(
   channel: OpenChannel,
   message: string,

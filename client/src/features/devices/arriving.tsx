@@ -1,4 +1,7 @@
-/** The first page of a further device: what its person has is on its way, and opens as soon as it is there. */
+/**
+ * The first page on a newly linked device. It waits for the user's spaces to sync and opens the
+ * first one that arrives.
+ */
 import { useEffect, useState } from "react";
 import type { Observable } from "../../platform/observable.ts";
 import { useWays } from "../common/app-context.ts";
@@ -7,7 +10,7 @@ import { useMaybeObservable, useObservable } from "../../ui/observable.ts";
 import type { Arrival } from "../../runtime/api/devices.ts";
 
 export interface ArrivingProps {
-  /** They would rather begin something new. */
+  /** Called if the user chooses to start fresh instead of waiting. */
   readonly onSkip: () => void;
 }
 

@@ -1,4 +1,4 @@
-/** Everything on this device as one file that only a passphrase opens, on the person's own disk. */
+/** A dialog that downloads everything on this device as one file, encrypted with a passphrase. */
 import { useState } from "react";
 import { saveBlob } from "../files/save-file.ts";
 import { useApp } from "../common/app-context.ts";
@@ -12,7 +12,7 @@ import { damageWords } from "./backup-words.ts";
 import { Form, FormError } from "../../ui/form.tsx";
 import { DoneAction } from "../../ui/dialog-actions.tsx";
 
-/** Four short words have as many. */
+/** The minimum passphrase length, about four short words. */
 const lettersMin = 12;
 
 const fileName = (): string => `skein-${isoDay(Date.now())}.backup`;

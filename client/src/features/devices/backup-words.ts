@@ -1,4 +1,4 @@
-/** Why a backup could not be opened, or is not whole. */
+/** Interface text that explains why a backup cannot be opened or is incomplete. */
 import type { SpaceKind } from "@skein/shared/space/membership-operation.ts";
 import type { SealedFault } from "../../model/backup/sealed-file.ts";
 import { namesInWords } from "../../model/text/list-words.ts";
@@ -16,13 +16,13 @@ const faultWords: Readonly<Record<SealedFault, string>> = {
   damaged: "The file is damaged or incomplete. Try another copy.",
 };
 
-/** Undefined for what is no fault of the file. */
+/** Returns undefined if the error was not caused by the file. */
 export function faultOf(error: unknown): string | undefined {
   if (!(error instanceof Error) || !("fault" in error)) return undefined;
   return faultWords[error.fault as SealedFault];
 }
 
-/** Undefined for a backup that is whole. */
+/** Returns undefined if the backup is complete. */
 export function damageWords({ damaged }: Pick<Backup, "damaged">): string | undefined {
   if (damaged.length === 0) return undefined;
   const names = new Set(damaged.map(({ kind, name }) => unnamedWords[kind] ?? `“${name}”`));

@@ -16,7 +16,9 @@ export const custodyWords = ({ custody, isForgetting }: OwnDevice): string =>
     ? `Deletes your recovery words once it is ${custody === undefined ? "updated and " : ""}online`
     : byCustody[custody ?? "older"];
 
-/** What revoking does not take from this device. */
+/**
+ * Describes the risk that remains after revoking the device, or returns undefined if there is none.
+ */
 export function remainingRisk(custody: Custody | undefined): string | undefined {
   if (custody === "none") return undefined;
   return custody === "passphrase"

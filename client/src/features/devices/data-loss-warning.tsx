@@ -16,7 +16,7 @@ export function DataLossWarning() {
   const { app, show } = useWays();
   const { isWebKit, isInstalled } = installation();
   const [isInstallDue, postponeInstall] = useReminder("install", 0, 30);
-  // Other browsers keep data, so the first day is left undisturbed.
+  // Other browsers do not erase data, so the reminder waits a day there.
   const [areWordsDue, postponeWords] = useReminder("recovery", isWebKit ? 0 : 1, 5);
   const hasSeenWords = useObservable(app.setting(recoverySeenKey)) === "1";
   const [source, setSource] = useState<Observable<readonly OwnDevice[]>>();
@@ -80,7 +80,7 @@ function useReminder(
     try {
       schedule(againDays);
     } catch {
-      // It is shown again after a reload.
+      // Without localStorage, the reminder returns after a reload.
     }
   };
   return [isDue, postpone];

@@ -1,4 +1,7 @@
-/** On the welcome page in Safari, where installing before the first step saves linking later. */
+/**
+ * Advises Safari users on the welcome page to install first. The installed app has separate storage
+ * and would otherwise have to be linked.
+ */
 import { Button } from "../../ui/button.tsx";
 import { tell } from "../../ui/notices.tsx";
 import { installation } from "./installation.ts";

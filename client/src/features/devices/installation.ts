@@ -11,7 +11,7 @@ export interface Installation {
 export function installation(): Installation {
   const { userAgent, maxTouchPoints } = navigator;
   const isWebKit = /iPhone|iPad|Macintosh/.test(userAgent) && !/Chrome\/|Firefox\//.test(userAgent);
-  // An iPad calls itself a Macintosh.
+  // An iPad's user agent says Macintosh, so detect it by touch support.
   const apple =
     maxTouchPoints > 0 ? "Tap Share, then Add to Home Screen." : "Choose File, then Add to Dock.";
   return {

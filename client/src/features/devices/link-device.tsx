@@ -1,6 +1,7 @@
 /**
- * Making a new device one's own, as both devices see it: one shows a code, the other opens it, both show six
- * digits, and the person says that they are the same. Whoever merely opens a link has done nothing yet.
+ * The device linking flow, for both the new and the existing device. One device shows a code and
+ * the other opens it. Both then show six digits, which the user confirms are the same. Opening a
+ * link alone shares nothing.
  */
 import { useCallback, useEffect, useRef, useState } from "react";
 import { Copy } from "lucide-react";
@@ -28,7 +29,7 @@ export interface LinkDeviceProps {
 }
 
 export function LinkDevice(props: LinkDeviceProps) {
-  // A new device gets its identity while this is shown.
+  // Use the initial value, because a new device receives its identity during this flow.
   const [wasNew] = useState(useApp().me.get() === undefined);
   if (wasNew) return <LinkingFlow {...props} secret={undefined} />;
   return (

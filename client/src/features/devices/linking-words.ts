@@ -1,4 +1,4 @@
-/** Why two devices were not linked, and what the person can do about it. */
+/** Interface text that explains why linking failed and what the user can do. */
 import type { WhyEnded } from "@skein/shared/space/linking.ts";
 import type { LinkingRefusal } from "../../runtime/api/devices.ts";
 

@@ -1,6 +1,6 @@
 /**
- * For a person whose keys somebody else has: what shuts that one out of each space, and how this device begins anew
- * (docs/design/devices.md).
+ * The "Reset identity" dialog, for a user whose keys were stolen. It lists how to lock the thief
+ * out of each space, then erases this device (see docs/design/devices.md).
  */
 import { useState } from "react";
 import type { Space } from "../../runtime/api/space.ts";
@@ -79,7 +79,7 @@ export function NewKeysDialog({ onClose }: { readonly onClose: () => void }) {
   );
 }
 
-/** Undefined where this person was removed already. */
+/** Returns undefined if the user has already been removed from the space. */
 function wayOutOf({ name, removers, members }: Space): WayOut | undefined {
   const names = removers.get();
   const count = members.get().length;

@@ -1,7 +1,7 @@
-/** What somebody has to do in each of their spaces whose keys somebody else has. */
+/** Interface text for the steps that a user with stolen keys must take in each space. */
 export interface WayOut {
   readonly space: string;
-  /** Names of owners whose removal of this person holds. */
+  /** The names of the owners who can permanently remove the user. */
   readonly removers: readonly string[];
   readonly isAlone: boolean;
   /** The members are unknown, so `removers` and `isAlone` mean nothing yet. */
@@ -25,6 +25,6 @@ export function wayOutWords({ removers, isAlone, isLoading }: WayOut): string {
 export const talksWords =
   "Also tell everyone you have a direct conversation with: your old keys can still read those.";
 
-/** To be kept elsewhere: this device forgets them. */
+/** All steps as text to copy elsewhere, because this device is about to be erased. */
 export const stepsWords = (ways: readonly WayOut[]): string =>
   [...ways.map((way) => `${way.space}: ${wayOutWords(way)}`), talksWords].join("\n\n");

@@ -1,4 +1,7 @@
-/** The person's devices, in the settings: how they are called, who of them is here, and the way to a further one. */
+/**
+ * The user's devices in Settings: their names and online status, and actions to link, sign out and
+ * revoke devices.
+ */
 import { useEffect, useState } from "react";
 import type { Observable } from "../../platform/observable.ts";
 import { useWays } from "../common/app-context.ts";

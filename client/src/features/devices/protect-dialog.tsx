@@ -1,4 +1,7 @@
-/** Chooses where the recovery words are stored. Typing them shows that the person has a copy. */
+/**
+ * A dialog that sets how the recovery words are stored. The user must type them, which proves that
+ * they have a copy.
+ */
 import { type ReactNode, useState } from "react";
 import type { Protection } from "../../runtime/api/devices.ts";
 import { Button } from "../../ui/button.tsx";

@@ -1,4 +1,7 @@
-/** Twelve words to write down: with them alone a person comes back. Shown when somebody asks, and nowhere else. */
+/**
+ * A dialog that shows the twelve recovery words, which are enough to restore the user's identity.
+ * They appear only here, and only on request.
+ */
 import { useState } from "react";
 import { useApp } from "../common/app-context.ts";
 import { Button } from "../../ui/button.tsx";
@@ -61,7 +64,7 @@ export function RecoveryWords({ onClose }: { readonly onClose: () => void }) {
             {shown.kind === "words" && (
               <ol className="recovery-words" aria-label="Recovery words">
                 {shown.words.map((word, at) => (
-                  // Words may come twice; their places do not change.
+                  // A word can occur twice, so its position is the key.
                   <li key={at}>{word}</li>
                 ))}
               </ol>

@@ -1,4 +1,4 @@
-/** Somebody comes back by the file that they have made on another device. */
+/** A form that restores the user's identity and spaces from a backup file. */
 import { useRef, useState } from "react";
 import { useApp } from "../common/app-context.ts";
 import { Button } from "../../ui/button.tsx";

@@ -1,4 +1,7 @@
-/** Tells members that a revoked device may still read the open space, and lets an owner end that. */
+/**
+ * Warns members that a revoked device may still read the open space. An owner can finish the
+ * revocation by excluding outdated devices.
+ */
 import { type ReactNode, useMemo, useState } from "react";
 import { X } from "lucide-react";
 import { namesInWords } from "../../model/text/list-words.ts";
@@ -48,7 +51,7 @@ export function RevocationLine({ space }: { readonly space: Space }): ReactNode 
   );
 }
 
-/** Every later rotation is pending for a moment too. */
+/** The warning is delayed, because every later key rotation is briefly pending too. */
 function LateLine({ children }: { readonly children: ReactNode }): ReactNode {
   return useLate(1_500) && <BarLine weight="serious">{children}</BarLine>;
 }

@@ -1,4 +1,7 @@
-/** For one of the user's devices: its recent changes before it is revoked, and the progress afterwards. */
+/**
+ * Shows a device's recent changes for review before it is revoked, and the progress of the
+ * revocation afterwards.
+ */
 import { type ReactNode, useEffect, useMemo, useState } from "react";
 import type { DeviceId } from "@skein/shared/id/id.ts";
 import type { DeviceAct } from "../../runtime/api/revocation.ts";

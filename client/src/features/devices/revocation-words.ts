@@ -1,7 +1,11 @@
+/** Interface text for device revocation. */
 import { counted, namesInWords } from "../../model/text/list-words.ts";
 import type { DeviceAct, RevocationRow, RevocationState } from "../../runtime/api/revocation.ts";
 
-/** Finished spaces inside workspaces share one row for each kind. */
+/**
+ * Returns the rows of the revocation progress list. Finished spaces other than workspaces are
+ * merged into one row per kind.
+ */
 export function progressRows(rows: readonly RevocationRow[]): RevocationRow[] {
   const isSeparate = ({ kind, state }: RevocationRow) => kind === "workspace" || state !== "done";
   const groups = Map.groupBy(

@@ -1,4 +1,7 @@
-/** Signing out another device of one's own, with what that does and cannot do. */
+/**
+ * Confirms signing out another of the user's devices, and explains what that does not protect
+ * against.
+ */
 import { useState } from "react";
 import { type Overlay, useWays } from "../common/app-context.ts";
 import { Button } from "../../ui/button.tsx";

@@ -1,4 +1,7 @@
-/** Asks for the recovery words, or their passphrase, where this device cannot use them by itself. */
+/**
+ * Asks for the recovery words, or their passphrase, before rendering its children. It skips the
+ * question if this device can use the words by itself.
+ */
 import { type ReactNode, useState } from "react";
 import { Button } from "../../ui/button.tsx";
 import { TextField } from "../../ui/field.tsx";
@@ -11,7 +14,7 @@ interface UnlockedProps {
   /** Completes "To …", such as "link a device". */
   readonly to: string;
   readonly onClose: () => void;
-  /** `secret` stays in memory only while this is shown. */
+  /** `secret` stays in memory only while this component is mounted. */
   readonly children: (secret: string | undefined) => ReactNode;
 }
 

@@ -3,7 +3,7 @@ import type { Revocations } from "../../runtime/api/revocation.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { useApp } from "../common/app-context.ts";
 
-/** Undefined while it loads. */
+/** Loads the app's revocation tracker. Returns undefined until it is ready. */
 export function useRevocations(): Revocations | undefined {
   const app = useApp();
   const [revocations, setRevocations] = useState<Revocations>();

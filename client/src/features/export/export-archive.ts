@@ -1,6 +1,6 @@
 /**
- * An export as one archive for whoever is at a browser. It grows in a `Blob`, which the browser keeps on its
- * disk: neither a film nor the whole need fit into memory.
+ * Builds an export as a zip archive in the browser. The archive is streamed into a `Blob`, which
+ * the browser can store on disk, so neither a large file nor the whole export has to fit in memory.
  */
 import { makeZip } from "client-zip";
 import type { ExportTarget } from "../../runtime/api/transfer.ts";
@@ -11,7 +11,9 @@ interface Entry {
   readonly lastModified: Date;
 }
 
-/** @param folder in the archive, so that whoever unpacks it has one folder. */
+/**
+ * @param folder the top-level folder in the archive, so that unpacking it creates a single folder.
+ */
 export async function exportArchive<T>(
   folder: string,
   write: (target: ExportTarget) => Promise<T>,
@@ -19,7 +21,7 @@ export async function exportArchive<T>(
   const entries = new TransformStream<Entry, Entry>();
   const writer = entries.writable.getWriter();
   const zipping = new Response(makeZip(valuesOf(entries.readable))).blob();
-  // Whoever writes is told of it, too.
+  // The error also reaches the caller through the writer.
   zipping.catch(() => {});
   const lastModified = new Date();
   try {
@@ -37,14 +39,14 @@ export async function exportArchive<T>(
   }
 }
 
-/** An archive cannot take back what it has begun: nothing goes in before all of it is there. */
+/** Reads a whole file first, because a partly written zip entry cannot be undone. */
 async function blobOf(pieces: AsyncIterable<Uint8Array>): Promise<Blob> {
   const parts: Blob[] = [];
   for await (const piece of pieces) parts.push(new Blob([piece.slice()]));
   return new Blob(parts);
 }
 
-/** Not every browser goes through a stream by itself. */
+/** Some browsers do not support async iteration over streams. */
 async function* valuesOf<T>(stream: ReadableStream<T>): AsyncGenerator<T> {
   const reader = stream.getReader();
   for (;;) {

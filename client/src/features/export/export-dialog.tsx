@@ -1,4 +1,4 @@
-/** A space as an archive on the person's own disk. */
+/** A dialog that downloads a space or conversation as a zip archive. */
 import { type ReactNode, useEffect, useRef, useState } from "react";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { useApp, useSpace } from "../common/app-context.ts";
@@ -66,7 +66,8 @@ export function ExportDialog({ conversation, afterwards, onClose }: ExportDialog
         },
         {
           bring: bringer(),
-          // What came for this alone need not take up room here, if a relay has it.
+          // Delete the local copy of a file that was downloaded only for the export, if a relay has
+          // it.
           after: (files, object) => files.free([object]),
         },
       ),

@@ -1,4 +1,4 @@
-/** What a note can be saved as. Nothing of it needs a network. */
+/** A dialog to save, copy or print a note. All of its options work offline. */
 import { useState } from "react";
 import { ClipboardCopy, Code, FileText, Link2, Printer, Type } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
@@ -22,7 +22,7 @@ import "./save-note-dialog.css";
 
 interface SaveNoteDialogProps {
   readonly note: DocumentId;
-  /** The note is on the screen: only that can be printed. */
+  /** Whether the note is on screen, which printing requires. */
   readonly isShown: boolean;
   readonly onClose: () => void;
 }
@@ -53,7 +53,7 @@ export function SaveNoteDialog({ note, isShown, onClose }: SaveNoteDialogProps) 
     });
   const print = () => {
     onClose();
-    // Once nothing lies over the note any more.
+    // Wait until the dialog no longer covers the note.
     setTimeout(() => window.print(), 200);
   };
   return (

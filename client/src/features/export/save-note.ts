@@ -1,4 +1,4 @@
-/** One note for other programs, from what is on this device alone. */
+/** Converts one note to Markdown, HTML or plain text, using only the data on this device. */
 import { DOMSerializer } from "@tiptap/pm/model";
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
@@ -26,18 +26,18 @@ import { rosterOf } from "../../runtime/api/roster.ts";
 export interface SavedAs {
   readonly name: string;
   readonly blob: Blob;
-  /** Files in it that are not on this device: they are named in the text. */
+  /** The number of attachments that are not on this device. They appear by name only. */
   readonly missing: number;
 }
 
 interface Read {
   readonly title: string;
   readonly content: Content;
-  /** By the names under which they stand in it. */
+  /** The attachments, by the key that the note's content uses for them. */
   readonly files: ReadonlyMap<string, AttachedFile>;
 }
 
-/** With what somebody has typed this moment. */
+/** Reads the live document, so the latest keystrokes are included. */
 async function read(space: Space, id: DocumentId): Promise<Read> {
   const note = await space.openNote(id);
   try {
@@ -64,11 +64,14 @@ const fileNamesIn = (nodes: readonly SavedNode[]): string[] =>
     type === "file" ? [String(attrs?.["file"])] : fileNamesIn(content),
   );
 
-/** Members who follow it come to the note. */
+/** Returns a URL that opens the note for members of its space. */
 export const addressOfNote = (space: Space, id: string): string =>
   `${location.origin}${location.pathname}#${pathOf({ kind: "note", space: space.tag, note: id as DocumentId })}`;
 
-/** To be pasted: Skein itself knows the notes in it again. */
+/**
+ * Markdown for the clipboard. Links to notes use the `note:` scheme, which Skein recognises on
+ * paste.
+ */
 export async function copiedMarkdown(space: Space, id: DocumentId): Promise<string> {
   const { title, content, files } = await read(space, id);
   return noteMarkdown(title, content, {
@@ -77,7 +80,7 @@ export async function copiedMarkdown(space: Space, id: DocumentId): Promise<stri
   });
 }
 
-/** An archive if it has files, which then lie beside it. */
+/** Returns a Markdown file, or a zip that also holds the note's attachments. */
 export async function savedMarkdown(space: Space, id: DocumentId): Promise<SavedAs> {
   const { title, content, files } = await read(space, id);
   const kept = await space.files();
@@ -138,7 +141,7 @@ img{max-width:100%}pre{overflow:auto;padding:1rem;background:#f4f4f4}blockquote,
 ${[...markerColours.keys()].map((color) => `mark[data-color=${color}]{background:${color}}`).join("")}
 ${[...letterColours.keys()].map((color) => `span[data-color=${color}]{color:${color}}`).join("")}`;
 
-/** One file that needs no other: pictures are in it. */
+/** Returns a self-contained HTML file with the images inlined. */
 export async function savedPage(space: Space, id: DocumentId): Promise<SavedAs> {
   const { title, content, files } = await read(space, id);
   const kept = await space.files();
@@ -176,7 +179,10 @@ export async function savedPage(space: Space, id: DocumentId): Promise<SavedAs> 
   return { name, blob: new Blob([text], { type: "text/html" }), missing };
 }
 
-/** Of the kinds that browsers show and nothing runs in. */
+/**
+ * Returns a data URL, but only for image formats that browsers display and that cannot contain
+ * scripts.
+ */
 async function pictureAddress(blob: Blob): Promise<string | undefined> {
   const kind = pictureKind(new Uint8Array(await blob.slice(0, headBytes).arrayBuffer()));
   if (kind === undefined) return undefined;

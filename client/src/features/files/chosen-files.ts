@@ -1,7 +1,7 @@
 /**
- * Files that somebody has chosen and not sent yet. Each is sealed and kept on the device while a person still
- * writes, so that sending takes no time; nothing leaves before. From then on it belongs to the draft, and comes
- * back with its text.
+ * The attachments of a message that has not been sent yet. Each file is encrypted and stored
+ * locally while the user types, so that sending is instant. Nothing is uploaded before sending. A
+ * stored file is part of the draft and is restored with its text.
  */
 import {
   type AttachedFile,
@@ -28,7 +28,7 @@ export interface ChosenFile {
   readonly id: number;
   readonly name: string;
   readonly size: number;
-  /** Address of its preview. */
+  /** The object URL of the preview image. */
   readonly picture: string | undefined;
   readonly state:
     | { readonly kind: "keeping"; readonly bytes: number }
@@ -44,7 +44,7 @@ const greatest = Math.max(...largestChoices) * 1e6;
 
 export class ChosenFiles {
   readonly all = new Cell<readonly ChosenFile[]>([]);
-  /** Why something could not be chosen. */
+  /** The reason that a file could not be attached. */
   readonly problem = new Cell<string | undefined>(undefined);
   readonly #files: SpaceFiles;
   readonly #channel: DocumentId;
@@ -61,7 +61,10 @@ export class ChosenFiles {
     this.#channel = channel;
   }
 
-  /** As the draft has them: the page was loaded anew, or another tab has chosen, taken out or sent some. */
+  /**
+   * Syncs the list with the stored draft, after a reload or after another tab added, removed or
+   * sent files.
+   */
   async bringBack(): Promise<void> {
     const before = readyIn(this.all.get());
     const drafted = await this.#files.draft(this.#channel);
@@ -97,7 +100,8 @@ export class ChosenFiles {
     bytesMax: number,
     onSettled?: (file: File, problem?: string) => void,
   ): void {
-    // Some are refused at once, others when they are read: the first reason of either kind is told.
+    // Files are rejected either immediately or while being read. Show the first reason of each
+    // kind.
     const whys: { atOnce?: string; later?: string } = {};
     const refused: string[] = [];
     const refuse = (when: keyof typeof whys, file: File, why: string) => {
@@ -126,17 +130,17 @@ export class ChosenFiles {
     this.problem.set(undefined);
     this.#work.get(id)?.quit.abort();
     this.#forget(id);
-    // What stays behind is cleared away a day later.
+    // If this fails, the leftover data is deleted a day later.
     if (chosen?.state.kind === "ready")
       this.#files.discard(this.#channel, chosen.state.file).catch(() => {});
   }
 
   /**
-   * All of them, as soon as they are kept; from then on they go out. Undefined if one could not be: then
-   * `problem` says why, and nothing is to be sent without it.
+   * Waits until all files are stored, releases them for upload, and returns them. Returns undefined
+   * if one failed: `problem` then gives the reason, and the message must not be sent.
    */
   async say(): Promise<readonly AttachedFile[] | undefined> {
-    // Another tab may add some meanwhile, for a later message.
+    // Ignore files that another tab adds while waiting. They belong to a later message.
     const meant = new Set(this.all.get().map(({ id }) => id));
     const kept = await Promise.all([...this.#work.values()].map(({ isKept }) => isKept));
     if (kept.includes(false)) return undefined;
@@ -150,14 +154,14 @@ export class ChosenFiles {
     return lost.length > 0 ? undefined : files;
   }
 
-  /** They are in a message, or nowhere any more. */
+  /** Removes files from the list because they were sent or no longer exist. */
   sent(files: readonly AttachedFile[]): void {
     for (const { id, state } of this.all.get()) {
       if (state.kind === "ready" && files.includes(state.file)) this.#forget(id);
     }
   }
 
-  /** Before anything of it is read. */
+  /** Checks the size and count limits before the file is read. */
   #problemWith({ name, size }: File, bytesMax: number): string | undefined {
     const all = this.all.get();
     if (size > bytesMax) {
@@ -177,7 +181,8 @@ export class ChosenFiles {
 
   #begin(file: File, onFailed: (why: string) => void): Promise<boolean> {
     const id = this.#next++;
-    // Behind those that were chosen before the page was loaded, and before those that are chosen later.
+    // A sort key that orders the file after those from before a reload and before those added
+    // later.
     const place = Date.now() + id;
     const name = fileNameOf(file.name);
     const { size } = file;
@@ -185,7 +190,7 @@ export class ChosenFiles {
     this.all.set([...this.all.get(), { id, name, size, picture: undefined, state }]);
     const quit = new AbortController();
     const fail = (error: unknown): boolean => {
-      // Nobody waits for what was taken out.
+      // A file that the user removed does not count as a failure.
       if (quit.signal.aborted) return true;
       this.#forget(id);
       const isFull = error instanceof Error && "kind" in error && error.kind === "quota";

@@ -1,4 +1,4 @@
-/** Above the composer: the files that go with the next message. */
+/** The list of the next message's attachments, shown above the composer. */
 import { FileText, X } from "lucide-react";
 import { IconButton } from "../../ui/button.tsx";
 import { bytesInWords, counted } from "../../model/text/list-words.ts";
@@ -10,9 +10,9 @@ import "./chosen-list.css";
 
 export interface ChosenListProps {
   readonly chosen: ChosenFiles;
-  /** They are not for what is written at the moment. */
+  /** Whether the composer is editing another message, to which these files do not belong. */
   readonly isEditing: boolean;
-  /** One was taken out, and its button with it. */
+  /** Called after a file is removed, so that the caller can move the focus from its button. */
   readonly onRemoved: () => void;
 }
 

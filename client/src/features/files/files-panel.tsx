@@ -1,4 +1,7 @@
-/** All files of a channel, the newest first: pictures side by side, the others by name. */
+/**
+ * The side panel with a channel's files, newest first. Images are shown in a grid and other files
+ * in a list.
+ */
 import { useCallback, useEffect, useState } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { soughtMessage } from "../common/sought-message.ts";
@@ -110,7 +113,10 @@ function FileLists({ channel, onListed }: FileListsProps): React.ReactNode {
   );
 }
 
-/** Goes to the message, also where a note was opened beside the list meanwhile. */
+/**
+ * Returns a function that jumps to a file's message, even if a note has been opened beside the
+ * panel.
+ */
 function useLead(): (listed: ListedFile) => void {
   const space = useSpace();
   const { go, setSide } = useWays();
@@ -133,7 +139,7 @@ function Origin({ listed }: { readonly listed: ListedFile }) {
   );
 }
 
-/** As many as were asked for, also when some come or go. */
+/** Loads the requested number of pages, and reloads them when files are added or removed. */
 function useFiles(files: SpaceFiles, channel: DocumentId) {
   const changes = useObservable(files.changes);
   const [pages, setPages] = useState(1);

@@ -37,7 +37,7 @@ export function MediaPlayer({ files, file }: MediaPlayerProps): ReactNode {
   const player = useRef<HTMLVideoElement>(null);
   // `autoplay` would wait for `canplaythrough`, which WebKitGTK never fires for some recordings.
   useEffect(() => {
-    // A refusal leaves the element's own Play button, and a decoding failure fires `error`.
+    // If playback is denied, the element's Play button remains. A decoding failure fires `error`.
     if (media !== undefined) player.current?.play().catch(() => undefined);
   }, [media]);
 
@@ -81,7 +81,10 @@ function permitPlayback(element: HTMLMediaElement | null): void {
   element?.load();
 }
 
-/** Only the decoder knows whether a container holds a picture, and in a codec that it supports. */
+/**
+ * Decides between audio and video by loading the metadata. Only the decoder knows whether a
+ * container has a video track in a supported codec.
+ */
 async function probe(blob: Blob | undefined): Promise<Media | "unsupported"> {
   const type = blob && mediaType(new Uint8Array(await blob.slice(0, mediaHeadBytes).arrayBuffer()));
   if (blob === undefined || type === undefined) return "unsupported";

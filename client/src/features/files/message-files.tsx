@@ -1,4 +1,4 @@
-/** The files of a message: pictures as small ones, everything else by its name. */
+/** The attachments of a message: thumbnails for images, and cards for other files. */
 import { useMemo, useState } from "react";
 import { Download, FileText, Play, CircleStop, RotateCw, X } from "lucide-react";
 import type { AttachedFile, Preview } from "@skein/shared/chat/file.ts";
@@ -26,7 +26,7 @@ const PictureDialog = later(async () => (await import("./picture-dialog.tsx")).P
 
 export interface MessageFilesProps {
   readonly attached: readonly AttachedFile[];
-  /** The message is the one that Tab stops at. */
+  /** Whether the message is the list's current tab stop. */
   readonly isStop: boolean;
 }
 
@@ -53,9 +53,12 @@ interface FileProps {
   readonly isStop: boolean;
 }
 
-/** On a screen of any size it leaves room for words. */
+/** The maximum thumbnail size, which leaves room for text on any screen. */
 const [widthMax, heightMax] = [320, 280];
-/** It can be seen and pressed: of a long strip only the middle is shown. */
+/**
+ * The minimum thumbnail size, so that it can be seen and pressed. A long, thin image is cropped to
+ * its middle.
+ */
 const [widthMin, heightMin] = [48, 24];
 
 function sizeOf({ width, height }: Preview) {
@@ -70,9 +73,9 @@ function sizeOf({ width, height }: Preview) {
 
 export interface PictureProps extends FileProps {
   readonly preview: Preview;
-  /** One of many side by side, all alike in size. */
+  /** Whether the image is a fixed-size tile in a grid. */
   readonly isTile?: boolean;
-  /** Leads to its message from elsewhere. */
+  /** Jumps to the image's message. Set when the image is shown outside the message. */
   readonly onMessage?: () => void;
 }
 

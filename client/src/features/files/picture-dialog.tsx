@@ -1,4 +1,7 @@
-/** A picture as large as the screen lets it be, or in its actual size; until it has come, the small one. */
+/**
+ * The image viewer. It shows an image fitted to the window or at actual size, and its preview until
+ * the download finishes.
+ */
 import { Download, ZoomIn, ZoomOut } from "lucide-react";
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import { Button } from "../../ui/button.tsx";
@@ -44,7 +47,7 @@ export function PictureDialog({ files, file, onMessage, onClose }: PictureDialog
               tabIndex: 0,
             })}
           >
-            {/* Keys have the button below. */}
+            {/* Keyboard users zoom with the button below. */}
             {/* oxlint-disable-next-line jsx-a11y/click-events-have-key-events, jsx-a11y/no-noninteractive-element-interactions */}
             {shown !== undefined && <img ref={image} src={shown} alt={name} onClick={toggleAt} />}
           </div>

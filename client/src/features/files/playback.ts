@@ -8,9 +8,12 @@ function pauseAll(except?: HTMLMediaElement): void {
   }
 }
 
-/** Call when a player starts. During a recording it is paused too: a slow download can start it late. */
+/**
+ * Call this when a player starts, to pause the others. During a recording it pauses this player
+ * too, because a slow download can start it late.
+ */
 export function playAlone(player: HTMLMediaElement): void {
-  // Of two players that start together, the first has paused the second by now.
+  // If two players start together, the first has already paused the second.
   if (!player.paused) pauseAll(recordings > 0 ? undefined : player);
 }
 

@@ -9,7 +9,7 @@ import { useWays } from "../common/app-context.ts";
 import { BarLine } from "../common/bar-line.tsx";
 import { useRelayUsage } from "./use-relay-usage.ts";
 
-/** Keeps the request out of the way of opening a space. */
+/** Delays the usage request so that it does not slow down opening a space. */
 const delayMs = 2_000;
 const subjects = { files: "files", data: "notes and messages" } as const;
 

@@ -3,7 +3,7 @@ import { keepScreenOn } from "../../ui/wake-lock.ts";
 
 export const recordingMinutesMax = 30;
 
-/** A file that exists nowhere but in this page. */
+/** A file that exists only in this page's memory, so it is lost unless it is saved. */
 export class Recording extends File {}
 
 /** In order of preference: AAC plays on the most devices. */

@@ -1,6 +1,6 @@
 /**
- * Hands a file over to the person's own disk. It is never opened here: whatever it is, a page of this origin
- * could read all that Skein keeps.
+ * Saves an attachment as a download. Attachments are never opened in the browser, because a page on
+ * this origin could read all of Skein's data.
  */
 import { type AttachedFile, nameOfObject } from "@skein/shared/chat/file.ts";
 import type { BlobId } from "@skein/shared/id/id.ts";
@@ -9,13 +9,18 @@ import { tell } from "../../ui/notices.tsx";
 import { plainName } from "../../model/files/file-words.ts";
 import type { SpaceFiles } from "../../runtime/api/files.ts";
 
-/** Browsers take the address up a moment later. */
+/**
+ * The delay before the object URL is revoked, because browsers start the download asynchronously.
+ */
 const freeAfterMs = 60_000;
 
-/** Files that are saved when they have come, and how to wait no longer: their rows may be gone by then. */
+/**
+ * Cancel functions for files that will be saved once they are fetched. They are stored here because
+ * a file's row may unmount first.
+ */
 const awaited = new Map<BlobId, () => void>();
 
-/** It is fetched first where it has to be. */
+/** Saves a file, fetching it first if it is not on this device. */
 export function saveFile(files: SpaceFiles, file: AttachedFile): void {
   const { object } = file;
   const place = files.place(object);

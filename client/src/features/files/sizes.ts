@@ -1,10 +1,10 @@
-/** How large a file may be that somebody sends: their own choice, on all their devices. */
+/** The size limit for attachments, a user setting that is synced across their devices. */
 
-/** From here on a file takes others a while, and room. */
+/** Above this size, the user is warned that the file is slow to transfer. */
 export const largeBytes = 25_000_000;
 
 export const largestSetting = "largest-file";
-/** In millions of bytes; no file can have more than the last of them. */
+/** The selectable limits in megabytes (10^6 bytes). The last is the absolute maximum. */
 export const largestChoices = [25, 100, 250] as const;
 const standard = 100;
 

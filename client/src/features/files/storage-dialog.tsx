@@ -1,4 +1,4 @@
-/** What files of a space take up on this device, and how to have that room back. */
+/** A dialog that shows how much local storage a space's files use, and removes local copies. */
 import { useEffect, useMemo, useReducer, useState } from "react";
 import { X } from "lucide-react";
 import { nameOfObject } from "@skein/shared/chat/file.ts";
@@ -16,16 +16,16 @@ import { type SpaceFiles, type ListedFile, roomOf } from "../../runtime/api/file
 import { placeOfFile } from "./file-place.ts";
 import "./storage-dialog.css";
 
-/** The largest: who wants room begins there. */
+/** Only this many of the largest files are listed. */
 const listedMax = 100;
 
 interface KeptFile extends ListedFile {
-  /** That has it. */
+  /** The file store of the space that holds the file. */
   readonly files: SpaceFiles;
   readonly place: string;
 }
 
-/** Of the space and of the conversations in it, which are spaces of their own. */
+/** Covers the space and its conversations, which are separate spaces. */
 export function StorageDialog({ onClose }: { readonly onClose: () => void }) {
   const app = useApp();
   const space = useSpace();
@@ -49,14 +49,14 @@ export function StorageDialog({ onClose }: { readonly onClose: () => void }) {
   useEffect(() => {
     const watching = lists.then(
       (all) => all.map(({ files }) => files.changes.subscribe(look)),
-      // That they cannot be read was said above.
+      // The effect above already reports this error.
       () => [],
     );
     return () => void watching.then((undo) => undo.forEach((stop) => stop()));
   }, [lists]);
 
   const free = async (listed: readonly KeptFile[]) => {
-    // A button that is disabled meanwhile would lose the focus.
+    // Ignore the press instead of disabling the button, which would lose the focus.
     if (isBusy) return;
     setBusy(true);
     try {
@@ -117,7 +117,9 @@ async function listOf(space: Space) {
   return { files, read };
 }
 
-/** @param freed of each space the names of what is gone; undefined where no relay answered. */
+/**
+ * @param freed for each space, the names of the removed files, or undefined if no relay replied.
+ */
 function freedWords(
   asked: readonly KeptFile[],
   freed: readonly (readonly string[] | undefined)[],

@@ -1,4 +1,4 @@
-/** An object of the space as a picture, if its own bytes say that it is one. */
+/** Loads a stored file as an image, if its content (not its name) identifies it as one. */
 import { useEffect, useMemo, useState } from "react";
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
 import { useObservable } from "../../ui/observable.ts";
@@ -7,13 +7,13 @@ import type { FilePlace, SpaceFiles } from "../../runtime/api/files.ts";
 
 export interface Shown {
   readonly place: FilePlace;
-  /** Its address, once it is here and read. */
+  /** The object URL, once the file has been downloaded and read. */
   readonly picture: string | undefined;
-  /** It is here, and none. */
+  /** True if the file was downloaded but is not an image. */
   readonly isNone: boolean;
 }
 
-/** Has it fetched once it is on the screen. */
+/** Starts the download when the component mounts. */
 export function usePicture(files: SpaceFiles, object: ObjectRef, pixelsMax?: number): Shown {
   const place = useObservable(useMemo(() => files.place(object), [files, object]));
   const [read, setRead] = useState<{ readonly address: string | undefined }>();
@@ -40,7 +40,10 @@ export function usePicture(files: SpaceFiles, object: ObjectRef, pixelsMax?: num
   return { place, picture: read?.address, isNone: read !== undefined && !read.address };
 }
 
-/** Its address, to be given back; undefined for what is none, or not here. */
+/**
+ * Returns an object URL that the caller must revoke, or undefined if the file is missing or not an
+ * image.
+ */
 export async function pictureAt(
   files: SpaceFiles,
   object: ObjectRef,
@@ -51,7 +54,7 @@ export async function pictureAt(
   const head = new Uint8Array(await read.slice(0, headBytes).arrayBuffer());
   const kind = pictureKind(head, pixelsMax);
   if (kind !== undefined) return URL.createObjectURL(read.slice(0, read.size, kind.type));
-  // A preview, which has its own limit, is never SVG.
+  // Only previews have a pixel limit, and a preview is never SVG.
   if (pixelsMax !== undefined) return undefined;
   const svg = await import("../../model/files/svg.ts").then(
     ({ drawSvg }) => drawSvg(read),

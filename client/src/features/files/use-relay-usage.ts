@@ -6,7 +6,10 @@ import { useNow, useShown } from "../../ui/observable.ts";
 
 const refreshMs = 600_000;
 
-/** Asks on connecting, when uploads end or stall, and every ten minutes. Undefined at first. */
+/**
+ * Queries the relay on connecting, when uploads end or stall, and every ten minutes. Returns
+ * undefined until the first reply.
+ */
 export function useRelayUsage(space: Space, delayMs = 0): RelayUsage | undefined {
   const isConnected = useShown(space.sync, ({ network }) => network.kind === "connected");
   const uploads = useShown(space.sync, ({ sendsFiles, filesStand }) => filesStand ?? sendsFiles);

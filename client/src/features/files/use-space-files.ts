@@ -1,4 +1,4 @@
-/** The files of a space, for views: what handles them is loaded when the first is shown. */
+/** Returns a space's file store. It suspends on first use while the file-handling code loads. */
 import type { Space } from "../../runtime/api/space.ts";
 import { laterOf } from "../../ui/later.tsx";
 

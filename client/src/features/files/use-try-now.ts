@@ -1,10 +1,10 @@
-/** Files that stand still are tried again by themselves, ever more seldom: who knows better need not wait. */
+/** Lets the user retry a stalled transfer now instead of waiting for the automatic backoff. */
 import type { Standstill } from "@skein/shared/device/file-transfers.ts";
 import { useApp } from "../common/app-context.ts";
 import { tell } from "../../ui/notices.tsx";
 import { useObservable } from "../../ui/observable.ts";
 
-/** Undefined while it moves, and where trying can change nothing. */
+/** Returns the retry function, or undefined if the transfer is running or a retry cannot help. */
 export function useTryNow(stands: Standstill | undefined): (() => void) | undefined {
   const app = useApp();
   const isOff = useObservable(app.network).kind === "off";
@@ -12,7 +12,7 @@ export function useTryNow(stands: Standstill | undefined): (() => void) | undefi
     return undefined;
   return () => {
     app.connectNow();
-    // The same answer may be back before anything else could be shown.
+    // Confirm the press, because the retry may fail again before any progress is shown.
     tell("Trying again.");
   };
 }

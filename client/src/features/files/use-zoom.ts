@@ -1,14 +1,17 @@
 /**
- * A picture that is shrunk to fit can be seen in its actual size. The style sheet lays out both, and moving it is
- * the browser's own scrolling: wheel, finger, arrow keys and pinching work as they do everywhere.
+ * Toggles an image between fitted and actual size. CSS does both layouts and panning is native
+ * scrolling, so the wheel, touch, arrow keys and pinching work as usual.
  */
 import { type MouseEvent, useEffect, useRef, useState } from "react";
 import { flushSync } from "react-dom";
 
-/** `whole`: it fits as it is, or only the small one is here. */
+/**
+ * `whole` means that zooming is unavailable: the image already fits, or only its preview has
+ * loaded.
+ */
 type Size = "whole" | "shrunk" | "actual";
 
-/** @param picture its address, once it has come. */
+/** @param picture the URL of the full image, once it has loaded. */
 export function useZoom(picture: string | undefined) {
   const frame = useRef<HTMLDivElement>(null);
   const image = useRef<HTMLImageElement>(null);
@@ -20,7 +23,7 @@ export function useZoom(picture: string | undefined) {
     const measure = () => setSize(scaleOf(img) < 1 ? "shrunk" : "whole");
     const sizes = new ResizeObserver(measure);
     sizes.observe(img);
-    // It may take just the room that the small one had.
+    // The full image may have the same layout size as the preview, which causes no resize event.
     img.addEventListener("load", measure);
     return () => {
       sizes.disconnect();
@@ -30,14 +33,14 @@ export function useZoom(picture: string | undefined) {
 
   const toggle = () => {
     if (size === "whole") return;
-    // Once it fits, the frame is no stop for the focus any more.
+    // The frame is focusable only at actual size, so move the focus out first.
     const isInFrame = document.activeElement === frame.current;
     if (isInFrame) frame.current?.closest<HTMLElement>('[role="dialog"]')?.focus();
     flushSync(() => setSize(isActual ? "shrunk" : "actual"));
     if (!isActual) frame.current?.focus();
   };
 
-  /** What is clicked stays under the pointer. */
+  /** Toggles the zoom and keeps the clicked point under the pointer. */
   const toggleAt = ({ currentTarget: img, clientX, clientY }: MouseEvent<HTMLImageElement>) => {
     const [before, scale] = [middleOf(img), scaleOf(img)];
     toggle();

@@ -1,4 +1,7 @@
-/** Records a voice message. Any way of leaving but Discard attaches it to the draft. */
+/**
+ * Records a voice message. Closing the dialog in any way except Discard attaches the recording to
+ * the draft.
+ */
 import { type ReactNode, useEffect, useRef, useState } from "react";
 import type { Work } from "../../runtime/api/work.ts";
 import { Button } from "../../ui/button.tsx";
@@ -8,14 +11,14 @@ import { FormError } from "../../ui/form.tsx";
 import { silencePlayers } from "./playback.ts";
 
 interface VoiceDialogProps {
-  /** There is audio to lose from now on. */
+  /** Called when recording starts. From then on, closing the tab would lose audio. */
   readonly onStarted?: () => Work;
   readonly onRecorded: (files: readonly File[]) => void;
   readonly onClose: () => void;
 }
 
 export function VoiceDialog(props: VoiceDialogProps): ReactNode {
-  // A recording belongs to the channel in which it began.
+  // Keep the initial callbacks, because a recording belongs to the channel in which it began.
   const [{ onStarted, onRecorded, onClose }] = useState(props);
   const [seconds, setSeconds] = useState<number>();
   const [problem, setProblem] = useState<string>();

@@ -1,6 +1,6 @@
 /**
- * Ctrl/⌘+K: notes, channels, members and commands in one list, found by a few letters; below them notes and
- * messages that have the words.
+ * The Ctrl/⌘+K palette. It matches the names of notes, channels, members and commands, and lists
+ * full-text results from notes and messages below them.
  */
 import { tagOf } from "@skein/shared/space/catalog-view.ts";
 import { useId, useMemo, useState, type ReactNode } from "react";
@@ -52,22 +52,24 @@ interface Row {
   readonly kind: string;
   readonly icon: ReactNode;
   readonly run: () => void;
-  /** Stands in place of the label. */
+  /** The content to render for the row. */
   readonly words?: ReactNode;
 }
 
 interface Entry extends Findable, Omit<Row, "words"> {
-  /** Of a note. */
+  /** The tags, if the entry is a note. */
   readonly tags?: readonly string[];
 }
 
-/** As many as can be looked over; typing one more letter helps better than scrolling. */
+/**
+ * The maximum number of name matches. Typing another character is faster than scrolling further.
+ */
 const shownMax = 40;
-/** Once something is typed: what is found in texts stands below. */
+/** The maximum number of name matches once text is typed, to leave room for full-text results. */
 const namesMax = 8;
 
 interface FindDialogProps {
-  /** What is looked for already. */
+  /** The initial search text. */
   readonly typed: string | undefined;
   readonly onClose: () => void;
 }
@@ -80,7 +82,7 @@ export function FindDialog({ typed: begun = "", onClose }: FindDialogProps) {
   const answer = useFoundTexts(typed);
   const texts = useTextRows(answer);
   const isTyped = typed.trim() !== "";
-  // Whoever looks for a tag wants to see what has it, not what is called so.
+  // A `tag:` query lists the notes with that tag instead of matching names.
   const tag = tagOf(/^\s*tag:(\S+)\s*$/iu.exec(typed)?.[1] ?? "");
   const isTagged = (entry: Entry) => entry.tags?.some((its) => its.startsWith(tag ?? "")) === true;
   const { close, loose } =
@@ -109,7 +111,7 @@ export function FindDialog({ typed: begun = "", onClose }: FindDialogProps) {
         aria-autocomplete="list"
         {...(found[active] !== undefined && { "aria-activedescendant": `${listId}-${active}` })}
         placeholder="Search notes, messages, people and commands"
-        // oxlint-disable-next-line jsx-a11y/no-autofocus -- the dialog is this field
+        // oxlint-disable-next-line jsx-a11y/no-autofocus -- the only field of the dialog
         autoFocus
         spellCheck={false}
         value={typed}
@@ -126,7 +128,7 @@ export function FindDialog({ typed: begun = "", onClose }: FindDialogProps) {
           event.preventDefault();
         }}
       />
-      {/* A select would take the focus from the field. */}
+      {/* A native select would take the focus from the field. */}
       {/* oxlint-disable-next-line jsx-a11y/prefer-tag-over-role */}
       <div className="find-list" role="listbox" id={listId} aria-label="Results">
         {found.map((entry, position) => (
@@ -135,7 +137,7 @@ export function FindDialog({ typed: begun = "", onClose }: FindDialogProps) {
           <div
             key={entry.id}
             id={`${listId}-${position}`}
-            // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- likewise
+            // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- part of the custom listbox
             role="option"
             aria-selected={position === active}
             className="find-option"

@@ -1,4 +1,4 @@
-/** What the words that somebody types are found in, besides names: asked for while they type. */
+/** Runs the full-text search as the user types, and renders its excerpts and limitations. */
 import { useEffect, useState } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { FoundTexts, Space } from "../../runtime/api/space.ts";
@@ -10,19 +10,21 @@ import { namesInWords } from "../../model/text/list-words.ts";
 import { useBlocked } from "../common/moderating.tsx";
 import { noteAudiences } from "../../runtime/api/audiences.ts";
 
-/** Whoever types fast is asked for once. */
+/** The debounce delay. */
 const askAfterMs = 60;
 const askAgainAfterMs = 400;
 
 export interface Answer {
   readonly typed: string;
-  /** Without what narrows the search down. */
+  /** The search terms without filters such as `from:`. */
   readonly words: string;
-  /** Undefined if no text could be searched. */
+  /** Undefined if the search failed. */
   readonly found: FoundTexts | undefined;
 }
 
-/** The newest answer, which may still be that to what was typed before; undefined before the first. */
+/**
+ * Returns the latest result, which may be for an earlier query. Undefined before the first result.
+ */
 export function useFoundTexts(typed: string): Answer | undefined {
   const space = useSpace();
   const [answer, setAnswer] = useState<Answer>();
@@ -57,19 +59,21 @@ const namesIn = (space: Space): Names => ({
   ],
 });
 
-/** A line of a text, its matches marked. */
+/** One line of a result, with the matches highlighted. */
 export function Excerpt({ text, typed }: { readonly text: string; readonly typed: string }) {
   return (
     <bdi className="find-excerpt truncated">
       {marked(text, typed).map((piece, at) =>
-        // Pieces have no name but their place.
+        // Segments have no id, so their position is the key.
         piece.isMatch ? <mark key={at}>{piece.text}</mark> : <span key={at}>{piece.text}</span>,
       )}
     </bdi>
   );
 }
 
-/** What the answer does not say: that texts are missing in it, and which. */
+/**
+ * Explains why the results may be incomplete, and names the documents that were not fully searched.
+ */
 export function SearchLimits({ found }: { readonly found: FoundTexts | undefined }) {
   const space = useSpace();
   const channels = useObservable(space.channels);

@@ -1,6 +1,6 @@
 /**
- * Has the keys while *Find* is still being loaded. People type on after Ctrl/⌘+K without looking: those letters
- * would go into the note, or with Enter to everybody in the channel.
+ * Captures typing while the Find dialog is still loading. Users keep typing right after Ctrl/⌘+K,
+ * and the text would otherwise go into the note or, with Enter, be sent to the channel.
  */
 import { useEffect } from "react";
 import { isInOverlay } from "../../ui/keys.ts";
@@ -12,13 +12,14 @@ interface TypedAheadProps {
 }
 
 export function TypedAhead({ typed, onTyped, onClose }: TypedAheadProps) {
-  // As beside a dialog: it may never come.
+  // Close on any click, as a dialog does, because the real dialog may never load.
   useEffect(() => {
     addEventListener("pointerdown", onClose, { capture: true });
     return () => removeEventListener("pointerdown", onClose, { capture: true });
   }, [onClose]);
   return (
-    // As one, so that the focus goes back to where it was before; the real one has a look of its own.
+    // The dialog role makes the focus return to its previous element afterwards. A native dialog
+    // element would be visible.
     // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role
     <div role="dialog" aria-label="Opening" className="visually-hidden">
       <input
@@ -26,7 +27,8 @@ export function TypedAhead({ typed, onTyped, onClose }: TypedAheadProps) {
         ref={takeKeys}
         value={typed}
         onChange={(event) => onTyped(event.target.value)}
-        // A channel that opens meanwhile takes the focus for its composer. A dialog would take it back for ever.
+        // Take the focus back from the composer of a channel that opens meanwhile, but not from a
+        // dialog, which would cause an endless loop.
         onBlur={({ target }) =>
           queueMicrotask(() => {
             if (!isInOverlay(document.activeElement)) takeKeys(target);

@@ -1,4 +1,7 @@
-/** The history of a note beside it: who wrote when, what each version said, and the way back to it. */
+/**
+ * The side panel with a note's version history. The user can see who wrote each version and when,
+ * view it, and restore it.
+ */
 import { useCallback, useState } from "react";
 import { Bookmark, ChevronLeft } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
@@ -18,7 +21,7 @@ import "./history-panel.css";
 
 export interface HistoryPanelProps {
   readonly note: DocumentId;
-  /** Begins with what others changed since this person last looked. */
+  /** Whether to start with the changes that others made since the user last viewed the note. */
   readonly startsAway: boolean;
 }
 
@@ -46,14 +49,14 @@ interface VersionsProps {
   readonly startsAway: boolean;
 }
 
-/** What is looked at: a version by its key, or all that is new at once. */
+/** The value of `shown`, otherwise a version's key, that selects all unseen changes at once. */
 const allNew = "new";
 
 function Versions({ history, startsAway }: VersionsProps) {
   const versions = useObservable(history.versions);
   const named = useObservable(history.named);
   const [shown, setShown] = useState(startsAway ? allNew : undefined);
-  /** Where the keyboard goes on after a look at it. */
+  /** The version whose row gets the focus when the user returns to the list. */
   const [left, setLeft] = useState<string>();
   const version = [...versions, ...named].find(({ key }) => key === shown);
   const hasNew = versions.some(({ isNew }) => isNew);
@@ -84,7 +87,7 @@ function Versions({ history, startsAway }: VersionsProps) {
             history={history}
             version={version}
             onGone={() => {
-              // The keyboard goes on at a version that stays.
+              // This version's row is gone, so focus another one.
               setLeft([...named, ...versions].find(({ key }) => key !== shown)?.key);
               setShown(undefined);
             }}
@@ -155,7 +158,7 @@ function List({ versions, left, onShow }: ListProps) {
           <li key={key}>
             <BareButton
               className="version-row"
-              // oxlint-disable-next-line jsx-a11y/no-autofocus -- back to where somebody came from
+              // oxlint-disable-next-line jsx-a11y/no-autofocus -- refocuses the opened row
               autoFocus={key === left}
               onPress={() => onShow(key)}
             >

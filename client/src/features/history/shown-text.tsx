@@ -1,4 +1,7 @@
-/** A version's text on the page, with what came and what went. It only looks like the editor's. */
+/**
+ * Renders a version's content with insertions and deletions marked. It imitates the editor's
+ * appearance without using the editor.
+ */
 import { type ReactNode, useState } from "react";
 import type { Attributes } from "../../model/content/content.ts";
 import { isTaken } from "../../model/note/attributes.ts";
@@ -12,11 +15,13 @@ type Part = Shown<Author | undefined>;
 
 export interface ShownTextProps {
   readonly shown: readonly Part[];
-  /** Long stretches in which nothing changed are told in a line. */
+  /** Whether to collapse long unchanged ranges into one line. */
   readonly folds: boolean;
 }
 
-/** Beside a change; and so few more are not worth a line of their own. */
+/**
+ * The number of unchanged blocks shown around a change, and the minimum number worth collapsing.
+ */
 const besideMax = 1;
 const foldedMin = 3;
 
@@ -106,7 +111,7 @@ function withMark(words: ReactNode, [mark, value]: readonly [string, unknown]): 
 
 const wordsIn = (value: unknown): string => (typeof value === "string" ? value : "");
 
-/** Of a cell. Others may have put anything there. */
+/** Returns a table cell's spans. They are validated, because other members can write any value. */
 function spansOf({ colspan, rowspan }: Attributes) {
   const spanOf = (name: string, value: unknown) =>
     typeof value === "number" && isTaken(name, value, {}) ? value : undefined;

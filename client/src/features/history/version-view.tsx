@@ -1,4 +1,4 @@
-/** One version of a note: what changed in it or since, who wrote it, and what can be done with it. */
+/** Shows one version of a note, with its changes or authors, and actions to restore or name it. */
 import { useEffect, useMemo, useState } from "react";
 import { Bookmark, BookmarkX, Pencil, RotateCcw } from "lucide-react";
 import { attempt } from "../../ui/attempt.ts";
@@ -21,7 +21,10 @@ import { Form } from "../../ui/form.tsx";
 import { sizeOf } from "../../model/content/content.ts";
 import { growsPastLimit } from "../../model/note/note-size.ts";
 
-/** What a version is shown beside; `people`: nothing, with the colours of who wrote it. */
+/**
+ * The view mode: a diff against the previous version (`before`) or the current text (`now`), text
+ * coloured by author (`people`), or no markup (`plain`).
+ */
 type Look = "before" | "now" | "people" | "plain";
 
 const lookNames: Readonly<Record<Look, string>> = {
@@ -34,7 +37,7 @@ const lookNames: Readonly<Record<Look, string>> = {
 interface VersionProps {
   readonly history: NoteHistory;
   readonly version: NoteVersion;
-  /** Somebody here has taken its name away. */
+  /** Called when the user removes the version's name, which removes it from the list. */
   readonly onGone: () => void;
 }
 
@@ -62,7 +65,7 @@ export function VersionView({ history, version, onGone }: VersionProps) {
         <p className="text-aside">
           {version.name === undefined ? "By" : `${moment}, named by`}{" "}
           <bdi>{peopleWords(version.people)}</bdi>
-          {/* What this person's own devices have kept nobody has to believe. */}
+          {/* Name the source only if it is another member's device, whose record has to be taken on trust. */}
           {typeof version.toldBy === "object" && (
             <>
               , as recorded by <bdi>{tellerWords(version.toldBy)}</bdi>
@@ -87,7 +90,7 @@ export function VersionView({ history, version, onGone }: VersionProps) {
   );
 }
 
-/** All that others changed since this person last looked, in one. */
+/** Shows, as one diff, everything that others changed since the user last viewed the note. */
 export function AwayView({ history }: Pick<VersionProps, "history">) {
   const versions = useObservable(history.versions);
   const news = versions.filter(({ isNew }) => isNew);
@@ -112,7 +115,10 @@ interface ComparedProps {
   readonly history: NoteHistory;
   readonly look: Look;
   readonly version: string | undefined;
-  /** The one before, or the newest; undefined before the first one. */
+  /**
+   * The version to compare with: the previous or the newest. Undefined if there is no previous
+   * version.
+   */
   readonly other: string | undefined;
 }
 
@@ -177,13 +183,13 @@ function useContent(
     return () => {
       isOver = true;
     };
-    // The newest one goes on while somebody looks.
+    // Read again when `versions` changes, because the newest version grows while it is displayed.
   }, [history, key, versions]);
   if (key === undefined) return undefined;
   return read?.of === key ? read.is : "coming";
 }
 
-/** Colours have their names: nobody has to tell them apart. */
+/** The legend of authors. Each colour has a name beside it, so nothing depends on colour alone. */
 function People({ written }: { readonly written: NonNullable<VersionContent["written"]> }) {
   const letters = new Map<string, { readonly author: Author | undefined; count: number }>();
   for (const [count, author] of written) {
@@ -214,7 +220,7 @@ interface ActsProps extends VersionProps {
 
 function Acts({ history, version, isNow, moment, onGone }: ActsProps) {
   const [name, setName] = useState<string>();
-  /** Where the keyboard goes on. */
+  /** True once the name form has closed, to return the focus to its button. */
   const [hasNamed, setHasNamed] = useState(false);
   const write = (next: string | undefined) => {
     setName(next);

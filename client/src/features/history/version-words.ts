@@ -1,4 +1,4 @@
-/** When a version came to be, and by whom, as people say it. */
+/** Interface text for the time and authors of a note version. */
 import { namesInWords } from "../../model/text/list-words.ts";
 import { clockTime, momentWords, sameDay } from "../../ui/time-words.ts";
 import type { Author, NoteVersion } from "../../runtime/api/history.ts";
@@ -6,7 +6,10 @@ import type { Author, NoteVersion } from "../../runtime/api/history.ts";
 export const peopleWords = (people: readonly Author[]): string =>
   namesInWords(people.map(({ name }) => name || "somebody"));
 
-/** Under the day it belongs to: "14:05 to 14:20", "14:05". A named one stands under none. */
+/**
+ * Formats a version's time, such as "14:05 to 14:20". A named version includes its date, because it
+ * is not listed under a day.
+ */
 export function spanWords(
   { fromMs, toMs, name, toldBy }: Pick<NoteVersion, "fromMs" | "toMs" | "name" | "toldBy">,
   nowMs: number,
@@ -18,7 +21,7 @@ export function spanWords(
   return from === to ? to : `${from} to ${to}`;
 }
 
-/** Whose device knows it. */
+/** Names the device that recorded the version. */
 export function tellerWords(toldBy: NoteVersion["toldBy"]): string {
   if (toldBy === undefined) return "this device";
   return toldBy === "own" ? "another device of yours" : `${toldBy.name || "somebody"}’s device`;

@@ -1,4 +1,4 @@
-/** Finds the channels that an earlier import of a chat may have made, and makes new ones. */
+/** Finds the channels that an earlier import of a chat may have created, and creates new ones. */
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { sha256 } from "@skein/shared/crypto/sha256.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
@@ -8,23 +8,27 @@ import type { App } from "../../runtime/api/app.ts";
 import type { Space } from "../../runtime/api/space.ts";
 
 export interface ChatChannel {
-  /** For a private channel, its conversation. */
+  /** The space that holds the channel. A private channel has its own. */
   readonly space: Space;
   readonly channel: DocumentId;
-  /** Otherwise only its messages can tell whether it holds this chat. */
+  /** Whether the channel is known to hold this chat. If not, its messages must be compared. */
   readonly isCertain: boolean;
 }
 
-/** Stop at the first that holds the chat: asking for the last creates it. */
+/**
+ * Yields candidate channels. Stop at the first that holds the chat, because requesting the last
+ * candidate creates a new channel.
+ */
 export async function* channelsFor(
   app: App,
   space: Space,
   chat: ImportedChat,
   messages: readonly SavedMessage[],
 ): AsyncGenerator<ChatChannel> {
-  // Personal settings find the channel after it or the chat was renamed.
+  // The mapping is stored in personal settings, so it survives renaming the channel or the chat.
   const start = messages.slice(0, 5);
-  // The first is certain. Without an id, only the very same export is.
+  // Only a match on the first identity is certain. If the chat has no id, that requires an
+  // identical export.
   const identities = chat.id
     ? [{ id: chat.id }]
     : [

@@ -1,4 +1,7 @@
-/** Says who will see the chats, and asks for the date order if the export leaves it open. */
+/**
+ * The confirmation step of a chat import. It says who will see the chats, and asks for the date
+ * order if that is ambiguous.
+ */
 import type { DateOrder } from "../../model/import/chats/chat-export.ts";
 import { counted } from "../../model/text/list-words.ts";
 import { Button } from "../../ui/button.tsx";

@@ -22,12 +22,12 @@ export async function findChats(vault: Vault, signal: AbortSignal): Promise<Foun
 
 export interface ChatReport {
   readonly messages: number;
-  /** Messages that an earlier import brought. */
+  /** The number of messages that an earlier import had already added. */
   readonly skipped?: number;
   readonly warnings: readonly string[];
 }
 
-/** Rejects with the signal's reason. The messages imported until then stay. */
+/** If cancelled, rejects with the signal's reason. Messages that were already imported remain. */
 export async function importChats(
   app: App,
   space: Space,
@@ -66,7 +66,8 @@ export async function importChats(
         source: chat.source,
         onProgress: (done, total) => onProgress({ done, total, name: chat.name }),
         confirm(overlap) {
-          // Another member could prepare a channel to receive the rest of a private chat.
+          // A private chat is continued only from the user's own import. Another member could
+          // otherwise prepare a channel to receive the rest of it.
           if (isCertain || (overlap.isSameChat && (overlap.isOwn || !chat.isPrivate)))
             added = overlap.added;
           return added !== undefined;

@@ -1,4 +1,4 @@
-/** Notes of other programs, from a folder or an archive on the person's own disk. */
+/** A dialog that imports notes and chats from other apps, from a local folder or archive. */
 import { useEffect, useState } from "react";
 import { FileArchive, Folder } from "lucide-react";
 import { useApp, useSpace, useWays } from "../common/app-context.ts";
@@ -30,7 +30,7 @@ export function ImportDialog({ onClose }: { readonly onClose: () => void }) {
     <Dialog
       title="Import notes"
       onClose={() => {
-        // Nobody should lose it by a click beside it.
+        // Stay open while importing, so that a stray click outside does not dismiss the dialog.
         if (!isReading) onClose();
       }}
     >

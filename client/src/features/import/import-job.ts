@@ -1,4 +1,7 @@
-/** The import of one space. It continues without its dialog, and the next dialog shows how far it is. */
+/**
+ * The state of an import into one space. The import continues if its dialog closes, and a reopened
+ * dialog shows its progress.
+ */
 import { detectSource } from "../../model/import/detect-source.ts";
 import type { DateOrder } from "../../model/import/chats/chat-export.ts";
 import { notesOfSpace } from "../../model/import/space-export.ts";
@@ -53,7 +56,7 @@ export class ImportJob {
     this.space = space;
   }
 
-  /** A dialog shows the state until the result is called. */
+  /** Records that a dialog is showing the job. Call the returned function when it closes. */
   show(): () => void {
     this.#isShown = true;
     return () => {
@@ -163,13 +166,16 @@ export class ImportJob {
   }
 }
 
-/** Their names look like any other app's data. */
+/** Detects Google Keep notes by content, because their file names are not distinctive. */
 async function hasKeepNotes({ files }: Vault, signal: AbortSignal): Promise<boolean> {
   for (const file of files) if (await keepNoteOf(file, signal)) return true;
   return false;
 }
 
-/** What a user who did not see the dialog has to know. */
+/**
+ * Describes what the import left out, for a user whose dialog was closed. Undefined if it is
+ * complete.
+ */
 function missingAfter(state: State): string | undefined {
   switch (state.kind) {
     case "asking":

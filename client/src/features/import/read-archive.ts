@@ -1,6 +1,6 @@
 /**
- * A zip archive as the files in it. Whoever made it may have meant harm: its names lead nowhere, what it says of
- * sizes is held to, and nothing is unpacked before it is needed.
+ * Reads zip archives as lists of files. Archives are untrusted: paths are sanitised, declared sizes
+ * are enforced, and files are decompressed only when needed.
  */
 import {
   BlobReader,
@@ -30,12 +30,16 @@ import { notesOfSpace } from "../../model/import/space-export.ts";
 import { strictly } from "../../model/import/text-of-file.ts";
 import { guessNameEncoding } from "../../model/import/zip-names.ts";
 
-// The browser unpacks by itself; a worker from a `blob:` address is what the page forbids.
+// Use the browser's own decompression. The page's content security policy forbids workers from
+// `blob:` URLs.
 configure({ useWebWorkers: false, useCompressionStream: true });
 
-/** More than these nobody has in notes; listing them alone would take the page minutes. */
+/** No real collection of notes is larger, and just listing more files would take minutes. */
 const filesMax = 50_000;
-/** Deflate makes 1,032 bytes of one at most, and nothing that people write comes near. */
+/**
+ * The compression ratio above which a file counts as a zip bomb. Deflate's maximum is 1,032, and
+ * real documents are far below this.
+ */
 const ratioMax = 400;
 const ratioCountsFrom = 10_000_000;
 
@@ -43,7 +47,10 @@ export class NoArchive extends Error {
   override readonly name = "NoArchive";
 }
 
-/** What somebody chose: a folder, files, or archives, which are opened. Rejects with `NoArchive`. */
+/**
+ * Reads the folder, files or archives that the user picked. Rejects with `NoArchive` if an archive
+ * is unreadable.
+ */
 export async function readChosen(chosen: readonly File[]): Promise<Vault> {
   const { files, leftOut, name, privateParts = [] } = withoutConversations(chosenVault(chosen));
   const archives = files.filter(({ path }) => isArchive(path));
@@ -61,19 +68,22 @@ export async function readChosen(chosen: readonly File[]): Promise<Vault> {
 
 const archiveEnding = /\.(?:zip|textpack|bear2bk)$/iu;
 const isArchive = (path: string): boolean => archiveEnding.test(path);
-/** Archives that are nested deeper stay files. */
+/** Archives nested deeper than this are not unpacked. */
 const nestingMax = 2;
 
-/** Rejects with `NoArchive`, in words. */
+/** Rejects with `NoArchive`, whose message can be shown to the user. */
 export async function readArchive(archive: Blob, name: string): Promise<Vault> {
   return withoutPrivateArchives(await notesOfSpace(withoutRoot(await listed(archive, name, 0))));
 }
 
-/** An archive among notes would become an attachment that every member can download. */
+/**
+ * Drops nested archives that contain private conversations. They would become attachments that
+ * every member can download.
+ */
 async function withoutPrivateArchives(vault: Vault): Promise<Vault> {
   const found = new Set<VaultFile>();
   for (const file of vault.files.filter(({ path }) => isArchive(path))) {
-    // One that cannot be listed is treated like any other file.
+    // An archive that cannot be listed is treated like any other file.
     const entries = await file
       .open(new AbortController().signal)
       .then(entriesOf)
@@ -133,7 +143,7 @@ async function listed(archive: Blob, name: string, depth: number): Promise<Vault
     files.push(known === undefined ? { ...file, nameEncoding: encoding.name } : file);
     if (isArchive(path)) inner.push(file);
   }
-  // Notion puts archives into the one that it sends.
+  // Notion's export is an archive that contains more archives.
   const isWrapper = inner.length > 0 && inner.length === files.length && depth < nestingMax;
   return isWrapper
     ? joined(inner, name, leftOut, depth + 1)
@@ -241,7 +251,7 @@ async function unpacked(entry: FileEntry, signal: AbortSignal): Promise<Blob> {
     write(bytes) {
       size += bytes.length;
       if (size > entry.uncompressedSize) throw new Unreadable("is larger than the archive says");
-      // The browser may keep them on its disk.
+      // Blobs let the browser move the data to disk.
       parts.push(new Blob([bytes]));
     },
   });

@@ -1,4 +1,4 @@
-/** What this person has asked: to be let into spaces, and what became of it. */
+/** Lists the user's requests to join spaces, with the status of each. */
 import type { AskedRow } from "../../runtime/api/invites.ts";
 import { useApp } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";

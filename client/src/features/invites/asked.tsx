@@ -1,4 +1,4 @@
-/** Where somebody joins a space: the ones that they have asked to be let into, if there are any. */
+/** Shows the user's join requests on the join screens. The list is loaded only if there are any. */
 import { useApp } from "../common/app-context.ts";
 import { later, Meanwhile } from "../../ui/later.tsx";
 import { useObservable } from "../../ui/observable.ts";

@@ -1,4 +1,4 @@
-/** The one primary button while a person is alone in a space; a quiet one afterwards. */
+/** The Invite button. It has the primary style only while the user is alone in the space. */
 import { UserPlus } from "lucide-react";
 import { useSpace, useWays } from "../common/app-context.ts";
 import { Button } from "../../ui/button.tsx";

@@ -1,6 +1,7 @@
 /**
- * Inviting: role, expiry, how often; then the link, to copy, to share or to scan, and the list of all
- * invites with what became of them. Whoever has a link can join with it, so that is said here.
+ * The invite dialog. The user picks a role, an expiry and a use limit, and gets a link to copy,
+ * share or scan. It warns that anyone with the link can join, and lists existing invites with their
+ * status.
  */
 import { useEffect, useState } from "react";
 import { Copy, Share2 } from "lucide-react";
@@ -28,7 +29,7 @@ const lives = [
   { value: "day", label: "1 day", ms: 24 * hourMs },
   { value: "week", label: "7 days", ms: 7 * 24 * hourMs },
   { value: "month", label: "30 days", ms: 30 * 24 * hourMs },
-  // A relay keeps none for longer.
+  // The longest time for which a relay stores an invite.
   { value: "year", label: "1 year", ms: 365 * 24 * hourMs },
 ] as const;
 const uses = [
@@ -169,7 +170,7 @@ function LinkCard({ link, name, asks, onAnother }: LinkCardProps) {
             <Button
               icon={<Share2 aria-hidden />}
               onPress={() => {
-                // The person closed the sheet: nothing to tell.
+                // A rejection means that the user closed the share sheet.
                 navigator.share({ title: `Join ${name}`, url: link.url }).catch(() => {});
               }}
             >

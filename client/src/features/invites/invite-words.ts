@@ -1,4 +1,4 @@
-/** What became of an invite. */
+/** The status of an invite, and interface text for it. */
 import type { InviteRow } from "../../runtime/api/invites.ts";
 
 export type InviteState = "open" | "revoked" | "expired" | "used up";

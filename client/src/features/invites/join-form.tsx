@@ -1,7 +1,7 @@
 /**
- * Joining by link: paste it (or have opened it), see who invites you to what, and only then join. A link
- * that leads nowhere explains itself and stays in the field. The link is a secret: it is never logged
- * and never stands in the address bar.
+ * The form for joining a space. The user pastes or opens a link, previews the space and inviter,
+ * and then confirms. An invalid link stays in the field with an explanation. The link is a secret,
+ * so it is never logged or left in the address bar.
  */
 import { useEffect, useRef, useState } from "react";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
@@ -28,7 +28,7 @@ type Step =
   | { readonly kind: "preview"; readonly preview: InvitePreview; readonly busy: boolean };
 
 export interface JoinFormProps {
-  /** What was opened, if a link was; it is looked at once. */
+  /** The link that the user opened, if any. It is checked immediately. */
   readonly link: string | undefined;
   readonly onJoined: (space: SpaceTag) => void;
   readonly onCancel: (() => void) | undefined;
@@ -45,7 +45,7 @@ export function JoinForm({
   const [link, setLink] = useState(opened ?? "");
   const [step, setStep] = useState<Step>({ kind: opened === undefined ? "link" : "reading" });
   const [waitMs, setWaitMs] = useState<number>();
-  /** Aborted when its link is no longer in the field: answers are then ignored. */
+  /** Aborted when the link in the field changes, so that late replies are ignored. */
   const attempt = useRef<AbortController>(undefined);
   useEffect(() => () => attempt.current?.abort(), []);
   const begin = () => {
@@ -71,7 +71,7 @@ export function JoinForm({
     if (opened === undefined) return;
     setLink(opened);
     read(opened);
-    // Only when another link was opened.
+    // Run only when a different link is opened.
     // oxlint-disable-next-line react/exhaustive-deps
   }, [opened, app]);
 
@@ -112,7 +112,8 @@ export function JoinForm({
             .then((answer) => {
               if (typeof answer !== "string") return refuse(answer);
               onJoined(answer);
-              // Who invited by hand waits for a code in return.
+              // An inviter who used a connection code instead of a relay is waiting for a reply
+              // code.
               if (preview.relay === undefined) show({ kind: "by hand", space: answer, code: link });
             })
             .catch(() => {});

@@ -1,4 +1,7 @@
-/** Tells people what became of their requests while they do something else; who has no space yet is taken there. */
+/**
+ * Notifies the user when a join request is approved or declined. During onboarding, an approved
+ * space opens automatically.
+ */
 import { useEffect, useRef } from "react";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { App } from "../../runtime/api/app.ts";
@@ -19,7 +22,7 @@ export function useLetIn(app: App, isBeginning: boolean, open: (space: SpaceTag)
       if (now?.state === "declined" && row.state !== "declined") {
         tell(`Your request to join ${row.space} was declined.`);
       }
-      // They are in before the request is gone.
+      // The space appears before the request is removed, so compare with the spaces known earlier.
       const there =
         now === undefined && spaces.find(({ tag, name }) => !known.has(tag) && name === row.space);
       if (there === undefined || there === false) continue;

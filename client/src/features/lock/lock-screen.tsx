@@ -1,4 +1,7 @@
-/** What stands before a device that has a passphrase. Nothing of what is behind can be told here: it is sealed. */
+/**
+ * The lock screen of a device that has a passphrase. It can show nothing about the user's data,
+ * which is still encrypted.
+ */
 import { useEffect, useState } from "react";
 import { Button } from "../../ui/button.tsx";
 import { TextField } from "../../ui/field.tsx";

@@ -1,4 +1,7 @@
-/** The passphrase of this device, in the settings: what it does, when it locks, and the way to change it. */
+/**
+ * The device passphrase section of Settings: the idle timeout, and buttons to lock now or change
+ * the passphrase.
+ */
 import { useApp, useWays } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Button } from "../../ui/button.tsx";

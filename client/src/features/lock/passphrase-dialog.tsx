@@ -1,4 +1,4 @@
-/** Setting, changing and taking away the passphrase of this device. */
+/** A dialog to set, change or remove this device's passphrase. */
 import { useState } from "react";
 import { useWays } from "../common/app-context.ts";
 import { Button } from "../../ui/button.tsx";
@@ -14,7 +14,7 @@ export function PassphraseDialog({ onClose }: { readonly onClose: () => void }) 
   const { app, show } = useWays();
   const { lock } = app;
   const { hasPassphrase: isThere } = useObservable(lock.state);
-  // It is there before the dialog is gone.
+  // Use the initial value, because `hasPassphrase` changes before the dialog closes.
   const [hadOne] = useState(isThere);
   const [before, setBefore] = useState("");
   const [passphrase, setPassphrase] = useState("");

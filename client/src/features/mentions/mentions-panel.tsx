@@ -1,4 +1,7 @@
-/** Other notes that speak of this one: with a link, or only by its name, which can become one. */
+/**
+ * The backlinks panel. It lists notes that link to this one, and notes that only mention its title,
+ * which the user can turn into links.
+ */
 import { type ReactNode, useCallback, useState } from "react";
 import { FileText, Link2 } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
@@ -45,7 +48,10 @@ export function MentionsPanel({ note }: { readonly note: DocumentId }) {
   );
 }
 
-/** Found in this device's index of that audience, so nobody outside it sees them. */
+/**
+ * Lists links from notes with a different audience. They come from this device's index of that
+ * audience, so nobody outside it sees them.
+ */
 function FromAudience({
   note,
   name,
@@ -84,7 +90,7 @@ interface FoundProps {
   readonly hasOthers: boolean;
 }
 
-/** With the label of the note that it is in. */
+/** A mention with the label of the note that contains it. */
 type Shown = NoteMention & { readonly name: string };
 
 function Found({ note, mentions, hasOthers }: FoundProps) {
@@ -93,7 +99,7 @@ function Found({ note, mentions, hasOthers }: FoundProps) {
   const tree = useObservable(useSpace().tree);
   const mayWrite = useMayWrite();
   const isLate = useLate();
-  /** Where the keyboard goes on when its row is among the links. */
+  /** The note that was just linked. Its row gets the focus when it moves to the list of links. */
   const [made, setMade] = useState<DocumentId>();
   if (answer.kind === "failed") return <Failed />;
   if (answer.kind === "looking") {
@@ -176,7 +182,7 @@ function List({ mentions, title, label, made, onLink }: ListProps) {
         <li key={mention.note} className="mention-row">
           <BareButton
             className="mention-open"
-            // oxlint-disable-next-line jsx-a11y/no-autofocus -- who made the link was at its button
+            // oxlint-disable-next-line jsx-a11y/no-autofocus -- the focus follows the moved row
             autoFocus={mention.note === made}
             onPress={() => go({ kind: "note", space: tag, note: mention.note })}
           >

@@ -1,4 +1,4 @@
-/** In the sidebar, for owners: that somebody asks to come in. */
+/** The sidebar row that tells owners about pending join requests. */
 import { UserPlus } from "lucide-react";
 import { useSpace, useWays } from "../common/app-context.ts";
 import { BareButton } from "../../ui/bare-button.tsx";

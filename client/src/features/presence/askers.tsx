@@ -1,4 +1,4 @@
-/** Who asks to come in, for owners: they let them in or decline. */
+/** The list of pending join requests, which owners can approve or decline. */
 import { useState } from "react";
 import type { AskerRow } from "../../runtime/api/invites.ts";
 import { useSpace } from "../common/app-context.ts";

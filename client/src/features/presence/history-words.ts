@@ -1,4 +1,4 @@
-/** What happened to the members of a space, in words. */
+/** Interface text for the member history. */
 import type { MemberEvent, PlaceTrace, Role } from "../../runtime/api/members.ts";
 import { counted } from "../../model/text/list-words.ts";
 
@@ -8,7 +8,10 @@ const asRole: Readonly<Record<Role, string>> = {
   reader: "a reader",
 };
 
-/** Names stand apart, for they may run the other way: even places are names. */
+/**
+ * Returns a sentence in parts. The parts at even indexes are names, which must be isolated because
+ * they may be right-to-left.
+ */
 export function historyWords(event: MemberEvent): readonly string[] {
   const { kind, name, by = "", role } = event;
   const given = role === undefined ? "" : asRole[role];
@@ -28,7 +31,7 @@ export function historyWords(event: MemberEvent): readonly string[] {
   }
 }
 
-/** How much a device wrote somewhere. */
+/** Summarises how much a device wrote in one document. */
 export function writtenWords({ messages, changes }: Pick<PlaceTrace, "messages" | "changes">) {
   const parts = [
     ...(messages > 0 ? [counted(messages, "message")] : []),

@@ -1,4 +1,7 @@
-/** What an owner can do about other members: what is offered in their menu, and being asked before they go. */
+/**
+ * Owners' controls for other members: menu entries, the list of removed members, and the removal
+ * confirmation.
+ */
 import { UserMinus } from "lucide-react";
 import { useState } from "react";
 import type { MemberId } from "@skein/shared/id/id.ts";
@@ -19,7 +22,10 @@ const roles: readonly Role[] = ["owner", "editor", "reader"];
 
 const notSaved = "That could not be saved on this device. Please try again.";
 
-/** Groups of a member's menu; none for who is no owner, and in a direct conversation, where nobody is one. */
+/**
+ * Returns the owner-only groups of a member's menu. It is empty for non-owners and in direct
+ * conversations.
+ */
 export function useManaging({ id, name, role }: MemberRow): readonly (readonly MenuEntry[])[] {
   const { show } = useWays();
   const space = useSpace();
@@ -57,7 +63,7 @@ export function useManaging({ id, name, role }: MemberRow): readonly (readonly M
   ];
 }
 
-/** Whom owners have removed, in case it was a mistake. */
+/** Lists removed members, so that an owner can undo a mistake. */
 export function RemovedMembers() {
   const space = useSpace();
   const removed = useObservable(space.removedMembers);
@@ -102,14 +108,14 @@ export function RemoveMemberDialog({
   const space = useSpace();
   const conversation = useObservable(space.conversation);
   const spaceName = useObservable(space.name);
-  // As they are called now: they are gone from the list before the dialog is.
+  // Remember the name, because the member leaves the list before the dialog closes.
   const [name] = useState(() => space.members.get().find(({ id }) => id === member)?.name ?? "");
   const { reversible } = useObservable(space.ownership);
   const where = conversation === undefined ? spaceName : conversation.name;
   const [deletes, setDeletes] = useState(false);
   const isLoading = useObservable(space.sync).coming > 0;
   const { busy, failed, run } = useAction(async () => {
-    // A second attempt may only have messages left to delete.
+    // On a retry, the member may already be removed, with only the messages left to delete.
     if (!space.removedMembers.get().some(({ id }) => id === member))
       await space.removeMember(member);
     if (deletes) await (await requireModeration(space)).deleteMessagesOf(member);

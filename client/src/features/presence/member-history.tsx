@@ -1,4 +1,7 @@
-/** Who came into the space and went, through whom, and where each of their devices wrote: for its owners. */
+/**
+ * A dialog that shows owners who joined and left the space, who invited or removed them, and where
+ * each device wrote.
+ */
 import { useEffect, useState } from "react";
 import type {
   DeviceTrace,
@@ -138,7 +141,7 @@ function Device({ what: device, nowMs }: Told<TracedDevice>) {
   );
 }
 
-/** Not what it said: that stands where it was written, unless somebody has deleted it. */
+/** Lists the documents in which a device wrote. It shows only counts, not content. */
 function Places({ what: { replica, changes }, nowMs }: Told<TracedDevice>) {
   const space = useSpace();
   const titleOf = useTitles(space);

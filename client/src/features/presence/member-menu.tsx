@@ -1,4 +1,4 @@
-/** What can be done about a member. */
+/** The menu of actions on a member. */
 import { MoreHorizontal, ShieldCheck } from "lucide-react";
 import type { MemberRow } from "../../runtime/api/members.ts";
 import { useWays } from "../common/app-context.ts";

@@ -1,4 +1,4 @@
-/** The short list of members in the sidebar, without what only the panel has (members-panel.tsx). */
+/** The short member list in the sidebar. The full list is in members-panel.tsx. */
 import { useWays } from "../common/app-context.ts";
 import { Avatar } from "../../ui/avatar.tsx";
 import { BareButton } from "../../ui/bare-button.tsx";
@@ -9,10 +9,10 @@ import { presenceWords } from "./presence-words.ts";
 import { toldApart } from "../../runtime/api/members.ts";
 import "./members-list.css";
 
-/** How many stand in the sidebar before the rest is left to the panel. */
+/** The maximum number of members in the sidebar. The panel shows the rest. */
 const listedMax = 8;
 
-/** The short list of the sidebar; on phones a page of its own. */
+/** On phones (`heading`), this is a full page that lists every member. */
 export function MembersList({ heading = false }: { readonly heading?: boolean }) {
   const { setSide } = useWays();
   const members = inOrder(useMembers());
@@ -61,7 +61,7 @@ export function MembersList({ heading = false }: { readonly heading?: boolean })
 
 const rank = { online: 0, away: 1, offline: 2 } as const;
 
-/** Me first, then who is there, then by name. Programs come last. */
+/** Sorts the user first, then by presence, then by name. Programs come last. */
 export function inOrder<T extends ShownMember>(members: readonly T[]): T[] {
   return members.toSorted(
     (a, b) =>

@@ -1,4 +1,4 @@
-/** Who is in the space, who is there now, and on which devices. */
+/** The side panel that lists a space's members with their roles, presence and devices. */
 import { MessageSquare, ShieldCheck } from "lucide-react";
 import type { ConversationRow } from "../../runtime/api/chat.ts";
 import type { MemberRow } from "../../runtime/api/members.ts";
@@ -116,7 +116,10 @@ export function MembersPanel() {
   );
 }
 
-/** Somebody may have come back, or may want to be taken for somebody. */
+/**
+ * Warns that a member has the name of an earlier one. It may be the same person with new keys, or
+ * an impersonator.
+ */
 function Namesake({ member }: { readonly member: MemberRow }) {
   const { show } = useWays();
   const words = namesakeWords(member);

@@ -1,4 +1,4 @@
-/** Whether somebody is there, in words. */
+/** Interface text for the presence and sync status of members and devices. */
 import type { DeviceRow, MemberRow } from "../../runtime/api/members.ts";
 import { agoWords } from "../../ui/time-words.ts";
 import { counted } from "../../model/text/list-words.ts";
@@ -15,7 +15,7 @@ export function presenceWords(
   return `Last seen ${agoWords(lastSeen.atMs, nowMs)}${via}`;
 }
 
-/** The same in the middle of a sentence; names keep their letters. */
+/** Lowercases the first character for use inside a sentence. Names in the text keep their case. */
 export const inSentence = (words: string): string => words.charAt(0).toLowerCase() + words.slice(1);
 
 const wordsOfPath = {
@@ -24,13 +24,16 @@ const wordsOfPath = {
   "other devices": "through other devices",
 } as const;
 
-/** How each of these devices is reached, one word for each way; empty if none is there. */
+/**
+ * Describes how the devices are connected, naming each kind of connection once. Empty if none is
+ * connected.
+ */
 export function pathWords(devices: readonly Pick<DeviceRow, "path">[]): string {
   const paths = new Set(devices.flatMap(({ path }) => path ?? []));
   return [...paths].map((path) => wordsOfPath[path]).join(" and ");
 }
 
-/** What a device has of what is known here, and no more than it has told. */
+/** Describes how far a device is behind this one, based only on what it has reported. */
 export function behindWords({ behind, isThis }: Pick<DeviceRow, "behind" | "isThis">): string {
   if (isThis) return "This device";
   if (behind === undefined) return "No sync status yet";

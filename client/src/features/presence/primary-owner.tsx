@@ -1,4 +1,7 @@
-/** The state of a space's primary owner in the members panel, and the way to get one. */
+/**
+ * The members panel's section about the primary owner: problems with the role, and buttons to
+ * request or approve it.
+ */
 import type { ReactNode } from "react";
 import type { MemberId } from "@skein/shared/id/id.ts";
 import { Button } from "../../ui/button.tsx";

@@ -1,6 +1,6 @@
 /**
- * Comparing keys with somebody: the same digits on both screens, or a code that one scans with the other's
- * camera, which opens Skein there and compares by itself.
+ * Dialogs for verifying a member's keys. Two users either compare a safety number on their screens,
+ * or one scans the other's QR code, which opens Skein and compares automatically.
  */
 import { useCallback, useState } from "react";
 import { ShieldCheck } from "lucide-react";
@@ -25,7 +25,7 @@ interface Closes {
 
 const keep = () => {};
 
-/** @param member undefined: the list of all of them. */
+/** @param member undefined to show the safety number of the whole member list. */
 export function CompareDialog({
   member,
   onClose,
@@ -102,13 +102,13 @@ function Namesake({ member }: { readonly member: MemberRow }) {
   );
 }
 
-/** In groups of five, as people read them. */
+/** Shows the number in groups of five digits, for reading aloud. */
 function Digits({ digits }: { readonly digits: string | undefined }) {
   const groups = digits?.match(/\d{5}/gu) ?? [];
   return (
     <p className="safety-digits" aria-busy={digits === undefined} data-testid="safety-number">
       {groups.map((group, at) => (
-        // Two of them may be the same.
+        // Two groups can be equal, so the position is the key.
         <span key={at}>{group} </span>
       ))}
     </p>
@@ -142,7 +142,7 @@ function Verdict({ space, member }: { readonly space: Space; readonly member: Me
   );
 }
 
-/** Somebody's code was scanned, and their keys are compared with those that are known here. */
+/** Shows the result of comparing a scanned code with the keys known on this device. */
 export function ComparedDialog({ link, onClose }: Closes & { readonly link: string }) {
   const app = useApp();
   const ask = useCallback(() => comparedWith(app, link), [app, link]);

@@ -1,6 +1,6 @@
 /**
- * A safety number as a link: who scans it with a camera opens Skein on their device, where it is compared
- * with what that device knows. It names whose keys are meant, and holds no secret.
+ * Encodes a safety number as a link. Scanning it opens Skein on the other device, which compares it
+ * with its own number. The link identifies the member who shows it and contains no secret.
  */
 import type { MemberId } from "@skein/shared/id/id.ts";
 import type { App } from "../../runtime/api/app.ts";
@@ -12,7 +12,7 @@ export const compareLink = (origin: string, me: MemberId, digits: string): strin
 
 export type Compared =
   | { readonly kind: "same" | "other"; readonly space: Space; readonly member: MemberRow }
-  /** Nobody whom this person shares a space with has these keys. */
+  /** No member of any of the user's spaces has these keys. */
   | { readonly kind: "nobody" }
   | { readonly kind: "no code" };
 
@@ -21,7 +21,7 @@ export async function comparedWith(app: App, link: string): Promise<Compared> {
   if (shown === undefined) return { kind: "no code" };
   for (const { tag } of app.spaces.get()) {
     const space = app.space(tag);
-    // Whoever scans it may have opened the page for that: who the members are is read first.
+    // The scan may have just opened the page, so await this first: it loads the members.
     const known = await space?.safetyNumber(shown as MemberId);
     const member = space?.members.get().find(({ id, isMe }) => id === shown && !isMe);
     if (space === undefined || member === undefined || known === undefined) continue;

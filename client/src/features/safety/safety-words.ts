@@ -1,7 +1,7 @@
-/** What is said of a member whose keys are others than those of somebody called like them. */
+/** The warning about a member who has the same name as another member but different keys. */
 import type { MemberRow } from "../../runtime/api/members.ts";
 
-/** Undefined where there is nothing to say: nobody else is called so, or the keys were compared. */
+/** Returns undefined if the name is unique or the member is verified. */
 export function namesakeWords({ name, namesake, isVerified }: MemberRow): string | undefined {
   if (namesake === undefined || isVerified) return undefined;
   return namesake === "here"

@@ -1,3 +1,4 @@
+/** The setting that removes GPS coordinates from attached photos. */
 import { type ReactNode, useMemo } from "react";
 import { photoLocationSetting } from "../../model/files/photo-location.ts";
 import { attempt } from "../../ui/attempt.ts";

@@ -1,4 +1,4 @@
-/** Whether others learn what I have read, space by space, all in one place to be looked through. */
+/** The read receipt setting, with one switch for each space. */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import { useApp } from "../common/app-context.ts";

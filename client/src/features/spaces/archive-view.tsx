@@ -1,4 +1,7 @@
-/** Notes, channels and conversations that were archived, and channels that this person has left: each can still be read, written in and brought back. */
+/**
+ * The Archived page. It lists archived notes, channels and conversations, and channels that the
+ * user left. Each can still be read, written to and restored.
+ */
 import { useState } from "react";
 import { Archive, ArchiveRestore, FileText, Folder } from "lucide-react";
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
@@ -98,7 +101,7 @@ function ArchivedNote({ note: { id, kind }, depth }: AwayRow) {
 }
 
 interface ArchivedRowProps {
-  /** Of a conversation: its own. */
+  /** The conversation's own space. Undefined for a channel. */
   readonly space?: SpaceTag;
   readonly channel: DocumentId;
   readonly name: string;

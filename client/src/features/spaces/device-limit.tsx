@@ -1,4 +1,7 @@
-/** Warns when a space is running out of logs, and lets an owner continue in a copy of it. */
+/**
+ * Warns when a space approaches its limit of logs (one per device), and lets an owner continue in a
+ * copy of the space.
+ */
 import { type ReactNode, useState } from "react";
 import { X } from "lucide-react";
 import { limits } from "@skein/shared/protocol/limits.ts";

@@ -1,13 +1,13 @@
 /**
- * Creates a space with what stands in it from the start: a short welcome note. The channel *general* is
- * part of every space. The note is an ordinary note, written by the person who founds the space, and can be changed or binned.
+ * Creates a space with a short welcome note. The *general* channel needs no setup, because every
+ * space has it. The welcome note is an ordinary note by the creator, and can be edited or deleted.
  */
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { App } from "../../runtime/api/app.ts";
 
 export interface Founded {
   readonly space: SpaceTag;
-  /** To be opened first; undefined if it could not be made. */
+  /** The note to open first. Undefined if it could not be created. */
   readonly welcome: DocumentId | undefined;
 }
 
@@ -18,7 +18,7 @@ export async function foundSpace(app: App, name: string): Promise<Founded> {
   const welcome = await space.createNote("Welcome");
   const open = await space.openNote(welcome);
   try {
-    // Yjs comes with the first open note, not with the first paint.
+    // Import lazily to keep Yjs out of the initial bundle.
     const { writeWelcome } = await import("./welcome-note.ts");
     writeWelcome(open.doc, open.fragment);
   } finally {

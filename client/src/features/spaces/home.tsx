@@ -1,4 +1,7 @@
-/** A space with nothing open: what is new in it, and what to do next. */
+/**
+ * The home page of a space, shown when nothing is open. It lists unread activity and suggests next
+ * steps.
+ */
 import { FileText, Hash } from "lucide-react";
 import { useSpace, useWays } from "../common/app-context.ts";
 import { Button } from "../../ui/button.tsx";

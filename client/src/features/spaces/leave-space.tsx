@@ -1,4 +1,7 @@
-/** Parting with a space: on this device alone, or on all of this person's, with what each does and cannot do. */
+/**
+ * A dialog to delete a space from this device, leave it on all devices, or delete it for everyone.
+ * It explains the effects of each.
+ */
 import { useState } from "react";
 import { useSpace, useWays } from "../common/app-context.ts";
 import { OfflineHostWarning } from "../common/offline-host-warning.tsx";
@@ -15,7 +18,7 @@ import "./leave-space.css";
 export function LeaveSpaceDialog({ onClose }: { readonly onClose: () => void }) {
   const { app, go, show } = useWays();
   const space = useSpace();
-  // As it is called now: it is gone from the list before the dialog is.
+  // Remember the name, because the space is removed before the dialog closes.
   const [name] = useState(() => space.name.get());
   const members = useObservable(space.members);
   const isLoading = useMaybeObservable(space.isLoaded) === false;
@@ -40,7 +43,8 @@ export function LeaveSpaceDialog({ onClose }: { readonly onClose: () => void }) 
 
   const part = (where: "here" | "everywhere") => {
     setBusy(where);
-    // Also what they have cancelled would wait for ever.
+    // Discard a reader's unsent changes, including cancelled ones. Otherwise the deletion would
+    // wait for them forever.
     if (where === "here" && isReader) space.giveUpUnsent();
     const parting = where === "here" ? app.putAway(space.tag) : app.leave(space.tag);
     parting.then(

@@ -1,4 +1,4 @@
-/** The small dialogs: a new space, joining another, and the list of shortcuts. */
+/** Small dialogs: create a space, join a space, link a device, and list the keyboard shortcuts. */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { useWays } from "../common/app-context.ts";
 import { shortcuts } from "../../ui/keys.ts";

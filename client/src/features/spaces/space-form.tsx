@@ -1,4 +1,4 @@
-/** Names a new space and founds it. */
+/** The form that names and creates a space. */
 import { useState } from "react";
 import { useApp } from "../common/app-context.ts";
 import { Button } from "../../ui/button.tsx";

@@ -1,4 +1,4 @@
-/** Which space this is, and the way to the others. */
+/** A button that shows the current space and opens a menu of other spaces and space actions. */
 import {
   Check,
   ChevronsUpDown,

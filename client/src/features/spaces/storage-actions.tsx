@@ -1,4 +1,7 @@
-/** What a user can do while the device cannot save: take the unsaved text along, and restore an erased device. */
+/**
+ * Buttons shown while the device cannot save: copy or download the unsaved text, and restore
+ * storage that the browser erased.
+ */
 import { useState } from "react";
 import { attempt } from "../../ui/attempt.ts";
 import { Button } from "../../ui/button.tsx";

@@ -1,4 +1,7 @@
-/** Recovery from a fork that cannot heal: export the space, and only then delete the local copy. */
+/**
+ * Recovery from a fork that cannot be repaired automatically. The user must export the space before
+ * deleting the local copy.
+ */
 import { type ReactNode, useState } from "react";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { attempt } from "../../ui/attempt.ts";

@@ -1,4 +1,7 @@
-/** Where a person enters the token of a relay's operator, so that the relay takes their new spaces. */
+/**
+ * A dialog for entering the operator's token, which a private relay requires before it accepts new
+ * spaces.
+ */
 import { useState } from "react";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { TokenAnswer } from "../../runtime/api/app.ts";

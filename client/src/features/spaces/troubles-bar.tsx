@@ -1,4 +1,6 @@
-/** What is wrong or worth knowing for the whole tab, above what is open. Never a pop-up. */
+/**
+ * The bar above the main content that shows errors and notices. They are never shown as pop-ups.
+ */
 import { useEffect, useState, type ReactNode } from "react";
 import { MonitorSmartphone, X } from "lucide-react";
 import type { Trouble } from "../../runtime/api/app.ts";
@@ -22,10 +24,13 @@ import {
 } from "../../runtime/api/trouble-words.ts";
 import "./troubles-bar.css";
 
-/** Newest of each kind; more than two at a time nobody reads. */
+/** The maximum number of problems shown at once. Only the newest of each kind is considered. */
 const shownMax = 2;
 
-/** In a space, where the side can show details. */
+/**
+ * The bar inside a space. It adds notices about that space, and can open the sync panel for
+ * details.
+ */
 export function TroublesBar({
   isTalking,
   open,
@@ -64,7 +69,7 @@ export function TroublesBar({
   );
 }
 
-// Where it cannot be loaded the settings still have the switch.
+// Optional: if it fails to load, notifications can still be turned on in Settings.
 const NotifyOffer = later(() =>
   import("../unread/notify-offer.tsx").then(
     (part) => part.NotifyOffer,
@@ -104,7 +109,10 @@ const DeviceLimitWarning = later<{ readonly used: number }>(() =>
 );
 const RelayQuestion = later(async () => (await import("../sync/relay-question.tsx")).RelayQuestion);
 
-/** Shown only in its own space, which may stay at the other address for good. */
+/**
+ * Asks whether a restored space has moved to this relay. It is shown only in that space, which may
+ * stay at the other address permanently.
+ */
 function ElsewhereLine(): ReactNode {
   const { tag } = useSpace();
   const trouble = useObservable(useApp().troubles).find(
@@ -134,7 +142,10 @@ const RevocationLine = later<{ readonly space: Space }>(() =>
 );
 const hasMissed = new Cell(false);
 
-/** It comes while the person is elsewhere, so nothing moves under their hand. */
+/**
+ * Offers notifications after a missed message. It appears while the user is away, so the layout
+ * does not shift while they work.
+ */
 function MissedLine() {
   const unread = useShown(useApp().spaces, (all) => all.reduce((sum, one) => sum + one.unread, 0));
   useEffect(() => {
@@ -148,7 +159,10 @@ function MissedLine() {
   );
 }
 
-/** Stays until it is over or stopped: nobody is to find out by the space being gone. */
+/**
+ * Warns that an owner is deleting the space. It cannot be dismissed, so that the deletion surprises
+ * nobody.
+ */
 function EndingLine() {
   const { show } = useWays();
   const space = useSpace();
@@ -181,7 +195,10 @@ function EndingLine() {
   );
 }
 
-/** Above every channel and conversation of the space, until it is closed: who only reads along writes in none. */
+/**
+ * Announces members' new devices until it is dismissed. It appears above every channel and
+ * conversation, because a device that only reads would not show up in any of them.
+ */
 function FurtherDevicesLine() {
   const { show } = useWays();
   const space = useSpace();
@@ -214,7 +231,7 @@ const onDay = (atMs: number, nowMs: number): string =>
 
 export interface TroublesProps {
   readonly hasDetails: boolean;
-  /** What else is worth knowing here, before the rest. */
+  /** Additional notices, shown before the problems. */
   readonly children?: ReactNode;
 }
 
@@ -230,7 +247,7 @@ export function Troubles({ hasDetails, children }: TroublesProps) {
 
   const newestByKind = new Map<string, Trouble>();
   for (const trouble of troubles) newestByKind.set(trouble.kind, trouble);
-  // No other fork may hide one that the user has to repair.
+  // A fork that the user must repair takes priority over newer forks.
   const stranded = troubles.find(
     (each) =>
       each.kind === "fork" && each.isStranded === true && app.space(each.space) !== undefined,

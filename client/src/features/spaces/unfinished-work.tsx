@@ -9,13 +9,13 @@ import { useApp } from "../common/app-context.ts";
 import { BarLine } from "../common/bar-line.tsx";
 import { saveBlob } from "../files/save-file.ts";
 
-/** The others follow as these are dismissed. */
+/** Further notices appear as these are dismissed. */
 const shownMax = 3;
 
 export function UnfinishedWorkLines(): ReactNode {
   const app = useApp();
   const [journal, setJournal] = useState<WorkJournal>();
-  // If it cannot be loaded, the messages stay stored for the next page.
+  // If the journal fails to load, its notices stay stored for the next page load.
   useEffect(() => void app.workJournal().then(setJournal, () => {}), [app]);
   const unfinished = useMaybeObservable(journal?.unfinished) ?? [];
   return unfinished.slice(0, shownMax).map(({ id, message, text }) => (

@@ -1,8 +1,11 @@
-/** What a reader loses by deleting a space from the device. */
+/** Counts the unsent changes that a read-only member loses by deleting a space from the device. */
 import type { App } from "../../runtime/api/app.ts";
 import type { Space } from "../../runtime/api/space.ts";
 
-/** How many changes. Those in conversations count as waiting, too, but there a reader may write: they are sent. */
+/**
+ * The space's `waiting` count includes its conversations. Those are subtracted, because a reader
+ * can write there and they will be sent.
+ */
 export const unsendable = (app: Pick<App, "space">, space: Space): number =>
   space.innerSpaces
     .get()

@@ -1,7 +1,7 @@
-/** The words of the note that a new space begins with, as the nodes that the editor knows. */
+/** The content of a new space's welcome note, as editor nodes. */
 import * as Y from "yjs";
 
-/** Name, attributes, and either words or nodes inside. */
+/** A node's name, its attributes, and its text or children. */
 type Node = readonly [name: string, attributes: Attributes, inside: string | readonly Node[]];
 type Attributes = Readonly<Record<string, string | number | boolean>>;
 
@@ -39,7 +39,10 @@ const welcome: readonly Node[] = [
   ),
 ];
 
-/** One transaction, so that it is one change of mine. Leaves alone what has content already. */
+/**
+ * Writes the note in one transaction, so that it is a single change. Does nothing if the note
+ * already has content.
+ */
 export function writeWelcome(doc: Y.Doc, fragmentName: string): void {
   const fragment = doc.getXmlFragment(fragmentName);
   if (fragment.length > 0) return;
@@ -49,10 +52,10 @@ export function writeWelcome(doc: Y.Doc, fragmentName: string): void {
 function elementOf([name, attributes, inside]: Node): Y.XmlElement {
   const element = new Y.XmlElement(name);
   for (const [key, value] of Object.entries(attributes)) {
-    // Yjs stores any JSON value; its types know only text.
+    // Yjs stores any JSON value, but its types allow only strings.
     element.setAttribute(key, value as string);
   }
-  // Not `push`, which asks for the length of what is not part of a document yet.
+  // Avoid `push`, which reads the length of an element that is not in a document yet.
   element.insert(0, typeof inside === "string" ? [new Y.XmlText(inside)] : inside.map(elementOf));
   return element;
 }

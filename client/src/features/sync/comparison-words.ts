@@ -1,4 +1,7 @@
-/** What came of comparing devices, in a sentence, and as a report without content, names or keys. */
+/**
+ * Formats the result of comparing devices, as a sentence and as a report that contains no content,
+ * names or keys.
+ */
 import type { Comparison } from "../../runtime/api/sync.ts";
 import { counted } from "../../model/text/list-words.ts";
 

@@ -1,13 +1,13 @@
 /**
- * The picture of who is connected with whom, as arithmetic: the relay and every device stand on one circle,
- * so no line between two of them runs through a third.
+ * Computes the layout of the network map. The relay and all devices are on one circle, so no line
+ * between two nodes passes through a third.
  */
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import { type MemberRow, toldApart } from "../../runtime/api/members.ts";
 import type { DeviceConnections } from "../../runtime/api/sync.ts";
 import { namesInWords } from "../../model/text/list-words.ts";
 
-/** From the upper left corner, in px. */
+/** A position in pixels from the top left corner. */
 export interface Point {
   readonly x: number;
   readonly y: number;
@@ -18,26 +18,26 @@ export interface GraphDevice extends Point {
   readonly member: MemberRow;
   readonly presence: MemberRow["presence"];
   readonly isThis: boolean;
-  /** Counts the devices of a member who has several, from 1. */
+  /** The device's number, from 1, if its member has several devices. */
   readonly number: number | undefined;
-  /** What the lines that end here say. */
+  /** A text description of the device's connections. */
   readonly words: string;
 }
 
 export interface GraphLine {
-  /** Of both ends, or of the device that is connected with the relay. */
+  /** The ids of both devices, or of the one device for a line to the relay. */
   readonly id: string;
   readonly way: "direct" | "relay";
   readonly from: Point;
   readonly to: Point;
-  /** Grows with every change that goes this way. */
+  /** A counter of the changes sent over this connection. */
   readonly passed: number;
 }
 
 export interface Graph {
   readonly width: number;
   readonly height: number;
-  /** What a name may take up. */
+  /** The maximum width of a name label. */
   readonly nameWidth: number;
   readonly relay: Point;
   readonly devices: readonly GraphDevice[];
@@ -45,18 +45,24 @@ export interface Graph {
 }
 
 const devicesMax = 12;
-/** What the panel has beside its margins at 320 px. */
+/** The width of a 320 px panel without its margins. */
 const width = 280;
-/** With twelve devices. */
+/** The label width with twelve devices. */
 const nameWidthMin = 52;
-/** Of an avatar's middle from what else there is: half of it with its ring, or with the name below. */
+/**
+ * The space needed above an avatar's centre (half the avatar and its ring) and below it (including
+ * the name).
+ */
 const [above, below] = [20, 36] as const;
-/** Between neighbours on the circle, where there is room. */
+/** The preferred distance between neighbours on the circle. */
 const apart = 72;
 const radiusMin = 56;
 const radiusMax = (width - nameWidthMin) / 2;
 
-/** Devices in the order of the members' list, this one first. Those whose member is not known are left out. */
+/**
+ * Places this device first, then the others in member order. Devices of unknown members are
+ * omitted.
+ */
 export function connectionGraph(
   members: readonly MemberRow[],
   connections: readonly DeviceConnections[],
@@ -81,11 +87,11 @@ export function connectionGraph(
     }
     for (const { replica: peer, passed } of said.peers) {
       const to = placeOf.get(peer);
-      // What this device is connected with it knows itself.
+      // Ignore other devices' reports of connections to this one, which knows its own.
       if (to === undefined || peer === replica || peer === self) continue;
       const id = idOf(replica, peer);
       const known = lines.get(id);
-      // Both ends count the same: whoever was asked later knows of more.
+      // Both ends count the same changes, so the higher count is the more recent.
       const most = Math.max(passed, known?.passed ?? 0);
       lines.set(id, { id, way: "direct", from, to, passed: most });
     }
@@ -108,13 +114,16 @@ export function connectionGraph(
     };
   });
   const height = 2 * radius + above + below;
-  // Up to the margin, and to the next name where two stand side by side.
+  // A label may extend to the margin or to its neighbour's label.
   const between = 2 * radius * Math.sin(Math.PI / count);
   const nameWidth = Math.floor(Math.min(between, width - 2 * radius));
   return { width, height, nameWidth, relay, devices, lines: [...lines.values()] };
 }
 
-/** Devices that are probably in the picture, before anything is known of their connections. */
+/**
+ * Returns the devices that will probably be shown, for the layout before any connections are
+ * reported.
+ */
 export function expected(members: readonly MemberRow[]): readonly DeviceConnections[] {
   return members
     .flatMap(({ devices }) => devices)
@@ -124,7 +133,7 @@ export function expected(members: readonly MemberRow[]): readonly DeviceConnecti
     .map(({ replica }) => ({ replica, connections: undefined }));
 }
 
-/** "You", "Ben, device 2". */
+/** Returns a label such as "You" or "Ben, device 2". */
 export function nameOfDevice(member: MemberRow, index: number): string {
   const { isMe, devices } = member;
   const whose = isMe ? "You" : toldApart(member);
@@ -148,7 +157,7 @@ const idOf = (...ends: readonly [ReplicaId, ReplicaId]): string => ends.toSorted
 
 const center = (radius: number): Point => ({ x: width / 2, y: radius + above });
 
-/** Points at equal distances, clockwise from the top. */
+/** Returns evenly spaced points, clockwise from the top. */
 function circle(count: number, radius: number): Point[] {
   const { x, y } = center(radius);
   return Array.from({ length: count }, (_, at) => {

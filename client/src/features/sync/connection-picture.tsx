@@ -1,6 +1,6 @@
 /**
- * Who is connected with whom, live: devices around the relay's mark, a line for each connection, and a pulse
- * on it when changes pass. Every device says its connections in words to who does not see the lines.
+ * The live network map. It shows the relay and devices, a line for each connection, and a pulse
+ * when changes are sent. Each device also has a text description for screen readers.
  */
 import { useEffect, useState } from "react";
 import { Server } from "lucide-react";
@@ -95,7 +95,7 @@ function Device({ nameWidth, ...device }: GraphDevice & { readonly nameWidth: nu
 }
 
 function Line({ way, from, to, passed }: Omit<GraphLine, "id">) {
-  // What passed before somebody looked is no news, nor is a connection that begins to count anew.
+  // Do not pulse for changes from before the map opened, or when a reconnection resets the counter.
   const [before] = useState(passed);
   const ends = { x1: from.x, y1: from.y, x2: to.x, y2: to.y };
   return (

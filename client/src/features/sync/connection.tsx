@@ -1,4 +1,6 @@
-/** How this device is connected in a space: with its relay, and directly; and the switch that ends both. */
+/**
+ * The sync panel's section for the relay and direct connections, with the "Work offline" switch.
+ */
 import { parseUrl } from "../../platform/parse-url.ts";
 import type { Network } from "../../runtime/api/sync.ts";
 import { useSpace, useWays } from "../common/app-context.ts";
@@ -18,7 +20,7 @@ export function Connection() {
   const relayOnly = useObservable(app.relayOnly);
   const { network: ofSpace, coming, devicesDirect } = useObservable(space.sync);
   const isOff = ofDevice.kind === "off";
-  // Other spaces may be connected where the relay refuses this one.
+  // Use this space's state, because the relay may refuse this space while others are connected.
   const network = isOff ? ofDevice : ofSpace;
   const nowMs = useNow(network.kind === "waiting" ? 500 : 60_000);
   return (
@@ -78,7 +80,7 @@ export function Connection() {
   );
 }
 
-/** The relay's name comes as an address or as a bare host, which parses as an address without one. */
+/** `relay` is a URL or a bare host. A bare host parses as a URL with an empty host. */
 function hostOf(relay: string): string {
   return parseUrl(relay)?.host || relay;
 }

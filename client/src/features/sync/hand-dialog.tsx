@@ -1,6 +1,7 @@
 /**
- * Two people connect their devices where nothing else can tell these of each other: one shows a code, the
- * other enters it and shows one in return. By a camera, a cable, a messenger or aloud.
+ * A dialog that connects two devices without a relay by manual signalling. One user shows a code,
+ * and the other enters it and shows a reply code. Codes can be passed by camera, cable, messenger
+ * or voice.
  */
 import { useCallback, useEffect, useRef, useState } from "react";
 import { Copy } from "lucide-react";
@@ -19,7 +20,7 @@ import { handRefusalWords } from "./hand-words.ts";
 import { Form } from "../../ui/form.tsx";
 import "./hand-dialog.css";
 
-/** For a member, for somebody new, or in return. */
+/** A code for an existing member, an invite code for a new member, or a reply code. */
 type CodeKind = "offered" | "invited" | "answered";
 
 type Step =
@@ -29,7 +30,7 @@ type Step =
 
 export interface HandDialogProps {
   readonly tag: SpaceTag;
-  /** Who has just joined by a code answers it. */
+  /** The invite code with which the user just joined. The dialog starts by replying to it. */
   readonly given: string | undefined;
   readonly onClose: () => void;
 }

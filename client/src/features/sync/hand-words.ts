@@ -1,4 +1,4 @@
-/** Why a code that people carry between two devices was not taken, and what to do. */
+/** Interface text that explains why a manual connection code was rejected and what to do. */
 import type { HandRefusal } from "../../runtime/api/sync.ts";
 
 const begin = "Start over: one of you creates a code and the other enters it.";

@@ -1,4 +1,4 @@
-/** The words of the outbox, and its order. */
+/** Interface text, grouping and ordering for the outbox. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { plainName } from "../../model/files/file-words.ts";
 import type { Network, OutboxItem } from "../../runtime/api/sync.ts";
@@ -6,7 +6,7 @@ import { faultWords } from "../../runtime/api/trouble-words.ts";
 import { namesInWords } from "../../model/text/list-words.ts";
 import { agoWords, untilWords } from "../../ui/time-words.ts";
 
-/** Under the name of the conversation or note. */
+/** The label for each kind of item, shown under the name of its conversation or note. */
 const kindWords: Readonly<Record<OutboxItem["kind"], string>> = {
   message: "Message",
   amendment: "Message edit",
@@ -16,7 +16,7 @@ const kindWords: Readonly<Record<OutboxItem["kind"], string>> = {
   unreadable: "Damaged and cannot be sent",
 };
 
-/** Else nobody could tell which of them they cancel. */
+/** More specific labels for amendments, so that the user knows which one they are cancelling. */
 const doesWords: Readonly<Partial<Record<NonNullable<OutboxItem["does"]>, string>>> = {
   edit: "Edit",
   delete: "Message deletion",
@@ -28,11 +28,14 @@ const doesWords: Readonly<Partial<Record<NonNullable<OutboxItem["does"]>, string
 
 const whatOf = ({ kind, does }: OutboxItem): string => (does && doesWords[does]) ?? kindWords[kind];
 
-/** What it is about, as far as it can be told. */
+/** Returns the item's own label if it has one, otherwise its kind. */
 export const labelOf = (item: OutboxItem): string =>
   item.kind === "note" || item.label === "" ? whatOf(item) : item.label;
 
-/** What else is to be said: how long it has been waiting, and what it is where its label is not that. */
+/**
+ * Returns the secondary text: how long the item has waited, and its kind if the label does not show
+ * that.
+ */
 export function asideOf(item: OutboxItem, nowMs: number): string {
   const ago = agoWords(item.sinceMs, nowMs);
   const isSaid = item.kind === "message" || labelOf(item) === whatOf(item);
@@ -41,11 +44,14 @@ export function asideOf(item: OutboxItem, nowMs: number): string {
 
 /** One line of the outbox. */
 export interface Line extends OutboxItem {
-  /** How many items it stands for. */
+  /** The number of items that the line represents. */
   readonly count: number;
 }
 
-/** Writing in a note makes an entry every few seconds: they are one line, as old as the first of them. */
+/**
+ * Merges a note's edits into one line with the time of the oldest, because typing creates an entry
+ * every few seconds.
+ */
 export function linesOf(items: readonly OutboxItem[]): readonly Line[] {
   const lines = Map.groupBy(items, ({ kind, document, key }) => (kind === "note" ? document : key));
   return [...lines.values()].flatMap(([first, ...more]) =>
@@ -58,7 +64,10 @@ interface Group<Item> {
   readonly items: readonly Item[];
 }
 
-/** By conversation and note. Whichever has waited longest is first, and in it what has. */
+/**
+ * Groups items by conversation or note. Groups, and the items in each, stay in order from oldest to
+ * newest.
+ */
 export const groupsOf = <Item extends OutboxItem>(items: readonly Item[]): readonly Group<Item>[] =>
   [...Map.groupBy(items, ({ document }) => document)].map(([document, group]) => ({
     document,

@@ -1,6 +1,7 @@
 /**
- * What exists only on this device, by conversation and note, oldest first: why it is still here, when it is
- * tried again, and taking back what nobody can have yet.
+ * The outbox lists changes that exist only on this device, by conversation and note, oldest first.
+ * It shows why they are unsent and when the next attempt is, and can cancel changes that nobody can
+ * have received.
  */
 import { type RefObject, useRef } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
@@ -30,9 +31,9 @@ import {
 import { useStandingFiles } from "./use-standing-files.ts";
 import "./outbox.css";
 
-/** More than this nobody reads; the count is in the heading. */
+/** The maximum number of lines. The heading shows the full count. */
 const shownMax = 50;
-/** As long as the notice with *Undo* stands, and a little more. */
+/** Slightly longer than the *Undo* notice is shown. */
 const undoForMs = 8_500;
 
 type Taken = Extract<TakenBack, { kind: "taken back" }>;
@@ -47,7 +48,8 @@ export function Outbox() {
   const titleOf = useTitles(space);
   const heading = useRef<HTMLHeadingElement>(null);
   const shown = linesOf(outbox).slice(0, shownMax);
-  // More may wait than is listed. While nothing is, that is only what arrives at once.
+  // `waiting` can exceed the listed items. While the list is empty, it counts only changes that are
+  // about to be delivered, so ignore it.
   const count = outbox.length === 0 ? Number(sendsFiles) : Math.max(outbox.length, waiting);
   const more = shown.reduce((rest, line) => rest - line.count, count);
   return (
@@ -76,7 +78,7 @@ export function Outbox() {
                     key={item.key}
                     item={item}
                     space={(item.conversation && app.space(item.conversation)) ?? space}
-                    // Its button goes with it.
+                    // The item's button is about to disappear.
                     onGoing={() => heading.current?.focus({ preventScroll: true })}
                   />
                 ))}
@@ -86,7 +88,7 @@ export function Outbox() {
           {more > 0 && <p className="panel-quiet">and {more} more</p>}
         </>
       )}
-      {/* Without a connection the reason above is theirs, too. */}
+      {/* When offline, the reason above also covers the files. */}
       {filesStand && (filesStand !== "offline" || outbox.length === 0) && (
         <FileReason stands={filesStand} heading={heading} />
       )}
@@ -95,7 +97,7 @@ export function Outbox() {
 }
 
 interface ReasonProps {
-  /** Where the focus goes when the button does. */
+  /** Receives the focus when the button disappears. */
   readonly heading: RefObject<HTMLElement | null>;
 }
 
@@ -118,7 +120,7 @@ function FileReason({ stands, heading }: ReasonProps & { readonly stands: Stands
   );
 }
 
-/** Why nothing has left, and what can be done about it now. */
+/** Explains why the changes are unsent, and offers a retry. */
 function Reason({ heading }: ReasonProps) {
   const { app } = useWays();
   const space = useSpace();
@@ -195,7 +197,7 @@ async function takeBack(space: Space, { key, document }: OutboxItem): Promise<vo
     tell("Sending cancelled. No one received it.", {
       label: "Undo",
       run: () => {
-        // It may be cancelled once more, and has its full time then.
+        // Stop the timer, so that a second cancellation gets its full undo period.
         clearTimeout(forgetting);
         attempt(writeAgain(space, document, taken), "It could not be restored.");
       },
@@ -205,7 +207,10 @@ async function takeBack(space: Space, { key, document }: OutboxItem): Promise<vo
   }
 }
 
-/** A message stands at the end then: what stands in its place does nothing any more. */
+/**
+ * Undoes a cancellation by writing the message or edit again. A message goes to the end of the
+ * channel, because the cancelled entry stays void.
+ */
 async function writeAgain(
   space: Space,
   document: DocumentId,
@@ -221,7 +226,10 @@ async function writeAgain(
   await writing.finally(() => channel.close());
 }
 
-/** Its files are kept while it can be undone. Where this tab does not live so long they go a day later. */
+/**
+ * Deletes a cancelled message's files after the undo period. If the tab closes first, they are
+ * deleted a day later.
+ */
 async function forget(space: Space, document: DocumentId, { files }: Taken): Promise<void> {
   const kept = await space.files();
   for (const file of files) await kept.discard(document, file).catch(() => {});

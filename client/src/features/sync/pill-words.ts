@@ -1,6 +1,6 @@
 /**
- * From the facts of replication to the few words that are always on the screen. The states and their
- * words are those of the table in docs (sync pill); which one holds is decided here and nowhere else.
+ * Derives the state and text of the sync pill, the status indicator that is always on screen. This
+ * is the only place that chooses between the states.
  */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
@@ -25,7 +25,7 @@ export function pillState(
   > &
     Partial<Pick<SyncState, "filesStand" | "mayOnlyRead">>,
   troubles: readonly Trouble[],
-  /** What the browser says of the machine's network. */
+  /** The browser's `navigator.onLine` state. */
   online: boolean,
   isUnsaved = false,
 ): PillState {
@@ -34,8 +34,8 @@ export function pillState(
   if (what !== undefined) return { kind: "trouble", what };
   const { network, waiting } = sync;
   if (network.kind === "off") return { kind: "offline", waiting, byChoice: true };
-  // Others are there all the same if they are reached directly. What is not kept by any of them for good, as
-  // in private windows, waits for the relay.
+  // Direct connections count as connected. The exception is changes that no connected device stores
+  // durably (as in private windows), which must wait for the relay.
   const hasToWait = waiting > 0 && sync.missing + sync.coming === 0;
   if (network.kind !== "connected" && (sync.devicesDirect === 0 || hasToWait)) {
     if (!online) return { kind: "offline", waiting, byChoice: false };
@@ -43,7 +43,7 @@ export function pillState(
     return { kind: "retrying", retryAtMs, waiting };
   }
   if (sync.mayOnlyRead === true) return { kind: "trouble", what: "changes cannot be sent" };
-  // It is not "syncing" while a file stands, unless that is only for want of a connection.
+  // A stalled file is an error rather than "syncing", unless it only lacks a connection.
   if (sync.filesStand !== undefined && sync.filesStand !== "offline") {
     return { kind: "trouble", what: "a file cannot be sent" };
   }
@@ -52,11 +52,11 @@ export function pillState(
   return devices > 0 ? { kind: "equal", devices } : { kind: "alone" };
 }
 
-/** Those that concern a space: the device's own, and no other space's. */
+/** Returns the problems that concern a space: its own and the device's. */
 export const troublesOf = (space: SpaceTag, troubles: readonly Trouble[]): readonly Trouble[] =>
   troubles.filter((trouble) => !("space" in trouble) || trouble.space === space);
 
-/** What stands in the pill. */
+/** Returns the pill's main text. */
 export function pillWords(state: PillState, nowMs: number): string {
   switch (state.kind) {
     case "trouble":
@@ -76,7 +76,7 @@ export function pillWords(state: PillState, nowMs: number): string {
   }
 }
 
-/** A second line where the first one does not tell what exists only here. */
+/** Returns a second line if the main text does not mention the unsent changes. */
 export function pillAside(state: PillState): string | undefined {
   return state.kind === "retrying" && state.waiting > 0 ? kept(state.waiting) : undefined;
 }
@@ -86,9 +86,10 @@ function kept(count: number): string {
 }
 
 /**
- * Two seconds before another kind of state shows; trouble and one's own switch show at once. So does whether
- * anybody else is there: the list of members beside it does not wait. A few more or less to sync wait as
- * long: where several people type that changes with every entry.
+ * A new kind of state is shown after two seconds. Errors and the user's offline switch show
+ * immediately. So does whether anyone else is online, to match the member list beside the pill.
+ * Small changes in the remaining count also wait, because it changes with every entry while several
+ * people type.
  */
 export const pillRules: SteadyRules<PillState> = {
   same: (a, b) => a.kind === b.kind,
@@ -105,7 +106,7 @@ function differByFew(a: PillState, b: PillState): boolean {
   return by > 0 && by < 10;
 }
 
-/** It says that others are there, or that nobody is, and that is not so any more. */
+/** Whether the displayed state is now wrong about whether other devices are online. */
 function isBelied(shown: PillState, state: PillState): boolean {
   if (state.kind !== "syncing" && state.kind !== "equal" && state.kind !== "alone") return false;
   const isAnybody = state.kind !== "alone" && state.devices > 0;
@@ -121,13 +122,15 @@ function troubleWords(troubles: readonly Trouble[], network: Network): string | 
   return wordsByCode.get(network.code) ?? "the relay refused this device";
 }
 
-/** What this device writes in a space does not reach the others, however long it tries. */
+/**
+ * Whether the problem stops this device's changes from reaching others, however often it retries.
+ */
 function blocksOwn(trouble: Trouble): boolean {
   if (trouble.kind === "damaged") return trouble.author === undefined && !trouble.sent;
   return trouble.kind === "fork" && trouble.author === undefined && !trouble.healed;
 }
 
-/** Undefined where people are told elsewhere and nothing is wrong with replication. */
+/** Undefined for problems that are reported elsewhere and do not affect replication. */
 const wordsByTrouble: Readonly<Record<Trouble["kind"], string | undefined>> = {
   "storage full": "storage full",
   "storage failed": "storage failed",

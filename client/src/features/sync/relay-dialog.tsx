@@ -15,7 +15,7 @@ export interface RelayDialogProps {
   readonly space: SpaceTag;
   /** The address that an owner has announced. */
   readonly movedTo: string | undefined;
-  /** The backup dialog, which interrupts the steps. */
+  /** The backup dialog, which temporarily replaces this one. */
   readonly Backup: ComponentType<{ readonly onClose: () => void }>;
   readonly onClose: () => void;
 }

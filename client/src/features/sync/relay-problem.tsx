@@ -1,4 +1,7 @@
-/** Names the cause of a failed connection, which browsers hide from the page: the relay is asked. */
+/**
+ * Explains why a connection failed. Browsers hide the cause of WebSocket errors, so this asks the
+ * relay.
+ */
 import { useEffect, useState } from "react";
 import type { ConnectionProblem } from "@skein/shared/protocol/relay-reports.ts";
 import type { Network } from "../../runtime/api/sync.ts";

@@ -1,4 +1,7 @@
-/** Whether every device that is here shows the same, when somebody asks; and a report of it to hand on. */
+/**
+ * The "Verify convergence" tool. On request, it checks that all online devices have the same
+ * content, and offers a report to copy.
+ */
 import { useEffect, useRef } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { ComparedDevice, Comparison } from "../../runtime/api/sync.ts";
@@ -30,7 +33,8 @@ export function StateComparison() {
   useEffect(() => () => stop.current?.(), []);
   const isRunning = comparison?.isOver === false;
   useEffect(() => {
-    // Whoever sees it run keeps it running: the tab that began it may be gone.
+    // Every tab that shows a running comparison keeps it running, because the tab that started it
+    // may close.
     if (!isRunning) return;
     stop.current?.();
     stop.current = space.compareStates(false);

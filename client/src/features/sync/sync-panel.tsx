@@ -74,7 +74,7 @@ export function Devices() {
   );
 }
 
-/** How many are open of this device: no tab is told when another one goes. */
+/** Polls the number of open tabs, because a tab is not notified when another closes. */
 function useTabs(): number {
   const { app } = useWays();
   const nowMs = useNow(2_000);

@@ -1,4 +1,4 @@
-/** How far everything has come, always on the screen, in one line; opens the sync panel. */
+/** The one-line sync status that is always on screen. Pressing it opens the sync panel. */
 import { useEffect, useRef } from "react";
 import { clock } from "../../platform/clock.ts";
 import { announce } from "../../ui/announce.tsx";
@@ -25,7 +25,7 @@ export function SyncPill() {
   const nowMs = useNow(state.kind === "retrying" ? 500 : 60_000);
   const aside = pillAside(state);
   const isOpen = side?.kind === "sync";
-  // Spoken when the kind of state changes, not with every second of a countdown.
+  // Announce only when the kind of state changes, not on every second of a countdown.
   const { kind } = state;
   const spoken = useRef(kind);
   useEffect(() => {

@@ -1,4 +1,4 @@
-/** The state of the sync pill, held steady for what is on the screen. */
+/** Returns the state of the sync pill, with hysteresis so that it does not flicker. */
 import { useMemo } from "react";
 import { derived, sameValue } from "../../platform/observable.ts";
 import { useSpace, useWays } from "../common/app-context.ts";

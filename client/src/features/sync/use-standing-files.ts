@@ -1,4 +1,7 @@
-/** The names of the files that do not go out for one reason, in the space and in its conversations. */
+/**
+ * Returns the names of files whose upload is stalled for the given reason, in the space and its
+ * conversations.
+ */
 import { useEffect, useState } from "react";
 import type { Standstill } from "@skein/shared/device/file-transfers.ts";
 import { useApp, useSpace } from "../common/app-context.ts";
@@ -17,7 +20,7 @@ export function useStandingFiles(stands: Standstill): readonly string[] {
         setNames(found.flat());
       }),
     );
-    // Where files cannot be loaded, they go unnamed.
+    // If a file store fails to load, its files are not named.
     const watching = Promise.all(undos.map((undo) => undo.catch(() => undefined)));
     return () => void watching.then((all) => all.forEach((undo) => undo?.()));
   }, [app, space, conversations, stands]);

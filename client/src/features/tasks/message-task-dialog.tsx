@@ -46,7 +46,7 @@ function TaskForm({ place, from, message, onClose }: MessageFormProps): ReactNod
   const [isConfirmed, setConfirmed] = useState(false);
   const [isBusy, setBusy] = useState(false);
   const [problem, setProblem] = useState<string>();
-  /** By target, so that a second attempt does not create a second note. */
+  /** The notes created so far, by target, so that a retry does not create a second note. */
   const created = useRef(new Map<string, DocumentId>());
   const target = targets.find(({ value }) => value === chosen);
   const warning = copyWarning(

@@ -1,4 +1,7 @@
-/** Turns a chat message into a task: where it can go, and who would then read it. */
+/**
+ * Helpers for turning a chat message into a task: the notes that it can go to, and who could then
+ * read it.
+ */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { Roster } from "../../model/chat/roster.ts";
 import { type Content, Text } from "../../model/content/content.ts";
@@ -20,11 +23,14 @@ export interface TaskTarget {
   readonly space: Space | undefined;
   /** Undefined for a new note. */
   readonly note: DocumentId | undefined;
-  /** People who cannot read the message could read the task. */
+  /** Whether people who cannot read the message could read the task. */
   readonly isWider: boolean;
 }
 
-/** The first is the default, and is in the message's own audience or private. */
+/**
+ * Lists the possible target notes. The first is the default, and is either private or has the
+ * message's own audience.
+ */
 export function taskTargets(app: App, from: Space): TaskTarget[] {
   const outer = (from.within && app.space(from.within)) ?? from;
   const isWritable = (space: Space): boolean => space.myRole.get() !== "reader";
@@ -73,7 +79,9 @@ export async function hasOutsideReaders(app: App, { space, note }: TaskTarget): 
   return hasGuests || space.tree.get().get(note)?.published !== undefined;
 }
 
-/** Names the members whom the text mentions and who have no keys to the target. Empty if there are none. */
+/**
+ * Returns a warning about mentioned members who cannot read the target note, or an empty string.
+ */
 export function assigneeWarning(text: string, { space }: TaskTarget, roster: Roster): string {
   const readers = new Set<string>(space?.members.get().map(({ id }) => id));
   const names = [...new Set(assigneesOf({ parts: [{ text }] }, roster))].flatMap((id) => {
@@ -85,7 +93,10 @@ export function assigneeWarning(text: string, { space }: TaskTarget, roster: Ros
     : `${namesInWords(names)} cannot read that note, and will not see the task.`;
 }
 
-/** @param href the message's address. @param due empty for none. */
+/**
+ * @param href the message's URL.
+ * @param due the due date, or an empty string.
+ */
 export function taskLine(text: string, href: string, due: string, roster: Roster): Content {
   const runs = [
     { text: `${text.trim().toWellFormed()} (`, marks: {} },

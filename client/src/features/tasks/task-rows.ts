@@ -12,7 +12,7 @@ export interface TaskRow {
   readonly audience: NoteAudience;
   readonly note: DocumentId;
   readonly task: Task;
-  /** No other member can read its note. */
+  /** Whether no other member can read the task's note. */
   readonly isPrivate: boolean;
 }
 
@@ -38,7 +38,10 @@ export async function taskRows(audiences: readonly NoteAudience[]): Promise<Obse
   }));
 }
 
-/** Nobody else can do a task in a note that only this user sees, whoever it mentions. */
+/**
+ * Whether the task is assigned to the user. A task in a private note always is, whoever it
+ * mentions.
+ */
 export const isMine = ({ task, isPrivate }: TaskRow, roster: Roster): boolean =>
   isPrivate || assigneesOf(task, roster).some((id) => roster.get(id)?.isMe);
 

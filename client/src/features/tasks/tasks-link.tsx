@@ -5,7 +5,10 @@ import { pathOf, type Place } from "../../model/places/place.ts";
 import { useShown } from "../../ui/observable.ts";
 import { useSpace } from "../common/app-context.ts";
 
-/** A space with fewer notes is indexed when the view opens. */
+/**
+ * With at least this many notes, tasks are indexed in the background. Smaller spaces are indexed
+ * when the view opens.
+ */
 const preparedNotesMin = 50;
 const prepareAfterMs = 3_000;
 

@@ -32,7 +32,7 @@ const stateWords = {
   current: "",
 } as const;
 
-/** False if it was not saved. */
+/** Applies a change to a task. Returns false if it was not saved. */
 async function save({ audience, note, task }: TaskRow, change: TaskChange): Promise<boolean> {
   const result = await (await audience.space.tasks?.())?.change(note, task, change);
   if (result === "gone") tell("This task was just edited or deleted, so nothing was changed.");
@@ -55,7 +55,7 @@ export function TasksView(): ReactNode {
   const isLate = useLate();
   const [countMax, setCountMax] = useState(firstRows);
   const [dated, setDated] = useState<TaskRow>();
-  /** Tasks that were ticked here stay on the page, so that a slip can be undone. */
+  /** Tasks that were ticked here stay on the page, so that a mistake can be undone. */
   const [ticked, setTicked] = useState<readonly TaskRow[]>([]);
   const { rows, done } = useMemo(() => {
     const finished = ticked.filter(({ key, audience, note }) => {

@@ -1,9 +1,9 @@
-/** The list of what mentions this person: its order, and where each was said. */
+/** Orders the mentions of the user and describes where each was written. */
 import type { ChannelNews, ConversationRow, Mention } from "../../runtime/api/chat.ts";
 
 /**
- * Oldest first: one is not read before those that its author wrote earlier. So within a channel they keep its
- * order, whatever clocks said.
+ * Sorts mentions oldest first, because reading one also marks its author's earlier messages as
+ * read. Within a channel, they keep the channel's order whatever their timestamps.
  */
 export function mentionsInOrder(
   news: readonly ChannelNews[],
@@ -19,7 +19,10 @@ export function mentionsInOrder(
     .sort((a, b) => a.placeMs - b.placeMs);
 }
 
-/** Behind the name of who wrote. A direct conversation is called after that very person. */
+/**
+ * Returns the text that follows the author's name. A one-to-one conversation is named after that
+ * author, so it says "to you".
+ */
 export function whereWords(
   name: string,
   conversation: Pick<ConversationRow, "kind" | "others" | "gone"> | undefined,

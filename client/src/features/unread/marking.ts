@@ -1,4 +1,4 @@
-/** Makes read marks of what somebody has seen, without passing over mentions that they were led past. */
+/** Marks seen messages as read, without also marking mentions that the user jumped past. */
 import { compareStamps, type Stamp } from "@skein/shared/crdt/crdt.ts";
 import {
   type ChannelNews,
@@ -9,23 +9,27 @@ import {
 import type { Observable } from "../../platform/observable.ts";
 
 /**
- * One for as long as a list of the channel is shown. A mark covers all that its author wrote before, so what is seen
- * behind a mention that was passed is marked only once that has been seen too, or is unread no more.
+ * One instance exists per displayed message list. A read mark covers all of its author's earlier
+ * messages. A message seen after a skipped mention is therefore held back until that mention has
+ * been seen or is no longer unread.
  */
 export class Marking {
   readonly #channel: OpenChannel;
   readonly #news: Observable<readonly ChannelNews[]>;
-  /** The newest message to which somebody was led. */
+  /** The newest message that the user jumped to. */
   #ledTo: Stamp | undefined;
-  /** As they were known then. In the list of what is new they are looked for further back than elsewhere. */
+  /**
+   * The unread mentions at the time of the jump. They are saved because the Unread page searches
+   * further back than other views.
+   */
   #mentionsThen: readonly Mention[] = [];
-  /** By their names. */
+  /** The names (stable ids) of the seen messages. */
   readonly #seen: Set<string | undefined>;
-  /** Seen and not marked, by their keys. */
+  /** The keys of messages that were seen but not yet marked. */
   readonly #held = new Set<string>();
   readonly #undo: readonly (() => void)[];
 
-  /** @param seen names of what was seen in the list before. */
+  /** @param seen the names of messages already seen in the list. */
   constructor(
     channel: OpenChannel,
     news: Observable<readonly ChannelNews[]>,
@@ -41,7 +45,10 @@ export class Marking {
     for (const undo of this.#undo) undo();
   }
 
-  /** From anywhere: a notification, search, a quote. @param message by its name. */
+  /**
+   * Records a jump, for example from a notification, a search result or a quote.
+   * @param message the message's name.
+   */
   ledTo(message: string): void {
     const stamp = stampOfName(message);
     if (stamp === undefined) return;
@@ -49,7 +56,10 @@ export class Marking {
     this.#mentionsThen = this.#mentions();
   }
 
-  /** @param message by its key. */
+  /**
+   * Records that a message was seen.
+   * @param message the message's key.
+   */
   saw(message: string): void {
     this.#seen.add(this.#channel.nameOf(message));
     this.#held.add(message);
@@ -61,7 +71,8 @@ export class Marking {
     const passed = this.#passed();
     for (const key of this.#held) {
       const id = stampOfName(this.#channel.nameOf(key) ?? "")?.id;
-      // The channel has moved on, and marks only what it shows. Nobody tells again that it was seen.
+      // The message left the loaded range, and only loaded messages can be marked. Keep holding it,
+      // because it will not be reported as seen again.
       if (id === undefined) continue;
       if (passed.some((its) => its.id.replica === id.replica && its.id.seq <= id.seq)) continue;
       this.#held.delete(key);
@@ -77,7 +88,7 @@ export class Marking {
       .filter((stamp) => compareStamps(stamp, ledTo) <= 0);
   }
 
-  /** Those that are unread. */
+  /** Returns the channel's unread mentions. */
   #mentions(): readonly Mention[] {
     const news = this.#news.get().find(({ channel }) => channel === this.#channel.id);
     if (news?.isMore !== true) return news?.mentions ?? [];

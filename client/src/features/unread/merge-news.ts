@@ -1,6 +1,9 @@
 import type { ChannelNews, ConversationRow } from "../../runtime/api/chat.ts";
 
-/** One item for all the parts of a merged conversation. Mentions stay with their own part. */
+/**
+ * Combines the unread summaries of a merged conversation's parts into one item. Mentions are not
+ * merged.
+ */
 export function mergeNews(
   news: readonly ChannelNews[],
   conversations: readonly ConversationRow[],

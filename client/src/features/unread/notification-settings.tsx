@@ -1,4 +1,7 @@
-/** Whether this device notifies, how much it shows, and when it is to be quiet. */
+/**
+ * The notification settings: whether this device notifies, whether it shows previews, and the quiet
+ * hours.
+ */
 import { useEffect, useState } from "react";
 import {
   deviceKey,
@@ -75,7 +78,8 @@ interface HoursProps {
 }
 
 function Hours({ kept, onChange }: HoursProps) {
-  // The setting follows when it is on the disk: put back meanwhile, it would undo the digit or the field before.
+  // Keep the typed value locally. The setting updates only once it is stored, and that stale value
+  // would overwrite newer input.
   const [typed, setTyped] = useState<QuietHours>();
   const shown = typed ?? kept;
   const field = (end: keyof QuietHours) => (
@@ -87,7 +91,7 @@ function Hours({ kept, onChange }: HoursProps) {
       onChange={({ target: { value } }) => {
         const now = { ...shown, [end]: value };
         setTyped(now);
-        // Empty while only a part of it is typed.
+        // The value is empty while the time is incomplete.
         if (value !== "") onChange({ from: now.from || kept.from, to: now.to || kept.to });
       }}
     />
@@ -105,7 +109,10 @@ function Hours({ kept, onChange }: HoursProps) {
   );
 }
 
-/** A person changes it in the browser's own settings, and comes back. `asked`: and did not answer. */
+/**
+ * Tracks the notification permission, rechecking on focus because the user may change it in the
+ * browser's settings. `asked` means that the prompt was dismissed.
+ */
 function usePermission() {
   const app = useApp();
   const [permission, setPermission] = useState<NotifyPermission | "asked">();

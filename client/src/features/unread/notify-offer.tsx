@@ -1,6 +1,6 @@
 /**
- * Offers notifications to somebody who has missed a message: once, and only where the browser was never asked.
- * Its own question comes when they say yes.
+ * Offers to turn on notifications after the user missed a message. It appears once per device, and
+ * only if permission is undecided. The browser's prompt follows if the user accepts.
  */
 import { useEffect } from "react";
 import { Bell, X } from "lucide-react";
@@ -16,14 +16,14 @@ import { useObservable } from "../../ui/observable.ts";
 import { BarLine } from "../common/bar-line.tsx";
 
 const offering = oncePerDevice("skein.notify-offered");
-/** Once it was seen it stands in this tab until it is answered, in whichever space. */
+/** Once seen, the offer stays in this tab, across spaces, until the user responds. */
 const offer = new Cell<"none" | "unseen" | "seen" | "over">("none");
 
 export function NotifyOffer() {
   const { app, show } = useWays();
   const state = useObservable(offer);
   const isLooking = useObservable(attention);
-  // Anew when they are back: they may have answered in another tab, or in the settings.
+  // Check again when the user returns, because they may have decided in another tab or in Settings.
   useEffect(() => {
     void app.notifyPermission(false).then(
       (permission) => {

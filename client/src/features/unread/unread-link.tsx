@@ -1,4 +1,4 @@
-/** The way to what is unread, with how often this person is mentioned there. */
+/** The link to the Unread page, with the number of unread mentions. */
 import { Inbox } from "lucide-react";
 import { useSpace } from "../common/app-context.ts";
 import { useObservable } from "../../ui/observable.ts";

@@ -1,4 +1,4 @@
-/** The page of what is unread in a space, wherever it stands. */
+/** The page that lists everything unread in a space. */
 import { Inbox } from "lucide-react";
 import { useSpace } from "../common/app-context.ts";
 import { useObservable } from "../../ui/observable.ts";

@@ -1,7 +1,7 @@
-/** How much is unread, beside what it is in. */
+/** The badge with an unread count. */
 export interface UnreadProps {
   readonly count: number;
-  /** Of what somebody does not want to be called for. */
+  /** Uses a subdued style, for messages that the user does not want notifications for. */
   readonly isQuiet?: boolean;
 }
 

@@ -1,6 +1,6 @@
 /**
- * What others said while this person did not look, over all channels of a space: what names them first, then
- * channel by channel how much it is and by whom. Each line leads to the message where it begins.
+ * Summarises a space's unread messages: first the mentions of the user, then the count and authors
+ * for each channel. Each line links to its first unread message.
  */
 import { useEffect, type ReactNode } from "react";
 import { Hash, MessageSquare } from "lucide-react";
@@ -18,7 +18,7 @@ import { mentionsInOrder, whereWords } from "./inbox.ts";
 import { mergeNews } from "./merge-news.ts";
 import "./while-away.css";
 
-/** The oldest; who has more than this to catch up with reads the channels. */
+/** Only this many of the oldest mentions are listed. The rest are found in their channels. */
 const mentionsMax = 50;
 
 type Place = Pick<ChannelNews, "channel" | "conversation" | "note">;
@@ -122,7 +122,7 @@ function amount({ count, isMore, authors, note }: ChannelNews): string {
 interface LineProps {
   readonly sign: ReactNode;
   readonly of: ChannelNews;
-  /** Where it leads; undefined for the channel as it opens. */
+  /** The message to jump to. If undefined, the channel opens at its default position. */
   readonly message: string | undefined;
   readonly children: ReactNode;
 }
