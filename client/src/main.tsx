@@ -41,7 +41,7 @@ if (/^\/lab\/?$/.test(location.pathname)) {
 const shared = location.hash === "#/share" ? fetch("/share") : undefined;
 
 const element = document.getElementById("root");
-if (element === null) throw new Error("the page has no #root");
+if (element === null) throw new Error("The page has no #root element.");
 const root = createRoot(element);
 let isRestarting = false;
 

@@ -27,7 +27,8 @@ export function NewChannelDialog({ onClose }: Closes) {
     const tag = await app.converse(space.tag, { kind: "private", name, others: [...chosen] });
     const opened = app.space(tag);
     const channel = opened?.channels.get().find(({ general }) => general)?.id;
-    if (opened === undefined || channel === undefined) throw new Error(`no conversation ${tag}`);
+    if (opened === undefined || channel === undefined)
+      throw new Error(`The new conversation ${tag} could not be opened.`);
     if (topic !== "") await opened.describeChannel(channel, { topic });
     return [tag, channel];
   };

@@ -110,7 +110,7 @@ export const SpaceContext = createContext<Space | undefined>(undefined);
 
 export function useWays(): Ways {
   const ways = useContext(WaysContext);
-  if (ways === undefined) throw new Error("a view outside the app");
+  if (ways === undefined) throw new Error("This component must be rendered inside the app.");
   return ways;
 }
 
@@ -120,6 +120,6 @@ export function useApp(): App {
 
 export function useSpace(): Space {
   const space = useContext(SpaceContext);
-  if (space === undefined) throw new Error("a view outside a space");
+  if (space === undefined) throw new Error("This component must be rendered inside a space.");
   return space;
 }

@@ -28,7 +28,8 @@ export const ConversingContext = createContext<Conversing | undefined>(undefined
 
 export function useConversing(): Conversing {
   const conversing = useContext(ConversingContext);
-  if (conversing === undefined) throw new Error("a message outside a conversation");
+  if (conversing === undefined)
+    throw new Error("A message must be rendered inside a conversation.");
   return conversing;
 }
 

@@ -191,7 +191,7 @@ async function pictureAddress(blob: Blob): Promise<string | undefined> {
     const end = () =>
       typeof reader.result === "string"
         ? done(reader.result)
-        : failed(reader.error ?? new Error("a picture that cannot be read"));
+        : failed(reader.error ?? new Error("The image could not be read."));
     reader.addEventListener("loadend", end);
     reader.readAsDataURL(new Blob([blob], { type: kind.type }));
   });

@@ -72,6 +72,6 @@ async function privateChannel(app: App, space: Space, name: string): Promise<[Sp
   const own = app.space(await app.converse(space.tag, { kind: "private", name, others: [] }));
   const channel = own?.channels.get().find(({ general }) => general)?.id;
   if (own === undefined || channel === undefined)
-    throw new Error("the private channel was not created");
+    throw new Error("The private channel could not be created.");
   return [own, channel];
 }

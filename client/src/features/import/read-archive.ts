@@ -232,7 +232,7 @@ async function entriesOf(archive: Blob): Promise<readonly Entry[]> {
     }
   } catch (error) {
     if (error instanceof NoArchive) throw error;
-    throw new NoArchive("It is no zip archive, or it is damaged.", { cause: error });
+    throw new NoArchive("It is not a zip archive, or it is damaged.", { cause: error });
   }
   return entries;
 }

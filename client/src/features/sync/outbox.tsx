@@ -219,7 +219,7 @@ async function writeAgain(
   if (await isReplaced?.())
     return tell("The message has since been edited and was left unchanged.");
   const lost = files.length > 0 ? await (await space.files()).say(files) : [];
-  if (lost.length > 0) throw new Error("files are not here any more");
+  if (lost.length > 0) throw new Error("The attachments are no longer on this device.");
   const channel = await space.openChannel(document);
   const writing =
     edits === undefined ? channel.post(text, answers, files) : channel.edit(edits, text);
