@@ -290,7 +290,7 @@ it("a paste looks for a file only where it was copied", async () => {
   expect(await keyOf(target, file)).toBeUndefined();
 });
 
-it("a file that cannot be downloaded is reported, and the next paste copies it", async () => {
+it("a file that cannot be downloaded is reported, and copied when it arrives", async () => {
   const [source, target] = [
     await noteIn("private channel", "Source"),
     await noteIn("only me", "Target"),
@@ -299,12 +299,11 @@ it("a file that cannot be downloaded is reported, and the next paste copies it",
   await idle();
   await ana.tab.app.setOffline(true);
   expect(await paste(source, target, file)).toEqual([
-    "“a.txt” could not be copied. Connect and paste again.",
+    "“a.txt” could not be copied. Keep Skein open until it is downloaded, or paste again later.",
   ]);
   await ana.tab.app.setOffline(false);
-  await idle();
-  expect(await paste(source, target, file)).toEqual([]);
   await untilOpens(target, file, "Figures");
+  expect(await paste(source, target, file)).toEqual([]);
 });
 
 it("work in a conversation's note ends when the user leaves the conversation", async () => {

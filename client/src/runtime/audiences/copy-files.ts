@@ -8,6 +8,7 @@ import { filesBefore } from "@skein/shared/device/file-rows.ts";
 import { FileShelf, partPieces } from "@skein/shared/device/file-shelf.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import { type Content, Element } from "../../model/content/content.ts";
+import { until } from "../../platform/observable.ts";
 import { bringer } from "../api/bring-file.ts";
 import type { FileCopyProblems } from "../api/files.ts";
 import type { NotePlace } from "../api/note-sharing.ts";
@@ -48,7 +49,27 @@ export async function copyPastedFiles(
     return new Map(names.filter((_, at) => !found[at]).map((name) => [name, "unknown"]));
   }
   await untilReadable(source.core);
-  return copyNamed({ ...from, space: source }, { ...to, space: target }, names);
+  const [origin, destination] = [
+    { ...from, space: source },
+    { ...to, space: target },
+  ];
+  const problems = await copyNamed(origin, destination, names);
+  for (const [name, problem] of problems) {
+    // The user has been told that the copy failed, so a second failure adds nothing.
+    if (problem === "unavailable") copyOnArrival(origin, destination, name).catch(() => {});
+  }
+  return problems;
+}
+
+/** Finishes a copy once the file is downloaded, for as long as this tab is open. */
+async function copyOnArrival(from: NoteRef, to: NoteRef, name: string): Promise<void> {
+  const source = await from.space.files();
+  const file = await new NoteFiles(from.space.core, from.note).find(name);
+  for (const object of file ? objectsOf(file) : []) {
+    const place = source.place(object);
+    await until(place, () => place.get().kind === "here").finally(source.fetch(object));
+  }
+  await copyNamed(from, to, [name]);
 }
 
 async function copyNamed(

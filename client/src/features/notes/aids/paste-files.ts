@@ -10,7 +10,7 @@ const namesShownMax = 10;
 
 const advice = {
   unknown: "The original is not on this device, or was deleted.",
-  unavailable: "Connect and paste again.",
+  unavailable: "Keep Skein open until it is downloaded, or paste again later.",
   full: "There is not enough storage on this device.",
   failed: "Please paste again.",
 };

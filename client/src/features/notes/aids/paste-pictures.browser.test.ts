@@ -182,5 +182,7 @@ it.each(["paste", "drop"] as const)("a %s names the files that it could not copy
   expect(blocks.map(({ attrs, content }) => String(attrs?.["file"] ?? content?.[0]?.text))).toEqual(
     ["Text", "aa", "bb"],
   );
-  expect(words).toBe("“a>b & c.txt” could not be copied. Connect and paste again.");
+  expect(words).toBe(
+    "“a>b & c.txt” could not be copied. Keep Skein open until it is downloaded, or paste again later.",
+  );
 });
