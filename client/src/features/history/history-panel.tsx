@@ -36,7 +36,7 @@ export function HistoryPanel({ note, startsAway }: HistoryPanelProps) {
       <PanelHead title="History" />
       <div className="panel-body">
         {history.kind === "failed" && (
-          <p className="panel-quiet">The thread could not be loaded. Close it and try again.</p>
+          <p className="panel-quiet">The history could not be loaded. Close it and try again.</p>
         )}
         {history.kind === "open" && <Versions history={history.value} startsAway={startsAway} />}
       </div>
