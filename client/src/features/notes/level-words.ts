@@ -1,4 +1,4 @@
-/** How far my newest change in a note has come, for the note's header. */
+/** The sync status of the user's latest edit, as shown in the note's header. */
 import type { MemberId } from "@skein/shared/id/id.ts";
 import type { NoteLevel } from "../../runtime/api/notes.ts";
 import { counted, namesInWords } from "../../model/text/list-words.ts";
@@ -10,7 +10,7 @@ export interface LevelWords {
   readonly words: string;
 }
 
-/** Undefined while nothing of mine is in the note. */
+/** Returns undefined if the user has not edited the note. */
 export function levelWords(
   { level, otherDevices, seenBy }: NoteLevel,
   nameOf: (member: MemberId) => string | undefined,
@@ -39,8 +39,9 @@ export function levelWords(
 }
 
 /**
- * Whoever types on reads "Saving" until they pause: three other levels with every entry would flicker, be read out,
- * and have the browser draw the whole note each time. Nothing is said early, and any step back at once.
+ * Debounces the status, so that it stays at "Saving" until the user pauses. Changing it with every
+ * log entry would flicker, be announced by screen readers and repaint the note. Progress is never
+ * shown early, and a step back is shown immediately.
  */
 export const levelRules: SteadyRules<NoteLevel> = {
   same: (a, b) => a.level === b.level,

@@ -1,4 +1,7 @@
-/** The tags of a note, under its title: everybody's. A tag leads to all that have it. */
+/**
+ * The tags under a note's title, which all members share. Clicking one searches for notes with that
+ * tag.
+ */
 import { useState } from "react";
 import { Plus, X } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";

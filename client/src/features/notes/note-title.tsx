@@ -11,13 +11,13 @@ import { attention } from "../../ui/attention.ts";
 import { guardUnsaved } from "../common/unsaved.ts";
 
 interface TitleProps {
-  /** Hands out the way to put the caret into it. */
+  /** Receives a function that focuses the field. */
   readonly onReady: (focus: () => void) => void;
   readonly note: DocumentId;
   readonly title: string;
   readonly readOnly: boolean;
   readonly onEnter: () => void;
-  /** The title is typed in again, or left for something else. */
+  /** Called when the user types in the title again, or the field loses focus. */
   readonly onLeave: () => void;
 }
 
@@ -32,7 +32,7 @@ export function Title({ onReady, note, title, readOnly, onEnter, onLeave }: Titl
   const space = useSpace();
   const field = useRef<HTMLTextAreaElement>(null);
   useEffect(() => onReady(() => field.current?.focus()), [onReady]);
-  /** What is being typed; undefined while the title is as everybody has it. */
+  /** The local draft. Undefined while the field shows the stored title. */
   const [typed, setTyped] = useState<string>();
   const pending = useRef<string>(undefined);
   const timer = useRef<ReturnType<typeof setTimeout>>(undefined);
@@ -49,7 +49,7 @@ export function Title({ onReady, note, title, readOnly, onEnter, onLeave }: Titl
     const saving = space.renameNote(note, saved.current);
     const settle = (hasFailed: boolean): void => {
       if (unsavedTitle.get() !== edit) return;
-      // While the field shows it, the next save tries again.
+      // After a failure, the next save retries as long as the field is mounted.
       if (hasFailed && field.current !== null) pending.current = name;
       else unsavedTitle.set(undefined);
     };
@@ -62,7 +62,7 @@ export function Title({ onReady, note, title, readOnly, onEnter, onLeave }: Titl
   useEffect(() => save, [save]);
   // A phone may end a hidden page before the timer fires.
   useEffect(() => attention.subscribe(save), [save]);
-  // A title that arrives replaces what was typed; for somebody who may still be typing, when they leave the field.
+  // A remote title replaces the draft. If the field has focus, that waits until it loses it.
   const hasArrived = useRef(false);
   useEffect(() => {
     hasArrived.current = title !== saved.current;

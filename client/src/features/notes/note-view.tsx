@@ -1,4 +1,6 @@
-/** A note: how far my newest change has come, who else is in it, its title and its text. */
+/**
+ * The page of one note: its header with sync status and present members, its title and the editor.
+ */
 import { useCallback, useEffect, useMemo, useRef, useState } from "react";
 import {
   BookOpen,
@@ -116,7 +118,10 @@ function ExistingNote({ id }: { readonly id: DocumentId }) {
   );
 }
 
-/** By itself: a note that is open has no need to be drawn anew whenever something is sent. */
+/**
+ * The "still syncing" notice. It is a separate component so that sync progress does not re-render
+ * an open note.
+ */
 function OnItsWay() {
   const { coming } = useObservable(useSpace().sync);
   const late = useLate(1_500);
@@ -133,7 +138,7 @@ const trashFailed = "The note could not be moved. Please try again.";
 function close(note: OpenNote): void {
   const tasks = tasksIn(note);
   const isIdle = (): boolean => tasks.get() === 0;
-  // Changes that arrive while it stays open are not read.
+  // Changes that arrive while it stays open must not be marked as read.
   note.cover();
   const closing = isIdle() ? note.close() : until(tasks, isIdle).then(() => note.close());
   attempt(closing, "Your last change to a note is not saved yet. Retrying.");
@@ -157,7 +162,7 @@ function NoteBar({ id, row, note }: NoteBarProps) {
   );
   const name = row === undefined || row.title.trim() === "" ? "Untitled" : row.title;
   useEffect(() => {
-    // What stands beside a note is about it.
+    // Switch an open side panel to this note.
     if (side === undefined || !("note" in side) || side.note === id) return;
     const { kind } = side;
     setSide(kind === "history" ? { kind, note: id, isAway: false } : { kind, note: id });
@@ -301,7 +306,9 @@ function NoteBar({ id, row, note }: NoteBarProps) {
   );
 }
 
-/** Who just reads sees why keys do nothing, wherever they are in the note. */
+/**
+ * The Edit button in reading view. It stays visible, so the user can see why typing does nothing.
+ */
 function WriteAgain({ note }: { readonly note: DocumentId }) {
   const phone = usePhone();
   const write = () => readOnlyHere(note, false);
@@ -317,7 +324,7 @@ function WriteAgain({ note }: { readonly note: DocumentId }) {
   );
 }
 
-/** Whoever writes here is to know that others read it, too. */
+/** Warns that the note is published without encryption. */
 function OpenToOthers({
   note,
   published,
@@ -381,7 +388,7 @@ function Opened({ note, row, me }: OpenedProps) {
   const [strange, setStrange] = useState(false);
   const focusText = useRef<() => void>(undefined);
   const focusTitle = useRef<() => void>(undefined);
-  /** Enter was pressed in the title before the editor was there. */
+  /** True if Enter was pressed in the title before the editor had loaded. */
   const wantsText = useRef(false);
   const isGuest = useIsGuestSpace();
   const trashed = row?.trashed === true;
@@ -460,7 +467,10 @@ function Opened({ note, row, me }: OpenedProps) {
   );
 }
 
-/** What others changed since this person last looked is shown when they ask for it. */
+/**
+ * Names the members who changed the note since the user last saw it, and offers to show the
+ * changes.
+ */
 function Away({ note }: Pick<OpenedProps, "note">) {
   const { setSide } = useWays();
   const members = useMembers();

@@ -1,6 +1,7 @@
 /**
- * A note for any Yjs editor: what that means, and is said before anything leaves the space; then the address
- * to hand on, who keeps the copy up to date, and how to end it.
+ * The dialog for publishing a note to external Yjs editors. It explains the consequences before
+ * anything leaves the space. Afterwards it shows the address, which device syncs the copy, and how
+ * to stop.
  */
 import { useCallback, useState } from "react";
 import { Copy, Globe } from "lucide-react";
@@ -30,7 +31,7 @@ const notSaved = "That could not be saved. Please try again.";
 
 export function PublishDialog({ note, onClose }: PublishDialogProps) {
   const published = useObservable(useSpace().notes).find(({ id }) => id === note)?.published;
-  /** Of a copy that was left on the relay a moment ago. */
+  /** The address of the copy that remains on the relay after publishing was just stopped. */
   const [left, setLeft] = useState<RoomAddress>();
   const [stopping, setStopping] = useState(false);
   if (left !== undefined && published === undefined) {
@@ -63,7 +64,7 @@ export function PublishDialog({ note, onClose }: PublishDialogProps) {
   );
 }
 
-// Before
+// Before publishing
 
 const keep = () => {};
 
@@ -170,7 +171,7 @@ function Consent({
   );
 }
 
-// Meanwhile
+// While published
 
 interface PublishedProps {
   readonly note: DocumentId;
@@ -272,7 +273,7 @@ const addressWords = ({ server, room, token }: RoomAddress): string =>
     "Field: default",
   ].join("\n");
 
-// After
+// Stopping
 
 interface StopProps {
   readonly note: DocumentId;

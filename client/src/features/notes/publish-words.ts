@@ -1,4 +1,6 @@
-/** What is said of a note that is open to any Yjs editor, and how such an editor gets there. */
+/**
+ * Status messages and connection instructions for a note that is published to external Yjs editors.
+ */
 import type { MemberRow } from "../../runtime/api/members.ts";
 import type { CarrierState, PublishedNote, RoomAddress } from "../../runtime/api/notes.ts";
 import type { ShapeName } from "../../ui/shape.tsx";
@@ -6,11 +8,13 @@ import type { ShapeName } from "../../ui/shape.tsx";
 export interface PublishingWords {
   readonly glyph: ShapeName;
   readonly words: string;
-  /** Nothing is carried until somebody does something. */
+  /** True if syncing is paused until a user acts. */
   readonly needsPerson: boolean;
 }
 
-/** Who publishes it, and whether what people write gets there and back now. */
+/**
+ * Describes which device publishes the note, and whether edits currently sync in both directions.
+ */
 export function publishingWords(
   { by }: PublishedNote,
   carrier: CarrierState | undefined,
@@ -71,13 +75,13 @@ const refusedWords = {
   bug: "The copy could not be kept up to date. Reload to try again.",
 } as const;
 
-/** Who throws a note away may think that nobody can read it any more. */
+/** Warns about a published copy, because a user may assume that nobody can read a trashed note. */
 export const trashedWords = (what: string, published: PublishedNote | undefined): string =>
   published === undefined
     ? `${what} is in the trash.`
     : `${what} is in the trash. Its published copy stays open on the relay until somebody empties it.`;
 
-/** For somebody who builds an editor, or configures one. */
+/** Returns example code for connecting an editor to the copy. */
 export function howToWords({ server, room, token }: RoomAddress): string {
   const options = token === undefined ? "" : `\n  { params: { token: ${JSON.stringify(token)} } },`;
   return `import * as Y from "yjs";

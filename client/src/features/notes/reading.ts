@@ -1,13 +1,16 @@
-/** What is asked for in the menu of a note, and shown by its editor. */
+/** View options that are set in a note's menu and applied by its editor. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { Cell, type Observable } from "../../platform/observable.ts";
 import { justReadKey } from "../../platform/place-keys.ts";
 import { RememberedIds } from "../../ui/remembered-ids.ts";
 
-/** In which note the text shows who wrote it. */
+/** The note in which author highlighting is on. */
 export const authorsShownIn = new Cell<DocumentId | undefined>(undefined);
 
-/** Notes that somebody reads who may write in them, and wants to touch nothing: remembered in this browser. */
+/**
+ * The notes that the user has put in reading view, to avoid accidental edits. Stored in this
+ * browser.
+ */
 const justReads = new RememberedIds(justReadKey);
 
 export const justRead: Observable<ReadonlySet<string>> = justReads.ids;

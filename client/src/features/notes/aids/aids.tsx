@@ -1,4 +1,7 @@
-/** What helps while somebody writes in a note. Loaded when the note stands there: nobody waits for it. */
+/**
+ * Mounts the editing tools of a note: menus, autocomplete, find and highlighting. It is loaded
+ * after the note is on screen, so it does not delay opening.
+ */
 import { useEffect, useMemo, useRef, useState } from "react";
 import type { Editor } from "@tiptap/core";
 import type { Node } from "@tiptap/pm/model";
@@ -41,7 +44,7 @@ export interface AidsProps {
   readonly note: OpenNote;
   readonly readOnly: boolean;
   readonly onLink: () => void;
-  /** The caret leaves the text upwards. */
+  /** Called when the caret moves up out of the first line. */
   readonly onUp: () => void;
   readonly isFinding: boolean;
   readonly onFinding: (isFinding: boolean) => void;
@@ -151,7 +154,9 @@ function useTags(
   }, [editor, note, readOnly, space]);
 }
 
-/** Keys for what is no text: the editor hears of none that is used here. */
+/**
+ * Handles the shortcuts for find, comment and moving blocks. Handled keys do not reach the editor.
+ */
 function useNoteKeys(editor: Editor, onFind: () => void, onComment: () => void): void {
   const does = useRef({ onFind, onComment });
   useEffect(() => {
@@ -187,7 +192,7 @@ function useNoteKeys(editor: Editor, onFind: () => void, onComment: () => void):
 const hasCode = (node: Node): boolean =>
   node.isTextblock ? node.type.name === "codeBlock" : node.children.some(hasCode);
 
-/** What colours code comes with the first block of it. */
+/** Loads syntax highlighting once the note has a code block. */
 function useColouredCode(editor: Editor): void {
   useEffect(() => {
     let end: (() => void) | undefined;
@@ -198,7 +203,7 @@ function useColouredCode(editor: Editor): void {
       const begun = import("./code-colours.ts").then(({ colourCode }) => {
         if (!isOver) end = colourCode(editor);
       });
-      // Without a connection code stays as plain as it was.
+      // If the module cannot be loaded offline, code stays uncoloured.
       begun.catch(() => {});
     };
     editor.on("update", look);

@@ -1,6 +1,6 @@
 /**
- * Colours the text of a note by who wrote it. The colour is that of the person everywhere; a line below tells
- * people apart without it. Painted over the text, as painting.ts does.
+ * Highlights a note's text by author, using painting.ts. Each author has the same colour as
+ * elsewhere in the app, and an underline style so that colour is not the only signal.
  */
 import type { Editor } from "@tiptap/core";
 import type { Node } from "@tiptap/pm/model";
@@ -11,28 +11,31 @@ import type { LiveAuthors, WrittenBy, Author } from "../../../runtime/api/histor
 export interface Passage {
   readonly from: number;
   readonly to: number;
-  /** Undefined where nobody knows any more. */
+  /** Undefined if the author is no longer known. */
   readonly author: Author | undefined;
 }
 
 export interface Part {
   readonly author: Author | undefined;
   readonly letters: number;
-  /** Their look, as the legend shows it. */
+  /** The author's colour and underline style, as shown in the legend. */
   readonly hue: string;
   readonly line: string;
 }
 
 const unknownHue = "unknown";
 const hues = [...Array.from({ length: 12 }, (_, at) => String(at)), unknownHue];
-/** Who wrote most has none: most of the text is as plain as it can be. */
+/** Underline styles by rank. The main author has none, so most of the text stays plain. */
 const lines = ["none", "dotted", "dashed", "solid", "double", "wavy"];
 const paintAfterMs = 200;
 
 const look = (kind: "by" | "line", name: string): string => `${kind}-${name}`;
 const looks = [...hues.map((hue) => look("by", hue)), ...lines.map((line) => look("line", line))];
 
-/** Where the letters of each author stand; undefined while the editor shows another text than `written` has. */
+/**
+ * Maps authorship to editor ranges. Returns undefined while the editor's text differs in length
+ * from `written`.
+ */
 export function passagesOf(doc: Node, written: readonly WrittenBy[]): Passage[] | undefined {
   const passages: Passage[] = [];
   const left = written.map(([count, author]) => ({ count, author }));
@@ -47,7 +50,7 @@ export function passagesOf(doc: Node, written: readonly WrittenBy[]): Passage[] 
       const end = Math.min(node.text?.length ?? 0, begin + next.count);
       const [from, to] = [at + begin, at + end];
       const last = passages.at(-1);
-      // Marks cut a text into pieces, and say nothing of who wrote it.
+      // Formatting splits text into several nodes, so adjacent ranges of one author are merged.
       if (last?.to === from && last.author === next.author) {
         passages[passages.length - 1] = { ...last, to };
       } else passages.push({ from, to, author: next.author });
@@ -60,7 +63,7 @@ export function passagesOf(doc: Node, written: readonly WrittenBy[]): Passage[] 
   return isWhole && next === undefined ? passages : undefined;
 }
 
-/** Who wrote most comes first. */
+/** Counts the characters of each author, largest count first. */
 export function partsOf(passages: readonly Passage[]): readonly Part[] {
   const letters = new Map<Author | undefined, number>();
   for (const { from, to, author } of passages) {
@@ -77,11 +80,11 @@ export function partsOf(passages: readonly Passage[]): readonly Part[] {
 
 export interface AuthorColours {
   readonly painting: Painting;
-  /** Paints only what they wrote; undefined: everybody. */
+  /** Highlights only this member's text, or everyone's if undefined. */
   readonly showOnly: (member: string | undefined) => void;
 }
 
-/** @param onPassages told whenever the text is painted anew. */
+/** @param onPassages Called each time the highlights are redrawn. */
 export function colourAuthors(
   editor: Editor,
   authors: LiveAuthors,

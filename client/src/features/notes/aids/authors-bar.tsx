@@ -1,4 +1,7 @@
-/** Who wrote what in a note: a legend for the colours in its text, and a name for wherever somebody looks. */
+/**
+ * The legend for author colours in a note. It also names the author at the caret and under the
+ * mouse.
+ */
 import { useCallback, useEffect, useRef, useState } from "react";
 import type { Editor } from "@tiptap/core";
 import { X } from "lucide-react";
@@ -118,7 +121,7 @@ function Colours({ editor, authors }: ColoursProps) {
 
 const restsAfterMs = 250;
 
-/** The name of whoever wrote the words on which the mouse rests. */
+/** A tooltip that names the author of the text under the mouse. */
 function UnderPointer({
   editor,
   passages,
@@ -156,7 +159,7 @@ function UnderPointer({
   if (at === undefined || passage === undefined) return null;
   return (
     <Floating editor={editor} from={at} to={at} side="above">
-      {/* Who uses no mouse finds the same beside the legend. */}
+      {/* Hidden from screen readers, because the legend names the author at the caret. */}
       <span className="tooltip" aria-hidden="true">
         {nameOf(passage)}
       </span>
@@ -166,7 +169,7 @@ function UnderPointer({
 
 const nameOf = ({ author }: Pick<Part, "author">): string => author?.name || "Somebody";
 
-/** Of the letter before a place, or behind it where a text begins. */
+/** Returns the passage of the character before `at`, or after it at the start of a line. */
 const authorAt = (passages: readonly Passage[], at: number): Passage | undefined =>
   passages.find(({ from, to }) => from < at && at <= to) ??
   passages.find(({ from }) => from === at);

@@ -1,4 +1,4 @@
-/** A grip beside the block under the mouse: to drag it, and for what else can be done with it as a whole. */
+/** The drag handle beside the block under the mouse, and its menu of block actions. */
 import { useEffect, useRef, useState } from "react";
 import type { Editor } from "@tiptap/core";
 import { NodeSelection, Selection } from "@tiptap/pm/state";
@@ -9,7 +9,7 @@ import { Menu, type MenuEntry } from "../../../ui/menu.tsx";
 import { type BlockKind, blockKinds } from "./block-kinds.tsx";
 import { type BlockMove, moveBlocks } from "./move-blocks.ts";
 
-/** A child of the note, or an item of a list in it. */
+/** Returns the top-level block or list item at the given point. */
 function blockAt({ view }: Editor, x: number, y: number): HTMLElement | undefined {
   const within = (parent: Element) =>
     [...parent.children].find((child): child is HTMLElement => {
@@ -20,7 +20,7 @@ function blockAt({ view }: Editor, x: number, y: number): HTMLElement | undefine
   let block = document.elementFromPoint(Math.min(Math.max(x, left + 1), right - 1), y);
   while (block !== null && block.parentElement !== view.dom) block = block.parentElement;
   let found = block instanceof HTMLElement ? block : within(view.dom);
-  // Into a list for as long as the mouse is not left of it.
+  // Descend into nested lists unless the mouse is to their left.
   for (let list: Element | undefined = found; list?.matches("ul, ol") === true;) {
     const item = within(list);
     if (item === undefined) break;
@@ -46,7 +46,7 @@ function select({ view, state }: Editor, block: HTMLElement): boolean {
   return true;
 }
 
-/** As if somebody had dragged the selected block itself. */
+/** Starts a ProseMirror drag as if the user had dragged the selected block itself. */
 function drag(editor: Editor, block: HTMLElement, data: DataTransfer): boolean {
   if (!select(editor, block)) return false;
   const { view } = editor;
@@ -71,7 +71,7 @@ function stopDragging({ view, isDestroyed }: Editor): void {
 
 type Found = ReturnType<Editor["view"]["posAtCoords"]>;
 
-/** A whole block goes above or below a line, wherever along it the mouse is. */
+/** Snaps a drop position to above or below the line, so that a block never splits a line. */
 function besideLine({ view, state }: Editor, top: number, found: Found): Found {
   const $at = found && state.doc.resolve(found.pos);
   const line = $at?.parent.isTextblock ? view.nodeDOM($at.before()) : null;
@@ -80,7 +80,7 @@ function besideLine({ view, state }: Editor, top: number, found: Found): Found {
   return { pos: top > (first + bottom) / 2 ? $at.after() : $at.before(), inside: -1 };
 }
 
-/** @param withBlock makes of what is to be done with the block what an entry does. */
+/** @param withBlock Wraps an action on the block into a menu entry's handler. */
 function groupsFor(
   editor: Editor,
   withBlock: (run: () => void) => () => void,
@@ -109,7 +109,7 @@ function groupsFor(
   ];
 }
 
-/** The same for the block with the caret, or those that are selected: where fingers find no grip. */
+/** The same menu for the current or selected blocks, for touch screens, which have no handle. */
 export function BlockMenu({ editor }: { readonly editor: Editor }) {
   const withBlock = (run: () => void) => () => {
     editor.commands.focus();
@@ -146,7 +146,7 @@ export function BlockHandle({ editor }: { readonly editor: Editor }) {
     const hide = () => {
       if (grip.current?.hidden === false) grip.current.hidden = true;
     };
-    // From the margin on, where the grip is.
+    // Listen on the scroll container, because the handle is in the margin.
     const page = around.closest<HTMLElement>(".note-scroll") ?? around;
     page.addEventListener("pointermove", follow);
     page.addEventListener("pointerleave", hide);
@@ -158,7 +158,7 @@ export function BlockHandle({ editor }: { readonly editor: Editor }) {
     };
   }, [editor, isOpen]);
 
-  // Whoever drags may lose the grip on the way: others have taken the block away.
+  // The handle can unmount during a drag, for example when a peer deletes the block.
   useEffect(() => () => stopDragging(editor), [editor]);
 
   const withBlock = (run: () => void) => () => {
@@ -181,7 +181,7 @@ export function BlockHandle({ editor }: { readonly editor: Editor }) {
         label="Block options"
         onOpenChange={setOpen}
         groups={groupsFor(editor, withBlock, (kind) => {
-          // Kinds are made of text with a caret in it.
+          // Block conversions need a text caret, not a node selection.
           const { selection, doc, tr } = editor.state;
           const inside = Selection.near(doc.resolve(selection.from + 1));
           editor.view.dispatch(tr.setSelection(inside));

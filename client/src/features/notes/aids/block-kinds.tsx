@@ -1,4 +1,6 @@
-/** The blocks that a note can have: to put one in, or to make another of the one that stands there. */
+/**
+ * The block types offered in menus, with the commands that insert them or convert a block to them.
+ */
 import type { ReactNode } from "react";
 import { type Editor, findParentNode } from "@tiptap/core";
 import {
@@ -29,14 +31,17 @@ import { addFootnote, editProperties } from "../source/source-commands.ts";
 
 export interface BlockKind {
   readonly name: string;
-  /** Other words under which people look for it. */
+  /** Extra search keywords. */
   readonly words: string;
   readonly icon: ReactNode;
-  /** What makes one while typing. */
+  /** The Markdown shortcut that creates this block. */
   readonly typed?: string;
-  /** Makes it of the block with the caret, or puts it behind. */
+  /** Converts the current block to this type, or inserts a new block after it. */
   readonly put: (editor: Editor) => void;
-  /** Whether the caret stands in one; left out for what has no text to keep. */
+  /**
+   * Whether the caret is in such a block. Omitted for types that existing text cannot be converted
+   * to.
+   */
   readonly isHere?: (editor: Editor) => boolean;
 }
 
@@ -117,7 +122,7 @@ export const blockKinds: readonly BlockKind[] = [
     icon: <ChevronRight aria-hidden />,
     put: (editor) => {
       if (!editor.commands.setDetails()) return;
-      // Whoever makes one is about to fill it.
+      // Expand the new toggle, since the user is about to fill it.
       const made = findParentNode(({ type }) => type.name === "details")(editor.state.selection);
       const shown = made && editor.view.nodeDOM(made.pos);
       if (shown instanceof Element) shown.querySelector("button")?.click();
@@ -171,10 +176,13 @@ const items = ["listItem", "taskItem"] as const;
 
 const isInList = (editor: Editor): boolean => items.some((item) => editor.isActive(item));
 
-/** Takes the block out of its list, and makes a paragraph of it. True, so that more can follow. */
+/**
+ * Lifts the block out of its lists and makes it a paragraph. Returns true so that it can be chained
+ * with `&&`.
+ */
 function plain(editor: Editor): true {
   for (const item of items) {
-    // Each time out of one list; what cannot leave stays.
+    // Each call lifts one level. The loop ends if the item cannot be lifted.
     while (editor.isActive(item) && editor.commands.liftListItem(item));
   }
   editor.commands.setParagraph();

@@ -1,4 +1,4 @@
-/** A button at the corner of the table, code block or callout with the caret, and what it offers there. */
+/** The menu button at the corner of the table, code block or callout that contains the caret. */
 import { useLayoutEffect, useRef } from "react";
 import type { Editor } from "@tiptap/core";
 import { ChevronDown } from "lucide-react";
@@ -11,9 +11,9 @@ import { tableActions } from "./table-actions.tsx";
 
 interface Around {
   readonly type: "table" | "codeBlock" | "callout";
-  /** Where it begins in the document. */
+  /** The block's start position in the document. */
   readonly at: number;
-  /** Of a code block its language, of a callout its kind. */
+  /** The language of a code block, or the kind of a callout. */
   readonly what: string;
 }
 
@@ -30,7 +30,7 @@ export function BlockTools({ editor }: { readonly editor: Editor }) {
 function Tools({ editor, around }: { readonly editor: Editor; readonly around: Around }) {
   const box = useRef<HTMLDivElement>(null);
   const { type, at, what } = around;
-  // The block may have moved or grown with any change in the note.
+  // Re-render on every edit, because the block may have moved or grown.
   useEditorState(
     editor,
     ({ state }) => state.doc,

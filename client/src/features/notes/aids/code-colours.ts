@@ -1,6 +1,6 @@
 /**
- * Colours the words of code blocks. They are painted over the text and are nothing in the document. A language is
- * loaded with the first block in it.
+ * Syntax highlighting for code blocks. It uses CSS highlights and does not change the document.
+ * Each grammar is loaded on first use.
  */
 import type { Editor } from "@tiptap/core";
 import type { LanguageFn } from "highlight.js";
@@ -11,7 +11,7 @@ import { rangeOf, textsIn } from "./shown-text.ts";
 
 type Grammar = { readonly default: LanguageFn };
 
-/** Those of code-languages.ts. */
+/** One loader for each language in code-languages.ts. */
 const grammars: Readonly<Record<string, () => Promise<Grammar>>> = {
   bash: () => import("highlight.js/lib/languages/bash"),
   c: () => import("highlight.js/lib/languages/c"),
@@ -31,7 +31,7 @@ const grammars: Readonly<Record<string, () => Promise<Grammar>>> = {
   yaml: () => import("highlight.js/lib/languages/yaml"),
 };
 
-/** What a part of a grammar is called, and the colour it has. */
+/** Maps highlight.js token classes to colour names. */
 const colourOf: Readonly<Record<string, string>> = {
   ...{ keyword: "word", literal: "word", "selector-tag": "word", name: "word", section: "word" },
   ...{ string: "string", regexp: "string", symbol: "string", addition: "string", code: "string" },
@@ -43,7 +43,7 @@ const colourOf: Readonly<Record<string, string>> = {
 const lookOf = (colour: string): string => `code-${colour}`;
 const looks = [...new Set(Object.values(colourOf).map(lookOf))];
 
-/** More than that is a file and not an example. */
+/** Code blocks with more characters than this are not highlighted. */
 const lettersMax = 40_000;
 const afterMs = 60;
 
@@ -56,7 +56,7 @@ interface Painted {
 const lowlight = createLowlight();
 const loading = new Map<string, Promise<void>>();
 
-/** Returns its own end. */
+/** Starts highlighting. Returns a function that stops it. */
 export function colourCode(editor: Editor): () => void {
   if (!canPaint()) return () => {};
   const painted = new WeakMap<Element, Painted>();
@@ -119,7 +119,7 @@ function load(language: string): Promise<void> {
   });
   if (now === undefined) return Promise.resolve();
   loading.set(language, now);
-  // Without a connection it is tried again with the next change.
+  // If loading fails offline, the next edit retries it.
   now.catch(() => loading.delete(language));
   return now;
 }

@@ -1,4 +1,4 @@
-/** The languages that can be coloured, as the menu of a code block names them. */
+/** The languages that can be highlighted, with their menu labels. */
 export const codeLanguages: readonly (readonly [language: string, name: string])[] = [
   ["bash", "Shell"],
   ["c", "C"],
@@ -18,7 +18,7 @@ export const codeLanguages: readonly (readonly [language: string, name: string])
   ["yaml", "YAML"],
 ];
 
-/** What else people write behind the three ticks. */
+/** Other names that people write after a code fence. */
 const others: Readonly<Record<string, string>> = {
   ...{ sh: "bash", shell: "bash", zsh: "bash", "c++": "cpp", js: "javascript", jsx: "javascript" },
   ...{ ts: "typescript", tsx: "typescript", py: "python", rs: "rust", html: "xml", svg: "xml" },

@@ -1,4 +1,7 @@
-/** Colours for the selected words, or for those that are typed next: of their letters, and behind them. */
+/**
+ * The picker for text and highlight colours. It applies to the selection, or to the text typed
+ * next.
+ */
 import type { Editor } from "@tiptap/core";
 import { IconButton } from "../../../ui/button.tsx";
 import { Toolbar } from "../../../ui/toolbar.tsx";

@@ -47,7 +47,10 @@ export function anchorAt(editor: Editor, range: TextRange, quote: string): Comme
   };
 }
 
-/** Where the anchor's own characters are, or their copies after a split. Undefined if they are deleted. */
+/**
+ * Returns the range of the anchor's characters, or of their copies after a line split. Returns
+ * undefined if they were deleted.
+ */
 export function anchoredRange(editor: Editor, place: CommentPlace): TextRange | undefined {
   const { doc, type, binding } = syncOf(editor);
   const [from, to] = [place.from, place.to].map((encoded): unknown => {
@@ -64,7 +67,10 @@ export function anchoredRange(editor: Editor, place: CommentPlace): TextRange | 
   return textIn(editor.state.doc, { from, to }).trim() === "" ? undefined : { from, to };
 }
 
-/** Programs and older apps move text without updating anchors, so a quote that had no twin is also looked up. */
+/**
+ * Resolves an anchor. Scripts and older clients move text without updating anchors, so this falls
+ * back to searching for the quote if it was unique.
+ */
 export function rangeOf(editor: Editor, place: CommentPlace): TextRange | undefined {
   const anchored = anchoredRange(editor, place);
   if (anchored !== undefined || place.exact === true) return anchored;

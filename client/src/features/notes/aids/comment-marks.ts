@@ -1,4 +1,4 @@
-/** Paints the comments of a note over their text, and links them with the list. */
+/** Highlights the commented ranges of a note, and links them with the comment list. */
 import type { Editor } from "@tiptap/core";
 import { commentMarks, watchComments } from "@skein/shared/note/comment-places.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
@@ -14,7 +14,7 @@ import { anchorAt, rangeOf, textIn, type TextRange } from "./comment-anchors.ts"
 import { followComments } from "./follow-comments.ts";
 import { keepPainted, rangeIn } from "./painting.ts";
 
-/** Somebody wants to comment on what is selected; without that on the whole note. */
+/** Starts a comment on the selection, or on the whole note if nothing is selected. */
 export function beginComment(editor: Editor, note: DocumentId): void {
   const { selection, doc } = editor.state;
   const quote = textIn(doc, selection);
@@ -25,7 +25,10 @@ export function beginComment(editor: Editor, note: DocumentId): void {
 
 const paintAfterMs = 150;
 
-/** Paints comments that are not resolved, and leads between them and the list. Returns its own end. */
+/**
+ * Highlights unresolved comments and handles navigation between text and list. Returns a function
+ * that stops it.
+ */
 export function markComments(editor: Editor, note: OpenNote): () => void {
   const { dom } = editor.view;
   let stretches: ReadonlyMap<string, TextRange> = new Map();
@@ -45,7 +48,8 @@ export function markComments(editor: Editor, note: OpenNote): () => void {
     const isActive = ([name]: readonly [string, TextRange]) => name === sought;
     const quiet = [...shown].filter((each) => !isActive(each)).map(([, stretch]) => stretch);
     const active = [...shown].filter(isActive).map(([, stretch]) => stretch);
-    // The selection goes with the focus when somebody begins to write about it.
+    // The selection disappears when focus moves to the comment box, so its range is highlighted
+    // too.
     const selected = begun?.note === note.id ? rangeOf(editor, begun.place) : undefined;
     if (selected !== undefined) active.push(selected);
     return new Map([

@@ -1,31 +1,36 @@
-/** What somebody is about to put in by its first letters: a block, a member, a note, a tag, an emoji. */
+/**
+ * Detects an autocomplete trigger before the caret (block, member, note, tag or emoji), and ranks
+ * the matches.
+ */
 import type { EditorState } from "@tiptap/pm/state";
 import { folded } from "../../../model/text/fold.ts";
 
 export interface Completing {
   readonly of: "block" | "member" | "note" | "tag" | "emoji";
-  /** Behind the mark that begins it, up to the caret. */
+  /** The text between the trigger character and the caret. */
   readonly typed: string;
-  /** In the document, the mark included. */
+  /** The start position in the document, including the trigger. */
   readonly from: number;
   readonly to: number;
 }
 
-/** What is looked at before the caret: the longest name, and its mark. */
+/**
+ * How many characters before the caret are examined: enough for the longest name and its trigger.
+ */
 const lettersMax = 80;
 
 const begun: readonly (readonly [Completing["of"], RegExp])[] = [
   ["note", /\[\[([^\][\n\uFFFC]{0,60})$/u],
-  // Behind the mark alone a heading may come.
+  // `#` alone does not trigger, because it may start a heading.
   ["tag", /(?<![\p{L}\p{M}\p{N}_/&#])#([\p{L}\p{M}\p{N}\p{Extended_Pictographic}_/-]{1,64})$/u],
   ["block", /(?<!\S)\/((?:[\p{L}\p{N}][\p{L}\p{N} ]{0,23})?)$/u],
   ["emoji", /(?<![\p{L}\p{N}:]):([\p{L}\p{N}_+-]{2,30})$/u],
-  // Last, because a name can have spaces and would swallow the command in "@Ana /due".
-  // Behind a space somebody goes on with the sentence.
+  // Last, because a name can have spaces and would swallow the command in "@Ana /due". A space
+  // directly after `@` is ordinary text.
   ["member", /(?<![\p{L}\p{N}])@((?:[^@\s\uFFFC][^@\n\uFFFC]{0,59})?)$/u],
 ];
 
-/** Undefined where nothing of the kind stands before the caret, and in code. */
+/** Returns undefined in code, or if there is no trigger before the caret. */
 export function completingIn({ selection }: EditorState): Completing | undefined {
   const { $from, empty } = selection;
   const { parent, parentOffset: end } = $from;
@@ -41,7 +46,10 @@ export function completingIn({ selection }: EditorState): Completing | undefined
   return undefined;
 }
 
-/** Those whose words begin with what was typed first, then those that have it anywhere. */
+/**
+ * Filters and ranks items: prefix matches first, then matches at the start of a word, then
+ * anywhere.
+ */
 export function fitting<T>(items: readonly T[], typed: string, wordsOf: (item: T) => string): T[] {
   const sought = folded(typed.trim());
   const ranked = items.flatMap((item) => {

@@ -38,7 +38,7 @@ interface Entry {
 
 export interface CompletionsProps {
   readonly editor: Editor;
-  /** Of members. */
+  /** Member names. */
   readonly names: readonly string[];
   readonly roster?: Roster;
   readonly notes: readonly NoteRow[];
@@ -55,7 +55,7 @@ export function Completions({ editor, ...known }: CompletionsProps) {
   const list = useId();
   const [completing, stop] = useCompleting(editor);
   const entries = useEntries(completing, known, editor);
-  // Whoever types on begins at the top again.
+  // The choice resets to the first entry whenever the query changes.
   const [choice, setChoice] = useState({ typed: "", index: 0 });
   const typed = completing?.typed ?? "";
   const chosen = choice.typed === typed ? choice.index : 0;
@@ -70,7 +70,7 @@ export function Completions({ editor, ...known }: CompletionsProps) {
     entry.put(editor);
   };
 
-  /** False for what the text does itself. */
+  /** Returns false for keys that the editor should handle. */
   const press = ({ key }: KeyboardEvent): boolean => {
     const { length } = entries;
     if (key === "ArrowDown") choose((chosen + 1) % length);
@@ -85,7 +85,8 @@ export function Completions({ editor, ...known }: CompletionsProps) {
     pressed.current = press;
   });
 
-  // As soon as it is seen: emoji come later than the key, and so would an ordinary effect.
+  // A layout effect, so that keys work as soon as the list is visible. Emoji load asynchronously,
+  // and an ordinary effect would run late.
   useLayoutEffect(() => {
     const { dom } = editor.view;
     if (!isOpen) return;
@@ -95,7 +96,7 @@ export function Completions({ editor, ...known }: CompletionsProps) {
       event.preventDefault();
       event.stopPropagation();
     };
-    // Before the editor hears of it.
+    // Capture the event before the editor sees it.
     dom.parentElement?.addEventListener("keydown", hear, { capture: true });
     dom.setAttribute("aria-controls", list);
     return () => {
@@ -122,7 +123,7 @@ export function Completions({ editor, ...known }: CompletionsProps) {
             role="option"
             tabIndex={-1}
             aria-selected={index === chosen}
-            // The text keeps the focus.
+            // Keep the focus in the editor.
             onPointerDown={(event) => event.preventDefault()}
             onClick={() => put(entry)}
           >
@@ -144,10 +145,16 @@ const labels = {
   ...{ tag: "Tags", emoji: "Emoji" },
 } as const;
 
-/** Begins when somebody types here, and ends when the caret leaves it. */
+/**
+ * Tracks the active autocomplete. It starts on local typing and ends when the caret leaves the
+ * query.
+ */
 function useCompleting(editor: Editor): readonly [Completing | undefined, stop: () => void] {
   const [completing, set] = useState<Completing>();
-  /** Closed by hand: it stays so while the same is written on. */
+  /**
+   * The position of a trigger that the user dismissed. It stays closed while they continue typing
+   * there.
+   */
   const left = useRef<number>(undefined);
   const now = useRef<Completing>(undefined);
   useEffect(() => {
@@ -158,7 +165,8 @@ function useCompleting(editor: Editor): readonly [Completing | undefined, stop: 
     };
     const follow = ({ transaction }: { readonly transaction: Transaction }) => {
       const isTheirs = transaction.getMeta(ySyncPluginKey) !== undefined;
-      // Words are also replaced from elsewhere, while the caret stands behind a mark.
+      // Remote edits also change the text while the caret is after a trigger, and must not open the
+      // list.
       const isTyped = transaction.docChanged && !isTheirs && editor.view.hasFocus();
       if (isTyped || now.current !== undefined) become(completingIn(editor.state));
     };
@@ -198,7 +206,7 @@ function useEntries(
         })),
       );
     });
-    // Without the names there is no list, and the letters stay what they are.
+    // If the emoji data cannot be loaded, no list opens and the typed text stays.
     found.catch(() => {});
     return () => {
       isOver = true;
@@ -240,7 +248,7 @@ function useEntries(
   }
 }
 
-/** Those of all notes; the one that stands there already comes first. */
+/** Offers matching tags from all notes. An exact match comes first. */
 function tagEntries(typed: string, notes: readonly NoteRow[]): readonly Entry[] {
   const all = [...new Set(notes.flatMap(({ tags, trashed }) => (trashed ? [] : tags)))].sort();
   return fitting(all, typed, (tag) => tag)
@@ -248,7 +256,7 @@ function tagEntries(typed: string, notes: readonly NoteRow[]): readonly Entry[] 
     .map((tag) => ({ key: tag, name: `#${tag}`, put: write(`#${tag} `) }));
 }
 
-/** The notes that are called so, and a new one if none is. */
+/** Offers notes by title or alias, and a new note if no title matches exactly. */
 function noteEntries(
   typed: string,
   notes: readonly NoteRow[],
@@ -305,7 +313,7 @@ function name(editor: Editor, note: DocumentId, title: string, place?: Place): v
   const at = place?.now;
   const link = { type: "noteLink", attrs: { note, title } };
   const { empty, from } = editor.state.selection;
-  // Whoever is elsewhere by now stays there.
+  // If the user has moved the caret in the meantime, leave it there.
   if (at === undefined || (empty && from === at)) editor.commands.insertContent(link);
   else editor.commands.insertContentAt(at, link, { updateSelection: false });
 }

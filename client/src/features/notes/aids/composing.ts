@@ -1,7 +1,7 @@
 /**
- * Has others' changes wait while a word is composed: Chinese, Japanese, Korean, and on Android nearly any. The browser
- * ends a composition whose text is drawn anew, as it is when a line comes above it; what was composed until then would
- * stay, and the finished word come behind it.
+ * Holds back remote edits during IME composition: Chinese, Japanese, Korean, and nearly any
+ * language on Android. The browser ends a composition when its text is redrawn, for example when a
+ * line is inserted above. The partial text would then stay, followed by the finished word.
  */
 import type { OpenNote } from "../../../runtime/api/notes.ts";
 
@@ -12,10 +12,13 @@ import type { OpenNote } from "../../../runtime/api/notes.ts";
 const restMsMax = 5_000;
 const plainWord =
   /^[\p{ASCII}\p{sc=Latin}\p{sc=Cyrillic}\p{sc=Greek}\p{sc=Arabic}\p{sc=Hebrew}]*$/u;
-/** The editor has read the word by then, and the next syllable of a Korean one has begun. */
+/**
+ * The delay after a composition ends. By then the editor has read the word, and the next Korean
+ * syllable has started.
+ */
 const afterEndMs = 30;
 
-/** Returns its own end. */
+/** Returns a function that stops it. */
 export function holdWhileComposing(text: EventTarget, note: Pick<OpenNote, "hold">): () => void {
   let timer: ReturnType<typeof setTimeout> | undefined;
   const releaseAfter = (ms: number): void => {

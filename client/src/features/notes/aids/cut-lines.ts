@@ -1,15 +1,17 @@
 /**
- * Where somebody presses Enter in the middle of a line, the editor puts its second half into the new one as other
- * letters, since nothing can be moved in Yjs. What others write in that half at that moment would stay behind, and if
- * two cut a line at once the half would be there twice. So the note says which letters stand for which (cuts.ts), and
- * who has it open to write puts right what they hear or find:
+ * Repairs concurrent edits around line splits. Yjs cannot move text, so Enter in the middle of a
+ * line deletes the second half and inserts a copy in the new line. Text that a peer types into that
+ * half concurrently would stay behind, and two concurrent splits would duplicate the half. The note
+ * therefore records which characters are copies of which (cuts.ts), and every writable editor
+ * applies these repairs on opening and after remote changes:
  *
- * 1. Of letters that stand for the same one only one stays (there-twice.ts). All take away the same, so it does not
- *    matter how many do.
- * 2. Words go where the letter went behind which they were written (left-words.ts): by who wrote them, or where they have
- *    left by one of those who are there. Two who do it at once say so as if they had cut a line, and 1 follows.
- * 3. Who undoes their words has gone what stands for them, whoever put it there, also what they hear of later
- *    while the note stays open (undo-copies.ts).
+ * 1. Only one copy of each character stays (there-twice.ts). All peers delete the same copies, so
+ *    it does not matter how many of them do it.
+ * 2. Text follows the character after which it was typed (left-words.ts). Its author moves it, or
+ *    another peer if the author has left. A move is recorded like a split, so rule 1 resolves
+ *    concurrent moves.
+ * 3. Undoing text also deletes its copies, whoever made them. This includes copies that arrive
+ *    later while the note stays open (undo-copies.ts).
  */
 import type { Editor } from "@tiptap/core";
 import type { Awareness } from "y-protocols/awareness";
@@ -38,24 +40,27 @@ import { followLetters, isAnyLeft } from "./left-words.ts";
 import { thereTwice } from "./there-twice.ts";
 import { inPlaceOf, TakenBack, takeAlongCopies } from "./undo-copies.ts";
 
-/** Nobody else cuts so much at the moment at which it comes back, and to say it takes as many bytes as some notes. */
+/**
+ * If an undo restores more ranges than this, only those with known copies are recorded. A
+ * concurrent split of so much text is unlikely, and the records would be as large as some notes.
+ */
 const backMax = 20;
 
 interface Written {
   readonly doc: Y.Doc;
-  /** Who else has the note open, by the id under which they write. */
+  /** The peers that have the note open, by Yjs client id. */
   readonly awareness: Awareness;
-  /** A newer version may have written what was just heard. */
+  /** Can turn true with a remote change, if a newer version of the app wrote it. */
   readonly readOnly: Observable<boolean>;
 }
 
-/** Of an editor in which somebody may write. Returns its own end. */
+/** Starts recording and repairing splits in a writable editor. Returns a function that stops it. */
 export function followCuts(editor: Editor, { doc, awareness, readOnly }: Written): () => void {
   const cuts = noteCopies(doc);
   const copies = new Copies();
-  /** That have had letters which stand for others, or for which others stand. */
+  /** The Yjs texts that have contained a copy or the source of one. */
   const lines = new Set<unknown>();
-  /** Under which this session has written. */
+  /** The Yjs client ids under which this session has written. */
   const own = new Set<number>();
   const takenBack = new TakenBack(doc, copies);
   let gaveWay = Y.createDeleteSet();
@@ -68,7 +73,10 @@ export function followCuts(editor: Editor, { doc, awareness, readOnly }: Written
       for (const letter of [piece, piece.copy]) lines.add(itemOf(doc, letter)?.parent);
     }
   };
-  /** Everybody says of their own letters alone that they stand for others: else another's undo would take any. */
+  /**
+   * Reads one record. A peer may only declare its own characters to be copies; otherwise it could
+   * make another user's undo delete any text.
+   */
   const saidUnder = (key: string): readonly Piece[] => {
     const author = cuts._map.get(key)?.id.client;
     return piecesIn(key, cuts.get(key)).filter(({ copy }) => copy.client === author);
@@ -76,7 +84,7 @@ export function followCuts(editor: Editor, { doc, awareness, readOnly }: Written
   const say = (pieces: readonly Piece[]): void => {
     for (const [key, value] of entriesOf(pieces)) cuts.set(key, value);
   };
-  /** In the transaction in which the editor writes what somebody did. */
+  /** Runs inside the transaction in which the editor writes a local edit. */
   const wrote = (transaction: Y.Transaction): void => {
     own.add(doc.clientID);
     if (transaction.deleteSet.clients.size === 0) return;
@@ -87,9 +95,10 @@ export function followCuts(editor: Editor, { doc, awareness, readOnly }: Written
   const undoing = (transaction: Y.Transaction): void =>
     takeAlongCopies(transaction, copies, gaveWay);
   /**
-   * What comes back gives way to what others have made of it, and what the step had only moved stays away if somebody
-   * has deleted it since; unless it comes in place of letters that were there until now, for which others may just have
-   * taken theirs away.
+   * Runs after undo or redo. Restored text is deleted again if a peer's copy of it exists, or if
+   * the step only moved it and someone has since deleted it. The exception is text that replaces
+   * characters removed by this same transaction, because peers may just have deleted their copies
+   * in favour of those.
    */
   const undone = ({ origin, deleteSet }: Y.Transaction): void => {
     const step = origin instanceof Y.UndoManager ? origin.currStackItem : null;
@@ -118,15 +127,19 @@ export function followCuts(editor: Editor, { doc, awareness, readOnly }: Written
       take(transaction, twice);
       gaveWay = Y.mergeDeleteSets([gaveWay, setOfLetters(twice)]);
       takenBack.add(transaction, deleteSet);
-      // Of what nobody has cut somebody may tell later that they have, and this session be over.
+      // Record text without known copies too: a peer's split of it may arrive after this session
+      // has ended.
       say(back.length > backMax ? cut : back);
     }, mendingOrigin);
   };
 
-  // Readers, and who just reads, put nothing right.
+  // Read-only sessions do not repair anything.
   const isMending = (client: number): boolean =>
     (awareness.getStates().get(client) as { mends?: unknown } | null | undefined)?.mends === true;
-  /** If somebody thinks that others are who are not, words are there twice until they hear of each other. */
+  /**
+   * Whether this session has the lowest client id among those that repair. If peers disagree about
+   * who is present, text is duplicated until they sync.
+   */
   const isFirstHere = () =>
     [...awareness.getStates().keys()].every(
       (client) => client >= doc.clientID || !isMending(client),
@@ -137,7 +150,8 @@ export function followCuts(editor: Editor, { doc, awareness, readOnly }: Written
     texts: ReadonlySet<unknown>,
     { gone, isFirst }: { readonly gone: Letters; readonly isFirst: boolean },
   ): void => {
-    // Not by whether the editor takes keys: it does not in a long paste, and only a moment after this begins.
+    // Do not test `editor.isEditable`: it is false during a long paste and for a moment after this
+    // starts.
     if (isOver || editor.isDestroyed || readOnly.get()) return;
     copies.begin();
     const late = takenBack.lateCopies(pieces);
@@ -151,7 +165,7 @@ export function followCuts(editor: Editor, { doc, awareness, readOnly }: Written
       doc.transact((transaction) => take(transaction, twice), mendingOrigin);
       putCaret(twice);
     }
-    // Behind whichever of these there are words.
+    // Misplaced text may follow any of the copies, so check all their lines.
     const places = new Set(texts);
     for (const { client, clock, length } of pieces) {
       for (const letter of [clock, clock + length - 1]) {
@@ -173,19 +187,19 @@ export function followCuts(editor: Editor, { doc, awareness, readOnly }: Written
   };
   const heard = (transaction: Y.Transaction): void => {
     if (transaction.local) return;
-    // Yjs lets others put something without a key into a map.
+    // Yjs lets a peer insert an item without a key into a map.
     const keys = [...(transaction.changed.get(cuts as never) ?? [])].filter((key) => key !== null);
     const pieces = keys.flatMap(saidUnder);
     learn(pieces);
     const texts = new Set([...transaction.changed.keys()].filter((type) => lines.has(type)));
     if (texts.size === 0 && pieces.length === 0) return;
     const gone = transaction.deleteSet;
-    // Once the editor shows it.
+    // Wait until the editor shows the change.
     queueMicrotask(() => mend(pieces, texts, { gone, isFirst: isFirstHere() }));
   };
 
   learn([...cuts.keys()].flatMap(saidUnder));
-  // What nobody was there to put right.
+  // Repair conflicts that arose while no writable editor was open.
   mend(copies.forks(), lines, { gone: Y.createDeleteSet(), isFirst: true });
   own.add(doc.clientID);
   awareness.setLocalStateField("mends", true);

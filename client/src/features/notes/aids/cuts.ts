@@ -1,6 +1,7 @@
 /**
- * Which letters of a note stand for others (docs/protocol.md section 4.4, *Cut lines*): whoever cuts a line in two puts
- * its second half into the new one as letters of their own.
+ * Records which characters of a note are copies of others (docs/protocol.md section 4.4, *Cut
+ * lines*). Splitting a line deletes its second half and inserts a copy under the splitting client's
+ * id. A `Letter` is the Yjs id of one character.
  */
 import * as Y from "yjs";
 import { adjoining } from "../../../model/history/authorship.ts";
@@ -11,23 +12,26 @@ export interface Letter {
 }
 
 export interface Copy extends Letter {
-  /** Of which it was made; undefined for the letter that somebody typed. */
+  /** The character that this one was copied from. Undefined for the original. */
   readonly source?: Copy;
 }
 
-/** Letters side by side, and the first of those that now stand for them. */
+/** A range of consecutive characters, and the first character of its copy. */
 export interface Piece extends Letter {
   readonly length: number;
   readonly copy: Letter;
 }
 
-/** Nobody cuts longer lines; what others put there is unchecked. */
+/** Limits for one record. Real splits are smaller, and records from peers are untrusted. */
 const piecesMax = 1_000;
 const lettersMax = 20_000;
-/** Nobody cuts the same letters so often. */
+/** The longest chain of copies that is followed. Real text is not split this often. */
 const chainMax = 1_000;
 
-/** Under which keys of the map, and how, pieces are said: in as many parts as others take them. */
+/**
+ * Encodes pieces as entries of the note's map, split so that each entry is within the limits that
+ * peers accept.
+ */
 export function entriesOf(pieces: readonly Piece[]): ReadonlyMap<string, number[]> {
   const entries = new Map<string, number[]>();
   let value: number[] = [];
@@ -43,7 +47,7 @@ export function entriesOf(pieces: readonly Piece[]): ReadonlyMap<string, number[
   return entries;
 }
 
-/** What somebody has said; nothing where that makes no sense. */
+/** Decodes one map entry. Returns no pieces if it is invalid. */
 export function piecesIn(key: string, value: unknown): readonly Piece[] {
   const client = Number(key.split(":", 1)[0]);
   const isWhole = (number: unknown): number is number =>
@@ -70,7 +74,7 @@ const letterOf = ({ client, clock }: Letter, offset: number): Letter => ({
   ...{ client, clock: clock + offset },
 });
 
-/** Each letter with the one that stands for it. */
+/** Pairs each character of the piece with its copy. */
 export const lettersIn = (piece: Piece): readonly (readonly [Letter, Letter])[] =>
   Array.from({ length: piece.length }, (_, at) => [letterOf(piece, at), letterOf(piece.copy, at)]);
 
@@ -83,14 +87,17 @@ export function itemOf({ store }: Y.Doc, { client, clock }: Letter): Y.Item | un
 export const isThere = (doc: Y.Doc, letter: Letter): boolean =>
   itemOf(doc, letter)?.deleted === false;
 
-/** In which it is to be seen. Others may say of anything in the document that it stands for a letter. */
+/**
+ * Returns the text in which the character is visible, if any. A peer's record can name any item, so
+ * the type is checked.
+ */
 export function textWith(doc: Y.Doc, letter: Letter): Y.XmlText | undefined {
   const item = itemOf(doc, letter);
   const isLetter = item?.deleted === false && isText(item);
   return isLetter && item.parent instanceof Y.XmlText ? item.parent : undefined;
 }
 
-/** Yjs calls it a delete set, whatever it is a set of. */
+/** A set of characters. Yjs calls any set of ids a delete set. */
 export type Letters = ReturnType<typeof Y.createDeleteSet>;
 
 export const isAmong = (set: Letters, { client, clock }: Letter): boolean =>
@@ -105,7 +112,7 @@ export function setOfLetters(letters: readonly Letter[]): Letters {
   return set;
 }
 
-/** Pieces by where they begin, found by any of their letters. */
+/** An interval index that finds pieces by any character that they contain. */
 class Stretches {
   readonly #beginOf: (piece: Piece) => Letter;
   readonly #byClient = new Map<number, Sorted>();
@@ -124,7 +131,10 @@ class Stretches {
     }
   }
 
-  /** All that have one of these letters. @param onStep is told of each that is looked at. */
+  /**
+   * Returns the pieces that overlap the range. @param onStep Called for each piece examined; false
+   * ends the search.
+   */
   with({ client, clock }: Letter, length: number, onStep: () => boolean): readonly Piece[] {
     const known = this.#byClient.get(client);
     if (known === undefined) return [];
@@ -144,7 +154,7 @@ class Stretches {
     return found.reverse();
   }
 
-  /** Letters that more than one of them have. */
+  /** Returns the ranges that more than one piece covers. */
   overlaps(): readonly Piece[] {
     return [...this.#byClient.values()].flatMap((known) => {
       const ends = this.#sort(known);
@@ -171,15 +181,15 @@ class Stretches {
 
 interface Sorted {
   readonly pieces: Piece[];
-  /** How far each of them and those before it go; undefined until somebody asks. */
+  /** For each piece, the greatest end among it and those before it. Computed lazily. */
   ends: readonly number[] | undefined;
 }
 
-/** All that is known of what stands for what. */
+/** The graph of all known source-to-copy relations. */
 export class Copies {
   readonly #from = new Stretches((piece) => piece);
   readonly #to = new Stretches(({ copy }) => copy);
-  /** Steps that may still be taken: rather a word twice than a page that stands still. */
+  /** The remaining work budget. A duplicated word is better than a frozen page. */
   #left = 0;
 
   learn(pieces: readonly Piece[]): void {
@@ -189,15 +199,18 @@ export class Copies {
     }
   }
 
-  /** With what happens now. */
+  /** Resets the work budget for a new operation. */
   begin(): void {
     this.#left = 1_000_000;
   }
 
-  /** Takes one; false when there are none left. */
+  /** Uses one step of the budget. Returns false when it is exhausted. */
   readonly step = (): boolean => this.#left-- > 0;
 
-  /** The letters of these pieces, for as long as there are steps: a few bytes name thousands. */
+  /**
+   * Yields the characters of the pieces while the budget lasts, since a few bytes can name
+   * thousands.
+   */
   *lettersOf(pieces: readonly Omit<Piece, "copy">[]): Generator<Letter> {
     for (const piece of pieces) {
       for (let at = 0; at < piece.length; at++) {
@@ -207,20 +220,25 @@ export class Copies {
     }
   }
 
-  /** Letters of which several others have been made: who opens a note looks at these. */
+  /**
+   * Returns the characters that were copied more than once. They are checked when a note is opened.
+   */
   forks(): readonly Piece[] {
     return this.#from.overlaps();
   }
 
-  /** Some of these letters stand for others, or others for them. */
+  /** Whether any character of the item is a copy or has one. */
   has({ id, length }: Y.Item): boolean {
     return [this.#from, this.#to].some((each) => each.with(id, length, this.step).length > 0);
   }
 
-  /** All that ever stood for what this letter was in the beginning, itself among them; sources before their copies. */
+  /**
+   * Returns the character's original and all copies made from it, including the character itself.
+   * Sources come before their copies.
+   */
   of(letter: Letter): readonly Copy[] {
     let root = letter;
-    // Others may say that it goes round.
+    // A peer's records may contain a cycle.
     let steps = 0;
     for (let at: Letter | undefined = letter; at !== undefined && steps < chainMax; steps++) {
       root = at;
@@ -238,7 +256,7 @@ export class Copies {
   }
 }
 
-/** What a transaction that is not over has taken from lines and put into new ones. */
+/** Finds the text that an open transaction has moved from line ends into new lines. */
 export function cutBy(transaction: Y.Transaction): readonly Piece[] {
   const { beforeState, deleteSet, doc } = transaction;
   const begin = beforeState.get(doc.clientID) ?? 0;
@@ -262,7 +280,7 @@ export function cutBy(transaction: Y.Transaction): readonly Piece[] {
   );
   return adjoining(added).flatMap((line) => {
     const words = wordsIn(line);
-    // Lines that were joined have several texts, and make one where they are cut.
+    // A line made by joining has several Yjs texts, which become one text when it is split.
     const parts: Y.Item[][] = [];
     for (let at = 0; at < words.length;) {
       const [part] = [...left]
@@ -277,7 +295,7 @@ export function cutBy(transaction: Y.Transaction): readonly Piece[] {
   });
 }
 
-/** What somebody takes out of the middle is no cut: what is behind it stays where it is. */
+/** Whether the items were at the end of their text. A deletion in the middle is not a split. */
 function isEnd(line: readonly Y.Item[]): boolean {
   let item = line.at(-1)?.right ?? null;
   while (item !== null && (item.deleted || !item.countable)) item = item.right;
@@ -287,7 +305,7 @@ function isEnd(line: readonly Y.Item[]): boolean {
 const wordsIn = (line: readonly Y.Item[]): string =>
   line.map(({ content }) => (content as Y.ContentString).str).join("");
 
-/** Two texts of the same letters, which may be cut into items at other places. */
+/** Pairs two sequences of the same characters, whose item boundaries may differ. */
 function paired(from: readonly Y.Item[], to: readonly Y.Item[]): readonly Piece[] {
   const pieces: Piece[] = [];
   let [a, b, inA, inB] = [0, 0, 0, 0];

@@ -24,7 +24,7 @@ export function DueAtCaret({ editor, content, onClose }: DueAtCaretProps): React
   const choose = (day: string | undefined): void => {
     if (task === undefined || !taskElements(content).includes(task))
       return tell("This task is no longer in the note.");
-    // The editor's origin makes it undoable.
+    // Using the editor's transaction origin makes the change undoable.
     content.doc?.transact((transaction) => setDueDate(transaction, task, day), ySyncPluginKey);
   };
   const close = (): void => {
@@ -33,7 +33,7 @@ export function DueAtCaret({ editor, content, onClose }: DueAtCaretProps): React
     if (editor.isDestroyed) return;
     const { doc } = editor.state;
     const at = task && taskPositions(doc)[taskElements(content).indexOf(task)];
-    // After the date, which Enter would otherwise carry into the next task.
+    // Put the caret after the date, which Enter would otherwise move into the next task.
     if (at !== undefined) editor.commands.setTextSelection(doc.resolve(at + 2).end());
     editor.view.focus();
   };

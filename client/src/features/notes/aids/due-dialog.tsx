@@ -1,4 +1,4 @@
-/** Chooses a task's due date. */
+/** The dialog for choosing a task's due date. */
 import { type ReactNode, useState } from "react";
 import { localDay } from "../../../model/tasks/due-date.ts";
 import { clock } from "../../../platform/clock.ts";

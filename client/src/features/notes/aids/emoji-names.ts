@@ -1,11 +1,11 @@
-/** Emoji by what they are called: Emojibase's list, which the emoji picker loads as well. */
+/** Searches emoji by name, using the same Emojibase data as the emoji picker. */
 import { fitting } from "./completing.ts";
 
 interface Named {
   readonly emoji: string;
   readonly label: string;
   readonly tags?: readonly string[];
-  /** Left out for what is only a part of others, such as the letters of flags. */
+  /** Absent for components of other emoji, such as the letters of flags. */
   readonly group?: number;
 }
 
@@ -20,7 +20,7 @@ async function load(): Promise<readonly Named[]> {
 
 export async function emojiCalled(words: string, countMax: number): Promise<readonly Named[]> {
   all ??= load();
-  // What could not be fetched is fetched again with the next letter.
+  // After a failed fetch, the next keystroke tries again.
   all.catch(() => {
     all = undefined;
   });

@@ -1,4 +1,4 @@
-/** Finds words in the note, and replaces them. What is found is painted over the text, as code-colours.ts does. */
+/** The find and replace bar of a note. Matches are shown as highlights (painting.ts). */
 import { useEffect, useMemo, useRef, useState } from "react";
 import type { Editor } from "@tiptap/core";
 import type { Node as Block } from "@tiptap/pm/model";
@@ -14,7 +14,7 @@ import { Form } from "../../../ui/form.tsx";
 export interface FindBarProps {
   readonly editor: Editor;
   readonly readOnly: boolean;
-  /** Another number whenever somebody asks for it by keys: they want to type in it. */
+  /** Changes each time the user presses the find shortcut, which refocuses the field. */
   readonly asked: number;
   readonly onClose: () => void;
 }
@@ -74,7 +74,7 @@ export function FindBar({ editor, readOnly, asked, onClose }: FindBarProps) {
   const replace = (all: readonly Found[]) => {
     editor.view.dispatch(editor.state.tr.step(new ReplaceWords(all, instead)));
     const left = findIn(editor.state.doc, words, matchesCase);
-    // Behind what was put there, which may have the words in it again.
+    // Continue after the replacement, which may itself contain the query.
     const end = (all[0]?.from ?? 0) + instead.length;
     const next = Math.max(
       0,
@@ -82,7 +82,7 @@ export function FindBar({ editor, readOnly, asked, onClose }: FindBarProps) {
     );
     setPlace(next);
     show(editor, left[next]);
-    // A button that has nothing more to do cannot keep the focus.
+    // The buttons are about to be disabled, so they cannot keep the focus.
     if (left.length === 0) field.current?.focus();
   };
   const count = found.length >= foundMax ? `${foundMax}+` : String(found.length);
@@ -155,7 +155,7 @@ function selectedWords({ state }: Editor): string {
   return $from.sameParent($to) ? state.doc.textBetween(from, to) : "";
 }
 
-/** Also where it is folded away. */
+/** Scrolls to a match, and expands any toggles that hide it. */
 function show(editor: Editor, found: Found | undefined): void {
   if (found === undefined) return;
   const { startContainer } = rangeIn(editor, found);

@@ -1,4 +1,4 @@
-/** Finds words in a note. */
+/** Searches the text of a note, and counts its words. */
 import type { Node } from "@tiptap/pm/model";
 import { findFolded } from "../../../model/text/find-folded.ts";
 
@@ -8,7 +8,7 @@ export interface Found {
   readonly text?: string;
 }
 
-/** More are not counted: nobody goes through them one by one. All of them can be replaced. */
+/** The most matches that are listed. Replace all is not limited. */
 export const foundMax = 1_000;
 
 export function findIn(
@@ -23,7 +23,7 @@ export function findIn(
   doc.descendants((node, at) => {
     if (found.length >= countMax) return false;
     if (!node.isTextblock) return true;
-    // What stands in a line and is no text takes one place in it.
+    // An inline node occupies one position, so it becomes one placeholder character.
     const text = node.textBetween(0, node.content.size, undefined, "\uFFFC");
     const ranges = matchesCase
       ? Array.from(text.matchAll(sought), ({ index }) => [index, index + words.length] as const)
@@ -45,7 +45,7 @@ export function replaceableIn(doc: Node, words: string, matchesCase: boolean): F
   );
 }
 
-/** How many words somebody would count, whatever the language. */
+/** Counts words in any language, including those written without spaces. */
 export function countWords(text: string): number {
   let count = 0;
   for (const { isWordLike } of new Intl.Segmenter(undefined, { granularity: "word" }).segment(

@@ -1,23 +1,23 @@
-/** Something that floats beside a place in the text, and scrolls with it. */
+/** A popup that is anchored to a range of the text and scrolls with it. */
 import { type ReactNode, useLayoutEffect, useRef } from "react";
 import type { Editor } from "@tiptap/core";
 
 export interface FloatingProps {
   readonly editor: Editor;
-  /** The stretch of text that it belongs to. */
+  /** The range to anchor to. */
   readonly from: number;
   readonly to: number;
-  /** Where it stands if there is room. */
+  /** The preferred side, used if there is room. */
   readonly side: "above" | "below";
   readonly children: ReactNode;
 }
 
 const gap = 6;
 
-/** Belongs into `.editor`, which it is placed by. */
+/** Must be rendered directly inside `.editor`, relative to which it is positioned. */
 export function Floating({ editor, from, to, side, children }: FloatingProps) {
   const box = useRef<HTMLDivElement>(null);
-  // At every render: what is in it may have grown, and the text around it moved.
+  // Runs on every render, because the content may have grown or the text moved.
   useLayoutEffect(() => {
     const element = box.current;
     const page = element?.parentElement?.getBoundingClientRect();
@@ -28,7 +28,7 @@ export function Floating({ editor, from, to, side, children }: FloatingProps) {
     const { offsetHeight: height, offsetWidth: width } = element;
     const top = first.top - height - gap;
     const bottom = last.bottom + gap;
-    // A phone's keyboard leaves less than the window.
+    // On a phone with the keyboard open, the root is smaller than the window.
     const { top: rootTop, bottom: end } = element.closest("#root")?.getBoundingClientRect() ?? {
       top: 0,
       bottom: innerHeight,

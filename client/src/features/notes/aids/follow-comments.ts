@@ -27,9 +27,12 @@ interface Missing {
   readonly text: string;
   readonly before: string;
   readonly after: string;
-  /** The size of the deletion that took it. */
+  /** The size of the deletion that removed it. */
   readonly size: number;
-  /** The most other occurrences since then. Moving one of those does not exceed this. */
+  /**
+   * The highest number of other occurrences since the deletion. Moving one of them does not raise
+   * the count above this.
+   */
   twins: number;
 }
 
@@ -41,7 +44,10 @@ interface Edit {
 }
 
 const contextLength = 40;
-/** Shorter text occurs by chance, so it returns only in a paste of the size that was cut. */
+/**
+ * Shorter text can occur by chance, so it only counts as restored in a paste of the size that was
+ * cut.
+ */
 const distinctiveLength = 12;
 /** Pasting may wrap the text in further blocks. */
 const wrappingSize = 8;
@@ -53,7 +59,7 @@ export function followComments(editor: Editor, doc: Y.Doc): () => void {
   let isStale = true;
   let isLocal = false;
 
-  /** Ranges are needed as they were before an edit, and Yjs changes only after this is called. */
+  /** Resolves the ranges as they are before an edit. Yjs changes only after this is called. */
   const prepare = ({ local }: Pick<Y.Transaction, "local">): void => {
     isLocal = local;
     if (!local) isStale = true;
@@ -73,7 +79,7 @@ export function followComments(editor: Editor, doc: Y.Doc): () => void {
       prepare({ local: true });
   };
 
-  /** The new anchor, if it needs one. */
+  /** Returns the comment's new anchor, or undefined if it needs none. */
   const follow = (
     name: string,
     place: CommentPlace,
@@ -143,7 +149,7 @@ function isKeystroke({ maps }: Mapping): boolean {
   return size === 1;
 }
 
-/** Undefined unless its first and last characters survive. */
+/** Maps a range through an edit. Returns undefined unless its first and last characters survive. */
 function mapIntact(range: TextRange, mapping: Mapping | undefined): TextRange | undefined {
   if (mapping === undefined) return undefined;
   const [from, to] = [mapping.mapResult(range.from, 1), mapping.mapResult(range.to, -1)];
@@ -171,12 +177,15 @@ function describe(
   if (was === undefined)
     return { text: quote.trim(), before: "", after: "", size: quote.length, twins: 0 };
   const last = textIn(before, was).trim();
-  // Backspace leaves a single character last.
+  // Deleting with Backspace leaves only one character at the end, so use the quote instead.
   const text = last.length > 1 ? last : quote.trim();
   return { text, ...contextOf(before, was), size: difference(before, after).size, twins: 0 };
 }
 
-/** @param isSameEdit this edit also deleted the text. */
+/**
+ * Finds the missing text if this edit reinserted it. @param isSameEdit Whether this edit also
+ * deleted it.
+ */
 function findReturned(sought: Missing, edit: Edit, isSameEdit: boolean): TextRange | undefined {
   const { text } = sought;
   const found = occurrences(edit.after, text);

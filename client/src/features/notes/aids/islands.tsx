@@ -1,4 +1,7 @@
-/** Draws what the editor leaves to the app: see model/note/islands.ts. */
+/**
+ * Renders the React content of note links and files into their editor nodes. See
+ * model/note/islands.ts.
+ */
 import { useLayoutEffect } from "react";
 import { createPortal } from "react-dom";
 import type { Editor } from "@tiptap/core";
@@ -28,7 +31,7 @@ export function Islands(props: IslandsProps) {
 
 function Drawn({ island, ...props }: IslandsProps & { readonly island: Island }) {
   const { type, attrs } = useObservable(island.node);
-  // The words that stood there until now.
+  // Remove the placeholder text that was shown until now.
   useLayoutEffect(() => {
     for (const child of [...island.dom.childNodes]) if (child instanceof Text) child.remove();
   }, [island]);

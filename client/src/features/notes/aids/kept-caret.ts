@@ -1,4 +1,4 @@
-/** Has the caret go along when the words in which it stands are put into another line. */
+/** Keeps the caret with its text when a repair moves that text to another line. */
 import type { Editor } from "@tiptap/core";
 import {
   absolutePositionToRelativePosition,
@@ -17,7 +17,10 @@ interface Binding {
 const bindingOf = (editor: Editor): Binding =>
   (ySyncPluginKey.getState(editor.state) as { readonly binding: Binding }).binding;
 
-/** Before they go. Returns what puts it there once the editor shows them. */
+/**
+ * Call this before the move. It returns a function that restores the caret once the editor shows
+ * the move.
+ */
 export function keepCaret(editor: Editor, doc: Y.Doc): (moved: readonly Piece[]) => void {
   const at = caretOf(editor, doc);
   const text = at?.type;

@@ -1,7 +1,8 @@
 /**
- * Words go where the letter went behind which they were written. Who cuts a line takes along all that is behind the
- * caret, and whatever is typed stands right behind what is seen (shared/src/note/lines.ts): so words whose letter is in
- * another line by now were written by somebody who had not heard of that.
+ * Moves text that was left behind by a concurrent line split. A split takes everything after the
+ * caret, and typed text is always inserted directly after a visible character
+ * (shared/src/note/lines.ts). So if that character is now in another line, the text's author had
+ * not seen the split, and the text should follow the character.
  */
 import * as Y from "yjs";
 import {
@@ -20,12 +21,15 @@ import {
 } from "./cuts.ts";
 
 export interface Left {
-  /** Where to look. */
+  /** The Yjs texts to examine. */
   readonly texts: ReadonlySet<unknown>;
   readonly copies: Copies;
-  /** What was there until now: whoever wrote behind it had not heard of that. */
+  /**
+   * The characters that the latest change deleted. Text typed after them was written without
+   * knowledge of it.
+   */
   readonly gone: Letters;
-  /** By the id under which they were written. */
+  /** Whether this session should move text written by the given Yjs client. */
   readonly isWanted: (client: number) => boolean;
 }
 
@@ -37,10 +41,16 @@ export function isAnyLeft(doc: Y.Doc, left: Left): boolean {
   );
 }
 
-/** Stretches at a time: each goes through a whole text, and others decide how many there are. */
+/**
+ * The most ranges moved at once. Each move scans a whole text, and peers control how many there
+ * are.
+ */
 const movesMax = 1_000;
 
-/** Puts them there. Returns what now stands for them. @param learn Tells `left.copies` of each. */
+/**
+ * Moves the misplaced text, and returns the copies made. @param learn Adds each copy to
+ * `left.copies`.
+ */
 export function followLetters(
   transaction: Y.Transaction,
   left: Left,
@@ -48,7 +58,7 @@ export function followLetters(
 ): readonly Piece[] {
   const { doc } = transaction;
   const moved: Piece[] = [];
-  /** Where the next words go that were written behind the same letter. */
+  /** For each target character, the end of the text already moved after it. */
   const ends = new Map<string, Letter>();
   for (const text of left.texts) {
     if (!(text instanceof Y.XmlText)) continue;
@@ -87,19 +97,23 @@ function itemsIn(text: Y.XmlText): readonly Y.Item[] {
   return items;
 }
 
-/** The letter in another line behind which these words belong; undefined where they are right. */
+/**
+ * Returns the character in another line that this item should follow, or undefined if the item is
+ * in the right place.
+ */
 function behindWhich(
   doc: Y.Doc,
   item: Y.Item,
   { copies, gone, isWanted }: Left,
 ): Letter | undefined {
   if (item.deleted || !isText(item) || !isWanted(item.id.client)) return undefined;
-  /** What stands behind a mark that others knew may have been written there later. */
+  /** Text after a surviving format marker may have been typed there after the split. */
   let isBehindMark = false;
   for (let at: Letter | null = item.origin; at !== null && copies.step();) {
     const before = itemOf(doc, at);
     if (before === undefined) return undefined;
-    // Of what is gone nobody can tell later whether it was a mark or a letter.
+    // Once an item is deleted, it is no longer possible to tell whether it was a marker or a
+    // character.
     if (!before.deleted) {
       if (!(before.content instanceof Y.ContentFormat)) return undefined;
       isBehindMark = true;
@@ -120,10 +134,13 @@ function behindWhich(
   return undefined;
 }
 
-/** Two words, each of which was put behind the other just when that left, would change places for ever. */
+/**
+ * Limits moves into the same text. Two words that were each typed after the other during a split
+ * would otherwise swap places forever.
+ */
 const timesMax = 3;
 
-/** How often these words have stood in that text on their way here. */
+/** Counts how often this item or its sources have been in `text`. */
 function timesIn(text: unknown, doc: Y.Doc, { id }: Y.Item, copies: Copies): number {
   let times = 0;
   for (let at = copies.of(id).find((each) => isIn(id, 1, each)); at; at = at.source) {
@@ -132,7 +149,9 @@ function timesIn(text: unknown, doc: Y.Doc, { id }: Y.Item, copies: Copies): num
   return times;
 }
 
-/** One of both goes. */
+/**
+ * Whether the item has another visible copy. One of the two will be deleted, so it is not moved.
+ */
 function isTwice(doc: Y.Doc, item: Y.Item, copies: Copies): boolean {
   if (!copies.has(item)) return false;
   const { client, clock } = item.id;
@@ -142,7 +161,7 @@ function isTwice(doc: Y.Doc, item: Y.Item, copies: Copies): boolean {
   );
 }
 
-/** How many letters stand in the text up to this one, which may be gone. */
+/** Counts the visible characters up to and including this one, which may be deleted. */
 export function indexBehind(text: Y.XmlText, { client, clock }: Letter): number {
   let index = 0;
   for (let item = text._start; item !== null; item = item.right) {

@@ -1,4 +1,4 @@
-/** Where the link with the caret leads, beside it, and what can be done with it. */
+/** The toolbar for the link at the caret: open, edit and remove. */
 import { type Editor, getMarkRange } from "@tiptap/core";
 import { ExternalLink, Pencil, Unlink } from "lucide-react";
 import { BareButton } from "../../../ui/bare-button.tsx";
@@ -54,7 +54,7 @@ export function LinkTools({ editor, onLink }: LinkToolsProps) {
   );
 }
 
-/** Not at its ends: whoever writes on there is done with it. */
+/** Returns null at either end of a link, where the user is typing ordinary text. */
 function linkAtCaret({ state }: Editor): Link | null {
   const { $from, empty } = state.selection;
   const type = state.schema.marks["link"];

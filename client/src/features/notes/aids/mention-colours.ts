@@ -1,4 +1,4 @@
-/** Colours the names of members behind an `@`, as messages do: over the text, which has them as words. */
+/** Highlights `@name` mentions of members that are stored as plain text, as chat messages do. */
 import type { Editor } from "@tiptap/core";
 import type { Node } from "@tiptap/pm/model";
 import { canPaint, keepPainted } from "./painting.ts";
@@ -6,7 +6,7 @@ import { rangeOf, textsIn } from "./shown-text.ts";
 
 const afterMs = 200;
 
-/** Blocks never change: in a long note only what was typed since is looked through. */
+/** Nodes are immutable, so this cache limits the search to blocks that changed. */
 const mentioning = new WeakMap<Node, boolean>();
 
 function mayMention(block: Node): boolean {
@@ -15,10 +15,10 @@ function mayMention(block: Node): boolean {
   return known;
 }
 
-/** Returns its own end. */
+/** Returns a function that stops it. */
 export function paintMentions(editor: Editor, names: readonly string[]): () => void {
   if (!canPaint() || names.length === 0) return () => {};
-  // The longest first: "Ana Maria" is not Ana.
+  // Match the longest name first, so that "Ana Maria" is not read as "Ana".
   const all = names
     .toSorted((a, b) => b.length - a.length)
     .map((name) => name.replaceAll(/[\\^$.*+?()[\]{}|/]/gu, "\\$&"));

@@ -1,6 +1,6 @@
 /**
- * Moves, copies and deletes the blocks with the caret or selection: of a list its items. What moves is the
- * neighbour, to the other side: so the caret stays where it is.
+ * Moves, duplicates and deletes the current or selected blocks or list items. A move puts the
+ * neighbouring block on the other side, so the caret is not disturbed.
  */
 import type { Editor } from "@tiptap/core";
 import { Fragment, type Node, type NodeRange } from "@tiptap/pm/model";
@@ -9,7 +9,7 @@ export type BlockMove = "up" | "down" | "duplicate" | "delete";
 
 const isItem = ({ type }: Node): boolean => type.name === "listItem" || type.name === "taskItem";
 
-/** False if there is nowhere to move it. */
+/** Returns false if the block cannot be moved. */
 export function moveBlocks(editor: Editor, move: BlockMove): boolean {
   const { state, view } = editor;
   const { $from, $to } = state.selection;
@@ -17,17 +17,17 @@ export function moveBlocks(editor: Editor, move: BlockMove): boolean {
     const { start, end, parent, startIndex, endIndex } = range;
     const { tr } = state;
     if (move === "delete") {
-      // What may not be empty goes with the last that stood in it.
+      // If the parent may not be empty, delete the parent as well.
       if (parent.canReplace(startIndex, endIndex)) tr.delete(start, end);
       else if (range.depth > 0) continue;
       else tr.delete(start, end);
     } else if (move === "duplicate") {
-      // Nodes of their own: what is written into the note goes by which nodes are still the same (write-blocks.ts).
+      // Create new node objects, because write-blocks.ts detects changes by node identity.
       const { content } = state.doc.slice(start, end);
       tr.insert(end, Fragment.fromJSON(state.schema, content.toJSON()));
     } else {
       const neighbour = parent.maybeChild(move === "up" ? startIndex - 1 : endIndex);
-      // In a list, a callout or a cell it ends at its edge; then that moves as a whole.
+      // At the edge of a list, callout or cell, move the container instead.
       if (neighbour === null) continue;
       const { nodeSize } = neighbour;
       if (move === "up") tr.delete(start - nodeSize, start).insert(end - nodeSize, neighbour);
@@ -39,7 +39,10 @@ export function moveBlocks(editor: Editor, move: BlockMove): boolean {
   return false;
 }
 
-/** Parents whose children are blocks by themselves: an item without its list is none. */
+/**
+ * Whether the children of `parent` can be moved on their own. Those of list items, toggles, tables
+ * and rows cannot.
+ */
 const whole = (parent: Node): boolean =>
   !isItem(parent) && !["details", "table", "tableRow"].includes(parent.type.name);
 

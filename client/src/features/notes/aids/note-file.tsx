@@ -1,4 +1,4 @@
-/** A picture or another file in a note, with what can be said of it and done with it. */
+/** Renders an image or file attachment in a note, with its caption, resize handle and menu. */
 import { type KeyboardEvent, type PointerEvent, useEffect, useMemo, useRef, useState } from "react";
 import type { Editor } from "@tiptap/core";
 import { Captions, Maximize2, Minimize2, MoreHorizontal, Square, Trash2 } from "lucide-react";
@@ -26,7 +26,7 @@ const PictureDialog = later(
   async () => (await import("../../files/picture-dialog.tsx")).PictureDialog,
 );
 
-/** Larger ones are fetched when somebody opens them; until then the small one is shown. */
+/** Larger images are only downloaded when opened. Until then the thumbnail is shown. */
 const unaskedBytesMax = 5_000_000;
 
 const lacks = {
@@ -47,7 +47,7 @@ export function NoteFile({ editor, island, attached, readOnly }: NoteFileProps) 
   const found = useAttached(files, attached, attributes.file);
   const file = typeof found === "string" ? undefined : found;
   const [isDescribing, setDescribing] = useState(false);
-  /** While somebody draws at its edge; the note hears of it once they let go. */
+  /** The width during a resize drag. It is written to the note on release. */
   const [drawnWidth, setDrawnWidth] = useState<number>();
   const name = plainName(attributes.name);
 
@@ -147,7 +147,7 @@ export function NoteFile({ editor, island, attached, readOnly }: NoteFileProps) 
   );
 }
 
-/** In percent of the text's. */
+/** As a percentage of the text width. */
 const [widthMin, widthMax] = [10, 100] as const;
 const widthByKey = 5;
 
@@ -162,7 +162,7 @@ interface PictureEdgeProps {
   readonly onWidth: (width: number) => void;
 }
 
-/** Drawn, or moved by arrow keys, it makes the picture wider or narrower. */
+/** The handle that resizes an image by dragging or with the arrow keys. */
 function PictureEdge({ name, preview, width, onDraw, onWidth }: PictureEdgeProps) {
   const isDrawn = useRef(false);
   const within = (wanted: number) => Math.round(Math.min(widthMax, Math.max(widthMin, wanted)));
@@ -187,7 +187,7 @@ function PictureEdge({ name, preview, width, onDraw, onWidth }: PictureEdgeProps
   return (
     <button
       type="button"
-      // A range would begin where the text does, and not at the picture's edge.
+      // A native range input would start at the text's edge instead of the image's.
       // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role
       role="slider"
       className="note-picture-edge"
@@ -197,7 +197,7 @@ function PictureEdge({ name, preview, width, onDraw, onWidth }: PictureEdgeProps
       aria-valuemax={widthMax}
       aria-valuenow={width}
       aria-valuetext={`${width} % of the page width`}
-      // The browser would carry the whole picture away.
+      // Stop the browser from dragging the whole image.
       onMouseDown={(event) => event.preventDefault()}
       onPointerDown={({ currentTarget, pointerId }) => currentTarget.setPointerCapture(pointerId)}
       onPointerMove={draw}
@@ -209,7 +209,10 @@ function PictureEdge({ name, preview, width, onDraw, onWidth }: PictureEdgeProps
 
 type Found = AttachedFile | keyof typeof lacks;
 
-/** Undefined while it is looked for. A missing file is looked for again, because its key can arrive after the text. */
+/**
+ * Returns undefined while the lookup runs. A missing file is looked up again, because its key can
+ * arrive after the text.
+ */
 function useAttached(files: SpaceFiles, attached: NoteFiles, name: string): Found | undefined {
   const [found, setFound] = useState<{ readonly name: string; readonly file: Found }>();
   useEffect(() => {

@@ -1,4 +1,4 @@
-/** The headings of a note, which lead there, and how long it is. */
+/** The outline panel: links to a note's headings, and its word count. */
 import type { Editor } from "@tiptap/core";
 import { countWords } from "./finding.ts";
 
@@ -7,7 +7,7 @@ export interface OutlineProps {
   readonly onLeave: () => void;
 }
 
-/** As it is when somebody opens it. */
+/** Shows the note as it is when the panel opens. */
 export function Outline({ editor, onLeave }: OutlineProps) {
   const { doc, selection } = editor.state;
   const headings: { readonly at: number; readonly level: number; readonly words: string }[] = [];
@@ -36,7 +36,7 @@ export function Outline({ editor, onLeave }: OutlineProps) {
                   const heading = editor.view.nodeDOM(at);
                   if (heading instanceof Element) heading.scrollIntoView({ block: "start" });
                   editor.commands.setTextSelection(at + 1);
-                  // A finger only wants to look: a phone's keyboard would cover the text.
+                  // Do not focus after a tap, because the phone's keyboard would cover the text.
                   if (clicks === 0 || matchMedia("(pointer: fine)").matches) {
                     editor.commands.focus(null, { scrollIntoView: false });
                   }

@@ -28,7 +28,7 @@ export function paintOverlay(look: string, ranges: readonly Range[]): void {
       });
     layer.replaceChildren(...boxes);
   };
-  // It also fires once at the start.
+  // The observer also fires once at the start, which draws the boxes.
   const resizes = new ResizeObserver(draw);
   resizes.observe(host);
   // Tables and code blocks scroll sideways within the note.

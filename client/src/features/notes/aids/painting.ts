@@ -1,6 +1,6 @@
 /**
- * Paints over the text of a note (CSS custom highlights): neither the document nor the page has anything of it,
- * and the editor has no part in it. A browser that does not know them gets paint-overlay.ts.
+ * Highlights text with the CSS Custom Highlight API, which changes neither the document nor the
+ * DOM. A "look" is a highlight name. Browsers without the API use paint-overlay.ts.
  */
 import type { Editor } from "@tiptap/core";
 import { paintOverlay } from "./paint-overlay.ts";
@@ -10,11 +10,11 @@ const registry = (): HighlightRegistry | undefined =>
 
 export const canPaint = (): boolean => registry() !== undefined;
 
-/** In the place of what had this look. Of two that meet the greater priority is on top. */
+/** Replaces the ranges of a highlight. Where two overlap, the higher priority is on top. */
 export function paint(look: string, ranges: readonly Range[], priority = 0): void {
   const highlights = registry();
   if (highlights === undefined) return paintOverlay(look, ranges);
-  // Each one that is set has the browser paint the page anew, and most notes have nothing of most looks.
+  // Setting a highlight causes a repaint, and most highlights are empty in most notes.
   if (ranges.length === 0 && !highlights.get(look)?.size) return;
   const all = new Highlight(...ranges);
   all.priority = priority;
@@ -28,14 +28,14 @@ export function unpaint(looks: readonly string[]): void {
   }
 }
 
-/** From one position of the document to another. */
+/** Converts document positions to a DOM range. */
 export function rangeIn(
   { view }: Editor,
   { from, to }: { readonly from: number; readonly to: number },
 ): Range {
   const range = new Range();
   const [start, end] = [view.domAtPos(from, 1), view.domAtPos(to, -1)];
-  // Somebody's caret may stand before the first letter, with their name.
+  // Skip a remote caret and its name label, which may precede the first character.
   const first = from < to ? view.domAtPos(from + 1, -1) : start;
   if (first.node instanceof Text && first.offset > 0) range.setStart(first.node, first.offset - 1);
   else range.setStart(start.node, start.offset);
@@ -45,12 +45,12 @@ export function rangeIn(
 
 export interface Painting {
   readonly now: () => void;
-  /** Once, however often it is asked for until then. */
+  /** Schedules a debounced repaint. */
   readonly soon: () => void;
   readonly end: () => void;
 }
 
-/** Paints anew a moment after each change. `ranges` has all of every look. */
+/** Repaints shortly after each edit. `ranges` returns all ranges for every highlight name. */
 export function keepPainted(
   editor: Editor,
   looks: readonly string[],

@@ -1,4 +1,7 @@
-/** Attaches the files in pasted HTML that were copied in another audience or space. */
+/**
+ * Attaches files referenced by pasted HTML that was copied from another space or a note with other
+ * readers.
+ */
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import { plainName } from "../../../model/files/file-words.ts";
 import { namesInWords } from "../../../model/text/list-words.ts";
@@ -27,7 +30,7 @@ export async function copyPastedFiles(
   const labels = new Map(
     tags.map((tag) => [attributeOf(tag, "data-file"), attributeOf(tag, "data-name")]),
   );
-  // One paste has one source. Versions up to 0.3.0 name none.
+  // All files of a paste have the same source. Versions up to 0.3.0 do not name it.
   const [fromSpace = "", fromNote = ""] = attributeOf(first, "data-source").split("/");
   const from = { space: fromSpace as SpaceTag, note: fromNote as DocumentId };
   const names = [...labels.keys()];

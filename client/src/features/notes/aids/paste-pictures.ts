@@ -1,6 +1,6 @@
 /**
- * HTML that has pictures in it. Those that stand in it whole become files of the note; of those on other people's
- * servers the address stays as a link, since whoever looks at a note must not be made to fetch anything.
+ * Handles images in pasted HTML. Inline (data URL) images become attachments. Remote images become
+ * links, because viewing a note must never fetch from another server.
  */
 import { isEmoji } from "@skein/shared/chat/amendment.ts";
 import { headBytes, pictureKind } from "../../../model/files/picture-kind.ts";
@@ -12,20 +12,23 @@ import { attributeOf } from "./html-attribute.ts";
 import { copyPastedFiles } from "./paste-files.ts";
 import { keepFile, type PuttingFiles } from "./put-files.ts";
 
-/** A line of HTML that nobody would read. */
+/** Matches an empty paragraph. */
 const nothing = String.raw`<p(?:\s[^<>]*)?>(?:\s|</?(?:span|a|b|i|strong|em|font)\b[^<>]*>)*</p>`;
 const besideFiles = new RegExp(
   String.raw`(?<!<li\b[^<>]*>)${nothing}(?=<div data-file)|(<div data-file[^>]*></div>)${nothing}`,
   "giu",
 );
 
-/** An item of a list begins with a line, if only an empty one. */
+/** Matches the start of a list item, which must begin with a paragraph, even an empty one. */
 const itemBegins = /<li\b[^<>]*>(?:\s|<(?:span|a|b|i|strong|em|font)\b[^<>]*>)*$/iu;
 
-/** What comes behind it is a line of its own. */
+/** Matches the end of a block. Content after it needs its own paragraph. */
 const blockEnd = /<\/(?:p|h\d|[uo]l|div|table|blockquote|pre)>$/iu;
 
-/** Ends where another one begins: of thousands that are never closed each would be sought to the end of the text. */
+/**
+ * Stops at the next `<`. Otherwise thousands of unclosed tags would each be scanned to the end of
+ * the text.
+ */
 const pictureTag = /<img\s(?:[^<>"']|"[^"]*"|'[^']*')*>/giu;
 
 /** Resolves with the HTML to insert, once its pictures and files are attached to the note. */
@@ -41,7 +44,7 @@ export async function keepPictures(putting: PuttingFiles, html: string): Promise
     isInLine = isWithin("p", before, isInLine);
     done = index + tag.length;
     const [address, alt] = [attributeOf(tag, "src"), attributeOf(tag, "alt")];
-    // Some pages have pictures for emoji, and some count by invisible ones who reads them.
+    // Some pages use images for emoji, and some have invisible tracking pixels.
     if (isEmoji(alt)) parts.push(alt);
     else if (/\s(?:width|height)\s*=\s*["']?[01](?![\w.])/iu.test(tag)) continue;
     // Google Docs draws the box of a task as an image.
@@ -71,13 +74,13 @@ export async function keepPictures(putting: PuttingFiles, html: string): Promise
   return done === 0 ? html : (parts.join("") + html.slice(done)).replace(besideFiles, "$1");
 }
 
-/** Whether such an element is open behind `html`. */
+/** Whether an element of this name is still open at the end of `html`. */
 function isWithin(name: string, html: string, wasWithin: boolean): boolean {
   const last = [...html.matchAll(new RegExp(`<(/?)${name}[\\s>]`, "giu"))].at(-1);
   return last === undefined ? wasWithin : last[1] === "";
 }
 
-/** Undefined if it is too large, or there is no room for it. */
+/** Stores an image. Resolves with undefined if it is too large or storage is full. */
 async function kept(
   { app, space, note, onWords }: PuttingFiles,
   file: File,
@@ -88,7 +91,7 @@ async function kept(
   return attributes && { ...attributes, alt };
 }
 
-/** Of an address that has all of it, and is what it says. */
+/** Decodes a base64 data URL. Returns undefined unless the bytes really are an image. */
 function pictureIn(address: string): File | undefined {
   const base64 = /^data:image\/[^,]*;base64,/iu.exec(address)?.[0];
   if (base64 === undefined) return undefined;
@@ -99,12 +102,12 @@ function pictureIn(address: string): File | undefined {
     if (kind === undefined) return undefined;
     return new File([bytes], `picture.${kind.type.slice("image/".length)}`, { type: kind.type });
   } catch {
-    // It is no base64.
+    // Invalid base64.
     return undefined;
   }
 }
 
-/** As the note itself reads it (note-file.ts). */
+/** Builds the HTML of a file node, in the form that note-file.ts parses. */
 const placeOf = (attributes: Partial<FileAttributes>): string =>
   `<div ${Object.entries(attributes)
     .map(([name, value]) => `data-${name.toLowerCase()}="${escaped(String(value))}"`)

@@ -1,4 +1,7 @@
-/** What is copied from a note, for where only plain text can be put: lists, tasks and quotes are still to be seen. */
+/**
+ * Serializes copied content as plain text for the clipboard, keeping the markers of lists, tasks
+ * and quotes.
+ */
 import type { Fragment, Node, ResolvedPos, Slice } from "@tiptap/pm/model";
 import { TextSelection } from "@tiptap/pm/state";
 import type { EditorView } from "@tiptap/pm/view";
@@ -14,7 +17,7 @@ export function plainText({ content }: Slice, view?: EditorView): string {
     return !node.isTextblock;
   });
   const [only] = lines;
-  // Words from a line of a list are no list.
+  // Text from a single line is copied without its list marker.
   if (only !== undefined && lines.length === 1) return wordsIn(only);
   // Selected cells come as rows without their table.
   if (content.firstChild?.type.name === "tableRow") return tableText(content);
@@ -79,7 +82,7 @@ function tableText(table: Fragment): string {
 const fieldOf = (cell: Node): string =>
   blocksIn(cell.content, " ").replaceAll(/[\t\r\n]+ */gu, " ");
 
-/** The lines below the first one stand under its words. */
+/** Prefixes `text` with a marker, and indents the following lines to match. */
 const marked = (mark: string, text: string): string =>
   mark + text.replaceAll("\n", `\n${" ".repeat(mark.length)}`);
 

@@ -1,4 +1,7 @@
-/** Puts files into a note: sealed on this device first, then named in the text, as files in messages are. */
+/**
+ * Adds files to a note. As in chat, each file is first encrypted and stored locally, then
+ * referenced in the text.
+ */
 import type { Editor } from "@tiptap/core";
 import { type AttachedFile, fileNameOf } from "@skein/shared/chat/file.ts";
 import { previewOf } from "../../../model/files/preview.ts";
@@ -17,12 +20,12 @@ export interface PuttingFiles {
   readonly space: Space;
   readonly note: OpenNote;
   readonly editor: Editor;
-  /** What there is to say about it; undefined when it is done. */
+  /** Reports progress or problems as text, or undefined when there is nothing left to show. */
   readonly onWords: (words: string | undefined) => void;
   readonly onAdded?: (file: File) => void;
 }
 
-/** @param at where they were dropped; else they come where the caret is. */
+/** @param at The drop position. Defaults to the caret. */
 export async function putFiles(
   { app, space, note, editor, onWords, onAdded }: PuttingFiles,
   chosen: readonly File[],
@@ -63,7 +66,10 @@ export async function putFiles(
   }
 }
 
-/** For a place in the note that comes later. Rejects where there is no room, or it is larger than a file may be. */
+/**
+ * Stores and attaches a file without inserting a node. Rejects if storage is full or the file is
+ * too large.
+ */
 export async function keepFile(
   { app, space, note }: Pick<PuttingFiles, "app" | "space" | "note">,
   file: File,
@@ -100,7 +106,7 @@ function put(editor: Editor, wanted: number, attrs: Partial<FileAttributes>): vo
   const endsEmpty = lastChild?.type.name === "paragraph" && lastChild.childCount === 0;
   const at = endsEmpty && wanted === content.size ? wanted - 1 : wanted;
   editor.commands.insertContentAt(at, { type: "file", attrs });
-  // People write on behind it.
+  // Add a paragraph after a final file, so that the user can continue typing.
   const { doc } = editor.state;
   if (doc.lastChild?.type.name === "file") {
     editor.commands.insertContentAt(doc.content.size, { type: "paragraph" });

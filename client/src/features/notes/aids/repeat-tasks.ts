@@ -1,4 +1,4 @@
-/** Continues repeating tasks that the user ticks in the editor. */
+/** Creates the next occurrence when the user ticks a repeating task in the editor. */
 import type { Editor, EditorEvents } from "@tiptap/core";
 import type { Transaction } from "@tiptap/pm/state";
 import { AttrStep, ReplaceAroundStep } from "@tiptap/pm/transform";
@@ -30,7 +30,7 @@ export function repeatTasks(editor: Editor, content: Y.XmlFragment): () => void 
     const task = taskElements(content)[taskPositions(transaction.doc).indexOf(at)];
     if (task === undefined) return;
     if (isDone(task) && readTask(task).hasUnknownRule) tell(unknownRuleWarning);
-    // The editor's origin puts it into the tick's undo step.
+    // Using the editor's transaction origin puts the change in the same undo step as the tick.
     content.doc?.transact(
       (change) => updateOccurrences(change, content, task, localDay(clock.now())),
       ySyncPluginKey,

@@ -1,6 +1,6 @@
 /**
- * Puts other words in the place of those that were found, in one step. A step for each, as ProseMirror would take
- * them, costs a look at the whole note every time: of twenty thousand the page would be held up for ten seconds.
+ * A ProseMirror step that replaces all matches at once. One step per match would scan the whole
+ * note each time, and 20,000 matches would block the page for ten seconds.
  */
 import { Fragment, type Node } from "@tiptap/pm/model";
 import { ReplaceStep, Step, StepMap, StepResult } from "@tiptap/pm/transform";
@@ -10,7 +10,7 @@ export class ReplaceWords extends Step {
   readonly #found: readonly Found[];
   readonly #instead: string;
 
-  /** @param found in order, each within one line. */
+  /** @param found The matches in document order, each within one line. */
   constructor(found: readonly Found[], instead: string) {
     super();
     this.#found = found;
@@ -22,7 +22,7 @@ export class ReplaceWords extends Step {
     const replaced = (node: Node, start: number): Node => {
       const end = start + node.content.size;
       const found = this.#found[next];
-      // What has none of them stays the same node: the binding looks no further there.
+      // Nodes without a match keep their identity, so the Yjs binding skips them.
       if (found === undefined || found.from >= end) return node;
       if (!node.isTextblock) {
         const children: Node[] = [];
@@ -55,7 +55,7 @@ export class ReplaceWords extends Step {
     return new ReplaceStep(0, this.getMap().map(size), doc.slice(0, size));
   }
 
-  /** Nobody takes it anywhere else than where it was made. */
+  /** This step is never rebased. */
   override map(): null {
     return null;
   }

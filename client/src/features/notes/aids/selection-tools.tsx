@@ -1,6 +1,6 @@
 /**
- * What can be done with selected words, beside them. Where there is no mouse the tools above the note do the
- * same: browsers have a menu of their own there.
+ * The formatting toolbar that floats beside selected text. Touch devices use the toolbar above the
+ * note instead, because the browser shows its own selection menu there.
  */
 import { useEffect, useState } from "react";
 import type { Editor } from "@tiptap/core";
@@ -44,7 +44,10 @@ export interface SelectionToolsProps {
   readonly onComment: () => void;
 }
 
-/** What the selected words stand in. Headings of a lower level than the menu has come with what is pasted. */
+/**
+ * Returns the name of the selection's block type. Pasted content can have heading levels that the
+ * menu lacks.
+ */
 function kindHere(editor: Editor): string {
   const known = blockKinds.findLast(({ isHere }) => isHere?.(editor) === true);
   const { level } = editor.getAttributes("heading") as { readonly level?: number };
@@ -59,7 +62,7 @@ export function SelectionTools({ editor, onLink, onComment }: SelectionToolsProp
     editor,
     ({ state }) => {
       const { selection } = state;
-      // Nothing is drawn anew with every key.
+      // Avoid a re-render on every keystroke.
       if (selection.empty && !isOpen) return null;
       const isWords =
         selection instanceof TextSelection &&
@@ -77,7 +80,7 @@ export function SelectionTools({ editor, onLink, onComment }: SelectionToolsProp
   const { from, to, on, kind } = shown;
   const onOpenChange = (opens: boolean) => {
     setOpen(opens);
-    // These tools go with what they opened, so the focus has no button to come back to.
+    // This toolbar unmounts with its menu, so the focus has no button to return to.
     if (!opens) editor.commands.focus();
   };
   return (
@@ -140,7 +143,7 @@ export function SelectionTools({ editor, onLink, onComment }: SelectionToolsProp
   );
 }
 
-/** With the mouse: nothing is to come up under it. */
+/** Whether a mouse selection is in progress. The toolbar must not appear under the pointer. */
 function useSelecting(editor: Editor): boolean {
   const [isSelecting, set] = useState(false);
   useEffect(() => {
@@ -159,13 +162,16 @@ function useSelecting(editor: Editor): boolean {
   return isSelecting;
 }
 
-/** Also while it is on one of the tools: a button that is pressed takes it from the text for that moment. */
+/**
+ * Whether the editor or one of its tools has the focus. Pressing a button briefly takes it from the
+ * text.
+ */
 export function useFocus(editor: Editor): boolean {
   const [hasFocus, set] = useState(editor.isFocused);
   useEffect(() => {
     const around = editor.view.dom.closest<HTMLElement>(".editor");
     const begin = () => set(true);
-    // It may have come since this was drawn, and then stays for as long as somebody writes.
+    // The editor may have gained the focus since the render, and no further event would report it.
     if (editor.view.hasFocus()) begin();
     const end = ({ relatedTarget }: FocusEvent) =>
       set(relatedTarget instanceof Node && around?.contains(relatedTarget) === true);

@@ -1,6 +1,6 @@
-/** The text that the editor shows, as ranges of the page: what is found or coloured is painted over them. */
+/** Maps the editor's visible text to DOM ranges for highlighting. */
 
-/** Without what is not part of the note, such as others' names beside their carets. */
+/** Returns the text nodes in `element`, except those of widgets such as remote caret labels. */
 export function textsIn(element: Node): Text[] {
   const texts: Text[] = [];
   for (const node of element.childNodes) {
@@ -15,7 +15,7 @@ export function textsIn(element: Node): Text[] {
   return texts;
 }
 
-/** From one letter to another, of texts that stand one behind the other. */
+/** Returns the range between two character offsets in a sequence of text nodes. */
 export function rangeOf(texts: readonly Text[], from: number, to: number): Range | undefined {
   const range = new Range();
   let start = 0;

@@ -1,4 +1,4 @@
-/** What can be done with a table, from its menu and, while the caret stands in one, behind `/`. */
+/** Table commands, offered in the table menu and in the `/` menu inside a table. */
 import {
   ArrowDownToLine,
   ArrowLeftToLine,
@@ -14,7 +14,7 @@ import {
 } from "lucide-react";
 import type { BlockKind } from "./block-kinds.tsx";
 
-/** Groups of the menu. */
+/** Each inner array is a section of the menu. */
 export const tableActions: readonly (readonly BlockKind[])[] = [
   [
     {

@@ -1,6 +1,7 @@
 /**
- * Tags in the text of a note. They are words, painted over and followed by a click; whoever writes one gives it to
- * the note, so that the list of notes knows it without opening any (docs/design/notes.md).
+ * Handles `#tags` in a note's text. They are plain text, highlighted and clickable. The editor in
+ * which a tag is typed also adds it to the note's metadata, so the note list knows it without
+ * opening the note (docs/design/notes.md).
  */
 import type { Editor } from "@tiptap/core";
 import type { Node } from "@tiptap/pm/model";
@@ -12,7 +13,10 @@ import { writtenTags } from "../../../model/text/written-tags.ts";
 import { canPaint, keepPainted } from "./painting.ts";
 import { rangeOf, textsIn } from "./shown-text.ts";
 
-/** Of a line, with something else in place of what can have none. Positions stay the same. */
+/**
+ * Returns a line's text, with placeholders for content that cannot contain tags. Offsets are
+ * preserved.
+ */
 function wordsOf(line: Node): string {
   let words = "";
   line.forEach((part) => {
@@ -23,7 +27,7 @@ function wordsOf(line: Node): string {
   return words;
 }
 
-/** Blocks never change: in a long note only what was typed since is looked through. */
+/** Nodes are immutable, so this cache limits the search to blocks that changed. */
 const tagsByBlock = new WeakMap<Node, readonly string[]>();
 
 function tagsOfBlock(block: Node): readonly string[] {
@@ -44,7 +48,7 @@ const tagsIn = (doc: Node): ReadonlySet<string> => new Set(doc.children.flatMap(
 
 const paintAfterMs = 200;
 
-/** Paints them, and follows the one that is clicked. Returns its own end. */
+/** Highlights tags, and calls `follow` when one is clicked. Returns a function that stops it. */
 export function showTags(editor: Editor, follow: (tag: string) => void): () => void {
   const { dom } = editor.view;
   const host = dom.parentElement;
@@ -93,7 +97,9 @@ export function showTags(editor: Editor, follow: (tag: string) => void): () => v
   };
 }
 
-/** Who pauses in the middle of a word has not said what it is. */
+/**
+ * The delay before a typed tag is added, so that a pause in mid-word does not add a partial tag.
+ */
 const giveAfterMs = 3_000;
 
 export interface TagsOfNote {
@@ -102,14 +108,15 @@ export interface TagsOfNote {
 }
 
 /**
- * Gives the note what somebody writes here. What was given from here is taken back if its word goes again; any
- * other tag stays until somebody removes it under the title. Returns its own end.
+ * Adds locally typed tags to the note. A tag that this editor added is removed when its text is
+ * deleted. Any other tag stays until it is removed under the title. Returns a function that stops
+ * it.
  */
 export function giveTags(editor: Editor, { all, change }: TagsOfNote): () => void {
   const given = new Set<string>();
   let { doc } = editor.state;
   let known: ReadonlySet<string> = new Set();
-  /** In blocks that were changed here: elsewhere others may be in the middle of a word. */
+  /** Tags in locally changed blocks. In other blocks a peer may be in the middle of a word. */
   const written = new Set<string>();
   let timer: ReturnType<typeof setTimeout> | undefined;
   const give = () => {
@@ -133,7 +140,7 @@ export function giveTags(editor: Editor, { all, change }: TagsOfNote): () => voi
       | { readonly isUndoRedoOperation?: boolean }
       | undefined;
     if (sync !== undefined && sync.isUndoRedoOperation !== true) return;
-    // Undo makes other blocks of lines in which somebody else may be in the middle of a word.
+    // Undo recreates blocks in which a peer may be in the middle of a word.
     const others = sync === undefined ? nothing : tagsIn(transaction.before);
     const { children: old } = transaction.before;
     const before = new Set(old.filter((block, at) => block !== doc.children[at]));

@@ -1,7 +1,9 @@
 /**
- * Which of several letters that stand for the same one stays. All who know them must choose alike, whatever else they
- * know, and a copy must win against all that its source wins against: else one person takes away the first for the
- * source's sake, another the copy for the first one's, and the source has gone when it was copied.
+ * Chooses which copy of a duplicated character survives. All peers that know the copies must choose
+ * the same one, whatever else they know. A copy must also beat everything that its source beats.
+ * Otherwise one peer could delete a rival in favour of the source, another delete the copy in
+ * favour of the rival, and the source was already deleted when it was copied, so the character
+ * would be lost.
  */
 import * as Y from "yjs";
 import {
@@ -15,7 +17,7 @@ import {
   type Piece,
 } from "./cuts.ts";
 
-/** Of all that stand for the same letter those that are to go, each with the one that stays. */
+/** Returns the duplicates to delete, each paired with the copy that survives. */
 export function thereTwice(doc: Y.Doc, pieces: readonly Piece[], copies: Copies): readonly Piece[] {
   const isBefore = orderOfLetters();
   const seen = new Set<string>();
@@ -35,7 +37,10 @@ export function thereTwice(doc: Y.Doc, pieces: readonly Piece[], copies: Copies)
   return twice;
 }
 
-/** Finds which of some of those that stand for one letter would stay, were they there. */
+/**
+ * Returns a function that picks the winner among a subset of a character's copies, as if all were
+ * visible.
+ */
 export function winnersIn(doc: Y.Doc) {
   const isBefore = orderOfLetters();
   return (all: readonly Copy[], isOfThem: (letter: Letter) => boolean): Letter | undefined => {
@@ -49,7 +54,7 @@ const winner =
   (one: Ranked, other: Ranked): Ranked =>
     (one.backs === other.backs ? isBefore(one, other) : one.backs < other.backs) ? other : one;
 
-/** @param all sources before their copies. */
+/** @param all Sources must come before their copies. */
 function ranked(doc: Y.Doc, all: readonly Copy[], isBefore: Order): readonly Ranked[] {
   const found = new Map<Copy | undefined, Ranked>();
   for (const copy of all) {
@@ -64,7 +69,10 @@ function ranked(doc: Y.Doc, all: readonly Copy[], isBefore: Order): readonly Ran
 }
 
 interface Ranked extends Standing {
-  /** How often it was put before its source on its way here, as when a cut is undone. */
+  /**
+   * How often, along its chain of copies, it was placed before its source, as when a split is
+   * undone.
+   */
   readonly backs: number;
 }
 
@@ -78,11 +86,12 @@ const charOf = ({ clock, item }: Standing): unknown =>
   isText(item) ? (item.content as Y.ContentString).str[clock - item.id.clock] : item;
 
 /**
- * It is everybody's: nothing in Yjs moves. Of two that were put behind the same letter Yjs has the one with the smaller
- * client first; it is the later one here, as what was written on behind either stands behind it.
+ * Returns a document order that all peers agree on, since Yjs items never move. For two copies
+ * inserted after the same character, Yjs puts the smaller client id first. Here that one counts as
+ * later, because text typed after either copy ends up after it.
  */
 function orderOfLetters(): Order {
-  // Each is found once: others decide how many blocks there are, and how many letters are compared.
+  // Cache the positions, because peers control how many blocks and characters are compared.
   const places = new Map<Y.Item, number>();
   const paths = new Map<unknown, readonly number[]>();
   const placeOf = (block: Y.Item): number => {
@@ -109,10 +118,10 @@ function orderOfLetters(): Order {
   };
 }
 
-/** Deeper than anything that is shown. */
+/** Deeper than any nesting that the editor shows. */
 const blocksMax = 256;
 
-/** The outermost first. */
+/** Returns the item's ancestors, outermost first. */
 function blocksAround(item: Y.Item): readonly Y.Item[] {
   const around = ({ parent }: Y.Item) => (parent instanceof Y.AbstractType ? parent._item : null);
   const blocks: Y.Item[] = [];

@@ -1,6 +1,7 @@
 /**
- * Yjs undoes the very letters that somebody wrote. Where another person has cut the line since, or has put the words
- * behind its other half, other letters stand for them (cuts.ts): these are to go as well.
+ * Extends undo to copies. Yjs undoes only the exact characters that a user typed. If a peer has
+ * since split the line or moved the text, copies have replaced them (cuts.ts), and undo must delete
+ * those too.
  */
 import * as Y from "yjs";
 import {
@@ -22,8 +23,10 @@ import { winnersIn } from "./there-twice.ts";
 type Step = Y.UndoManager["undoStack"][number];
 
 /**
- * Adds them to the step that is about to be undone or done again, in the transaction that does it.
- * @param gaveWay Letters that a step has brought back while others stood for them: those are none of its doing.
+ * Adds the copies to the step that is about to be undone or redone. It runs inside that
+ * transaction.
+ * @param gaveWay Characters that a step restored while copies of them existed. Those copies do not
+ * belong to the step.
  */
 export function takeAlongCopies(
   transaction: Y.Transaction,
@@ -33,10 +36,13 @@ export function takeAlongCopies(
   const { origin: manager } = transaction as { readonly origin: unknown };
   if (!(manager instanceof Y.UndoManager)) return;
   copies.begin();
-  // Yjs passes over steps of which nothing is left.
+  // Yjs skips steps of which nothing is left, so continue until one has visible text.
   for (const step of (manager.undoing ? manager.undoStack : manager.redoStack).toReversed()) {
     const standing: Letter[] = [];
-    /** Came and went within the step: Yjs brings back what a step has deleted, unless it knows that it wrote it. */
+    /**
+     * Characters inserted and deleted within the step. Yjs would restore them unless they are among
+     * its insertions.
+     */
     const passed: Letter[] = [];
     let isAnyThere = false;
     Y.iterateDeletedStructs(transaction, step.insertions, (item) => {
@@ -67,14 +73,15 @@ function* standingFor(
     if (isAmong(gaveWay, letter)) continue;
     const all = copies.of(letter);
     const isWrittenInIt = all[0] !== undefined && isAmong(step.insertions, all[0]);
-    // What the step has only moved stays where others have put it since.
+    // Text that the step only moved stays where peers have put it since.
     if (isWrittenInIt || !all.some(wasThere)) yield* all;
   }
 }
 
 /**
- * Letters that undoing has brought back, as made of those that stood for them and that this session has taken. Others
- * may have taken theirs away for the sake of these, so they must win wherever these have won (there-twice.ts).
+ * Records characters restored by undo as copies of the best-ranked copy that this session deleted.
+ * Peers may have deleted their own copies in favour of that one, so the restored character must win
+ * wherever it won (there-twice.ts).
  */
 export function inPlaceOf(
   doc: Y.Doc,
@@ -97,7 +104,10 @@ export function inPlaceOf(
   return pieces;
 }
 
-/** Letters that this session has undone, and for which nothing stood any more: somebody may have been copying them. */
+/**
+ * Tracks characters that this session undid and that had no visible copy left. A peer's concurrent
+ * copy may still arrive.
+ */
 export class TakenBack {
   readonly #doc: Y.Doc;
   readonly #copies: Copies;
@@ -108,7 +118,10 @@ export class TakenBack {
     this.#copies = copies;
   }
 
-  /** @param deleted by undoing a step, or doing it again; what that has brought back is among the copies. */
+  /**
+   * @param deleted The characters that an undo or redo deleted. Those that it restored must already
+   * be among the copies.
+   */
   add(transaction: Y.Transaction, deleted: Letters): void {
     const whole = Y.createDeleteSet();
     const single: Letter[] = [];
@@ -125,12 +138,12 @@ export class TakenBack {
         if (!this.#copies.of(letter).some((each) => isThere(this.#doc, each))) single.push(letter);
       }
     });
-    // Without steps it was not found what stands for them.
+    // If the work budget ran out, the search for copies was incomplete.
     if (!this.#copies.step()) return;
     this.#letters = Y.mergeDeleteSets([this.#letters, whole, setOfLetters(single)]);
   }
 
-  /** What stands for them now that these pieces have come. */
+  /** Returns the visible copies of undone characters that these newly received pieces reveal. */
   lateCopies(pieces: readonly Piece[]): readonly Letter[] {
     if (this.#letters.clients.size === 0) return [];
     const isTakenBack = (letter: Letter) =>

@@ -1,6 +1,6 @@
 /**
- * What keys, and a click below the text, do beyond what the parts of a note do by themselves, and what is copied as
- * plain text.
+ * Extra editor behaviour beyond the node extensions: key bindings, clicks below the text, and
+ * plain-text copying.
  */
 import type { Editor } from "@tiptap/core";
 import { keydownHandler } from "@tiptap/pm/keymap";
@@ -10,7 +10,9 @@ import { plainText } from "./plain-text.ts";
 
 const indent = "  ";
 
-/** @param onUp from the first line of the note. Returns its own end. */
+/**
+ * Returns a function that removes the bindings. @param onUp Called on Arrow Up in the first line.
+ */
 export function addWritingKeys(editor: Editor, onUp: () => void): () => void {
   const handleKeyDown = keydownHandler({
     "Mod-Enter": tickOrFold,
@@ -26,13 +28,13 @@ export function addWritingKeys(editor: Editor, onUp: () => void): () => void {
       return true;
     },
   });
-  // The view's own come before those of the note's parts. With one more plugin all others would begin anew, and the
-  // binding draw the whole note again.
+  // View props take precedence over extensions. Adding a plugin instead would restart all plugins,
+  // and the Yjs binding would redraw the whole note.
   editor.view.setProps({ handleKeyDown, clipboardTextSerializer: plainText });
   const page = editor.view.dom.closest<HTMLElement>(".note-scroll");
   const press = (event: MouseEvent) => {
     const { bottom } = editor.view.dom.getBoundingClientRect();
-    // Nor on the bar to scroll by.
+    // Ignore clicks on the scrollbar.
     const isBelow = event.clientY > bottom && event.offsetX < (page?.clientWidth ?? 0);
     const isNothing =
       event.target instanceof Element && event.target.matches(".note-scroll, .note");
@@ -52,7 +54,7 @@ export function addWritingKeys(editor: Editor, onUp: () => void): () => void {
 const isFirstLine = ($at: ResolvedPos): boolean =>
   Array.from({ length: $at.depth }, (_, depth) => $at.index(depth)).every((index) => index === 0);
 
-/** Ticks the task, or folds the part, that the caret is in. */
+/** Ticks the task, or folds the toggle, that contains the caret. */
 const tickOrFold: Command = ({ selection: { $from }, tr }, dispatch, view) => {
   for (let depth = $from.depth; depth > 0; depth--) {
     const node = $from.node(depth);
@@ -69,7 +71,10 @@ const tickOrFold: Command = ({ selection: { $from }, tr }, dispatch, view) => {
   return false;
 };
 
-/** Tiptap's own reads the spaces as HTML, which the page forbids. */
+/**
+ * Indents or outdents code. Tiptap's command parses the spaces as HTML, which the page's security
+ * policy forbids.
+ */
 const indentCode =
   (isFurther: boolean): Command =>
   ({ selection, tr }, dispatch) => {
@@ -95,7 +100,7 @@ const indentCode =
     return true;
   };
 
-/** An empty first line is there to be written in: nobody needs another one before it. */
+/** On Enter in a toggle's summary, moves into its empty first line instead of adding another. */
 const intoToggle: Command = ({ selection, doc, tr }, dispatch, view) => {
   const { $from, empty } = selection;
   if (!empty || $from.parent.type.name !== "detailsSummary") return false;
@@ -109,7 +114,7 @@ const intoToggle: Command = ({ selection, doc, tr }, dispatch, view) => {
   return true;
 };
 
-/** At its beginning a heading becomes text before it becomes a part of the line above. */
+/** Backspace at the start of a heading makes it a paragraph before joining it to the line above. */
 const plainHeading: Command = ({ selection, schema, tr }, dispatch) => {
   const { $from, empty } = selection;
   const { paragraph } = schema.nodes;

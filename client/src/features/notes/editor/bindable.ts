@@ -1,7 +1,7 @@
 /**
- * Whether a note's content can be handed to the editor's binding at all. The binding throws, in the
- * middle of applying somebody's change, at types it was not made for and at nesting beyond the stack;
- * a note that contains such things is shown as plain text instead.
+ * Checks whether a note's content is safe for the editor's Yjs binding. The binding throws in the
+ * middle of a remote change on unexpected types or very deep nesting, so such a note is shown as
+ * plain text instead.
  */
 import * as Y from "yjs";
 import { depthMax } from "../../../model/content/plain-text.ts";
@@ -24,7 +24,7 @@ function fits(type: Y.XmlElement, depth: number): boolean {
     );
 }
 
-/** Whether what one change added keeps the note bindable; cheaper than looking at all of it again. */
+/** Checks only what one change added, which is cheaper than checking the whole note again. */
 export function staysBindable(events: readonly Y.YEvent<Y.AbstractType<unknown>>[]): boolean {
   // A move can nest blocks deeper without adding any.
   const move = events.find(

@@ -1,6 +1,7 @@
 /**
- * Other people's carets and selections, with their names. What stands in others' awareness states is unchecked
- * input: a relative position made of nonsense would throw in the middle of drawing. Colours come from the member's id.
+ * Shows other users' carets and selections with their names. Remote awareness states are untrusted:
+ * an invalid relative position would throw during rendering. Colours are derived from the member
+ * id.
  */
 import { Extension } from "@tiptap/core";
 import { type EditorState, Plugin, PluginKey } from "@tiptap/pm/state";
@@ -26,7 +27,7 @@ interface SyncState {
   readonly binding: { readonly mapping: Map<unknown, unknown> };
 }
 
-/** What a tab tells of itself. */
+/** The awareness state that a tab publishes. */
 interface Told {
   readonly user: CaretsOptions["user"];
   readonly cursor?: { readonly anchor: unknown; readonly head: unknown } | null;
@@ -35,7 +36,7 @@ interface Told {
 const nameCharsMax = 40;
 const syncIn = (state: EditorState) => ySyncPluginKey.getState(state) as SyncState;
 
-/** Says whose caret this tab's is; again when the person takes another name. */
+/** Publishes the owner of this tab's caret. Call it again when the name changes. */
 export function nameCaret(awareness: Awareness, user: CaretsOptions["user"]): void {
   awareness.setLocalStateField("user", user);
 }
@@ -44,7 +45,7 @@ const carets = new PluginKey<DecorationSet>("carets");
 
 export const Carets = Extension.create<CaretsOptions>({
   name: "carets",
-  // After the binding, which knows where in the note each block is.
+  // Runs after the Yjs binding, which provides the position mapping.
   priority: 999,
   addOptions: () => ({ awareness: undefined, user: { member: "", name: "" } }),
   addProseMirrorPlugins() {
@@ -69,7 +70,7 @@ export const Carets = Extension.create<CaretsOptions>({
   },
 });
 
-/** Where others were last, by client: who types tells where they are before their words are drawn here. */
+/** Recent cursors by client. A peer's cursor can arrive before the text that it refers to. */
 type ToldBefore = Map<number, readonly NonNullable<Told["cursor"]>[]>;
 const toldMax = 8;
 
@@ -83,7 +84,7 @@ function othersIn(state: EditorState, awareness: Awareness, before: ToldBefore):
         doc && relativePositionToAbsolutePosition(doc, type, position, binding.mapping as never);
       return typeof at === "number" ? Math.min(at, state.doc.content.size) : null;
     } catch {
-      // A place that names nothing, or what cannot be. Others' words are drawn all the same.
+      // The position is invalid. This must not prevent the remote edit from being rendered.
       return null;
     }
   };
@@ -107,7 +108,7 @@ function othersIn(state: EditorState, awareness: Awareness, before: ToldBefore):
   return DecorationSet.create(state.doc, drawn);
 }
 
-/** Tells others where this caret is, and draws theirs when they tell. */
+/** Publishes the local caret, and redraws remote carets when they change. */
 function keepTold(view: EditorView, awareness: Awareness) {
   let told: { readonly anchor: Y.RelativePosition; readonly head: Y.RelativePosition } | null =
     null;
@@ -133,7 +134,7 @@ function keepTold(view: EditorView, awareness: Awareness) {
       told !== null &&
       Y.compareRelativePositions(told.anchor, now.anchor) &&
       Y.compareRelativePositions(told.head, now.head);
-    // With each word of others it is somewhere else, and yet behind the same letter.
+    // Remote edits shift the absolute position without changing the relative one.
     if (isSame) return;
     told = now;
     awareness.setLocalStateField("cursor", now);
@@ -174,7 +175,7 @@ function caret({ member, name }: CaretsOptions["user"]): HTMLElement {
   const label = document.createElement("bdi");
   label.className = "caret-name";
   label.textContent = name.slice(0, nameCharsMax);
-  // Without a word joiner on both sides the caret would open a place for a line break.
+  // Word joiners on both sides stop the caret from creating a line break opportunity.
   element.append("\u2060", label, "\u2060");
   return element;
 }

@@ -1,4 +1,4 @@
-/** Lets somebody choose files for the place where the caret stands. */
+/** Opens the file picker, and inserts the chosen files at the caret. */
 import type { Editor } from "@tiptap/core";
 import { tell } from "../../../ui/notices.tsx";
 import { pickFiles } from "../../../ui/pick-files.ts";

@@ -80,7 +80,7 @@ export class EditorSession {
     sessions.set(note.doc, this);
   }
 
-  /** Undefined if the note can only be shown as plain text, and after the end. */
+  /** Undefined if the note can only be shown as plain text, or the editor was destroyed. */
   get editor(): Editor | undefined {
     const editor = this.#made?.editor;
     return editor?.isDestroyed === false ? editor : undefined;
@@ -157,7 +157,7 @@ export class EditorSession {
     this.#track(message, batch);
   }
 
-  /** A view shows problems itself. */
+  /** Reports a problem through the app when no view is attached to show it. */
   #reportIfAway(problem: string | undefined): void {
     if (problem === undefined || this.#view !== undefined) return;
     const message = `In ${this.#title}: ${problem}`;

@@ -1,4 +1,6 @@
-/** The editor on the screen. A part of the app of its own, loaded with the first note that is opened. */
+/**
+ * The React view of the note editor. It is a separate bundle, loaded when the first note is opened.
+ */
 import { useEffect, useRef, useState } from "react";
 import type { Editor } from "@tiptap/core";
 import type { Me } from "../../../runtime/api/app.ts";
@@ -21,11 +23,11 @@ export interface EditorViewProps {
   readonly note: OpenNote;
   readonly me: Me;
   readonly readOnly: boolean;
-  /** The note turned out to be written by a newer version. */
+  /** Called when the note turns out to have content from a newer version of the app. */
   readonly onStranger: () => void;
-  /** Hands out the way to put the caret into the text. */
+  /** Receives a function that focuses the editor. */
   readonly onReady: (focus: () => void) => void;
-  /** The caret leaves the text upwards. */
+  /** Called when the caret moves up out of the first line. */
   readonly onUp: () => void;
 }
 
@@ -48,7 +50,7 @@ function OpenEditor({ note, me, readOnly, onStranger, onReady, onUp }: EditorVie
   const fileWords = useMaybeObservable(session?.fileStatus);
   const [isFinding, setFinding] = useState(false);
   const [linking, setLinking] = useState(false);
-  // The editor lives as long as the note is open; what changes meanwhile reaches it through this.
+  // The editor lives as long as the note is open, so it reads changing props through this ref.
   const now = { readOnly, onStranger, onReady, name: me.name, member: me.member };
   const latest = useRef(now);
   useEffect(() => {
@@ -93,7 +95,7 @@ function OpenEditor({ note, me, readOnly, onStranger, onReady, onUp }: EditorVie
   const hadFocus = useRef(false);
   useEffect(() => {
     if (editor === undefined || editor.isDestroyed) return;
-    // The browser takes the focus from text that cannot be edited.
+    // The browser removes the focus from non-editable text, so remember whether to restore it.
     if (pasting) hadFocus.current ||= editor.view.hasFocus();
     editor.setEditable(!readOnly && !pasting, false);
     if (pasting || !hadFocus.current) return;

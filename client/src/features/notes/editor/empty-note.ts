@@ -1,6 +1,6 @@
 /**
- * Says what can be done where nothing is written yet. Tiptap's own extension for it knows of every empty block in
- * view, and is more than a kilobyte of what the first note loads.
+ * Shows a placeholder in an empty note. Tiptap's Placeholder extension tracks every empty block,
+ * and would add over a kilobyte to the editor bundle.
  */
 import { Extension } from "@tiptap/core";
 import { Plugin } from "@tiptap/pm/state";

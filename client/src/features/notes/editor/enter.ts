@@ -1,6 +1,6 @@
 /**
- * Enter over selected lines takes them away first. Tiptap decides whether and how a line can be split before it
- * deletes what is selected, and throws where the line that is left then stands somewhere else.
+ * Makes Enter delete a multi-line selection before splitting. Tiptap plans the split before it
+ * deletes the selection, and throws if the remaining line then has a different position.
  */
 import { type Command, Extension } from "@tiptap/core";
 import { AllSelection, TextSelection } from "@tiptap/pm/state";
@@ -17,7 +17,7 @@ const newTaskAbove: Command = ({ tr }) => {
 
 export const Enter = Extension.create({
   name: "enter",
-  // Before those of lists and blocks.
+  // Runs before the Enter handlers of lists and blocks.
   priority: 1_001,
   addKeyboardShortcuts() {
     return {

@@ -1,4 +1,6 @@
-/** The editor of a note: what a note is made of, and what helps people to write it together. */
+/**
+ * Lists the Tiptap extensions of the note editor: the schema, editing behaviour and collaboration.
+ */
 import type { Extensions } from "@tiptap/core";
 import Collaboration from "@tiptap/extension-collaboration";
 import type * as Y from "yjs";

@@ -116,7 +116,7 @@ function convert(tr: Transaction, text: string): boolean {
   return true;
 }
 
-/** False if somebody has changed the text since. */
+/** Restores the delimiters. Returns false if the text has changed since the conversion. */
 function revert(tr: Transaction, { delimiter, content, charsSince }: Conversion): boolean {
   const { $from } = tr.selection;
   const end = $from.pos - charsSince;

@@ -14,7 +14,7 @@ export function LargeNoteGate({ note, children }: LargeNoteGateProps): ReactNode
   const [asks, setAsks] = useState(() =>
     growsPastLimit(measure(note.doc.getXmlFragment(note.fragment))),
   );
-  // The note must not count as seen meanwhile.
+  // The note must not be marked as read while the prompt is shown.
   useEffect(() => (asks ? note.cover() : undefined), [asks, note]);
   if (!asks) return children;
   return (

@@ -1,7 +1,7 @@
 /**
- * Puts in what cannot come at once: Markdown and pictures once they are read, and what is long in slices, one
- * transaction each, with the page free to paint between them. It comes where it was pasted, whatever people select or
- * write meanwhile. Loaded with the first such paste.
+ * Performs asynchronous pastes: Markdown and images after they are processed, and long content in
+ * batches of one transaction each, so the page can paint in between. The content lands where it was
+ * pasted, even if the selection or text changes meanwhile. This module is loaded on first use.
  */
 import type { Editor } from "@tiptap/core";
 import { Fragment, type Node, type Schema, Slice } from "@tiptap/pm/model";
@@ -24,12 +24,12 @@ export type Pasted =
   | {
       readonly text: string;
       readonly html: string;
-      /** Else the HTML is too much, and the text comes. */
+      /** If false, the HTML is too large and the plain text is pasted. */
       readonly hasPictures: boolean;
       readonly isDropped: boolean;
     };
 
-/** What was selected at that moment, and the same by the letters of the note. */
+/** The selection at the time of the paste, also as Yjs relative positions. */
 interface Meant {
   readonly selection: Selection;
   readonly inNote: { readonly anchor: unknown; readonly head: unknown };
@@ -51,7 +51,7 @@ export async function putPasted(
   if ("markdown" in pasted) return putMarkdown(editor, meant, pasted.markdown, { onNews, target });
   const { text, html, hasPictures, isDropped } = pasted;
   const rest = hasPictures ? await onPictures?.(html) : undefined;
-  // What looked like a picture may have been none.
+  // The HTML can still be too large if what looked like an image was not one.
   if (rest !== undefined && rest.length <= pasteHtmlCharsMax) {
     return inPlaceOf(editor, meant, async () => {
       if (isDropped) beginLine(view);
@@ -89,7 +89,7 @@ async function putMarkdown(
     const { undoManager } = undoStateOf(view.state);
     undoManager.stopCapturing();
     const depth = undoManager.undoStack.length;
-    // The offer undoes the paste, so any other local edit ends it.
+    // "Paste as plain text" undoes the paste, so any other local edit withdraws that offer.
     const events = ["stack-item-added", "stack-item-updated"] as const;
     let edits = 0;
     const onEdit = (): void => {
@@ -104,7 +104,7 @@ async function putMarkdown(
     }
     const asPlainText = (): void => {
       if (!view.editable) return;
-      // Yjs skips a step that others have deleted, and would undo an earlier one instead.
+      // Yjs skips a step whose text peers have deleted, and would undo an earlier one instead.
       const earlier = undoManager.undoStack.splice(0, depth);
       while (undoManager.canUndo()) undoManager.undo();
       undoManager.undoStack = earlier;
@@ -119,7 +119,10 @@ async function putMarkdown(
   });
 }
 
-/** Has `put` find that selected when it begins. Whoever is elsewhere by now stays there. */
+/**
+ * Runs `put` with the paste's original range selected. If the user has moved the caret since, it is
+ * restored afterwards.
+ */
 async function inPlaceOf(
   editor: Editor,
   { selection, inNote }: Meant,
@@ -131,7 +134,7 @@ async function inPlaceOf(
   const ends = [inNote.anchor, inNote.head].map((end) => placeInEditor(editor, end) ?? now.to);
   const to = Math.min(Math.max(...ends), doc.content.size);
   const begin = Math.min(...ends, to);
-  // What somebody has written there meanwhile is not what was to be replaced.
+  // If the selected text has changed in the meantime, do not replace it.
   const isSame =
     doc.textBetween(begin, to) === selection.$from.doc.textBetween(selection.from, selection.to);
   const from = isSame ? begin : to;
@@ -148,7 +151,10 @@ function select({ state: { doc, tr }, view }: Editor, anchor: number, head: numb
   view.dispatch(tr.setSelection(TextSelection.between(doc.resolve(anchor), doc.resolve(head))));
 }
 
-/** Below what stands there: blocks that come into a line become part of it. */
+/**
+ * Starts a new paragraph below the current line, because blocks pasted into a line would merge with
+ * it.
+ */
 function beginLine(view: EditorView): void {
   const { state } = view;
   const { $from } = state.selection;
@@ -186,7 +192,10 @@ function partsOf(content: Fragment): Fragment[] {
   return parts;
 }
 
-/** The first in place of what is selected, and each of the others where the one before it ends by then. False if they do not fit. */
+/**
+ * Inserts the first part in place of the selection, and each further part after the previous one.
+ * Returns false if they do not fit in the note.
+ */
 async function insertInParts(
   editor: Editor,
   parts: readonly (Fragment | string)[],
@@ -209,7 +218,7 @@ async function insertInParts(
     else tr.replaceRange(end, end, slice);
     const last = endOfChange(tr) ?? end ?? tr.selection.to;
     if (end !== undefined) tr.setSelection(Selection.near(tr.doc.resolve(last), -1));
-    // Others may have filled the note meanwhile.
+    // Peers may have filled the note in the meantime.
     if (growsPastLimit(fragmentSize(tr.doc.content), fragmentSize(tr.before.content)))
       return refuse();
     view.dispatch(tr.setMeta("paste", true));
@@ -233,14 +242,17 @@ function totalSize(parts: readonly (Fragment | string)[]): NoteSize {
   return total;
 }
 
-/** Behind what was put in. */
+/** Returns the position after the inserted content. */
 function endOfChange({ mapping }: Transaction): number | undefined {
   let end: number | undefined;
   mapping.maps.at(-1)?.forEach((_from, _to, _newFrom, newTo) => (end ??= newTo));
   return end;
 }
 
-/** Open at both ends, so that it joins the paragraph of the caret; but not that with which the part before it ends. */
+/**
+ * Builds a slice that is open at both ends, so it joins the paragraph at the caret. It does not
+ * join the last paragraph of the previous part.
+ */
 function joining(schema: Schema, content: Fragment, before: Fragment | string | undefined): Slice {
   const opens = (node: Node | null) => (node?.type.name === "paragraph" ? 1 : 0);
   const paragraph = schema.nodes["paragraph"]?.create();

@@ -1,4 +1,4 @@
-/** Where a link in a note leads: set, changed or taken away. */
+/** The dialog that adds, edits or removes a link in a note. */
 import { useState } from "react";
 import type { Editor } from "@tiptap/core";
 import { Button } from "../../../ui/button.tsx";

@@ -104,7 +104,10 @@ function decorations(state: EditorState): DecorationSet {
   return DecorationSet.create(state.doc, all);
 }
 
-/** Changes only marks. @param start the position of the line's content. */
+/**
+ * Links the `@Name` mentions in a line to members, changing only marks. @param start The position
+ * of the line's content.
+ */
 function bindLine(tr: Transaction, line: Node, start: number, roster: Roster): void {
   const { schema } = line.type;
   const text = line.children

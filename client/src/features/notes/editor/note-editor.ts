@@ -1,6 +1,6 @@
 /**
- * Makes the editor of one open note and takes it down again. Nothing enters it as HTML: the content
- * comes from the shared document, so that no Trusted Types sink is touched outside a paste.
+ * Creates and destroys the editor of one open note. Content comes from the Yjs document and never
+ * as HTML, so only pasting touches a Trusted Types sink.
  */
 import { Editor } from "@tiptap/core";
 import { Selection } from "@tiptap/pm/state";
@@ -19,18 +19,18 @@ export interface NoteEditorOptions {
   readonly note: OpenNote;
   readonly user: CaretsOptions["user"];
   readonly editable: boolean;
-  /** Something in the note comes from a newer version. */
+  /** Called when the note has content from a newer version of the app. */
   readonly onStranger: () => void;
-  /** Somebody put something in that no editor of this version can hold. */
+  /** Called when a change adds content that this version's editor cannot bind. */
   readonly onUnbindable: () => void;
   readonly onPaste: (news: PasteNews) => void;
   readonly onFiles: PasteOptions["onFiles"];
   readonly onPictures?: PasteOptions["onPictures"];
   readonly onLatePaste?: PasteOptions["onLatePaste"];
   readonly pasteTarget?: PasteOptions["target"];
-  /** The shortcut for links was pressed. */
+  /** Called when the link shortcut is pressed. */
   readonly onLink: () => void;
-  /** This person changed something. */
+  /** Called after each local edit. */
   readonly onEdit: () => void;
 }
 
@@ -39,14 +39,16 @@ export interface NoteEditor {
   destroy(): void;
 }
 
-/** Undefined if the note's content cannot be bound; then it can only be shown as plain text. */
+/**
+ * Returns undefined if the content cannot be bound. The note can then only be shown as plain text.
+ */
 export function noteEditor(options: NoteEditorOptions): NoteEditor | undefined {
   const { element, note, user, editable } = options;
   const fragment = note.doc.getXmlFragment(note.fragment);
   if (!isBindable(fragment)) return undefined;
 
   const later = (what: () => void) => queueMicrotask(() => !editor.isDestroyed && what());
-  // Before the binding's own observer: what it could not bear must not reach it.
+  // Registered before the binding's observer, so that content it would throw on never reaches it.
   const guard = (events: Y.YEvent<Y.AbstractType<unknown>>[]) => {
     if (staysBindable(events)) return;
     destroy();
@@ -58,7 +60,8 @@ export function noteEditor(options: NoteEditorOptions): NoteEditor | undefined {
     element,
     editable,
     injectCSS: false,
-    // It works out at every key what is gone, which takes minutes where much is, and nobody asks.
+    // This unused extension computes deleted content on every keystroke, which takes minutes after
+    // a large deletion.
     enableCoreExtensions: { delete: false },
     content: { type: "doc", content: [{ type: "paragraph" }] },
     extensions: noteExtensions({
@@ -106,8 +109,8 @@ export function noteEditor(options: NoteEditorOptions): NoteEditor | undefined {
 }
 
 /**
- * The binding leaves the caret one step into the note, which in a list, a quote or a table is before the first line and
- * not in it: there Delete would take the whole line.
+ * The binding leaves the caret at position 1. In a list, quote or table that is before the first
+ * line, where Delete would remove the whole line.
  */
 function caretIntoFirstLine(view: EditorView): void {
   const { selection, tr } = view.state;
@@ -116,9 +119,10 @@ function caretIntoFirstLine(view: EditorView): void {
 }
 
 /**
- * Tiptap's input rules take it that all but the last letter of what they match stands in the note already. Of words
- * that come at once (dictation, a keyboard's suggestion, a text expander) they would lose these, and delete or mark
- * those behind the caret instead. While something is composed they do nothing by themselves.
+ * Bypasses input rules for multi-character input (dictation, keyboard suggestions, text expanders).
+ * Tiptap assumes that all but the last matched character are already in the document, so it would
+ * lose the input and delete or format the text after the caret. Input rules already do nothing
+ * during composition.
  */
 const keepFromInputRules: NonNullable<EditorProps["handleTextInput"]> = (
   view,
@@ -133,8 +137,9 @@ const keepFromInputRules: NonNullable<EditorProps["handleTextInput"]> = (
 };
 
 /**
- * With every change anywhere on the screen React notes where the selection is in a text that can be written in, and
- * goes through all of it for that: 17 ms a key in a long note. Nothing that React draws ever takes this one's focus.
+ * Hides that the editor is contenteditable from React. On every commit React records the selection
+ * in an editable element by walking all of it, which costs 17 ms per keystroke in a long note. No
+ * React render takes the editor's focus, so that is not needed.
  */
 function hideFromReact(text: HTMLElement): void {
   const get = () => (text.getAttribute("contenteditable") === "false" ? "false" : "inherit");

@@ -1,4 +1,4 @@
-/** What became of a paste that was large or was read as Markdown. */
+/** The notice that shows the progress or outcome of a large or Markdown paste. */
 import { useEffect } from "react";
 import { Button } from "../../../ui/button.tsx";
 import { bytesInWords, counted } from "../../../model/text/list-words.ts";
@@ -19,7 +19,7 @@ export function PasteLine({
     return () => clearTimeout(timer);
   }, [news, words, onClose]);
   if (words === undefined) return null;
-  // At the edge of the window: the top of a long note is out of sight.
+  // Shown at the edge of the window, because the top of a long note may be scrolled away.
   return (
     <output className="notices">
       <div className="notice">

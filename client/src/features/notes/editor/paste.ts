@@ -1,7 +1,7 @@
 /**
- * What becomes of pastes and drops. Those that are too large for one go, or have Markdown or pictures to be read, are
- * put in by late-paste.ts; those that are larger than a note should ever take are explained. Everything else is left
- * to ProseMirror, and cleaned.
+ * Handles pastes and drops. Content that is large or contains Markdown or images goes to
+ * late-paste.ts. Content that is too large for a note is refused with an explanation. ProseMirror
+ * handles the rest, after it is sanitized.
  */
 import { type Editor, Extension } from "@tiptap/core";
 import {
@@ -36,7 +36,7 @@ import type { Space } from "../../../runtime/api/space.ts";
 export type PasteNews =
   | { readonly kind: "pasting"; readonly share: number }
   | { readonly kind: "done"; readonly plain: boolean; readonly imagesLost?: number }
-  /** The text was read as Markdown. The offer holds until the next news. */
+  /** The text was parsed as Markdown. `asPlainText` is valid until the next status update. */
   | { readonly kind: "done"; readonly plain: false; readonly asPlainText: () => void }
   /** A paste or another edit would exceed the size limit of the note. */
   | { readonly kind: "full" }
@@ -55,7 +55,10 @@ export interface PasteOptions {
   readonly onFiles: (files: readonly File[], at: number | undefined) => void;
   /** Stores the pictures and other spaces' files in pasted or dropped HTML, and resolves with the HTML to insert. */
   readonly onPictures?: ((html: string) => Promise<string>) | undefined;
-  /** A paste goes on after its event. The editor is needed until it settles, and the listener reports a failure. */
+  /**
+   * Called when a paste continues asynchronously. The editor must live until it settles, and the
+   * listener reports failures.
+   */
   readonly onLatePaste?: ((pasting: Promise<void>) => void) | undefined;
 }
 
@@ -99,7 +102,7 @@ export const LargePastes = Extension.create<PasteOptions>({
           ),
           handleDOMEvents: {
             keydown: (_, event) => {
-              // Ctrl+Shift+V: the letters as they are.
+              // Ctrl+Shift+V pastes plain text.
               isPlain =
                 event.shiftKey && (event.ctrlKey || event.metaKey) && letterOf(event) === "v";
             },
@@ -119,7 +122,7 @@ export const LargePastes = Extension.create<PasteOptions>({
               );
             },
             drop: (view, event) => {
-              // Moving text inside the note is ProseMirror's business.
+              // ProseMirror handles drags within the note.
               if (view.dragging !== null) return false;
               const at = view.posAtCoords({ left: event.clientX, top: event.clientY });
               return take(editor, event.dataTransfer, event, options, at?.pos);
@@ -161,9 +164,9 @@ function textAsLines(text: string, $at: ResolvedPos): Slice {
 }
 
 /**
- * Formatting that a paste carries in style attributes (bold in Google Docs, for one) and that the content
- * security policy takes away when the HTML is parsed: carried over under another name, and set again
- * on the parsed elements, which the policy allows.
+ * Preserves formatting in `style` attributes, such as bold from Google Docs. The content security
+ * policy strips them when HTML is parsed. So they are renamed here and set again through the DOM,
+ * which the policy allows. Event handler attributes are removed.
  */
 function carryStyles(html: string): string {
   return html.replace(/<[a-z][^<>]*>/giu, (tag) =>
@@ -186,7 +189,7 @@ class StyleBearingParser extends DOMParser {
   }
 }
 
-/** With the attributes that others' editors take from the note, and no others. */
+/** Keeps only the attribute values that other editors would accept from the note. */
 function cleaned({ content, openStart, openEnd }: Slice): Slice {
   const clean = (node: Node): Node => {
     const { type, attrs, children, marks } = node;
@@ -194,7 +197,7 @@ function cleaned({ content, openStart, openEnd }: Slice): Slice {
       isTaken(name, value, type.spec.attrs ?? {}),
     );
     const inside = children.map(clean);
-    // A block that is dragged is known again by being the very same (write-blocks.ts).
+    // Keep unchanged nodes, because write-blocks.ts recognizes a dragged block by identity.
     const isClean =
       taken.length === Object.keys(attrs).length &&
       inside.every((each, at) => each === children[at]);
@@ -203,11 +206,14 @@ function cleaned({ content, openStart, openEnd }: Slice): Slice {
   return new Slice(Fragment.from(content.content.map(clean)), openStart, openEnd);
 }
 
-/** Deeper than that nobody nests on purpose; a note that is too deep cannot be shown (bindable.ts). */
+/** Deeper nesting is never intended, and a note that is too deep cannot be shown (bindable.ts). */
 const pasteDepthMax = 16;
 const depthMax = 40;
 
-/** Of blocks that are nested too deeply only the lines stay, and so of tables that would be filled up without end. */
+/**
+ * Reduces blocks to their lines if they are nested too deeply, or are tables that would need too
+ * many filler cells.
+ */
 function flattened(slice: Slice): Slice {
   const { content: blocks } = slice.content;
   const isGrid = gapsIn(blocks) > pasteCellsMax;
@@ -219,7 +225,7 @@ function flattened(slice: Slice): Slice {
   return Slice.maxOpen(Fragment.from(nodes));
 }
 
-/** Of all tables in these, which may themselves be rows, or the cells of one. */
+/** Counts the missing cells of all tables in `nodes`, which may themselves be rows or cells. */
 function gapsIn(nodes: readonly Node[]): number {
   const isCell = (node: Node) => "colspan" in node.attrs;
   const within = (node: Node): number =>
@@ -242,11 +248,11 @@ function linesIn(node: Node): Node[] {
   return lines;
 }
 
-/** What only who writes Markdown begins a line with, or has in one. */
+/** Syntax that indicates Markdown. */
 const marks =
   /^(?:#{1,6} \S|[ \t]*(?:[-*+]|\d+[.)]) \S|```|> \S|\|.+\|[ \t]*$)|\*\*\S.*\*\*|\]\((?:https?:|note:)|\[\[[^\s[\]][^[\]\n]*\]\]/mu;
 
-/** Text that says by its marks what it is becomes that; what reads it is loaded with the first. */
+/** Pastes plain text as Markdown if it looks like Markdown. The parser is loaded on first use. */
 function takeMarkdown(editor: Editor, event: ClipboardEvent, options: PasteOptions): boolean {
   const { view } = editor;
   const { clipboardData: data } = event;
@@ -257,7 +263,7 @@ function takeMarkdown(editor: Editor, event: ClipboardEvent, options: PasteOptio
     return false;
   }
   event.preventDefault();
-  // Without a connection it comes as it stands there.
+  // If the parser cannot be loaded offline, paste the text as it is.
   const pasting = pasteLate(editor, { markdown: text }, options).catch(
     () => void (!view.isDestroyed && view.pasteText(text)),
   );
@@ -265,7 +271,7 @@ function takeMarkdown(editor: Editor, event: ClipboardEvent, options: PasteOptio
   return true;
 }
 
-/** In place of what is selected now. */
+/** Starts an asynchronous paste that replaces the current selection. */
 async function pasteLate(editor: Editor, pasted: Pasted, options: PasteOptions): Promise<void> {
   const { state } = editor;
   const { binding } = ySyncPluginKey.getState(state) as { readonly binding: never };
@@ -278,7 +284,10 @@ function track(pasting: Promise<void>, { onLatePaste }: PasteOptions): void {
   else onLatePaste(pasting);
 }
 
-/** Whether it was taken care of, before ProseMirror would have parsed it. */
+/**
+ * Intercepts files and content that is large or has images. Returns false if ProseMirror should
+ * handle the event.
+ */
 function take(
   editor: Editor,
   data: DataTransfer | null,
@@ -291,7 +300,7 @@ function take(
   if (data === null || !view.editable) return false;
   const text = data.getData("text/plain");
   const html = data.getData("text/html");
-  // A picture that is copied from a page comes with HTML that only names it.
+  // An image copied from a web page comes with HTML that only references it.
   if (
     data.files.length > 0 &&
     (text === "" || (at !== undefined && html.replaceAll(/<[^<>]*>/gu, "").trim() === ""))
@@ -311,7 +320,7 @@ function take(
   const hasForeignFiles =
     html.includes(' data-file="') && !html.includes(` data-source="${target?.space}/`);
   const hasPictures = onPictures !== undefined && (hasForeignFiles || /<img\s/iu.test(html));
-  // Pictures that stand in it are long, and taken out before it is parsed.
+  // Inline images are long and are extracted before parsing, so they do not count.
   const markup = hasPictures ? html.replaceAll(/"data:[^"<>]*"/gu, "") : html;
   const isLong = markup.length > pasteHtmlCharsMax;
   const isRich = html !== "" && !isLong && !isGrid;
@@ -324,7 +333,7 @@ function take(
   return true;
 }
 
-/** Where something was dropped. */
+/** Moves the selection to the drop position. */
 function selectPlace(view: EditorView, at: number | undefined): void {
   if (at === undefined) return;
   const place = TextSelection.near(view.state.doc.resolve(at));

@@ -50,7 +50,7 @@ function convert(node: JSONContent, surroundings: Surroundings): JSONContent[] {
   ];
 }
 
-/** A name that no note has stays text. */
+/** Converts `[[links]]`. One that names no existing note stays text. */
 function withLinks(node: JSONContent, text: string, surroundings: Surroundings): JSONContent[] {
   if (node.marks?.some(({ type }) => ["code", "source", "link"].includes(type))) return [node];
   return text.split(wikiLink).flatMap((part, at) => {

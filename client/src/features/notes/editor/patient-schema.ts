@@ -1,9 +1,9 @@
 /**
- * Makes a schema patient: whatever stands in the shared document is shown as far as possible and never
- * thrown at. The binding between Yjs and ProseMirror deletes what its schema refuses, and that
- * deletion would be logged and reach everybody: a reader, or an older version, would destroy what a
- * newer one wrote. So nothing is ever refused here: the unknown becomes a placeholder that stands for
- * exactly one Yjs node, and the note is then shown read-only.
+ * Makes a ProseMirror schema tolerant, so that any content of the Yjs document is shown as far as
+ * possible and nothing throws. The Yjs binding deletes content that its schema rejects, and that
+ * deletion would sync to everyone: a reader or an older client would destroy what a newer one
+ * wrote. Here unknown content becomes a placeholder for exactly one Yjs node, and the note is shown
+ * read-only.
  */
 import { Mark as TiptapMark, mergeAttributes, Node as TiptapNode } from "@tiptap/core";
 import {
@@ -22,10 +22,16 @@ import { gapsAmong } from "../../../model/note/table.ts";
 const strangerNode = "stranger";
 const strangerMark = "strangerMark";
 
-/** Ten times what can be pasted. Nobody merges so many cells, and no two people leave rows so unequal. */
+/**
+ * The most missing cells in a table, ten times the paste limit. Neither merged cells nor concurrent
+ * edits produce this many.
+ */
 const tableGapsMax = 20_000;
 
-/** Stands for a block this version does not know, or that concurrent changes made invalid. */
+/**
+ * The placeholder for a block that this version does not know, or that concurrent edits made
+ * invalid.
+ */
 export const Stranger = TiptapNode.create({
   name: strangerNode,
   group: "block",
@@ -41,7 +47,7 @@ export const Stranger = TiptapNode.create({
   },
 });
 
-/** Stands for formatting this version does not know. */
+/** The placeholder for formatting that this version does not know. */
 export const StrangerMark = TiptapMark.create({
   name: strangerMark,
   excludes: "",
@@ -51,8 +57,8 @@ export const StrangerMark = TiptapMark.create({
 });
 
 /**
- * @param onStranger Told when something is met that only a newer version can have written: an unknown
- * node, mark or attribute. Editing must end then, because the binding would drop what it cannot map.
+ * @param onStranger Called on a node, mark or attribute that only a newer version can have written.
+ * Editing must then stop, because the binding would drop content that it cannot map.
  */
 export function makePatient(schema: Schema, onStranger: () => void): void {
   const makeNode = schema.node.bind(schema);
@@ -99,16 +105,19 @@ export function makePatient(schema: Schema, onStranger: () => void): void {
   };
 
   schema.text = (text: string, marks?: readonly Mark[] | null): Node => {
-    // An embed where only text is known, or nothing at all, which ProseMirror would throw at.
+    // ProseMirror would throw on an embed or on empty text.
     const isText = typeof text === "string" && text !== "";
     if (!isText) onStranger();
-    // Somebody made it code while somebody else made it bold.
+    // Drop marks that exclude each other, such as code and bold applied concurrently.
     const together = Mark.setFrom(marks).reduce((set, mark) => mark.addToSet(set), Mark.none);
     return makeText(isText ? text : "\uFFFC", together);
   };
 }
 
-/** A part of a line in a block that holds less: somebody made code of it while somebody else made it bold. */
+/**
+ * Reduces inline content to what its block allows. For example, one user made the line a code block
+ * while another made it bold.
+ */
 function fitting(part: Node, type: NodeType): Node[] {
   if (type.contentMatch.matchType(part.type) !== null) {
     return [part.mark(type.allowedMarks(part.marks))];
@@ -117,7 +126,7 @@ function fitting(part: Node, type: NodeType): Node[] {
   return typeof words === "string" && words !== "" ? [type.schema.text(words)] : [];
 }
 
-/** Those of known names: what others wrote into attributes is unchecked input. */
+/** Keeps only known attributes with valid values, because attributes from peers are untrusted. */
 function cleanAttributes(
   attrs: Attrs | null,
   known: Readonly<Record<string, AttributeSpec>> | undefined,

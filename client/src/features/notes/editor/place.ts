@@ -19,12 +19,12 @@ interface Changed {
   readonly appendedTransactions: readonly Transaction[];
 }
 
-/** A place in a note that stays where it was meant while people write on. */
+/** Tracks a position in the editor across local and remote edits, until `leave` is called. */
 export class Place {
   readonly #editor: Editor;
   readonly #side: -1 | 1;
   #at: number;
-  /** By the letter or block beside it: the steps of others' changes say nothing. */
+  /** The position as a Yjs relative position, because remote changes have no usable step maps. */
   #inNote: unknown;
   readonly #follow = ({ transaction, appendedTransactions }: Changed) => {
     if (!transaction.docChanged) return;
@@ -40,7 +40,9 @@ export class Place {
     this.#hold();
   };
 
-  /** @param side of what is written just there the place comes before (-1) or behind (1). */
+  /**
+   * @param side Whether the position stays before (-1) or after (1) text inserted exactly at it.
+   */
   constructor(editor: Editor, at: number, side: -1 | 1) {
     this.#editor = editor;
     this.#at = at;
@@ -76,15 +78,15 @@ export function placeForFiles(editor: Editor, at: number): Place {
 const bindingOf = ({ state }: Editor): Binding =>
   (ySyncPluginKey.getState(state) as { readonly binding: Binding }).binding;
 
-/** Of a relative position of Yjs; null where its block is not shown any more. */
+/** Resolves a Yjs relative position. Returns null if its block is no longer shown. */
 export function placeInEditor(editor: Editor, inNote: unknown): number | null {
   const { doc, type, mapping } = bindingOf(editor);
   return relativePositionToAbsolutePosition(doc, type, inNote, mapping);
 }
 
 /**
- * Where a place is that others have taken away with its block. What is the same before their changes or behind them
- * has moved with its end of the text.
+ * Estimates a position whose block a peer has deleted, using the unchanged start and end of the
+ * document.
  */
 export function besideChange(before: Node, after: Node, at: number): number {
   const start = before.content.findDiffStart(after.content);

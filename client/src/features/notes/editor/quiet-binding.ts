@@ -1,10 +1,9 @@
 /**
- * Keeps the binding from writing what nobody typed. It compares the whole editor with the shared document
- * at every change of state, a mere click included, and writes the difference. The two may differ though
- * nobody typed: ProseMirror fills a note that somebody else emptied with a paragraph, and a reader would
- * write that paragraph by looking at it. Here it writes only when the editor's document is another one
- * than what it last showed, and a click costs no comparison. What it writes, blocks decide by the steps that were
- * taken (write-blocks.ts).
+ * Replaces how the Yjs binding writes, so that it writes only real edits. By default it diffs the
+ * editor against the Yjs document on every state change, even a click. The two can differ without
+ * an edit: ProseMirror fills an emptied note with a paragraph, which a reader would write just by
+ * viewing it. Here the binding writes only when the editor's document has changed, and derives the
+ * write from the editor's steps (write-blocks.ts).
  */
 import { Extension } from "@tiptap/core";
 import { Plugin, Selection, type Transaction } from "@tiptap/pm/state";
@@ -21,9 +20,9 @@ type Draw = (events: Y.YEvent<Y.AbstractType<unknown>>[], transaction: Y.Transac
 
 interface Binding extends Bound {
   readonly doc: Y.Doc;
-  /** Runs nothing while it runs: what is written here is not drawn again. */
+  /** A mutex that skips nested calls, so that local writes are not rendered again. */
   mux(run: () => void): void;
-  /** Where the caret was before others' change, for the binding to put it there again. */
+  /** The selection before a remote change, which the binding restores afterwards. */
   beforeTransactionSelection: unknown;
   _observeFunction: Draw;
   _prosemirrorChanged(doc: Node): void;
@@ -34,7 +33,7 @@ interface SyncState {
   readonly isChangeOrigin: boolean;
 }
 
-/** Of the note's document, in the transaction that writes what somebody did in the editor. */
+/** Emitted on the Yjs document inside the transaction that writes a local edit. */
 export const wroteEvent = "wrote" as never;
 
 export const QuietBinding = Extension.create({
@@ -42,9 +41,9 @@ export const QuietBinding = Extension.create({
   // After the binding's own plugin.
   priority: 1,
   addProseMirrorPlugins() {
-    /** What led to a document that is not written yet. */
+    /** The transaction that produced each document that is not written yet. */
     const steps = new WeakMap<Node, Transaction>();
-    /** What the note said, as the binding drew it. */
+    /** The last document that the binding rendered from Yjs. */
     let drawn: Node | undefined;
     return [
       new Plugin({
@@ -69,7 +68,7 @@ export const QuietBinding = Extension.create({
             while (before !== shown && before !== drawn) {
               const step = steps.get(before);
               if (step === undefined) {
-                // It came from nowhere: what is the same has to be found.
+                // The steps are unknown, so treat the whole document as replaced.
                 maps.unshift(new StepMap([0, shown.content.size, before.content.size]));
                 before = shown;
                 break;
@@ -103,20 +102,26 @@ export const QuietBinding = Extension.create({
   },
 });
 
-/** What somebody has taken away already is no step of its own for who undoes. */
+/**
+ * Makes undo ignore content that someone has already removed, so that it does not use up a step.
+ */
 function undoNothingTwice(view: EditorView): void {
   const { undoManager } = yUndoPluginKey.getState(view.state) as { undoManager: Y.UndoManager };
   undoManager.deleteFilter = (item) => !isTakenAway(item);
 }
 
 /**
- * The binding draws what it does not know, and in a long note nearly all is known. It forgets what changed and what
- * holds that; where a line stands elsewhere than its letters, only the note itself can say what holds it.
+ * Invalidates the binding's cache of rendered nodes. The binding forgets changed types and their
+ * parents by itself. But a moved line is shown somewhere other than where its text is stored, so
+ * only the note's arrangement tells which blocks contain it.
  */
 class KnownNodes {
   readonly #binding: Binding;
   #arrangement: unknown;
-  /** By the editor, which may show what no note can say, such as a bold line break. */
+  /**
+   * Elements written by the local editor. It may show something that cannot be stored, such as a
+   * bold line break.
+   */
   readonly #written = new Set<Y.XmlElement>();
 
   constructor(binding: Binding) {
@@ -124,7 +129,7 @@ class KnownNodes {
     this.#arrangement = arrangementOf(binding.type);
   }
 
-  /** What somebody does here is drawn as the note has it with the next change of somebody else. */
+  /** Remembers a local write, so that the next remote change re-renders it as it is stored. */
   wrote(types: readonly Y.XmlElement[], { changed }: Y.Transaction): void {
     for (const type of types) this.#written.add(type);
     const isLetters = [...changed.keys()].every((type) => type instanceof Y.XmlText);
@@ -135,7 +140,7 @@ class KnownNodes {
     const { type: content, mapping } = this.#binding;
     for (const type of this.#written) {
       const node = mapping.get(type) as Node | undefined;
-      // Half a letter becomes another one when it is sent, and nobody is told.
+      // A lone surrogate is silently replaced when the update is encoded, so keep re-rendering it.
       if (node?.textContent.isWellFormed() !== false) this.#written.delete(type);
       for (const each of [type, ...type.toArray()]) mapping.delete(each);
     }
@@ -147,8 +152,9 @@ class KnownNodes {
 }
 
 /**
- * The binding looks for the caret in what others have just written, and throws where the note has become shorter
- * than it thinks. The editor would then go on showing, and with the next key write, what was there before.
+ * Retries a failed render without the selection. The binding throws when it restores the caret in a
+ * note that has become shorter. The editor would then keep showing the old content, and write it
+ * back on the next keystroke.
  */
 function drawInAnyCase(view: EditorView, binding: Binding, known: KnownNodes): void {
   const draw = binding._observeFunction;

@@ -1,7 +1,7 @@
 /**
- * Keeps my caret where I moved it. The browser tells of a moved caret a moment later; ProseMirror, which
- * puts the caret where it last knew it when the text changes, would take it back if others' words came
- * just then. So it hears of the caret before it hears of them.
+ * Keeps remote edits from undoing a caret move. The browser reports a selection change slightly
+ * late, and ProseMirror restores its last known selection whenever the text changes. So the editor
+ * is made to read the selection before each Yjs transaction.
  */
 import { Extension } from "@tiptap/core";
 import { Plugin } from "@tiptap/pm/state";

@@ -50,7 +50,10 @@ function childrenOf(parent: NodeAt): NodeAt[] {
   return children;
 }
 
-/** Between the known ones, those that were replaced (by a paste, say) are paired in order. */
+/**
+ * Returns the old index of each row or column. Those that were replaced, for example by a paste,
+ * are paired in order between the known ones.
+ */
 function originsOf(known: ReadonlyMap<unknown, number>, oldCount: number, count: number): Origins {
   const taken = new Set(known.values());
   let next = 0;

@@ -1,4 +1,7 @@
-/** The tools above a note. Everything they do can be typed as Markdown or by shortcut as well. */
+/**
+ * The formatting toolbar above a note. Its actions are also available as Markdown or keyboard
+ * shortcuts.
+ */
 import type { ReactNode } from "react";
 import type { Editor } from "@tiptap/core";
 import { yUndoPluginKey } from "@tiptap/y-tiptap";
@@ -128,7 +131,9 @@ const tools: readonly (readonly Tool[])[] = [
   ],
 ];
 
-/** Whether there is something to undo and to redo. The editor would build all its commands to say so, with every key. */
+/**
+ * Whether undo and redo are available. `editor.can()` would build all commands on every keystroke.
+ */
 function stepsOf({ state }: Editor): { readonly undo: boolean; readonly redo: boolean } {
   const { undoManager } = yUndoPluginKey.getState(state) as { undoManager: Y.UndoManager };
   return { undo: undoManager.undoStack.length > 0, redo: undoManager.redoStack.length > 0 };
@@ -142,7 +147,7 @@ const Outline = later(async () => (await import("../aids/outline.tsx")).Outline)
 
 export interface ToolsProps {
   readonly editor: Editor;
-  /** Then there is only what helps to read. */
+  /** If true, only the outline and find buttons are shown. */
   readonly readOnly: boolean;
   readonly linking: boolean;
   readonly onLinking: (open: boolean) => void;

@@ -1,4 +1,7 @@
-/** What of the editor's state the tools around it show; renders again only when that changes. */
+/**
+ * A React hook that selects a value from the editor's state, and re-renders only when that value
+ * changes.
+ */
 import { useRef, useSyncExternalStore } from "react";
 import type { Editor } from "@tiptap/core";
 

@@ -1,9 +1,9 @@
-/** Finds from the editor's steps where each line and block of the note is now. */
+/** Uses the editor's steps to find the new position of each line and block after an edit. */
 import type { Node } from "@tiptap/pm/model";
 import type { Mapping } from "@tiptap/pm/transform";
 import * as Y from "yjs";
 
-/** A part of the note, and where it stood in the editor. */
+/** A Yjs element, with its editor node and position before the edit. */
 export interface Place {
   readonly type: Y.XmlElement;
   readonly node: Node;
@@ -11,11 +11,11 @@ export interface Place {
 }
 
 interface Whereabouts {
-  /** By the place of a block in the new document: whose lines stand there, one behind the other. */
+  /** Returns the old lines, in order, whose text now makes up the block at this position. */
   readonly linesAt: (at: number) => readonly Y.XmlElement[];
-  /** Other blocks, by place. Each element occurs once. */
+  /** The other blocks by new position. Each element occurs once. */
   readonly blocks: ReadonlyMap<number, Y.XmlElement>;
-  /** By element: the place in the new document of one of the lines that it held. */
+  /** For each element, the new position of one of the lines that it contained. */
   readonly lineIn: ReadonlyMap<unknown, number>;
 }
 
@@ -43,7 +43,8 @@ export function whereabouts(places: readonly Place[], after: Node, mapping: Mapp
       let holder: unknown = type;
       for (; holder instanceof Y.XmlElement; holder = holder.parent) lineIn.set(holder, place);
     }
-    // What others write in an empty line meanwhile is no part of the one that it is joined to.
+    // Do not join an empty line: text that a peer types there concurrently does not belong to the
+    // joined line.
     const written = all.filter(({ node }) => node.content.size > 0);
     joined.set(
       place,
@@ -53,7 +54,9 @@ export function whereabouts(places: readonly Place[], after: Node, mapping: Mapp
   followFirstLines(blocks, places, joined, after);
   return { linesAt: (place) => joined.get(place) ?? [], blocks, lineIn };
 
-  /** Some steps put anew what they only move: to another place, or behind the line before. */
+  /**
+   * Matches lines that a step deleted and reinserted, either elsewhere or joined to a neighbour.
+   */
   function findCut(): void {
     after.descendants((node, place) => {
       if (!node.isTextblock) return;
@@ -126,7 +129,7 @@ export const isTablePart = ({ type }: Node): boolean => /^table./u.test(type.nam
 export const isItem = ({ type }: Node): boolean =>
   type.name === "taskItem" || type.name === "listItem";
 
-/** A list item is the one that began with the same line, whatever the steps did to its start. */
+/** Identifies a list item by its first line, whatever the steps did to the item's start. */
 function followFirstLines(
   blocks: Map<number, Y.XmlElement>,
   places: readonly Place[],
@@ -147,7 +150,7 @@ function followFirstLines(
 
 const wordsIn = (node: Node): string => node.textBetween(0, node.content.size, undefined, "\uFFFC");
 
-/** Where the block that has its line now begins; undefined if it was taken away. */
+/** Returns the new start of the block that holds this content, or undefined if it was deleted. */
 function placeNow({ node, at }: Place, after: Node, mapping: Mapping): number | undefined {
   if (node.isTextblock) {
     const start = mapping.mapResult(at + 1, 1);
@@ -159,7 +162,7 @@ function placeNow({ node, at }: Place, after: Node, mapping: Mapping): number | 
     }
   }
   const itself = mapping.mapResult(at, 1);
-  // A picture that gets another width is put in its own place anew.
+  // Changing a leaf's attributes, such as an image's width, replaces it in place.
   const place = itself.deletedAfter && node.isLeaf ? mapping.map(at, -1) : itself.pos;
   if (itself.deletedAfter && !node.isLeaf) return undefined;
   const now = after.nodeAt(place);

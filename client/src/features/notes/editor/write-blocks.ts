@@ -1,8 +1,8 @@
 /**
- * Writes what somebody did in an editor into the note, block by block. The binding's own way compares two trees and
- * makes anew what it does not recognise; here the steps of the editor say what became of each line, so that it stays
- * the same line in another block, at another place or behind another line (shared/src/note/lines.ts). Within a line
- * the binding compares letters.
+ * Writes a local edit into the Yjs document, block by block. The stock binding diffs two trees and
+ * recreates whatever it does not recognize. Here the editor's steps tell what happened to each
+ * line, so a line keeps its identity when it is converted, moved or joined
+ * (shared/src/note/lines.ts). Within a line, the binding still diffs characters.
  */
 import type { Node } from "@tiptap/pm/model";
 import { Mapping, type StepMap } from "@tiptap/pm/transform";
@@ -19,16 +19,16 @@ import type { TableLayout } from "@skein/shared/note/table-layout.ts";
 import { type NodeAt, shapeOf } from "./table-shape.ts";
 import { isItem, isTablePart, type Place, whereabouts } from "./whereabouts.ts";
 
-/** The binding, as far as it matters here. */
+/** The parts of the Yjs binding that are used here. */
 export interface Bound {
   readonly type: Y.XmlFragment;
-  /** What of the editor's document shows which part of the note. */
+  /** Maps Yjs types to the editor nodes that show them. */
   readonly mapping: Map<unknown, unknown>;
 }
 
 /**
- * @param maps How `before` became `after`.
- * @returns All that the editor now shows otherwise than before, each with what holds it.
+ * @param maps The step maps from `before` to `after`.
+ * @returns The elements that changed, and their ancestors.
  */
 export function writeBlocks(
   binding: Bound,
@@ -45,7 +45,7 @@ export function writeBlocks(
   const steps = new Mapping([...maps]);
   const { linesAt, blocks, lineIn } = whereabouts(places, after, steps);
   const identified = new Set(blocks.values());
-  /** Elements that have their place in the new document. */
+  /** The elements that have a place in the new document. */
   const placed = new Set<Y.XmlElement>();
   const reshaped: Reshaped<NodeAt>[] = [];
   const texts: (readonly [type: Y.XmlElement, node: Node])[] = [];
@@ -53,7 +53,7 @@ export function writeBlocks(
   const written: Y.XmlElement[] = [];
   write(content, content.toArray() as Y.XmlElement[], after, 0);
   mapping.set(content, after);
-  // Only now is it known which lines stand somewhere else.
+  // Delete only now, when it is known which elements were moved instead.
   for (const [parent, types] of left)
     left.set(
       parent,
@@ -75,7 +75,7 @@ export function writeBlocks(
   for (const { keep } of reshaped) keep();
   return written;
 
-  /** All that may have changed. */
+  /** Collects the elements within the changed range. */
   function collect(parent: Y.XmlFragment, node: Node, start: number, changed: Range): void {
     let [index, at] = [0, start];
     for (const child of parent.toArray() as Y.XmlElement[]) {
@@ -84,7 +84,7 @@ export function writeBlocks(
       while (next < node.childCount && node.child(next) !== shown) {
         nextAt += node.child(next++).nodeSize;
       }
-      // Concurrent changes can leave what no editor shows as it is.
+      // Concurrent edits can leave elements that the editor does not show.
       if (next === node.childCount) continue;
       const found = node.child(next);
       [index, at] = [next + 1, nextAt + found.nodeSize];
@@ -97,7 +97,7 @@ export function writeBlocks(
     }
   }
 
-  /** @param children What is seen of `parent`. */
+  /** @param children The visible children of `parent`. */
   function write(
     parent: Y.XmlFragment,
     children: readonly Y.XmlElement[],
@@ -105,7 +105,7 @@ export function writeBlocks(
     start: number,
   ): void {
     const { first, last } = sameAtEnds(children, node, start, isSame);
-    // What no editor shows stays.
+    // Elements that the editor does not show are left alone.
     const old = children.slice(first, children.length - last).filter((type) => mapping.has(type));
     const now: (readonly [child: Node, at: number])[] = [];
     node.forEach((child, offset, index) => {
@@ -117,7 +117,7 @@ export function writeBlocks(
     for (const [index, [child, at]] of now.entries()) {
       const known = wanted[index];
       const isKept = known !== undefined && kept.has(known);
-      // A paragraph is nothing but its line, and older versions can follow that.
+      // A paragraph is moved as a line instead of a block, which older clients understand.
       const isMoved =
         known !== undefined && !isKept && known.nodeName !== "paragraph" && !isTablePart(child);
       const type: Y.XmlElement = isKept || isMoved ? known : new Y.XmlElement(child.type.name);
@@ -167,13 +167,13 @@ export function writeBlocks(
     return true;
   }
 
-  /** A block and its copy are one node: only the steps tell them apart. */
+  /** A block and its duplicate can be the same node object, so the position is checked too. */
   function isSame(type: unknown, child: Node, at: number): boolean {
     const line = lineIn.get(type) ?? at;
     return mapping.get(type) === child && line >= at && line < at + child.nodeSize;
   }
 
-  /** The element that each block was before: one of `old`, or one that has moved here. */
+  /** Returns the existing element for each new block: one of `old`, or one that moved here. */
   function reused(
     old: readonly Y.XmlElement[],
     now: readonly (readonly [child: Node, at: number])[],
@@ -185,7 +185,7 @@ export function writeBlocks(
       const type = child.isTextblock ? linesAt(at)[0] : blocks.get(at);
       const was = mapping.get(type) as Node | undefined;
       if (was?.type === child.type) return type;
-      // Another item would bring its tick along.
+      // Do not reuse another list item, which would bring its checked state along.
       return child.isTextblock || isItem(child)
         ? undefined
         : take(aroundFirstLine(child, at), child);
@@ -202,7 +202,7 @@ export function writeBlocks(
       return take(isList ? [...free].find(isIt) : undefined, child);
     });
 
-    /** A list is the one that its first line was in. */
+    /** Identifies a list by the element that contained its first line. */
     function aroundFirstLine(child: Node, at: number): Y.XmlElement | undefined {
       let found: Y.XmlElement | undefined;
       child.descendants((inner, offset) => {
@@ -218,7 +218,7 @@ export function writeBlocks(
 
 const isTextBlock = (node: unknown): boolean => (node as Node | undefined)?.isTextblock === true;
 
-/** From here to there in the document before. */
+/** A range in the document before the edit. */
 interface Range {
   readonly from: number;
   readonly to: number;
@@ -238,13 +238,13 @@ function changedIn(before: Node, after: Node): Range {
     const [one, other] = [a.maybeChild(first), b.maybeChild(first)];
     const isOne = a.childCount - first - last === 1 && b.childCount - first - last === 1;
     if (!isOne || !one || !other || one.isTextblock || one.isLeaf) return { from, to };
-    // It is another, with the same in it.
+    // The block itself was replaced, so do not descend into it.
     if (!one.sameMarkup(other) || one.content.eq(other.content)) return { from, to };
     [a, b, from, to] = [one, other, from + 1, to - 1];
   }
 }
 
-/** How many children are the same as before, from either end on. */
+/** The numbers of unchanged children at the start and at the end. */
 interface Ends {
   readonly first: number;
   readonly last: number;
@@ -282,7 +282,7 @@ function writeAttributes(
   }
 }
 
-/** Of the elements wanted as many as possible that stand in the same order as before. */
+/** Returns the largest subset of `wanted` whose order is unchanged. */
 function inOrder(
   old: readonly Y.XmlElement[],
   wanted: readonly (Y.XmlElement | undefined)[],
@@ -290,7 +290,7 @@ function inOrder(
   const indexes = new Map(old.map((type, index) => [type, index]));
   const types = wanted.filter((type) => type !== undefined && indexes.has(type));
   const order = types.map((type) => indexes.get(type as Y.XmlElement) ?? 0);
-  // The longest ascending part: of each length the one that ends lowest.
+  // Longest increasing subsequence: for each length, keep the lowest ending.
   const ends: number[] = [];
   const before: (number | undefined)[] = [];
   for (const [at, index] of order.entries()) {

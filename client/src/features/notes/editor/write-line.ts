@@ -6,7 +6,7 @@ import type * as Y from "yjs";
 import { bringBack } from "@skein/shared/note/lines.ts";
 import type { Bound } from "./write-blocks.ts";
 
-/** As `writeBlocks`. For any other edit it writes nothing and returns undefined. */
+/** Works like `writeBlocks`. For any other kind of edit it writes nothing and returns undefined. */
 export function writeLine(
   binding: Bound,
   before: Node,

@@ -8,7 +8,7 @@ import type { Outsiders } from "./audience-words.ts";
 
 const close = (sharing: NoteSharing | undefined): void => sharing?.close();
 
-/** Undefined while it loads. */
+/** Opens a note's sharing state for a component. Returns undefined while it loads. */
 export function useSharing(note: DocumentId): NoteSharing | undefined {
   const [app, { tag }] = [useApp(), useSpace()];
   const opening = useOpen(

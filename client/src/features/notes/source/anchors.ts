@@ -1,4 +1,7 @@
-/** Takes a link to its heading, `^block` or task once the note is open. */
+/**
+ * The heading, `^block` or task that a followed link points to. The editor scrolls to it once the
+ * note is open.
+ */
 import type { Editor } from "@tiptap/core";
 import type { Node } from "@tiptap/pm/model";
 import { Cell } from "../../../platform/observable.ts";
@@ -7,7 +10,7 @@ export const wantedAnchor = new Cell<
   { readonly note: string; readonly anchor: string; readonly task?: number } | undefined
 >(undefined);
 
-/** Returns its own end. */
+/** Scrolls to `wantedAnchor` when it names this note. Returns a function that stops it. */
 export function revealAnchors(editor: Editor, note: string): () => void {
   const reveal = () => {
     const wanted = wantedAnchor.get();

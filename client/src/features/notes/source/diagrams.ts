@@ -5,7 +5,7 @@
 
 type Reply = { readonly svg: string } | { readonly error: string };
 
-/** Someone who types replaces the element with every key. */
+/** Debounces rendering, because each keystroke replaces the element. */
 const settleMs = 250;
 const replyWithinMs = 30_000;
 

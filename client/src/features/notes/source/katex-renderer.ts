@@ -3,7 +3,7 @@ import katex from "katex";
 import "katex/contrib/mhchem";
 import "katex/dist/katex.css";
 
-// All of them now, so that a formula written offline has its font.
+// Load all fonts now, so that formulas written offline have theirs.
 for (const font of document.fonts) if (font.family.includes("KaTeX")) font.load().catch(() => {});
 
 /** Throws for invalid TeX. Commands that link, load or style are not trusted. */

@@ -64,7 +64,10 @@ export async function noteNamed(
   return found && (linkTarget(outer, found)?.row.id ?? found);
 }
 
-/** Stores the targets of links whenever this user edits properties. Returns its own end. */
+/**
+ * Stores the targets of links whenever this user edits properties. Returns a function that stops
+ * it.
+ */
 export function storeLinkTargets(editor: Editor, space: Space, outer = space): () => void {
   const linkable = linkableNotes(space, outer);
   const store = ({ transaction }: { readonly transaction: Transaction }): void => {

@@ -5,7 +5,7 @@ import { Decoration, DecorationSet, type EditorView } from "@tiptap/pm/view";
 import { type Part, partsIn } from "./source-parts.ts";
 import "./previews.css";
 
-/** Returns its own end. */
+/** Returns a function that removes the previews. */
 export function showPreviews(editor: Editor): () => void {
   // A direct prop: registering a plugin would restart all the others.
   const decorations = (state: EditorState) =>

@@ -5,7 +5,10 @@ import { ySyncPluginKey } from "@tiptap/y-tiptap";
 import { sourceLanguage } from "../../../model/note/source-syntax.ts";
 import { partsIn } from "./source-parts.ts";
 
-/** Not a second price or variable, as in `$5-$` and `$HOME/$`. */
+/**
+ * Matches an inline formula or footnote reference, but not a second price or variable as in `$5-$`
+ * and `$HOME/$`.
+ */
 const inline =
   /(?<![\w$\\])(?:\$\$[^$`]+\$\$|\$(?![\s,;)])[^$`]*[^\s$`\\/(,:="_–-]\$)$|\[\^[^\s[\]]+\]$/u;
 const lookBehindChars = 500;
@@ -21,7 +24,7 @@ export function insertFormula(tr: Transaction): boolean {
   return true;
 }
 
-/** For Enter. False unless the caret's paragraph is `$$`. */
+/** Handles Enter. Returns false unless the caret's paragraph is `$$`. */
 export function startFormula(editor: Editor): boolean {
   const { $from } = editor.state.selection;
   const { type, content, textContent } = $from.parent;
@@ -30,7 +33,7 @@ export function startFormula(editor: Editor): boolean {
   return editor.commands.command(({ tr }) => insertFormula(tr.delete($from.start(), $from.end())));
 }
 
-/** Returns its own end. */
+/** Marks typed formulas and footnotes as source text. Returns a function that stops it. */
 export function markTypedSource(editor: Editor): () => void {
   const follow = ({ transaction }: { readonly transaction: Transaction }) => {
     const { selection, tr, schema } = editor.state;

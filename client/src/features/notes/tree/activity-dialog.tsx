@@ -1,4 +1,4 @@
-/** What people did to the tree of notes, newest first, and the way back from it. */
+/** Lists changes to the note tree, newest first, each with an Undo button. */
 import { useEffect, useState } from "react";
 import { useSpace } from "../../common/app-context.ts";
 import { Button } from "../../../ui/button.tsx";

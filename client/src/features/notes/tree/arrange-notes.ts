@@ -1,4 +1,7 @@
-/** Dragging notes and folders in the list, and moving them by keys. Listens on the list for all in it. */
+/**
+ * Reorders notes and folders in the list by dragging or by keyboard. The listeners are on the list,
+ * not on each row.
+ */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { Space } from "../../../runtime/api/space.ts";
 import { announce } from "../../../ui/announce.tsx";
@@ -8,7 +11,7 @@ import { placeBeside, placeByKey, type NotePlace, type Side } from "./note-place
 import { setOpen } from "./open-folders.ts";
 import "./arrange-notes.css";
 
-/** Held over a closed folder for so long, it opens. */
+/** A closed folder opens after a drag has hovered over it for this long. */
 const opensAfterMs = 700;
 
 interface Over {
@@ -46,7 +49,7 @@ export function arrangeNotes(list: HTMLElement, space: Space, signal: AbortSigna
     if (item === undefined || row === undefined || dragged === undefined) return undefined;
     const part = (event.clientY - row.top) / row.height;
     const edge = item.dataset["folder"] === undefined ? 0.5 : 0.25;
-    // Below its row there is only what is in it.
+    // The area below a folder's own row belongs to its contents.
     const side = part < edge ? "before" : part <= 1 && part > 1 - edge ? "after" : "in";
     if (side === "in" && item.dataset["folder"] === undefined) return undefined;
     const to = placeBeside(space.tree.get(), dragged, side, noteOf(item));
@@ -54,7 +57,7 @@ export function arrangeNotes(list: HTMLElement, space: Space, signal: AbortSigna
   };
 
   on("pointerdown", ({ target }) => {
-    // Links can be dragged by themselves, folders only if they are told to be.
+    // Links are draggable by default, but folder rows need the attribute.
     const row = itemOf(target)?.firstElementChild;
     if (row instanceof HTMLElement) row.draggable = true;
   });
@@ -113,7 +116,7 @@ async function move(space: Space, note: DocumentId, to: NotePlace): Promise<bool
   return true;
 }
 
-/** Once it is drawn at its new place. */
+/** Focuses the note's row once it has been rendered in its new place. */
 function focus(list: HTMLElement, note: DocumentId): void {
   requestAnimationFrame(() =>
     requestAnimationFrame(() => {

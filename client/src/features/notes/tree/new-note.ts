@@ -1,4 +1,4 @@
-/** Makes an empty note and opens it with the caret in its title. */
+/** Creates a note, empty or from a template, and opens it with the caret in its title. */
 import { useState } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { useSpace, useWays } from "../../common/app-context.ts";

@@ -1,4 +1,4 @@
-/** A new folder, and where else a note may go. */
+/** The dialogs for creating a folder, choosing an icon and moving a note. */
 import { useState } from "react";
 import { CornerLeftUp, Folder } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
@@ -61,7 +61,7 @@ export function NewFolderDialog({
   );
 }
 
-/** For everybody, as the title is. */
+/** The icon is shared with all members, like the title. */
 export function NoteIconDialog({ note, onClose }: Closes & { readonly note: DocumentId }) {
   const space = useSpace();
   const { title, icon } = useObservable(space.tree).get(note) ?? {};
@@ -91,7 +91,7 @@ interface Target {
   readonly depth: number;
 }
 
-/** Fewer are looked over at once. */
+/** The number of targets from which the search field is shown. */
 const soughtMin = 9;
 const shownMax = 200;
 
@@ -169,7 +169,7 @@ export function MoveNoteDialog({ note, onClose }: Closes & { readonly note: Docu
   );
 }
 
-/** All folders that it can go to, in the order of the list. */
+/** Lists the folders that the note can move to, in list order. */
 function targetsFor(tree: NoteTree, note: DocumentId): Target[] {
   const targets: Target[] = [{ folder: undefined, label: "Top level", depth: 0 }];
   const open = tree

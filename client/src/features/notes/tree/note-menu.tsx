@@ -1,4 +1,4 @@
-/** What can be done with a note or a folder in the list, and its menu. */
+/** The actions and context menu of a note or folder in the list. */
 import { useEffect, useRef, useState } from "react";
 import {
   Archive,
@@ -30,9 +30,9 @@ import { useNewNote } from "./new-note.ts";
 import { documentOf, placeOf } from "../../../model/places/place.ts";
 
 export interface NoteGestures {
-  /** As people see it. */
+  /** The display name. */
   readonly name: string;
-  /** Undefined: left as it was. */
+  /** Undefined leaves the title unchanged. */
   readonly rename: (title: string | undefined) => void;
   readonly duplicate: () => void;
   readonly archive: () => void;
@@ -176,9 +176,9 @@ export function NoteMenu({
 
 interface RenameInputProps {
   readonly value: string;
-  /** Undefined: left as it was. */
+  /** Receives undefined if renaming was cancelled. */
   readonly onDone: (value: string | undefined) => void;
-  /** By Enter or Escape, and not by going somewhere else. */
+  /** Called when editing ends with Enter or Escape, but not on blur. */
   readonly onKeyedOut: () => void;
 }
 

@@ -1,4 +1,4 @@
-/** Where a note goes that somebody drags onto another one, or moves by keys. */
+/** Computes the destination of a note that is dragged onto another or moved by keyboard. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { CatalogNote } from "@skein/shared/space/catalog-view.ts";
 import type { Place } from "@skein/shared/space/catalog.ts";
@@ -11,7 +11,7 @@ export interface NotePlace {
 
 export type Side = "before" | "in" | "after";
 
-/** Undefined where it cannot go: under itself. */
+/** Returns undefined if the note would be moved into itself. */
 export function placeBeside(
   tree: NoteTree,
   note: DocumentId,
@@ -27,7 +27,7 @@ export function placeBeside(
   return { parent, place: above === undefined ? "first" : { after: above.id } };
 }
 
-/** ↑ and ↓ among its neighbours, → into the folder above it, ← out of its folder. */
+/** ↑ and ↓ move among siblings, → into the folder above, and ← out of the current folder. */
 export function placeByKey(tree: NoteTree, note: DocumentId, key: string): NotePlace | undefined {
   const parent = tree.parentOf(note);
   const siblings = tree.childrenOf(parent).filter(({ id }) => tree.isListed(id));
@@ -51,7 +51,7 @@ export function placeByKey(tree: NoteTree, note: DocumentId, key: string): NoteP
   }
 }
 
-/** As it is now, to come back to. */
+/** Returns the note's current place, for undoing a move. */
 export function placeOfNote(tree: NoteTree, note: DocumentId): NotePlace {
   const parent = tree.parentOf(note);
   const siblings = tree.childrenOf(parent);

@@ -1,4 +1,6 @@
-/** The notes of a space in their folders: open, make, and what the menu of each offers. */
+/**
+ * The sidebar tree of a space's notes and folders, with buttons to create them and a menu for each.
+ */
 import { memo, useEffect, useRef, useState, type ReactNode, type RefObject } from "react";
 import {
   Archive,
@@ -42,7 +44,7 @@ interface Shown {
   readonly current: DocumentId | undefined;
   readonly open: ReadonlySet<string>;
   readonly sort: NoteSort;
-  /** When they were written in last, if they are sorted by it. */
+  /** The time of each note's last edit. Empty unless the list is sorted by it. */
   readonly changed: ReadonlyMap<DocumentId, number>;
 }
 
@@ -63,7 +65,10 @@ export function NotesList(props: ListProps) {
 
 interface SectionProps extends ListProps {
   readonly audience?: string;
-  /** Private notes that two devices began apart share one heading. */
+  /**
+   * True if the section has no heading of its own. Private notes that two devices started
+   * independently share one.
+   */
   readonly continues?: boolean;
 }
 
@@ -79,10 +84,10 @@ function Section({ place, heading = false, audience, continues = false }: Sectio
   const sort = useObservable(space.noteSort);
   const changed = useObservable(sort === "changed" ? space.noteTimes : noTimes);
   const shown: Shown = { tree, current, open, sort, changed };
-  // By hand there is an order only where it shows.
+  // Reordering is only possible while the list is sorted manually.
   const list = useArranging(mayWrite && sort === "hand");
   useEffect(() => {
-    // Whoever comes to a note sees where it stands.
+    // Expand the folders above the open note.
     let above = current && space.tree.get().parentOf(current);
     for (; above !== undefined; above = space.tree.get().parentOf(above)) {
       setOpen(space.tag, above, true);
@@ -187,7 +192,10 @@ function PageLink({ place, list, icon, label }: PageLinkProps) {
   );
 }
 
-/** By dragging and by keys: nothing that the first paint waits for. Without it the menus move notes. */
+/**
+ * Loads drag and keyboard reordering after the first paint. If that fails, notes can still be moved
+ * from the menu.
+ */
 function useArranging(mayWrite: boolean): RefObject<HTMLUListElement | null> {
   const list = useRef<HTMLUListElement>(null);
   const space = useSpace();
@@ -206,7 +214,7 @@ function useArranging(mayWrite: boolean): RefObject<HTMLUListElement | null> {
   return list;
 }
 
-/** More are drawn when somebody asks: thousands at once would hold up everything else. */
+/** The page size of a folder. Rendering thousands of rows at once would block the page. */
 const notesAtOnce = 100;
 
 function Notes({
@@ -221,7 +229,7 @@ function Notes({
   const listed = tree.childrenOf(parent).filter(({ id }) => tree.isListed(id));
   const notes = sorted(listed, sort, changed);
   const drawn = notes.slice(0, countMax);
-  // What is open is in the list, however long that is.
+  // Always show the open note, even beyond the current page.
   const read = notes.slice(countMax).find(({ id }) => current && tree.isWithin(current, id));
   if (read !== undefined) drawn.push(read);
   return (
@@ -251,7 +259,7 @@ function NoteItem({ note, shown, suffix = "" }: NoteItemProps) {
   const { id, title, kind } = note;
   const { tree, current, open } = shown;
   const isFolder = kind === "folder";
-  // Notes under a page are nothing that this version makes; where they are, they are seen.
+  // This version never nests notes under a page, but shows them if they exist.
   const isExpanded = isFolder ? open.has(id) : tree.childrenOf(id).length > 0;
   return (
     <li data-note={id} data-folder={isFolder || undefined}>
@@ -276,7 +284,7 @@ interface NoteRowProps {
   readonly isExpanded: boolean;
 }
 
-/** Drawn anew only where something of it has changed: there may be hundreds. */
+/** Memoized, because there may be hundreds of rows. */
 const NoteRow = memo(function NoteRow({ note, suffix, isCurrent, isExpanded }: NoteRowProps) {
   const space = useSpace();
   const mayWrite = useMayWrite();

@@ -1,4 +1,4 @@
-/** What concerns the whole list of notes: their order, templates, and what was done to them. */
+/** The menu of the whole note list: templates, sort order, activity and import. */
 import { ArrowDownWideNarrow, FilePlus2, FolderInput, History, MoreHorizontal } from "lucide-react";
 import { useSpace, useWays } from "../../common/app-context.ts";
 import { attempt } from "../../../ui/attempt.ts";

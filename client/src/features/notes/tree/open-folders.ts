@@ -1,4 +1,4 @@
-/** Which folders are open in the list of notes: a matter of this browser, remembered. */
+/** Remembers in this browser which folders of the note list are expanded. */
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { Observable } from "../../../platform/observable.ts";
 import { placeKeysOf } from "../../../platform/place-keys.ts";

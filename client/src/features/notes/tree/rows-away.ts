@@ -1,4 +1,4 @@
-/** What is archived or in the trash, each folder before what is in it. */
+/** Lists the archived or trashed notes as rows, each folder before its contents. */
 import type { CatalogNote } from "@skein/shared/space/catalog-view.ts";
 import type { NoteFlag, NoteTree } from "@skein/shared/space/note-tree.ts";
 
@@ -8,7 +8,7 @@ export interface AwayRow {
 }
 
 export function rowsAway(tree: NoteTree, flag: NoteFlag): AwayRow[] {
-  // What is in the trash as well stands there.
+  // A note that is both archived and trashed is listed only in the trash.
   const isAway = ({ id }: CatalogNote) =>
     tree.is(flag, id) && (flag === "trashed" || !tree.is("trashed", id));
   const isTop = (note: CatalogNote) => {
