@@ -1,6 +1,7 @@
 /**
- * A disk's damage shows only when a log is read, and most entries are never read again. So a backup reads them all
- * first: it is made for the day on which there is no other copy.
+ * Checks all logs for corrupted entries before a backup, and waits for their repair. Corruption is
+ * only detected on reading, and most entries are never read again. A backup must be complete,
+ * because it may become the only copy.
  */
 import type { ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import { DamagedEntries } from "@skein/shared/log/damage.ts";
@@ -10,21 +11,27 @@ import type { LogStore } from "@skein/shared/log/store.ts";
 type Logs = Pick<LogStore, "heads" | "read">;
 type Stretch = Pick<DamagedEntries, "replica" | "first" | "last">;
 
-/** The tab that leads, whichever that is. */
+/** The interface to the leader tab, which performs repairs. */
 export interface Mender {
-  /** Has it bring again what cannot be read there. */
+  /** Asks the leader to fetch the unreadable entries at this position again. */
   mend(space: SpaceTag, log: ReplicaId, seq: number): void;
   isAlone(space: SpaceTag): boolean;
 }
 
 const readBytes = 1_048_576;
 const lookEveryMs = 250;
-/** Without progress. Who does not answer is waited for ten seconds, then another is asked (sync/questions.ts). */
+/**
+ * How long to wait without progress. An unresponsive peer gets ten seconds before another is asked
+ * (sync/questions.ts).
+ */
 const waitMsMax = 15_000;
-/** Nothing can come then but the second copies of own entries. */
+/**
+ * The limit when no peer is connected. Only the spare copies of this device's own entries can help
+ * then.
+ */
 const waitAloneMsMax = 2_000;
 
-/** Whether all logs of the space can be read, after waiting for as long as they are being mended. */
+/** Whether all logs of the space are readable. Waits for repairs as long as they make progress. */
 export async function isWholeOrMended(
   logs: Logs,
   space: SpaceTag,
@@ -44,7 +51,10 @@ export async function isWholeOrMended(
   return true;
 }
 
-/** Those that touch are one: a log is mended from the front, and each is asked for again and again. */
+/**
+ * Returns the unreadable ranges. Adjacent ones are merged, because a log is repaired from the front
+ * and each range is requested repeatedly.
+ */
 async function holesIn(logs: Logs, space: SpaceTag, stretches: readonly Stretch[]) {
   const holes: Stretch[] = [];
   for (const { replica, first, last } of stretches) {
@@ -65,11 +75,11 @@ async function holesIn(logs: Logs, space: SpaceTag, stretches: readonly Stretch[
   return holes;
 }
 
-/** Resolves with the next seq to read; infinite where the log has no more. */
+/** Reads one run. Resolves with the next seq to read, or infinity at the end of the log. */
 async function readOn(logs: Logs, space: SpaceTag, replica: ReplicaId, seq: number) {
   const run = await logs.read(space, replica, seq, readBytes);
   if (run !== undefined) return lastSeq(run) + 1;
-  // A snapshot has taken the place of its beginning meanwhile, or it was taken apart.
+  // The start of the log was pruned after a snapshot in the meantime, or the log was removed.
   const head = (await logs.heads(space)).find((each) => each.replica === replica);
   return head !== undefined && head.from > seq ? head.from : Number.POSITIVE_INFINITY;
 }

@@ -1,4 +1,7 @@
-/** Keys of a device's rows under its passphrase, which costs as much to guess as that of a backup. */
+/**
+ * The keys of a device's database, encrypted with its passphrase. Key derivation costs the same as
+ * for a backup.
+ */
 import { Reader } from "@skein/shared/bytes/reader.ts";
 import { Writer } from "@skein/shared/bytes/writer.ts";
 import { RowSeal } from "@skein/shared/device/sealed-kv.ts";
@@ -6,9 +9,9 @@ import type { Random } from "@skein/shared/env.ts";
 import { type Cost, secretOf, usualCost } from "./sealed-file.ts";
 
 export interface KeysUnderPassphrase {
-  /** Cost and salt: memory in KiB u32, passes u8, lanes u8, salt 16. */
+  /** The Argon2id cost and salt: memory in KiB u32, passes u8, lanes u8, salt 16. */
   readonly head: Uint8Array;
-  /** As a row that only the passphrase opens. */
+  /** The keys, as an encrypted database row. */
   readonly row: unknown;
 }
 
@@ -28,7 +31,7 @@ export async function sealKeys(
   return { head, row: seal.seal(...place, keys) };
 }
 
-/** Undefined for another passphrase. */
+/** Returns undefined if the passphrase is wrong. */
 export async function openKeys(
   random: Random,
   { head, row }: KeysUnderPassphrase,

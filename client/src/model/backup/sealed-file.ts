@@ -1,7 +1,7 @@
 /**
- * A file that only its passphrase opens (docs/protocol.md section 14): Argon2id (RFC 9106) makes a key of it, at a
- * cost that stands in the file, and pieces are sealed one by one, so that a backup of any size is never in memory
- * whole. Whoever cuts the file short, or swaps pieces, is noticed.
+ * The passphrase-encrypted backup file format (docs/protocol.md section 14). Argon2id (RFC 9106)
+ * derives the key, with cost parameters stored in the header. Chunks are encrypted separately, so a
+ * backup never has to fit in memory. Truncation and reordering are detected.
  */
 import { argon2idAsync } from "@noble/hashes/argon2.js";
 import { concatBytes } from "@skein/shared/bytes/bytes.ts";
@@ -16,9 +16,9 @@ export interface Cost {
   readonly lanes: number;
 }
 
-/** What RFC 9106 advises where memory is scarce, and takes a second or some in a browser. */
+/** RFC 9106's recommendation for limited memory. It takes a few seconds at most in a browser. */
 export const usualCost: Cost = { memoryKib: 65_536, passes: 3, lanes: 4 };
-/** A file that asks for more is none of ours, and would stop the page. */
+/** Skein never writes a higher cost, and deriving such a key would freeze the page. */
 const costMax: Cost = { memoryKib: 1_048_576, passes: 16, lanes: 16 };
 
 const magic = new TextEncoder().encode("skein-backup");
@@ -81,12 +81,12 @@ export class SealingFile {
   async #add(plain: Uint8Array, isLast: boolean): Promise<void> {
     const nonce = nonceOf(this.#count++, isLast);
     const sealed = await this.#suite.seal(this.#key, nonce, plain, nothing);
-    // A blob may lie on the disk; an array never does.
+    // The browser can keep a Blob on disk, but not an array.
     this.#parts.push(new Blob([new Writer().u32(sealed.length).finish(), sealed]));
   }
 }
 
-/** What was added, piece by piece. Throws `CannotOpen`. */
+/** Yields the decrypted chunks in order. Throws `CannotOpen`. */
 export async function* openSealedFile(
   suite: Suite,
   file: Blob,
@@ -131,7 +131,7 @@ async function bytesAt(file: Blob, at: number, length: number): Promise<Uint8Arr
   return bytes;
 }
 
-/** What a passphrase comes to. In slices: the page goes on meanwhile. */
+/** Derives the secret from a passphrase. It yields regularly, so the page stays responsive. */
 export const secretOf = (
   passphrase: string,
   salt: Uint8Array,

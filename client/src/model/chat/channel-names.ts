@@ -1,13 +1,14 @@
-/** Channels and conversations that were given one name by people who had not heard of each other. */
+/** Disambiguates channels and conversations that were given the same name concurrently. */
 
-/** Equal for names that people take for the same. */
+/** Normalizes a name, so that names which look the same compare equal. */
 export const foldedName = (name: string): string => name.normalize("NFKC").toLowerCase();
 
 /**
- * What each is called: the first of a name keeps it, the others are "plans (2)", "plans (3)", passing over what
- * something else is really called. Only for showing, so a new name for either ends it.
+ * Returns display names. The first use of a name keeps it, and the others become "plans (2)",
+ * "plans (3)", skipping names that really exist. The numbers are not stored, so renaming either
+ * channel removes them.
  *
- * @param names in an order that is the same on every device.
+ * @param names Must be in the same order on every device.
  */
 export function numberedNames(names: readonly string[]): readonly string[] {
   const given = new Set(names.map(foldedName));

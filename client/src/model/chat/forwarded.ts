@@ -1,6 +1,9 @@
-/** A forwarded message is a new post. Its first line says so, in every version. */
+/**
+ * A forwarded message is a new post with a header line, so that every client version shows it as
+ * forwarded.
+ */
 
-/** Such a message mentions nobody. */
+/** Mentions in a forwarded message notify nobody. */
 export const isForwarded = (text: string): boolean =>
   /^\*Forwarded(?: from [^*\n]+)?\*(?:\n|$)/u.test(text);
 

@@ -1,4 +1,7 @@
-/** An imported message is signed by whoever imports it. Its first line names the original author, in every version. */
+/**
+ * An imported message is signed by the importer. A header line names the original author, so that
+ * every client version shows it.
+ */
 
 export type ChatSource = "Slack" | "Telegram" | "WhatsApp";
 

@@ -1,8 +1,8 @@
 /**
- * What stands within the lines of a message (markdown.ts), read once from left to right. Code, links and mentions are
- * taken whole; marks of emphasis wait on a stack for those that close them, as in CommonMark (appendix, "phase 2").
- * Stricter than that about where they may stand: in a chat `2*3*4` and `src/*.ts` are more likely than a stressed
- * syllable, and marks that are taken for markup are not shown.
+ * Parses the inline Markdown of a message (see markdown.ts) in one left-to-right pass. Code, links
+ * and mentions are read whole. Emphasis delimiters wait on a stack for their closers, as in
+ * CommonMark (appendix, "phase 2"). The rules are stricter than CommonMark's: in chat, `2*3*4` and
+ * `src/*.ts` are more likely than mid-word emphasis, and misread delimiters would vanish.
  */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { linkAt, safeAddress, withHost } from "../text/linkify.ts";
@@ -13,25 +13,25 @@ export type Inline =
   | { readonly kind: "code"; readonly text: string }
   | { readonly kind: "strong" | "emphasis"; readonly content: readonly Inline[] }
   | { readonly kind: "link"; readonly href: string; readonly text: string }
-  /** `text`: its title when the message was written. */
+  /** `text` is the note's title when the message was written. */
   | { readonly kind: "note"; readonly note: DocumentId; readonly text: string }
   | { readonly kind: "mention"; readonly name: string };
 
-/** Everybody in a channel. */
+/** The name that mentions everyone in a channel: `@channel`. */
 export const everybody = "channel";
 
-/** Whether a mention is of somebody who is called `mine`: capitals tell no names apart. */
+/** Whether a mention addresses the member named `mine`, ignoring case. */
 export const calls = (mentioned: string, mine: string | undefined): boolean =>
   mentioned === everybody || mentioned.toLowerCase() === mine?.toLowerCase();
 
-/** Where markup may begin: rows of marks are taken whole. */
+/** Matches where markup may begin. A run of delimiters is matched whole. */
 const opening = /`+|\*+|_+|[[@]|https?:\/\/|mailto:|www\./giu;
-/** An address up to stars that close an emphasis, where the sentence goes on without a space. */
+/** Matches a URL up to stars that close emphasis, when the sentence continues without a space. */
 const beforeStars = /[^\s*]{1,2000}(?=\*{1,3}[\P{ASCII}'])/uy;
-/** Older ones are not closed any more, which bounds how deep emphasis is nested. */
+/** The most open delimiters. Older ones are dropped, which limits nesting. */
 const openMax = 6;
 
-/** Marks that wait for others to close them. Until then they stand among what was found, as text. */
+/** Delimiters that are not closed yet. Until then they are in the output as text. */
 interface Opener {
   readonly marks: string;
   readonly index: number;
@@ -42,7 +42,7 @@ interface Read {
   readonly end: number;
 }
 
-/** @param names whom `@` may mention, as they are called now. */
+/** @param names The current names that `@` can mention. */
 export const inlinesOf = (text: string, names: readonly string[]): Inline[] =>
   new InlineReader(text, names).all();
 
@@ -51,9 +51,9 @@ class InlineReader {
   readonly #names: readonly string[];
   readonly #found: Inline[] = [];
   readonly #open: Opener[] = [];
-  /** Rows of backticks that have none like them from here on. */
+  /** Backtick runs known to have no closer in the rest of the text. */
   readonly #unclosed = new Set<string>();
-  /** Where the last link ended, and the last emphasis. */
+  /** The end of the last link, and of the last emphasis. */
   #linkedTo: number | undefined;
   #closedTo: number | undefined;
 
@@ -74,7 +74,7 @@ class InlineReader {
     return joined(this.#found);
   }
 
-  /** Answers with where it ends. */
+  /** Consumes the markup at `at`, and returns where it ends. */
   #take(mark: string, at: number): number {
     if (/^[*_]/u.test(mark)) {
       this.#emphasise(mark, at);
@@ -137,23 +137,26 @@ class InlineReader {
     this.#plain(left);
   }
 
-  /** Like `src/*.ts` or `(a+b)*c`, and unlike one emphasis or another. */
+  /**
+   * Whether the delimiter is part of a term such as `src/*.ts` or `(a+b)*c`. A slash between two
+   * emphasized words does not count.
+   */
   #isInTerm(marks: string, at: number): boolean {
     const before = this.#text.charAt(at - 1);
     if (before === ")") return marks.length === 1 && this.#linkedTo !== at;
     return /[/\\]/u.test(before) && this.#closedTo !== at - 1;
   }
 
-  /** Answers with the marks that found nothing to close. */
+  /** Closes open emphasis, and returns the delimiters that were left over. */
   #close(marks: string): string {
-    // One star does not close two: it is a star in bold words.
+    // One star does not close two: it is a literal star inside bold text.
     const at = this.#open.findLastIndex(
       ({ marks: its }) =>
         its === marks || (its[0] === marks[0] && Math.max(its.length, marks.length) === 3),
     );
     const opener = this.#open[at];
     if (opener === undefined) return marks;
-    // Of three that close three, one is the inner.
+    // When three close three, the single delimiter is the inner one.
     const count = Math.min(marks.length, opener.marks.length) === 2 ? 2 : 1;
     const content = joined(this.#found.splice(opener.index).slice(1));
     const left = opener.marks.slice(count);
@@ -167,18 +170,21 @@ class InlineReader {
 
 const isSpace = (text: string, at: number): boolean => /^\s?$/u.test(text.charAt(at));
 
-/** Underscores join words in any script, as in the names of files. */
+/** Underscores join words in any script, as in file names. */
 const isJoined = (marks: string, beside: string): boolean =>
   marks.startsWith("_") && /[\p{L}\p{N}]/u.test(beside);
 
-/** Not in snake_case, 2 * 3 or 2*3. */
+/** Emphasis does not open in snake_case, 2 * 3 or 2*3. */
 const canOpen = (text: string, at: number, marks: string): boolean =>
   !isSpace(text, at + marks.length) &&
   !isWordBefore(text, at) &&
   !isJoined(marks, text.charAt(at - 1)) &&
   !(marks.length === 1 && isSign(text, at));
 
-/** Stands for itself: `count(*)`, `f(_, x)`, `'*'`, and the mouths and eyes of faces, `^_^`, `>_<`, `*_*`. */
+/**
+ * Whether the delimiter is literal: `count(*)`, `f(_, x)`, `'*'`, or part of an emoticon such as
+ * `^_^`, `>_<`, `*_*`.
+ */
 function isSign(text: string, at: number): boolean {
   const [before, behind] = [text.charAt(at - 1), text.charAt(at + 1)];
   if (/[)\],]/u.test(behind) || /^(?:><|<>)$/u.test(before + behind)) return true;
@@ -186,18 +192,18 @@ function isSign(text: string, at: number): boolean {
   return before === behind && /[\p{P}\p{S}]/u.test(before);
 }
 
-/** Nor before the ending of a file's name, as in `__init__.py`. */
+/** Emphasis does not close before a file extension, as in `__init__.py`. */
 function canClose(text: string, at: number, marks: string): boolean {
   const end = at + marks.length;
   if (isSpace(text, at - 1) || goesOnAfter(".", text, end)) return false;
   return marks.startsWith("**") || !(isWordAt(text, end) || isJoined(marks, text.charAt(end)));
 }
 
-/** One of these characters stands at `at`, and a word right behind it. */
+/** Whether one of these characters is at `at`, directly followed by a word. */
 const goesOnAfter = (characters: string, text: string, at: number): boolean =>
   characters.includes(text.charAt(at)) && isWordAt(text, at + 1);
 
-/** Texts that stand side by side become one. */
+/** Merges adjacent text tokens. */
 function joined(inlines: readonly Inline[]): Inline[] {
   const all: Inline[] = [];
   for (const inline of inlines) {
@@ -208,16 +214,17 @@ function joined(inlines: readonly Inline[]): Inline[] {
   return all;
 }
 
-/** An address may have brackets in it, as Wikipedia's do. */
+/** A URL may contain parentheses, as Wikipedia's do. */
 const link = /\[([^\][\n]{1,500})\]\(((?:[^\s()]|\([^\s()]{0,200}\)){1,2000})\)/uy;
-/** What leaves two links looking like one. */
+/** Characters that leave two adjacent links looking like one. */
 const seam = /[*_.\p{Default_Ignorable_Code_Point}]*/uy;
 
 const noteAddress = /^note:([0-9a-f]{16})$/u;
 
 /**
- * Any other address than one of the web, of mail or of a note leaves the text as it is.
- * @param behind where the link before it ended: neither may look like an address, and both together do.
+ * Reads `[text](url)`. Only web, mail and note addresses become links.
+ * @param behind The end of the previous link. Two adjacent labels can together look like a URL, so
+ * the real host is shown.
  */
 function readLink(text: string, at: number, behind: number | undefined): Read | undefined {
   link.lastIndex = at;
@@ -260,12 +267,12 @@ export function namesAfterAt(
   return found;
 }
 
-/** The longest name that stands there, whatever its capitals. */
+/** Reads the longest name after the `@`, ignoring case. */
 function readMention(text: string, at: number, names: readonly string[]): Read | undefined {
   const before = text.slice(Math.max(0, at - 40), at);
-  // Like medium.com/@ana.
+  // Not a mention in a URL such as medium.com/@ana.
   if (isWordBefore(text, at) || /\.[\w/]+\/$/u.test(before)) return undefined;
-  // An address for mail may begin in a script without spaces.
+  // An email address can begin in a script without spaces.
   const joining = /\p{L}$/u.test(before) ? "_." : "_";
   let read: Read | undefined;
   let here = lettersOf(names);
@@ -278,17 +285,20 @@ function readMention(text: string, at: number, names: readonly string[]): Read |
     end += letter.length;
     const { name } = here;
     if (name === undefined || isWordAt(text, end)) continue;
-    // `@Ana-san` is Ana; nobody is to be called for `@channel-ops`, or a package `@channel/core`.
+    // `@Ana-san` mentions Ana, but `@channel-ops` and the package `@channel/core` mention nobody.
     if (goesOnAfter(name === everybody ? `${joining}-/` : joining, text, end)) continue;
     read = { inline: { kind: "mention", name }, end };
   }
   return read;
 }
 
-/** Names, letter by letter: somebody may send thousands of `@` to thousands of members. */
+/**
+ * A trie of names, since a message may contain thousands of `@` in a space with thousands of
+ * members.
+ */
 interface Letters {
   readonly next: Map<string, Letters>;
-  /** That ends here. */
+  /** The name that ends at this node. */
   name?: string;
 }
 

@@ -1,8 +1,7 @@
 /**
- * The Markdown that messages may have: bold, italic, code, code blocks, quotes, lists, links, and members
- * that are mentioned. Text becomes tokens, and those become elements (message-words.tsx): no HTML is ever
- * made or read. What is no markup stands there as it was written, and reading takes time in proportion to
- * the text, whatever somebody sends.
+ * Parses the Markdown subset of chat messages: bold, italic, code, code blocks, quotes, lists,
+ * links and mentions. It produces tokens that message-words.tsx renders, so no HTML is ever
+ * generated or parsed. Anything else stays as typed. Parsing takes linear time for any input.
  */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { type Inline, inlinesOf } from "./inlines.ts";
@@ -22,7 +21,7 @@ const fence = /^``` ?([\w+#.-]{0,20})\s*$/u;
 const bareFence = /^```\s*$/u;
 const hasOneFence = (line: string): boolean => line.match(/`{3,}/gu)?.join(" ") === "```";
 const endsInFence = /```\s*$/u;
-/** Not `>= 5`, nor a face. */
+/** Matches a quote marker, but not `>= 5` or an emoticon. */
 const quoted = /^>(?: |$|(?=[\p{L}"“>]))/u;
 const bullet = /^[-*•] (?=\S)/u;
 const numbered = /^(\d{1,9})[.)] /u;
@@ -31,14 +30,14 @@ const plainLine = new RegExp(
   "u",
 );
 
-/** @param names whom `@` may mention, as they are called now. */
+/** @param names The current names that `@` can mention. */
 export function blocksOf(text: string, names: readonly string[]): Block[] {
   const blocks: Block[] = [];
   const lines = withFencesApart(text.split("\n"));
   const inline = (some: readonly string[]) => inlinesOf(some.join("\n"), names);
   const lastFenceAt = lines.findLastIndex((line) => bareFence.test(line));
   let at = 0;
-  /** The lines from here on that match, without what the match is of them. */
+  /** Consumes the following lines that match, and returns them without the marker. */
   const take = (mark: RegExp): string[] => {
     const taken: string[] = [];
     for (; at < lines.length; at++) {
@@ -54,7 +53,7 @@ export function blocksOf(text: string, names: readonly string[]): Block[] {
     const number = numbered.exec(line)?.[1];
     const language = fence.exec(line)?.[1];
     if (language !== undefined) {
-      // People close it behind their last line as well.
+      // Users also put the closing fence at the end of the last line of code.
       const closes = at < lastFenceAt ? bareFence : endsInFence;
       const from = ++at;
       while (at < lines.length && !closes.test(lines[at] ?? "")) at++;
@@ -67,7 +66,7 @@ export function blocksOf(text: string, names: readonly string[]): Block[] {
       const items = take(bullet).map((item) => inline([item]));
       blocks.push({ kind: "list", start: undefined, items });
     } else if (number !== undefined) {
-      // A list counts on by itself: where the numbers do not, another one begins.
+      // Lists are numbered automatically, so a number out of sequence starts a new list.
       const items: Inline[][] = [];
       for (; at < lines.length; at++) {
         const item = lines[at] ?? "";
@@ -84,12 +83,13 @@ export function blocksOf(text: string, names: readonly string[]): Block[] {
 }
 
 /**
- * People begin a block of code behind other words, or write its first line right behind the fence. Left like that,
- * the fence that closes it would open one. It is taken so only where that fence would be left over otherwise.
+ * Moves opening fences onto their own lines. Users start a code block after other text, or put code
+ * right after the fence, and the closing fence would then open a block instead. A fence is only
+ * moved if that closing fence would otherwise be unmatched.
  */
 function withFencesApart(lines: readonly string[]): readonly string[] {
   const openers = new Set<number>();
-  /** Of a block that is closed further down: by a fence alone on its line, or behind its last words. */
+  /** How a later line closes the block: with a fence on its own line, or after the last code. */
   let closed: "alone" | "behind" | undefined;
   for (let at = lines.length - 1; at >= 0; at--) {
     const line = lines[at] ?? "";
@@ -111,17 +111,17 @@ function withFencesApart(lines: readonly string[]): readonly string[] {
   });
 }
 
-/** Who is mentioned, by their names in `names`, or `everybody`. */
+/** Returns the mentioned names, as spelled in `names`, or `everybody`. */
 export function mentionsIn(text: string, names: readonly string[]): string[] {
   if (!text.includes("@")) return [];
   return leavesOf(text, names).flatMap((leaf) => (leaf.kind === "mention" ? leaf.name : []));
 }
 
-/** The notes that it links to. */
+/** Returns the notes that the message links to. */
 export const notesIn = (text: string): DocumentId[] =>
   leavesOf(text, []).flatMap((leaf) => (leaf.kind === "note" ? leaf.note : []));
 
-/** All that has nothing else in it, outside of code blocks. */
+/** Returns all leaf tokens outside code blocks. */
 function leavesOf(text: string, names: readonly string[]): Inline[] {
   const within = (inlines: readonly Inline[]): Inline[] =>
     inlines.flatMap((inline) => ("content" in inline ? within(inline.content) : inline));
@@ -131,7 +131,7 @@ function leavesOf(text: string, names: readonly string[]): Inline[] {
   });
 }
 
-/** What stands there, in one line and without marks: for quotes and lists. */
+/** Returns the message as one line of plain text, for quotes and previews. */
 export function plainWords(text: string): string {
   const wordsOf = (inlines: readonly Inline[]): string =>
     inlines
@@ -146,7 +146,7 @@ export function plainWords(text: string): string {
       if (block.kind !== "list") return wordsOf(block.content);
       const { start, items } = block;
       if (start === undefined) return items.map(wordsOf).join(", ");
-      // A line that begins with a date is a list, too.
+      // Keep the numbers, because a line that begins with a date also parses as a list.
       return items.map((item, at) => `${start + at}. ${wordsOf(item)}`).join(" ");
     })
     .join(" ")

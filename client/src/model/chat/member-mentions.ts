@@ -50,7 +50,7 @@ function renamed<R extends Range>(
 export const withSlots = (text: string, ranges: readonly Range[]): string =>
   renamed(text, ranges, (_range, _written, index) => slotName(index)).text;
 
-/** Without the ranges that are inside code or a link. */
+/** Filters out the ranges that are inside code or a link. */
 export function inProse<R extends Range>(text: string, ranges: readonly R[]): readonly R[] {
   if (ranges.length === 0) return ranges;
   const parsed = new Set(mentionsIn(withSlots(text, ranges), []));
@@ -64,8 +64,9 @@ const currentName = (written: string, members: readonly Named[]): string =>
     : members[0]?.name || written;
 
 /**
- * The text to store for what was typed.
- * @param isOutdated such a member gets exactly the typed text, unless they have a namesake: a bot may compare it.
+ * Returns the text to store for a typed message, with each mention bound to a member id.
+ * @param isOutdated Whether the member runs an older client. They get no binding unless they have a
+ * namesake, because a bot may compare the exact text.
  */
 export function bindMentions(
   input: string,

@@ -1,25 +1,25 @@
-/** Completes the names of members behind an `@`, and the titles of notes behind `[[`. */
+/** Autocomplete in the message composer: member names after `@`, and note titles after `[[`. */
 import { everybody } from "./inlines.ts";
 import { isWordBefore } from "../text/word-edges.ts";
 import { folded } from "../text/fold.ts";
 
 export interface Completion {
   readonly of: "members" | "notes";
-  /** Where in the text the name begins, behind the mark. */
+  /** The start of the name, after the trigger. */
   readonly from: number;
-  /** Where what is written of it ends. The caret stood there, and the list is for as long as it does. */
+  /** The end of the typed part. The list is valid while the caret stays there. */
   readonly to: number;
   readonly names: readonly string[];
 }
 
-/** As many as are looked at before somebody types on. */
+/** The most suggestions shown. */
 const shownMax = 6;
-/** `@` and what may be a name behind it, up to the caret. */
+/** Matches `@` and a partial name up to the caret. */
 const begun = /@([^@\n]{0,60})$/u;
 
 const begunNote = /\[\[([^\][\n]{0,60})$/u;
 
-/** Titles that have what is written of one anywhere; those that begin with it come first. */
+/** Suggests titles that contain the typed text. Prefix matches come first. */
 function notesAt(
   text: string,
   caret: number,
@@ -45,7 +45,7 @@ export function matchingNames(names: readonly string[], typed: string): string[]
   return [...new Set([...exact, ...names.filter((name) => words(name).includes(words(typed)))])];
 }
 
-/** Undefined where no name is being written, or where it stands there already. */
+/** Returns undefined if no name is being typed, or the name is already complete. */
 export function completionAt(
   text: string,
   caret: number,
@@ -55,13 +55,13 @@ export function completionAt(
   const notes = notesAt(text, caret, titles);
   if (notes !== undefined) return notes;
   const written = begun.exec(text.slice(Math.max(0, caret - 80), caret))?.[1];
-  // Behind a space somebody goes on with the sentence.
+  // After a space, the user is continuing the sentence.
   if (written === undefined || /\s$/u.test(written)) return undefined;
   if (isWordBefore(text, caret - written.length - 1)) return undefined;
   const lower = written.toLowerCase();
   const isWritten = (name: string) => name.toLowerCase() === lower;
   const fitting = matchingNames([...names, everybody], written)
-    // Enter takes the first.
+    // Put an exact match first, because Enter accepts the first entry.
     .sort((a, b) => Number(isWritten(b)) - Number(isWritten(a)));
   const isDone = fitting.length === 1 && fitting.every(isWritten);
   if (fitting.length === 0 || isDone) return undefined;
@@ -73,7 +73,7 @@ export function completionAt(
   };
 }
 
-/** The text with a chosen name in it, and where the caret stands then. */
+/** Returns the text with the chosen name inserted, and the new caret position. */
 export function completed(
   text: string,
   { of, from, to }: Completion,

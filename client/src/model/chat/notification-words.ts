@@ -1,20 +1,21 @@
 /**
- * What a notification says. It leaves the app for the system, which may keep it and show it to whoever looks
- * at the screen: so it holds who wrote, where, and a line of the newest message if the person wants that.
+ * Builds the text of a notification. The operating system may store it and show it on the lock
+ * screen. So it contains only the author, the place, and one line of the newest message if the user
+ * allows that.
  */
 import { counted, namesInWords } from "../text/list-words.ts";
 import { plainWords } from "./markdown.ts";
 
 export interface Notified {
-  /** Undefined while it is not known how the channel is called. */
+  /** Undefined while the channel's name is unknown. */
   readonly channel: string | undefined;
-  /** The title of the one on which these are comments. */
+  /** The note's title, if the messages are comments on a note. */
   readonly note?: string | undefined;
-  /** It is a conversation, and called after the others in it. */
+  /** True for a direct conversation, which is named after its other members. */
   readonly isDirect?: boolean;
-  /** Those others are several. */
+  /** True if the conversation has several other members. */
   readonly isGroup?: boolean;
-  /** Undefined where this person has one space only. */
+  /** Undefined if the user has only one space. */
   readonly space: string | undefined;
   /** Oldest first. */
   readonly messages: readonly {
@@ -23,12 +24,12 @@ export interface Notified {
     readonly namesMe: boolean;
   }[];
   readonly count: number;
-  /** There may be more than that. */
+  /** True if there may be more than `count` messages. */
   readonly isMore: boolean;
   readonly showsText: boolean;
 }
 
-/** Systems show two or three lines. */
+/** The length limit in UTF-16 units. Systems show two or three lines. */
 const unitsMax = 160;
 
 export function notificationWords(about: Notified): {

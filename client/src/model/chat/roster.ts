@@ -51,7 +51,10 @@ export class Roster {
     return this.#byId.get(id);
   }
 
-  /** A name without a number means every current member who has it. */
+  /**
+   * Looks up members by name or label. A name without a number matches every current member who has
+   * it.
+   */
   called(name: string): readonly LabelledMember[] {
     return this.#byName.get(name.toLowerCase()) ?? [];
   }

@@ -20,7 +20,10 @@ export function applyEdit(original: Content, copy: Content, edited: Content): Co
   return editBlocks(...withOriginals(original, copy, edited));
 }
 
-/** Where the copy has other blocks than the original, and nobody has edited them, puts the original's back. */
+/**
+ * Restores the original's blocks where the copy represents them differently and they were not
+ * edited.
+ */
 function withOriginals(
   original: Content,
   copy: Content,
@@ -105,7 +108,7 @@ function withLineEnd(original: Content, copy: Content, edited: Content): Content
   return normalized([...edited, new Text(sliced(last.runs, text.trimEnd().length, Infinity))]);
 }
 
-/** Each piece of `side` with the index of the piece in `base` that it stands for, or -1. */
+/** Returns each piece of `side` with the index of its counterpart in `base`, or -1. */
 function counterparts(base: Content, side: Content): (readonly [Piece, number])[] {
   const indexes: number[] = [];
   let next = 0;

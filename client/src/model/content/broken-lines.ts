@@ -1,13 +1,13 @@
 /**
- * Merges lines of which some were broken in two or joined. Compared one by one, words that went to another
- * line would count as taken from the one and new in the other, and would be there twice if both parties did
- * so. So these lines are merged as one, in which each line's beginning is a word like others.
+ * Merges lines when some were split or joined. Line by line, moved words would count as deleted in
+ * one line and added in another, and would be duplicated if both sides moved them. So these lines
+ * are merged as one sequence, in which each line start is a token.
  */
 import { type Content, Element, isLine, type Piece, Text } from "./content.ts";
 import { LineStart, mergeLine } from "./merge-line.ts";
 import { placesOf, wordsIn } from "./places.ts";
 
-/** Undefined if no words went to another line, or if there is something else than lines. */
+/** Returns undefined if no words moved between lines, or if the content is not all lines. */
 export function mergeBroken(base: Content, mine: Content, theirs: Content): Content | undefined {
   if (mine.length === 0 || theirs.length === 0) return undefined;
   if (base.length + mine.length + theirs.length === 3) return undefined;
@@ -22,7 +22,7 @@ export function mergeBroken(base: Content, mine: Content, theirs: Content): Cont
   return lines.map(({ frame, text }) => filled(frame, text));
 }
 
-/** Whether words are gone from one line, and new in another. */
+/** Whether any word was removed from one line and added to another. */
 function isBroken(base: Content, side: Content): boolean {
   const places = placesOf(base, side);
   const come = side.map(wordsIn);
@@ -42,12 +42,12 @@ function asOneLine(content: Content): Content | undefined {
 }
 
 interface Line {
-  /** All that is around the text: a paragraph, or a list's item with one in it. */
+  /** The elements around the text: a paragraph, or a list item with one paragraph. */
   readonly frame: Element;
   readonly text: Content;
 }
 
-/** Elements that are lines without any text in them, too. */
+/** Elements that count as lines even when they are empty. */
 const linesByName: ReadonlySet<string> = new Set(["paragraph", "heading", "codeBlock"]);
 
 function lineIn(piece: Piece): Line | undefined {

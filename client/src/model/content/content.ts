@@ -1,18 +1,18 @@
 /**
- * What stands in a Yjs fragment that editors bind to, as plain values: elements, and text with its marks.
- * Any editor's, whatever its schema: nothing here knows which names there are. Two documents are
- * compared and merged as such values, and what comes out is written back (`live-content.ts`).
+ * An immutable representation of a rich-text Yjs fragment: elements, and text with marks. It is
+ * independent of any schema. Documents are compared and merged in this form, and the result is
+ * written back by `live-content.ts`.
  */
 
-/** Of elements, and of marks, by their names: whatever an editor has put there. */
+/** The attributes of an element, or the marks of a text, by name. Values are arbitrary. */
 export type Attributes = Readonly<Record<string, unknown>>;
 
 export type Piece = Element | Text;
 
-/** In normal form: no text is empty, and none stands beside another. */
+/** Always normalized: no text is empty or adjacent to another text. */
 export type Content = readonly Piece[];
 
-/** Text under the same marks. */
+/** A span of text with the same marks. */
 export interface Run {
   readonly text: string;
   readonly marks: Attributes;
@@ -32,19 +32,19 @@ export class Element {
     this.children = children;
   }
 
-  /** Equal for equal pieces alone. */
+  /** A string that is equal exactly for equal pieces. */
   get key(): string {
     this.#key ??= `[${JSON.stringify(this.name)},${canonical(this.attributes)},${keyOf(this.children)}]`;
     return this.#key;
   }
 
-  /** Whether there is nothing to read in it. */
+  /** Whether it contains no text other than whitespace. */
   get isBlank(): boolean {
     this.#isBlank ??= this.children.every((child) => child.isBlank);
     return this.#isBlank;
   }
 
-  /** Letters, and one for each piece. */
+  /** The number of characters, plus one for each piece. */
   get size(): number {
     this.#size ??= 1 + sizeOf(this.children);
     return this.#size;
@@ -78,13 +78,13 @@ export const sizeOf = (content: Content): number =>
 
 export const keyOf = (content: Content): string => `[${content.map(({ key }) => key).join()}]`;
 
-/** Whether it is what stands in a line: text, and what may be between words. */
+/** Whether this is inline content, meaning that it directly contains text. */
 export const isLine = (content: Content): boolean => content.some((piece) => piece instanceof Text);
 
 export const isSame = (a: Content, b: Content): boolean =>
   a.length === b.length && a.every((piece, at) => piece === b[at] || piece.key === b[at]?.key);
 
-/** Runs as one text, those with equal marks joined; undefined if there is nothing. */
+/** Builds a text from runs, merging those with equal marks. Returns undefined if it is empty. */
 export function textOf(runs: readonly Run[]): Text | undefined {
   const joined: Run[] = [];
   for (const run of runs) {
@@ -97,7 +97,7 @@ export function textOf(runs: readonly Run[]): Text | undefined {
   return joined.length === 0 ? undefined : new Text(joined);
 }
 
-/** Joins texts that stand side by side, and leaves out empty ones. */
+/** Merges adjacent texts and drops empty ones. */
 export function normalized(pieces: Iterable<Piece>): Content {
   const content: Piece[] = [];
   let texts: Text[] = [];
@@ -119,7 +119,7 @@ export function normalized(pieces: Iterable<Piece>): Content {
 
 export const lettersIn = (runs: readonly Run[]): string => runs.map(({ text }) => text).join("");
 
-/** From one letter to another, in UTF-16 units. */
+/** Returns the runs between two offsets, in UTF-16 units. */
 export function sliced(runs: readonly Run[], from: number, to: number): Run[] {
   let start = 0;
   return runs.flatMap(({ text, marks }) => {
@@ -129,14 +129,14 @@ export function sliced(runs: readonly Run[], from: number, to: number): Run[] {
   });
 }
 
-/** Of all its pieces, at every depth. */
+/** Returns the keys of all pieces at every depth. */
 export const keysIn = (content: Content): string[] =>
   content.flatMap((piece) => [
     piece.key,
     ...(piece instanceof Element ? keysIn(piece.children) : []),
   ]);
 
-/** All there is to read in it, without what stands between. */
+/** Returns all text, with a newline between pieces. */
 export const plainText = (content: Content): string =>
   content
     .map((piece) =>
@@ -149,10 +149,13 @@ export const plainText = (content: Content): string =>
 export const isEqual = (a: unknown, b: unknown): boolean =>
   Object.is(a, b) || canonical(a) === canonical(b);
 
-/** Far beyond what editors nest in attributes, far below what recursion bears. */
+/** Far deeper than editors nest attributes, and far below the stack limit. */
 const depthMax = 32;
 
-/** JSON with its keys in order. What comes from strangers may hold more than JSON can say. */
+/**
+ * Serializes to JSON with sorted keys. Untrusted input may contain values that JSON cannot
+ * represent.
+ */
 function canonical(value: unknown, depth = 0): string {
   if (depth > depthMax) return '"…"';
   if (Array.isArray(value)) {

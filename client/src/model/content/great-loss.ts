@@ -1,7 +1,8 @@
 /**
- * Editors throw away what their schema does not know as soon as they open a document, and everybody else
- * takes that for a deletion. So does the one who empties a room to which too many have the address. What is
- * lost at once in such ways is not taken out of a note before a person has said so.
+ * Detects mass deletions in the published copy of a note. An external editor drops content that its
+ * schema lacks as soon as it opens the document, which looks like a deletion to everyone else.
+ * Anyone with the address can also empty the copy. Such a loss is not applied to the note until a
+ * user confirms it.
  */
 import {
   type Content,
@@ -13,10 +14,10 @@ import {
   Text,
 } from "./content.ts";
 
-/** Less than that is quickly written again. */
+/** Emptying a smaller note needs no confirmation, since it is quickly retyped. */
 const sizeMin = 100;
 
-/** Whether what is gone from the room looks as if nobody had meant the note by it. */
+/** Whether the deletion in the copy looks unintended. */
 export function isGreatLoss(before: Content, now: Content): boolean {
   if (now.every(({ isBlank }) => isBlank)) return sizeOf(before) >= sizeMin;
   return (
@@ -31,7 +32,7 @@ export function isGreatLoss(before: Content, now: Content): boolean {
 
 const marksOftenLacked = [["highlight", "textStyle"], ["superscript", "subscript"], ["source"]];
 
-/** The lines with these marks have gone, not only the marks. */
+/** Whether the lines with these marks were deleted, and not only the marks. */
 function isWithoutMarked(before: Content, now: Content, names: readonly string[]): boolean {
   const isMarked = ({ runs }: Text): boolean =>
     runs.some(({ marks }) => names.some((name) => Object.hasOwn(marks, name)));
@@ -44,7 +45,7 @@ function isWithoutMarked(before: Content, now: Content, names: readonly string[]
 const textsIn = (content: Content): readonly Text[] =>
   content.flatMap((piece) => (piece instanceof Text ? [piece] : textsIn(piece.children)));
 
-/** What is in notes and not in every editor. */
+/** Node types that notes have and many editors lack. */
 const oftenLacked = [
   "taskList",
   "table",

@@ -1,7 +1,7 @@
-/** Where one list differs from another: the stretches that were replaced, in the fewest steps. */
+/** Diffs two lists into a minimal set of replaced ranges. */
 import { diffArrays } from "diff";
 
-/** `base[from, to)` became `side[at, until)`. No two of them touch. */
+/** `base[from, to)` became `side[at, until)`. Hunks are never adjacent. */
 export interface Hunk {
   readonly from: number;
   readonly to: number;
@@ -11,14 +11,17 @@ export interface Hunk {
 
 interface Comparable {
   readonly key: string;
-  /** Equal ones may be there by chance, as empty lines and spaces are: the others say what stayed. */
+  /**
+   * Blank items, such as empty lines and spaces, can match by chance, so they do not anchor the
+   * diff.
+   */
   readonly isBlank: boolean;
 }
 
 export function hunksOf(base: readonly Comparable[], side: readonly Comparable[]): readonly Hunk[] {
   const hunks: Hunk[] = [];
   let [from, at] = [0, 0];
-  /** Beside what stayed, blank ones that are equal have stayed, too. */
+  /** Adds a hunk, without the equal blank items at its ends. */
   const replaced = (end: number, until: number): void => {
     let [to, last] = [end, until];
     while (from < to && at < last && base[from]?.key === side[at]?.key) {
@@ -39,10 +42,10 @@ export function hunksOf(base: readonly Comparable[], side: readonly Comparable[]
   return hunks;
 }
 
-/** Lists that differ in more than this are different ones: nobody waits for the shortest way. */
+/** Lists with more edits than this are treated as entirely different, to bound the time. */
 const editsMax = 1_000;
 
-/** Which of those that are not blank are in both lists, in order: their places. */
+/** Returns the index pairs of the longest common subsequence of non-blank items. */
 function stayed(
   base: readonly Comparable[],
   side: readonly Comparable[],

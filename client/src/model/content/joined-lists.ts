@@ -2,7 +2,9 @@
 import { type Content, Element, isLine, type Piece } from "./content.ts";
 import { hunksOf } from "./hunks.ts";
 
-/** @param sides the merged versions. Lists that one of them has side by side stay apart. */
+/**
+ * @param sides The versions that were merged. Lists that are adjacent in one of them stay separate.
+ */
 export function withJoinedLists(merged: Content, sides: readonly Content[]): Content {
   const apart = new Set(sides.flatMap(seamsIn));
   const join = (content: Content): Content => {
@@ -23,7 +25,7 @@ export function withJoinedLists(merged: Content, sides: readonly Content[]): Con
   return join(merged);
 }
 
-/** Items that both lists have are there once. */
+/** Items that both lists have are kept once. */
 function combined({ name, attributes, children }: Element, added: Content): Element {
   const items = [...children];
   for (const { to, at, until } of hunksOf(children, added).toReversed())
@@ -31,7 +33,10 @@ function combined({ name, attributes, children }: Element, added: Content): Elem
   return new Element(name, attributes, items);
 }
 
-/** Names the meeting of two lists of one kind by the item on each side. Empty if there is none before `at`. */
+/**
+ * Identifies the boundary between two lists of one kind by the item on each side. Empty if there is
+ * no such boundary before `at`.
+ */
 function seamsAt(content: Content, at: number): string[] {
   const [a, b] = [content[at - 1], content[at]];
   const isSeam =

@@ -1,6 +1,6 @@
 /**
- * One Yjs fragment read as content, and changed to other content (`write-content.ts`), whatever schema its
- * editors have.
+ * Reads a Yjs fragment as `Content`, with caching, and updates it to match new content
+ * (`write-content.ts`). It works for any schema.
  */
 import * as Y from "yjs";
 import { isCell } from "@skein/shared/note/elements.ts";
@@ -19,12 +19,12 @@ import { rewordedInPlace } from "./reworded-lines.ts";
 import { emptyCellContent } from "./tables.ts";
 import { type Part, writeContent, type WriteOptions } from "./write-content.ts";
 
-/** Deeper than that nobody nests, and recursion bears it. */
+/** Deeper than any real nesting, and within the stack limit. */
 const depthMax = 60;
 
 export class LiveContent {
   readonly #fragment: Y.XmlFragment;
-  /** Of types that have not changed since they were read. */
+  /** The cached pieces of Yjs types that have not changed since they were read. */
   #pieces = new WeakMap<object, Piece | "nothing">();
   #content: Content | undefined;
   #arrangement: unknown;
@@ -49,7 +49,10 @@ export class LiveContent {
     return this.#content;
   }
 
-  /** Must not be called in a transaction that has changed it. */
+  /**
+   * Updates the fragment to `content`. Must not be called in a transaction that has already changed
+   * it.
+   */
   put(content: Content, origin: unknown, options?: WriteOptions): void {
     if (options?.movesLines)
       this.put(rewordedInPlace(this.content, content), origin, { ...options, movesLines: false });
@@ -69,11 +72,11 @@ export class LiveContent {
   #children(type: Y.XmlFragment, depth: number): Content {
     if (depth > depthMax) return [];
     const children = normalized(this.#parts(type, depth).map(({ piece }) => piece));
-    // As the editor shows it. Other editors would delete a cell without a block.
+    // Fill an empty cell as the editor does. Other editors would delete a cell without a block.
     return children.length === 0 && isCell(type) ? emptyCellContent : children;
   }
 
-  /** Without what no editor of rich text puts there. */
+  /** Returns the children, skipping types that rich-text editors do not create. */
   #parts(type: Y.XmlFragment, depth = 0): readonly Part[] {
     return (type.toArray() as unknown[]).flatMap((child, index) => {
       if (!(child instanceof Y.XmlElement || child instanceof Y.XmlText)) return [];
@@ -100,7 +103,7 @@ function textIn(type: Y.XmlText): Text | undefined {
   const delta = type.toDelta() as { readonly insert: unknown; readonly attributes?: object }[];
   const runs: Run[] = [];
   for (const { insert, attributes } of delta) {
-    // Other things than characters are for editors of another kind.
+    // Embeds belong to other kinds of editors.
     if (typeof insert !== "string") return undefined;
     runs.push({ text: insert, marks: { ...attributes } });
   }

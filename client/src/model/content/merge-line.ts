@@ -1,6 +1,6 @@
 /**
- * Merges what two parties made of one line: words, and what may stand between them, such as a line break.
- * Who changes a word replaces it; where both changed the same one, their letters are compared.
+ * Three-way merge of one line, by words and inline elements such as line breaks. A changed word
+ * counts as replaced. If both sides changed the same word, their characters are compared.
  */
 import {
   type Attributes,
@@ -17,11 +17,11 @@ import { type Hunk, hunksOf } from "./hunks.ts";
 import { inCommon, markedWordsOf } from "./words.ts";
 
 /**
- * Where a line begins, among the words of several that are merged as one. All are alike: what kind of line
- * it is, is merged by itself.
+ * Marks the start of a line when several lines are merged as one. All compare equal, because the
+ * line's type is merged separately.
  */
 export class LineStart extends Element {
-  /** The line without its text: a paragraph, or all that is around it. */
+  /** The line without its text: a paragraph, with any elements around it. */
   readonly frame: Element;
 
   constructor(frame: Element) {
@@ -31,11 +31,11 @@ export class LineStart extends Element {
 }
 
 interface Word {
-  /** By its letters alone: marks are merged by themselves. */
+  /** The text only. Marks are merged separately. */
   readonly key: string;
   readonly isBlank: boolean;
   readonly runs: readonly Run[];
-  /** What stands there instead of text. */
+  /** The inline element, if this token is not text. */
   readonly element?: Element;
 }
 
@@ -62,7 +62,7 @@ export function mergeLine(base: Content, mine: Content, theirs: Content): Conten
   return normalized(pieces);
 }
 
-/** Puts a space between words that nobody has written side by side. */
+/** Inserts a space between words that were not adjacent in any version. */
 function apart(merged: readonly Word[], written: readonly (readonly Word[])[]): readonly Word[] {
   const pair = (words: readonly Word[], at: number) => `${words[at - 1]?.key}\0${words[at]?.key}`;
   const pairs = new Set(written.flatMap((words) => words.map((_, at) => pair(words, at))));
@@ -77,7 +77,9 @@ const space: Word = { key: " ", isBlank: true, runs: [{ text: " ", marks: {} }] 
 const isWord = (word: Word | undefined): boolean =>
   word !== undefined && word.element === undefined && /^[\p{L}\p{N}]/u.test(word.key);
 
-/** What both put into one place; where one has all of the other's, only once. */
+/**
+ * Combines two insertions at the same place. If one contains the other, only the longer is kept.
+ */
 export function together<T extends { readonly key: string }>(
   mine: readonly T[],
   theirs: readonly T[],
@@ -89,7 +91,7 @@ export function together<T extends { readonly key: string }>(
   return [...mine, ...theirs];
 }
 
-/** Of each name the value that was changed; where both changed it, mine. */
+/** Takes the changed value of each attribute. If both sides changed it, mine wins. */
 export function mergeAttributes(
   base: Attributes,
   mine: Attributes,
@@ -103,7 +105,7 @@ export function mergeAttributes(
   return merged;
 }
 
-/** How one party changed the words, to be asked about them in order. */
+/** One side's changes to the words. It must be queried in ascending order. */
 class Changes {
   readonly #hunks: readonly Hunk[];
   #next = 0;
@@ -113,7 +115,7 @@ class Changes {
     this.#hunks = hunksOf(base, side);
   }
 
-  /** The change that begins before this word. */
+  /** Returns the change that begins at this word. */
   at(index: number): Hunk | undefined {
     const hunk = this.#hunks[this.#next];
     if (hunk?.from !== index) return undefined;
@@ -126,7 +128,7 @@ class Changes {
     return this.#last !== undefined && index < this.#last.to;
   }
 
-  /** Of a word that is still there. */
+  /** Returns the new index of a word that was not deleted. */
   placeOf(index: number): number {
     return this.#last === undefined ? index : index + this.#last.until - this.#last.to;
   }
@@ -141,7 +143,7 @@ function wordsIn(content: Content): readonly Word[] {
   });
 }
 
-/** The same letters in all three, under marks that may differ. */
+/** Merges the marks of a word whose text is the same in all three versions. */
 function mergeMarks(base: Word, mine = base, theirs = base): Word {
   if (base.element instanceof LineStart) {
     const isMine = isChanged(base.element, mine.element);
@@ -172,9 +174,12 @@ function mergeMarks(base: Word, mine = base, theirs = base): Word {
 const isChanged = (start: LineStart, now: Element | undefined): boolean =>
   now instanceof LineStart && now.frame.key !== start.frame.key;
 
-// ── letters ────────────────────────────────────────────────────────────────────────────────────
+// ── characters ─────────────────────────────────────────────────────────────────────────────────
 
-/** Of words into which both typed more; undefined where either took or replaced something. */
+/**
+ * Merges words into which both sides inserted characters. Returns undefined if either deleted or
+ * replaced any.
+ */
 function mergeLetters(
   base: readonly Word[],
   mine: readonly Word[],
@@ -190,7 +195,7 @@ function mergeLetters(
   const here = typedInto(lettersIn(before), lettersIn(own));
   const there = typedInto(lettersIn(before), lettersIn(others));
   if (here === undefined || there === undefined) return undefined;
-  // Theirs goes into what I have, behind mine where both are at one place.
+  // Apply their insertion to my version. At the same position, mine comes first.
   const at = there.at + (here.at <= there.at ? here.length : 0);
   const runs = [
     ...sliced(own, 0, at),
@@ -200,7 +205,7 @@ function mergeLetters(
   return [{ key: lettersIn(runs), isBlank: false, runs }];
 }
 
-/** Where `after` has more letters than `before`, if that is all. */
+/** Returns the single insertion that turns `before` into `after`, if there is one. */
 function typedInto(
   before: string,
   after: string,

@@ -6,7 +6,7 @@ type Versions = readonly [base: Content, mine: Content, theirs: Content];
 const firstLineOf = ({ name, children }: Element): string | undefined =>
   name === "taskItem" ? children[0]?.key : undefined;
 
-/** By first line. Undefined where several tasks share the line. */
+/** The checked state by a task's first line. Undefined if several tasks have the same line. */
 type Ticks = Map<string | undefined, boolean | undefined>;
 
 function ticksIn(content: Content, ticks: Ticks = new Map()): Ticks {
@@ -19,7 +19,7 @@ function ticksIn(content: Content, ticks: Ticks = new Map()): Ticks {
   return ticks;
 }
 
-/** Gives each task that all three versions have its merged tick in all three. */
+/** Applies the merged checked state to all three versions, for each task that they all contain. */
 export function withMergedTicks(...versions: Versions): Versions {
   const [base, mine, theirs] = versions;
   const [own, others] = [ticksIn(mine), ticksIn(theirs)];

@@ -1,8 +1,8 @@
 /**
- * Merges what two parties made of the same content: what either wrote is there afterwards, and what one
- * took away is gone, unless the other has changed it meanwhile. Pure: from three contents to one.
+ * A pure three-way merge of content. Additions from both sides are kept. A deletion applies unless
+ * the other side changed the deleted part.
  *
- * Blocks are compared here, and in those that both changed the lines of text (`merge-line.ts`).
+ * This file compares blocks. Lines that both sides changed are merged by `merge-line.ts`.
  */
 import { mergeBroken } from "./broken-lines.ts";
 import { type Content, Element, isLine, isSame, type Piece, Text } from "./content.ts";
@@ -31,7 +31,7 @@ function mergeBlocks(base: Content, mine: Content, theirs: Content): Content {
   return merged.flat();
 }
 
-/** Of the base: what either has changed, or both. */
+/** Returns the ranges of the base that either side changed. */
 function stretchesOf(hunks: readonly Hunk[]): readonly { readonly from: number; to: number }[] {
   const stretches: { readonly from: number; to: number }[] = [];
   for (const { from, to } of hunks.toSorted((a, b) => a.from - b.from)) {
@@ -42,7 +42,7 @@ function stretchesOf(hunks: readonly Hunk[]): readonly { readonly from: number; 
   return stretches;
 }
 
-/** What one party made of the base, cut at places of it, in their order. */
+/** Slices one side's content at positions of the base, which must be given in ascending order. */
 class Cut {
   readonly #content: Content;
   readonly #hunks: readonly Hunk[];
@@ -83,7 +83,7 @@ function mergePieces(base: Content, mine: Content, theirs: Content): Content {
     merged.push(together(own.addedBefore(index), others.addedBefore(index)));
     const [here, there] = [own.of(index), others.of(index)];
     if (here !== undefined && there !== undefined) merged.push([mergePiece(piece, here, there)]);
-    // Taken away by one, and written in by the other.
+    // One side deleted it and the other edited it, so the edit is kept.
     else if (here !== undefined && here.key !== piece.key) merged.push([here]);
     else if (there !== undefined && there.key !== piece.key) merged.push([there]);
   }
@@ -104,10 +104,10 @@ function mergePiece(base: Piece, mine: Piece, theirs: Piece): Piece {
   );
 }
 
-/** What one party made of the base, to be asked about its pieces in order. */
+/** One side's version of the base. Its pieces must be queried in order. */
 class Version {
   readonly #side: Content;
-  /** Where each piece of the base stands now, ascending; undefined for what is gone. */
+  /** The new index of each piece of the base, ascending. Undefined if it was deleted. */
   readonly #places: readonly (number | undefined)[];
   #told = 0;
 
@@ -121,7 +121,10 @@ class Version {
     return place === undefined ? undefined : this.#side[place];
   }
 
-  /** Pieces that are new, and stand before that one of the base; at its end those behind all. */
+  /**
+   * Returns the new pieces before this piece of the base. Past the last index, it returns those at
+   * the end.
+   */
   addedBefore(index: number): Content {
     const place = index < this.#places.length ? this.#places[index] : this.#side.length;
     if (place === undefined) return [];

@@ -20,7 +20,7 @@ export const leavesOf = (content: Content): Content =>
 export class MovedLines<Part extends Stored> extends MovedTasks<Part> {
   readonly #blocks = new Map<string | undefined, Y.XmlElement>();
   readonly #references: (readonly [into: Y.XmlElement, from: Y.XmlElement])[] = [];
-  /** Pairing asks about each piece many times. */
+  /** A cache, because pairing looks up each piece many times. */
   readonly #sources = new Map<Piece, Y.XmlElement | undefined>();
 
   constructor(

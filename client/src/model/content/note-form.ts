@@ -1,6 +1,7 @@
 /**
- * What of another editor's content a note can hold, by the note's own schema. Anybody may have written it:
- * what a note does not know, or not in that place, stays where it came from. Its lines are held as paragraphs.
+ * Fits untrusted content from an external editor into the note schema. Anything that the schema
+ * lacks, or does not allow in that position, is left out of the note, but its lines are kept as
+ * paragraphs.
  */
 import { getSchema } from "@tiptap/core";
 import type { AttributeSpec, NodeType } from "@tiptap/pm/model";
@@ -23,23 +24,26 @@ import {
 const schema = getSchema(noteKit);
 const paragraph = schema.nodes["paragraph"] as NodeType;
 
-/** Of pieces that stand in the note, at every depth. */
+/** Looks up the pieces that the note already contains, at any depth. */
 interface Known {
   has(piece: Piece): boolean;
-  /** Another editor has put something around it that a note does not know. */
+  /**
+   * Whether the piece is in the note, but the other editor has wrapped it in an unknown element.
+   */
   isHidden(piece: Piece): boolean;
 }
 
-/** Nothing stays where it has no place, and all that is in it is looked for one. */
+/** Keeps no invalid piece, and tries to find a place for everything inside it. */
 const everything: Known = { has: () => false, isHidden: () => true };
 
 export class NoteForm {
-  /** Elements that can be held as they are. */
+  /** The elements known to be valid as they are. */
   readonly #fit = new WeakSet<Element>();
 
   /**
-   * The same object if all of it can be held. What stands in the note already stays in any case: a newer
-   * version may have written it, or two people who took different items out of one list.
+   * Returns the content that a note can hold, or the same object if all of it is valid. Pieces
+   * already in the note always stay: a newer version may have written them, or concurrent edits may
+   * have emptied a list.
    */
   hold(content: Content, note: Content): Content {
     let keys: ReadonlySet<string> | undefined;
@@ -51,8 +55,9 @@ export class NoteForm {
   }
 
   /**
-   * The same for the room. What merging has made of two changes may be more than a schema allows, and editors
-   * delete such a block with its text. What either side had, and what a note does not know, stays as it is.
+   * Like `hold`, for the published copy. A merge can produce content that violates the schema, and
+   * editors delete such a block with its text. Blocks that either side had, or that use unknown
+   * types, are left unchanged.
    */
   allow(content: Content, ...sides: readonly Content[]): Content {
     const keys = new Set(sides.flat().map(({ key }) => key));
@@ -63,7 +68,10 @@ export class NoteForm {
     });
   }
 
-  /** Those for which there is a place, one after the other; undefined if that is not enough. */
+  /**
+   * Returns the children that fit the parent's content rule, in order. Undefined if required
+   * content is missing.
+   */
   #children(parent: NodeType, children: Content, note: Known): Content | undefined {
     let match = parent.contentMatch;
     let isEnough = false;
@@ -78,7 +86,7 @@ export class NoteForm {
       held.push(piece);
       return true;
     };
-    /** A list's item begins with a paragraph, and that may have gone. */
+    /** A list item must begin with a paragraph, which may have been deleted. */
     const putBehindParagraph = (piece: Piece | undefined): boolean => {
       const type = typeOf(piece);
       const hasPlace = piece && type && match.matchType(paragraph)?.matchType(type);
@@ -139,14 +147,14 @@ const paragraphOf = ({ children }: Element): Element => new Element(paragraph.na
 
 const lettersOf = (content: Content): string => plainText(content).replaceAll("\n", "");
 
-/** Of all that stands in no element that a note does not know. */
+/** Returns the keys of all pieces that are not inside an unknown element. */
 const shownKeysIn = (content: Content): string[] =>
   content.flatMap((piece) => [
     piece.key,
     ...(piece instanceof Element && schema.nodes[piece.name] ? shownKeysIn(piece.children) : []),
   ]);
 
-/** Whether a note knows everything in it, though perhaps not in this place. */
+/** Whether the schema has every node, mark and attribute in the piece, regardless of position. */
 function isKnown(piece: Piece): boolean {
   if (piece instanceof Text) {
     return piece.runs.every(({ marks }) =>
@@ -165,7 +173,7 @@ function isKnown(piece: Piece): boolean {
   );
 }
 
-/** Those under names that the schema knows, with values that a note takes. */
+/** Keeps the attributes that the schema defines and whose values are valid. */
 function known(values: unknown, specs: Readonly<Record<string, AttributeSpec>> = {}): Attributes {
   if (typeof values !== "object" || values === null) return {};
   return Object.fromEntries(

@@ -1,6 +1,6 @@
 /**
- * Which pieces of one content are those of another, though somebody wrote in them meanwhile: for merging, and
- * for changing a document no more than it must be.
+ * Matches the pieces of two versions of content, even if they were edited. It is used for merging
+ * and for minimal updates.
  */
 import { type Content, Element, isLine, type Piece, plainText } from "./content.ts";
 import { hunksOf } from "./hunks.ts";
@@ -14,9 +14,10 @@ const mayBecome: IsOneKind = (a, b) =>
   (a.name === b.name || (isLine(a.children) && isLine(b.children)));
 
 /**
- * For each piece of `base` its place in `side`, ascending; undefined for what is gone.
+ * Returns the index in `side` of each piece of `base`, ascending. Undefined if the piece was
+ * deleted.
  *
- * @param isOneKind Whether the one can be the other, by anything but its words.
+ * @param isOneKind Whether two pieces can match, regardless of their text.
  */
 export function placesOf(
   base: Content,
@@ -39,10 +40,10 @@ export function placesOf(
   return places;
 }
 
-/** More words than this are not looked up: then the first of one list is the first of the other. */
+/** The most word lookups. Beyond this, pieces are paired by position. */
 export const lookupsMax = 1_000_000;
 
-/** The pairs that have the most words in common, in order. */
+/** Pairs pieces in order, so that they have as many words in common as possible. */
 function paired(
   base: Content,
   side: Content,
@@ -60,7 +61,7 @@ function paired(
     });
   }
   const after = side.map(wordsIn);
-  // best[i][k]: the most that what follows from there on has in common.
+  // best[i][k] is the highest total similarity of `base` from i on and `side` from k on.
   const best = Array.from({ length: base.length + 1 }, () => new Float64Array(side.length + 1));
   const bestAt = (i: number, k: number): number => best[i]?.[k] ?? 0;
   for (let i = base.length - 1; i >= 0; i--) {
@@ -86,7 +87,7 @@ export const wordsIn = (piece: Piece): Set<string> =>
 
 const nothing: ReadonlySet<string> = new Set();
 
-/** From just above 0, for two without a common word, to 1. */
+/** The similarity of two word sets, from just above 0 (no common word) to 1. */
 export function likeness(a = nothing, b = nothing): number {
   let common = 0;
   for (const word of a) if (b.has(word)) common++;

@@ -1,10 +1,10 @@
 /** The text of a note, read without an editor. */
 import * as Y from "yjs";
 
-/** Far beyond what people nest, far below what recursion bears. */
+/** Far deeper than real nesting, and far below the stack limit. */
 export const depthMax = 60;
 
-/** All there is to read in it, one block a line. */
+/** Returns all text in the fragment, one block per line. */
 export function plainTextOf(fragment: Y.XmlFragment): string {
   const lines: string[] = [];
   const collect = (type: Y.XmlFragment, depth: number) => {

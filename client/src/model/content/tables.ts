@@ -104,7 +104,7 @@ export function mergeTable(
   });
 }
 
-/** Whether two new rows or columns are one, which they may have filled in further. */
+/** Whether both sides added the same row or column, even if one filled in more of it. */
 function isAddedByBoth(mine: Piece | undefined, theirs: Piece | undefined): boolean {
   if (!(mine instanceof Element && theirs instanceof Element)) return false;
   if (mine.isBlank || theirs.isBlank) return mine.key === theirs.key;
@@ -115,7 +115,9 @@ function isAddedByBoth(mine: Piece | undefined, theirs: Piece | undefined): bool
   return hunksOf(filled(mine), filled(theirs)).every(({ from, to }) => from === to);
 }
 
-/** The rows, or the columns, that either side has, in order. What both added alike counts once. */
+/**
+ * Returns the rows or columns of both sides, in order. An identical addition by both counts once.
+ */
 function united(
   own: Origins,
   others: Origins,

@@ -1,8 +1,9 @@
 /**
- * Who takes a line away in a Yjs document takes along whatever others have written in it meanwhile, unread:
- * while the two were on their ways, or for the hours somebody was offline. It is put back here, with its line.
+ * Restores text that was lost to a concurrent deletion. In Yjs, deleting a line also deletes
+ * whatever others typed into it concurrently, even hours of offline work that the deleting user
+ * never saw. This class puts that text back, with its line.
  *
- * An update says what its author deleted. What goes in the document beyond that, went unread.
+ * An update lists what its author deleted. Anything else that it removes was unseen.
  */
 import * as Y from "yjs";
 import { type Content, Element, keysIn, lettersIn, type Run, sliced, textOf } from "./content.ts";
@@ -10,7 +11,7 @@ import { merge } from "./merge.ts";
 
 export class Unread {
   readonly #doc: Y.Doc;
-  /** Taken in next. */
+  /** The update that is about to be applied. */
   #update: ReturnType<typeof Y.decodeUpdate> | undefined;
   #words: string[] = [];
   readonly #watch = (transaction: Y.Transaction): void => {
@@ -23,7 +24,8 @@ export class Unread {
       const isNew = clock >= (transaction.beforeState.get(client) ?? 0);
       if (struct instanceof Y.Item && !isNew) gone.push(struct);
     });
-    // Written in a line that had gone here: it may be what its author's editor took from another line.
+    // Text typed into a line already deleted here. Its author's editor may have moved it from
+    // another line.
     for (const struct of structs) {
       if (struct instanceof Y.Item && isGone(this.#doc, struct.id)) gone.push(struct);
     }
@@ -36,17 +38,20 @@ export class Unread {
     doc.on("afterTransaction", this.#watch);
   }
 
-  /** The document is about to take this in. */
+  /** Call this just before the update is applied to the document. */
   hear(update: Uint8Array): void {
     this.#update = Y.decodeUpdate(update);
   }
 
-  /** What the document holds, with what went unread since the last time. `before` still has that. */
+  /**
+   * Returns `now` with the text that was lost unseen since the last call. `before` must still
+   * contain that text.
+   */
   restored(before: Content, now: Content): Content {
     const words = this.#words;
     if (words.length === 0) return now;
     this.#words = [];
-    // As if it had been written just now, in lines as their reader knew them.
+    // Merge as if the text had just been added to the lines that the deleting user saw.
     return merge(without(before, words, new Set(keysIn(now))), before, now);
   }
 
@@ -61,7 +66,7 @@ function isGone({ store }: Y.Doc, { client, clock }: Y.ID): boolean {
   return structs[Y.findIndexSS(structs, clock)]?.deleted === true;
 }
 
-/** Letters that were written one behind the other are one text. */
+/** Joins consecutively typed items into strings. */
 function textsOf(items: readonly Y.Item[]): string[] {
   const texts: string[] = [];
   let last: Y.ID | undefined;
@@ -74,10 +79,10 @@ function textsOf(items: readonly Y.Item[]): string[] {
   return texts;
 }
 
-/** Parts of words are looked for in every line: so many at most. */
+/** The most word fragments to search for, since each is looked for in every line. */
 const partsMax = 200;
 
-/** Takes each word out of the first line that has it, of those that are not there any more. */
+/** Removes each word from the first deleted line that contains it. */
 function without(content: Content, words: readonly string[], there: ReadonlySet<string>): Content {
   const left = new Map<string, number>();
   for (const word of words) left.set(word, (left.get(word) ?? 0) + 1);
@@ -88,7 +93,7 @@ function without(content: Content, words: readonly string[], there: ReadonlySet<
       return count > 0 ? [{ from: index, to: index + word.length }] : [];
     }),
   );
-  // Letters that were written into a word.
+  // What remains are characters that were typed into an existing word.
   const parts = [...left].flatMap(([word, count]) => (count > 0 ? [word] : []));
   const few = new Set(parts.slice(0, partsMax));
   return cutOut(rest, there, (letters) =>

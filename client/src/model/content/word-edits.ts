@@ -7,7 +7,7 @@
 import { type Hunk, hunksOf } from "./hunks.ts";
 import { unspacedLetter, type Word, wordsOf } from "./words.ts";
 
-/** In UTF-16 units. */
+/** Returns the edits, with offsets in UTF-16 units. */
 export function wordEdits(before: string, now: string): readonly Hunk[] {
   const [words, others] = [unitsOf(before), unitsOf(now)];
   const [here, there] = [startsOf(words, 0), startsOf(others, 0)];
@@ -32,7 +32,7 @@ export function startsOf(words: readonly Word[], start: number): readonly number
 }
 
 const letter = String.raw`(?:(?!${unspacedLetter})[\p{L}\p{N}_]\p{M}*)`;
-/** Also a date, an amount, an address or a hyphenated word. */
+/** Matches a word, including dates, amounts, addresses and hyphenated words. */
 const value = new RegExp(
   String.raw`(${letter}+(?:(?:[.:/@'’\-]|(?<=\d),(?=\d))${letter}+)*%?)`,
   "u",
@@ -54,7 +54,8 @@ function withSpace(hunk: Hunk, before: string, now: string, start: number, end: 
   });
   if (gone === "" || come === "") {
     if (!left.endsWith(" ") || !(gone + come).endsWith(" ")) return hunk;
-    // Either neighbour can take the first space away, so a word added there brings both of its own.
+    // An edit to either neighbour can delete the first space, so a word added there brings its own
+    // on both sides.
     return widened(1, gone === "" && before.search(/\s/u) === from - 1 ? 0 : -1);
   }
   if (!value.test(gone) || !value.test(come) || /^\s/u.test(come)) return hunk;

@@ -1,4 +1,4 @@
-/** Text as words, by which two versions of it are compared, and what two texts have in common at their ends. */
+/** Splits text into words for diffing, and finds the common prefix and suffix of two texts. */
 import { lettersIn, type Run } from "./content.ts";
 
 export interface Word {
@@ -10,9 +10,9 @@ export interface Word {
 export const unspacedLetter = String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Thai}\p{sc=Lao}\p{sc=Khmer}\p{sc=Myanmar}]`;
 
 /**
- * Spaces, a letter of writing without spaces, a word or number, an emoji with all that belongs to it, or any other
- * character. `Intl.Segmenter` knows more of words, but V8's takes time by the square of the text: a minute for
- * half a megabyte.
+ * Matches whitespace, one character of a script without spaces, a word or number, a whole emoji
+ * sequence, or any other character. `Intl.Segmenter` is more accurate, but V8's takes quadratic
+ * time: a minute for half a megabyte.
  */
 const word = new RegExp(
   [
@@ -25,13 +25,13 @@ const word = new RegExp(
   "gsu",
 );
 
-/** With all that stands between them: together they are the whole text. */
+/** Returns words and separators, which concatenate to the whole text. */
 export const wordsOf = (text: string): readonly Word[] =>
   (text.match(word) ?? []).map((key) => ({ key, isBlank: key.trim() === "" }));
 
-/** The same with their marks. */
+/** Like `wordsOf`, with the marks of each word. */
 export function markedWordsOf(runs: readonly Run[]): readonly (Word & { readonly runs: Run[] })[] {
-  // The run that comes next, and how much of it has been told.
+  // The current run, and how much of it has been consumed.
   let [at, from] = [0, 0];
   return wordsOf(lettersIn(runs)).map((word) => {
     const own: Run[] = [];
@@ -46,7 +46,10 @@ export function markedWordsOf(runs: readonly Run[]): readonly (Word & { readonly
   });
 }
 
-/** How many letters two texts have in common at the start, and behind that at the end; never half a one. */
+/**
+ * Returns the lengths of the common prefix and the remaining common suffix, without splitting a
+ * surrogate pair.
+ */
 export function inCommon(a: string, b: string): { readonly start: number; readonly end: number } {
   const length = Math.min(a.length, b.length);
   let start = 0;

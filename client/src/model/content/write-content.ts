@@ -1,6 +1,6 @@
 /**
- * Changes what stands in a Yjs type to other content in as few places as possible: what others write beside
- * them meanwhile stays where it belongs, and nothing is there twice because two have replaced it.
+ * Updates a Yjs type to match new content with minimal changes. Concurrent edits nearby then stay
+ * in place, and content is not duplicated because two peers replaced it.
  */
 import * as Y from "yjs";
 import { arrangementOf, tableLayoutOf } from "@skein/shared/note/lines.ts";
@@ -12,7 +12,7 @@ import { placesOf } from "./places.ts";
 import { shapeOf } from "./tables.ts";
 import { changesOf, writeText } from "./write-text.ts";
 
-/** A child of a Yjs type, and what it says. */
+/** A child of a Yjs type, with its content. */
 export interface Part {
   readonly type: Y.XmlElement | Y.XmlText;
   readonly index: number;
@@ -31,7 +31,10 @@ interface Writer {
   readonly wholeWords: boolean;
 }
 
-/** @param partsOf What stands in a type now, in order; what it leaves out stays as it is. */
+/**
+ * @param partsOf Returns the current children of a type, in order. Children that it omits are not
+ * changed.
+ */
 export function writeContent(
   parent: Y.XmlFragment,
   content: Content,
@@ -70,13 +73,13 @@ function writeChildren(
         content.slice(from, to).map((each) => typeOf(each, tasks)),
       );
   };
-  // From the end on: so the places before stay what they are.
+  // Work backwards, so that earlier indexes stay valid.
   let next = content.length;
   for (const [at, { piece, parts }] of [...groups.entries()].toReversed()) {
     const place = places[at] ?? -1;
     const now = content[place];
     if (now === undefined) {
-      // A line's text stays, without its letters: somebody may be writing in it.
+      // Empty the Yjs text instead of deleting it, because a peer may be typing in it.
       if (piece instanceof Text) change(parts, piece, new Text([]), writer);
       else if (tasks) for (const part of parts) tasks.deleteLater(part);
       else for (const { index } of parts) parent.delete(index, 1);
@@ -115,7 +118,7 @@ function change(
   else if (!writeTable(type, piece, now, writer)) writeChildren(type, now.children, writer);
 }
 
-/** False unless `table` is a well-formed table of a note. */
+/** Returns false unless `table` is a well-formed table of a note. */
 function writeTable(table: Y.XmlElement, piece: Element, now: Element, writer: Writer): boolean {
   const layout = tableLayoutOf(table);
   const shape = layout && shapeOf(piece.children, now.children);
@@ -135,7 +138,7 @@ function writeTable(table: Y.XmlElement, piece: Element, now: Element, writer: W
   return true;
 }
 
-/** What can be changed into the other: a Yjs element keeps its name. */
+/** Whether one piece can be edited into the other. A Yjs element cannot change its name. */
 const isOneType = (a: Piece, b: Piece): boolean =>
   a instanceof Element ? b instanceof Element && a.name === b.name : b instanceof Text;
 
@@ -144,7 +147,7 @@ interface Group {
   readonly parts: readonly Part[];
 }
 
-/** Texts that stand side by side are one: two people have begun to write in an empty line. */
+/** Groups adjacent texts, which arise when two users start typing in the same empty line. */
 function groupsOf(parts: readonly Part[]): readonly Group[] {
   const groups: Group[] = [];
   for (const part of parts) {

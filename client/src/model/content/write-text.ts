@@ -1,4 +1,4 @@
-/** Changes text in a Yjs document letter by letter, in as few places as possible. */
+/** Updates text in a Yjs document with minimal character edits. */
 import type * as Y from "yjs";
 import { type Attributes, isEqual, lettersIn, type Run, sliced, Text } from "./content.ts";
 import { type Hunk, hunksOf } from "./hunks.ts";
@@ -7,7 +7,7 @@ import { inCommon, wordsOf } from "./words.ts";
 
 const space: Run = { text: " ", marks: {} };
 
-/** @param types Hold `before`, one after the other. */
+/** @param types The Yjs texts whose concatenation is `before`. */
 export function writeText(
   types: readonly Y.XmlText[],
   before: Text,
@@ -25,7 +25,7 @@ export function writeText(
   // A space at the end of a line is invisible, and separates two replacements of the whole line.
   const isPadded =
     wholeWords && last && endsLine(types) && lacksSpace(last, old, lettersIn(now.runs));
-  // From the end on: so the places before stay what they are.
+  // Work backwards, so that earlier offsets stay valid.
   for (const { from, to, at, until } of edits.toReversed()) {
     // A new word goes inside the old one, so that concurrent text before and after it keeps its side.
     const [first = ""] = (wholeWords && at < until && /^\s?./su.exec(old.slice(from, to))) || [];
@@ -59,14 +59,14 @@ function endsLine(types: readonly Y.XmlText[]): boolean {
   return last?.nextSibling === null && (name === "paragraph" || name === "heading");
 }
 
-/** The new value of each name that has another one; null for what is gone. */
+/** Returns the new value of each changed attribute, or null for a removed one. */
 export function changesOf(before: Attributes, now: Attributes): Record<string, unknown> {
   const names = new Set([...Object.keys(before), ...Object.keys(now)]);
   const changed = [...names].filter((name) => !isEqual(before[name], now[name]));
   return Object.fromEntries(changed.map((name) => [name, now[name] ?? null]));
 }
 
-/** Which letters are to be replaced by which. */
+/** Returns the character ranges to replace. */
 function editsOf(before: string, now: string): readonly Hunk[] {
   const { start, end } = inCommon(before, now);
   const [gone, come] = [
@@ -86,7 +86,7 @@ function editsOf(before: string, now: string): readonly Hunk[] {
   });
 }
 
-/** The stretches in which neither text changes its marks, of two with the same letters. */
+/** For two texts with the same characters, yields the ranges in which neither's marks change. */
 function* besides(
   a: readonly Run[],
   b: readonly Run[],
@@ -101,7 +101,7 @@ function* besides(
   }
 }
 
-/** Does something to all letters of a stretch, the last type first. */
+/** Runs `task` on each Yjs text's part of a range, last text first. */
 function within(
   types: readonly Y.XmlText[],
   from: number,
@@ -119,7 +119,7 @@ function within(
 
 function insert(types: readonly Y.XmlText[], place: number, runs: readonly Run[]): void {
   let at = place;
-  // Behind the text that ends there, where its author may be writing on.
+  // At a boundary, append to the earlier text, where its author may still be typing.
   const type = types.find(({ length }) => at <= length || ((at -= length), false));
   for (const { text, marks } of runs.toReversed()) type?.insert(at, text, { ...marks });
 }

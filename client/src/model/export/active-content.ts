@@ -25,7 +25,7 @@ function activeIn({ type, content, children, attrs }: Token): string[] {
   return isScriptAddress(href) ? [href] : (children ?? []).flatMap(activeIn);
 }
 
-/** Each piece of active HTML, and each address of a script. */
+/** Returns each piece of active HTML and each script URL in the Markdown. */
 export const activeContentIn = (markdown: string): string[] =>
   naiveReader.parse(markdown, {}).flatMap(activeIn);
 

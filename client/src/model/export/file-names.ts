@@ -1,6 +1,6 @@
 /**
- * Gives names under which files can lie on any disk: titles without what some system forbids, each once in its
- * folder, whatever the case.
+ * Returns a function that turns titles into file names that are valid on every system. Names are
+ * unique within a folder, ignoring case.
  */
 export function fileNames(): (title: string, folder?: string, ending?: string) => string {
   const given = new Set<string>();
@@ -29,10 +29,12 @@ export function fileNames(): (title: string, folder?: string, ending?: string) =
 /** Windows reserves these names whatever extension follows. */
 const windowsDevice = /^(?:con|conin\$|conout\$|prn|aux|nul|(?:com|lpt)[\d¹²³])(?= ?\.|$)/iu;
 
-/** At most four bytes each, of the 255 that a name may have with its number and ending. */
+/**
+ * A character takes up to four bytes, and a name may have 255 including its number and extension.
+ */
 const nameLettersMax = 56;
 
-/** "photo.png" as what it is called and what it is. */
+/** Splits "photo.png" into its stem and extension. */
 export function splitName(name: string): readonly [title: string, ending: string] {
   const ending = /(?<=[^.])\.[a-z\d]{1,10}$/iu.exec(name)?.[0] ?? "";
   return [name.slice(0, name.length - ending.length), ending];

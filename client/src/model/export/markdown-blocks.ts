@@ -1,4 +1,7 @@
-/** Makes of markdown-it's blocks those of a note: tasks, callouts, what is folded away. Pure, from tokens to tokens. */
+/**
+ * Converts markdown-it's block tokens to those of a note: tasks, callouts, toggles and tables. It
+ * is a pure function from tokens to tokens.
+ */
 import type { Token } from "markdown-it";
 import { isActiveHtml } from "./active-content.ts";
 import type { Surroundings } from "./surroundings.ts";
@@ -8,7 +11,7 @@ import { type CalloutKind, isCalloutKind } from "../note/callout.ts";
 
 export type NewToken = (type: string, nesting: -1 | 0 | 1) => Token;
 
-/** A token, or all from one that opens something to the one that closes it. */
+/** A single token, or an opening and a closing token with everything between them. */
 interface Piece {
   readonly open: Token;
   readonly inside: readonly Piece[];
@@ -20,7 +23,9 @@ interface Cell {
   readonly inside: Piece[];
 }
 
-/** @param isForeign boxes have titles and kinds of their own, as other programs write them. */
+/**
+ * @param isForeign Accept other programs' syntax, such as callouts with custom titles and kinds.
+ */
 export function noteBlocks(
   tokens: readonly Token[],
   newToken: NewToken,
@@ -51,13 +56,13 @@ function piecesOf(tokens: readonly Token[]): readonly Piece[] {
 const flat = (pieces: readonly Piece[]): Token[] =>
   pieces.flatMap(({ open, inside, close }) => [open, ...flat(inside), ...(close ? [close] : [])]);
 
-/** `[!tip]` on a line of its own, and the box that a task has. */
+/** Match `[!tip]` on a line of its own, and a task's checkbox. */
 const alert = /^(\[![a-z]+\])[^\S\n]*(?:\n|$)/iu;
 const box = /^\[([ x])\](?:\s|$)/iu;
 /** Obsidian takes any character as a status. A digit is more likely a citation. */
 const foreignBox = /^\[([ a-z/<>?!*"~+=-])\](?:\s|$)/iu;
 
-/** `[!faq]- Title`, as Obsidian has it. */
+/** Matches Obsidian's `[!faq]- Title`. */
 const titledAlert = /^(\[![\p{L}\d |_-]{1,60}\][+-]?)[^\S\n]*([^\n]*)(?:\n|$)/iu;
 const foreignKinds: ReadonlyMap<string, CalloutKind> = new Map([
   ...["hint", "success", "check", "done", "question", "help", "faq"].map(
@@ -78,11 +83,11 @@ export function calloutKindOf(marker: string): CalloutKind | undefined {
 
 const begunDetails = /^<details(?: open)?>\s*<summary>([^\n]*)<\/summary>\s*$/u;
 
-/** Of a block whose first line this is: what stands there in Markdown. */
+/** Returns the inline token of the block's first paragraph. */
 const firstLine = ({ inside }: Piece): Token | undefined =>
   inside[0]?.open.type === "paragraph_open" ? inside[0].inside[0]?.open : undefined;
 
-/** Nobody nests deeper on purpose; what does stays as words. */
+/** Deeper nesting is never intended, and is kept as text. */
 const htmlDepthMax = 30;
 
 class Writer {
@@ -169,7 +174,7 @@ class Writer {
     return this.#wrapped("callout", blocks, { kind, marker: isUsual ? null : marker });
   }
 
-  /** Tasks and other items stand in lists of their own. */
+  /** Splits a list, because tasks and ordinary items are separate lists in a note. */
   #lists({ open, inside }: Piece): readonly Piece[] {
     const form = this.#isForeign ? foreignBox : box;
     const lists: { readonly isTasks: boolean; readonly start: number; readonly items: Piece[] }[] =
@@ -188,7 +193,7 @@ class Writer {
         : { ...item, inside: content };
       const last = lists.at(-1);
       const next = last === undefined ? Number(item.open.info) : last.start + last.items.length;
-      // Repeating one number asks for counting. Any other number, such as a year, is meant.
+      // A repeated number means automatic numbering. Any other number, such as a year, is kept.
       const isMeant = this.#isForeign && item.open.info !== inside[at - 1]?.open.info;
       const start = isMeant ? Number(item.open.info) : next;
       if (last?.isTasks === isTasks && start === next) last.items.push(written);
@@ -202,7 +207,10 @@ class Writer {
     });
   }
 
-  /** What several pieces of HTML make with all that is between them; undefined if it is nothing that a note has. */
+  /**
+   * Converts a pair of HTML tags with the Markdown between them. Returns undefined if a note has no
+   * such block.
+   */
   #html(pieces: readonly Piece[]): Piece | undefined {
     if (this.#htmlDepth === htmlDepthMax) return undefined;
     this.#htmlDepth++;
@@ -216,11 +224,14 @@ class Writer {
     return whole;
   }
 
-  /** Only what is whole is looked into: tables that stand in each other would otherwise be gone through again and again. */
+  /**
+   * Converts cells only once the table is known to be valid. Nested tables would otherwise be
+   * parsed repeatedly.
+   */
   #table(pieces: readonly Piece[]): Piece | undefined {
     const rows: Cell[][] = [];
     let cell: Cell | undefined;
-    /** Within tables that stand in a cell of this one. */
+    /** The depth of nested tables within this one's cells. */
     let depth = 0;
     for (const [at, piece] of pieces.entries()) {
       const html = htmlOf(piece);
@@ -290,7 +301,7 @@ const htmlOf = (piece: Piece | undefined): string =>
 const tableBegin = "<table>";
 const tableEnd = "</table>";
 
-/** Of what is HTML with Markdown in it: by where it begins where it ends. */
+/** Maps the index of each opening HTML tag that wraps Markdown to the index of its closing tag. */
 function endsOf(pieces: readonly Piece[]): ReadonlyMap<number, number> {
   const ends = new Map<number, number>();
   const [details, tables, asides]: [number[], number[], number[]] = [[], [], []];
@@ -308,7 +319,7 @@ function endsOf(pieces: readonly Piece[]): ReadonlyMap<number, number> {
   return ends;
 }
 
-/** A table there cannot do without a header. */
+/** Drops an empty header row, which Markdown tables need even if they have no header. */
 function withoutEmptyHeader(inside: readonly Piece[]): readonly Piece[] {
   const [header, ...others] = inside;
   const cells = header?.inside.flatMap((row) => row.inside) ?? [];

@@ -1,4 +1,6 @@
-/** Files stand between the lines of a note, and in Markdown within them: lines are parted around each. */
+/**
+ * Files are blocks in a note but inline in Markdown, so this splits paragraphs around each file.
+ */
 import type { Token } from "markdown-it";
 import type { NewToken } from "./markdown-blocks.ts";
 
@@ -6,7 +8,7 @@ const isFile = ({ type }: Token): boolean => type === "file";
 
 export function besideLines(tokens: readonly Token[], newToken: NewToken): Token[] {
   const written: Token[] = [];
-  /** Of a line that cannot be parted, a heading: they come after it. */
+  /** Files from a block that cannot be split, such as a heading. They are placed after it. */
   let held: Token[] = [];
   for (let at = 0; at < tokens.length; at++) {
     const token = tokens[at];
@@ -21,16 +23,16 @@ export function besideLines(tokens: readonly Token[], newToken: NewToken): Token
     const open = tokens[at - 1]?.type;
     if (open === "paragraph_open") {
       written.pop();
-      // An item begins with a line, if an empty one.
+      // A list item must begin with a paragraph, even an empty one.
       const isFirstOfItem = tokens[at - 2]?.type.endsWith("item_open") === true;
       written.push(...parted(children, isFirstOfItem, newToken));
-      // The end of the line that was parted.
+      // Skip the closing token of the split paragraph.
       at++;
       continue;
     }
     token.children = trimmed(children.filter((child) => !isFile(child)));
     written.push(token);
-    // What is folded away begins with its words alone.
+    // A toggle's summary can only hold text, so use the file names.
     if (open === "summary_open")
       token.children.push(...files.map((each) => nameOf(each, newToken)));
     else held = files;
@@ -38,7 +40,10 @@ export function besideLines(tokens: readonly Token[], newToken: NewToken): Token
   return written;
 }
 
-/** Moves the files within a paragraph's sentences to its end. A file's `info` has the words that stand for it. */
+/**
+ * Moves files from the middle of a paragraph to its end. A file's `info` holds the text that
+ * replaces it.
+ */
 export function keepSentences(inline: Token, newToken: NewToken): void {
   const children = inline.children ?? [];
   if (!children.some(isFile)) return;
@@ -55,7 +60,7 @@ export function keepSentences(inline: Token, newToken: NewToken): void {
   inline.children = words.toSpliced(lastWord + 1 + closersAt(words, lastWord + 1), 0, ...moved);
 }
 
-/** How many marks end there. */
+/** Counts the tokens from `from` up to the next file or line break. They close marks. */
 function closersAt(tokens: readonly Token[], from: number): number {
   const end = tokens
     .slice(from)
@@ -63,7 +68,7 @@ function closersAt(tokens: readonly Token[], from: number): number {
   return end < 0 ? tokens.length - from : end;
 }
 
-/** Lines and files in order; a line without a word in it is none. */
+/** Returns paragraphs and files in order, dropping paragraphs without text. */
 function parted(children: readonly Token[], beginsWithLine: boolean, newToken: NewToken): Token[] {
   const parts: Token[] = [];
   let line: Token[] = [];
@@ -87,7 +92,7 @@ function parted(children: readonly Token[], beginsWithLine: boolean, newToken: N
 const hasWords = ({ type, content }: Token): boolean =>
   type === "note_link" || content.trim() !== "";
 
-/** Without the spaces and breaks that stood between words and a file. */
+/** Removes the spaces and breaks that separated the text from a file. */
 function trimmed(line: readonly Token[]): Token[] {
   const isWord = (token: Token) => token.nesting !== 0 || hasWords(token);
   const words = line.slice(line.findIndex(isWord), line.findLastIndex(isWord) + 1);

@@ -1,4 +1,7 @@
-/** What Markdown does not have is HTML in it, as other programs show it: how it is written and read. */
+/**
+ * Writes and parses the HTML used for formatting that Markdown lacks, in a form that other programs
+ * display.
+ */
 import type { Mark, Node } from "@tiptap/pm/model";
 import MarkdownIt, { type Token } from "markdown-it";
 import { letterColours, markerColours, plainMarker } from "../note/colour-marks.ts";
@@ -8,7 +11,10 @@ import { isScriptAddress } from "./active-content.ts";
 import { commentRemark } from "./markdown-extensions.ts";
 import { encodeAddress } from "./wiki-links.ts";
 
-/** A line with nothing in it would be none. This has a letter, so that it may also stand close to a list. */
+/**
+ * Represents an empty paragraph, which Markdown would drop. As text, it can also directly adjoin a
+ * list.
+ */
 export const emptyLine = "&nbsp;";
 
 export const markerTag = (color: unknown): string =>
@@ -16,7 +22,9 @@ export const markerTag = (color: unknown): string =>
     ? `<mark style="background:${color}">`
     : "<mark>";
 
-/** Undefined for a colour that only another editor knows. */
+/**
+ * Returns the tag for a text colour, or undefined for a colour that only another editor supports.
+ */
 export const lettersTag = (color: unknown): string | undefined =>
   typeof color === "string" && letterColours.has(color)
     ? `<span style="color:${color}">`
@@ -59,7 +67,7 @@ function imageOf(html: string, newToken: NewToken): Token | undefined {
 
 const styled = /\sstyle="\s*(?:background|background-color|color)\s*:\s*([a-z]+)[\s;]*"/iu;
 
-/** Makes marks of the tags that mean one; all others stay. */
+/** Converts the HTML tags that correspond to marks, and leaves the others unchanged. */
 export function withHtmlMarks(
   tokens: readonly Token[],
   newToken: NewToken,
@@ -111,7 +119,7 @@ function markOf(name: string, written: string): HtmlMark | undefined {
   return letterColours.has(color) ? { type: "letters", color } : undefined;
 }
 
-/** What Markdown has marks for, where it reads none: in the title of what is folded away. */
+/** The tags for marks in a toggle's summary, where Markdown is not parsed. */
 const titleTags: ReadonlyMap<string, string> = new Map([
   ["bold", "strong"],
   ["italic", "em"],
@@ -160,7 +168,7 @@ const tokensByTag: ReadonlyMap<string, string> = new Map([
   ["a", "link"],
 ]);
 
-/** The words of such a title. Tags that are not closed, or mean nothing here, stay as words. */
+/** Parses the HTML of a toggle's summary. Unclosed and unknown tags stay as text. */
 export function titleTokens(html: string, newToken: NewToken): Token[] {
   const tokens: Token[] = [];
   const open: { readonly name: string; readonly at: number }[] = [];
@@ -195,7 +203,7 @@ function marked(
   }
   const type = tokensByTag.get(name);
   if (type === undefined) {
-    // withHtmlMarks knows these.
+    // `withHtmlMarks` converts these later.
     for (const tag of [begin, end]) tag.type = "html_inline";
     return [begin, ...inside, end];
   }

@@ -15,7 +15,7 @@ export class LinkReader {
     this.#surroundings = surroundings;
   }
 
-  /** @param isLine the link is all there is in its paragraph. */
+  /** @param isLine Whether the link is the only content of its paragraph. */
   link(open: Token, inside: readonly Token[], isLine: boolean): readonly Token[] {
     const href = open.attrGet("href") ?? "";
     const title = open.attrGet("title");
@@ -141,10 +141,10 @@ function destination(href: string, title: string | null): string {
   return `(${href.replaceAll(/[()]/gu, "\\$&")}${quoted})`;
 }
 
-/** What Obsidian takes a line of text for, in pixels. */
+/** The line width that Obsidian assumes, in pixels. */
 const linePx = 700;
 
-/** `Bees|300`: what is said of a picture, and how wide it is. In `[[ ]]` the width may stand alone. */
+/** Parses `Bees|300` into alt text and width. Inside `[[ ]]` the width may appear alone. */
 function pictureWords(
   words: string,
   isName: boolean,

@@ -1,6 +1,6 @@
 /**
- * Tables that Markdown's own cannot be: with merged cells, or with lists and other blocks in them. They are HTML with
- * Markdown in each cell, between empty lines, as CommonMark has it.
+ * Handles tables that Markdown cannot express, with merged cells or blocks in cells. They are
+ * written as HTML with Markdown in each cell between blank lines, as CommonMark allows.
  */
 import type { Attrs } from "@tiptap/pm/model";
 import type { Token } from "markdown-it";
@@ -35,7 +35,7 @@ const attribute = '(?:(?:col|row)span="(?:100|[1-9][0-9]?)"|align="(?:left|cente
 const tag = `</?(?:table|tr|t[hd](?: ${attribute})*)>`;
 const onlyTags = new RegExp(`^(?:${tag}\\s*)+$`, "u");
 
-/** Undefined for HTML that has anything else in it. */
+/** Parses table tags. Returns undefined if the HTML contains anything else. */
 export function tableTags(html: string): readonly TableTag[] | undefined {
   if (!onlyTags.test(html)) return undefined;
   return [...html.matchAll(/<(\/?)(tr|t[hd])([^>]*)>/gu)].flatMap(
@@ -70,7 +70,10 @@ export const splitTable = (html: string): readonly string[] =>
             .replaceAll(/(<[^<>]*>)|[\\`*_~[\]]/gu, (sign, kept?: string) => kept ?? `\\${sign}`),
     );
 
-/** A browser lays out all cells of a table with every key: of more than anybody works with, rows come as lines. */
+/**
+ * Converts oversized tables to one paragraph per row, because a browser lays out every cell on each
+ * keystroke.
+ */
 export function gridsAsLines(
   tokens: readonly Token[],
   newToken: NewToken,
@@ -107,7 +110,7 @@ export function gridsAsLines(
   return kept;
 }
 
-/** Without those of tables in its cells. */
+/** Returns the cell spans of each row, ignoring nested tables. */
 function rowsOf(table: readonly Token[]): readonly (readonly Spans[])[] {
   const rows: Spans[][] = [];
   for (let at = 1; at < table.length; at++) {

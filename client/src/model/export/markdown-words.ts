@@ -60,7 +60,9 @@ export function noteWords(
   });
 }
 
-/** Not by a pattern, which would search for ever in a long row of spaces. */
+/**
+ * Joins lines without a regular expression, which would backtrack badly on a long run of spaces.
+ */
 function inOneLine(text: string): string {
   if (!text.includes("\n")) return text;
   const [first = "", ...others] = text.split("\n");

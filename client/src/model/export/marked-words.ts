@@ -1,4 +1,4 @@
-/** `==words==`, as Obsidian and others mark them. */
+/** A markdown-it rule for `==highlighted text==`, as used by Obsidian and others. */
 import type { ParserInline } from "markdown-it";
 import { plainMarker } from "../note/colour-marks.ts";
 import type { Environment } from "./surroundings.ts";
@@ -8,7 +8,10 @@ const form = /==(?=[^\s=])((?:[^\n=]|=(?!=))+)==/uy;
 
 type Rule = Parameters<ParserInline["ruler"]["before"]>[2];
 
-/** Only in texts that come with their surroundings: elsewhere somebody may compare two numbers. */
+/**
+ * Applies only to imported files, which have `surroundings`. In other text, `==` may be a
+ * comparison.
+ */
 export const readMarkedWords: Rule = (state, silent) => {
   if ((state.env as Environment).surroundings === undefined) return false;
   const { pos: begin, posMax } = state;

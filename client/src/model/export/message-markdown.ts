@@ -1,13 +1,14 @@
-/** A channel as Markdown: who said what and when, with links to the files beside it. */
+/** Exports a channel as Markdown, with authors, times and links to the exported files. */
 import type { Inline } from "../chat/inlines.ts";
 import { type Block, blocksOf } from "../chat/markdown.ts";
 import { markdownOf } from "./note-markdown.ts";
 import type { SavedChannel, SavedFile, SavedMessage, SavedNode } from "./space-file.ts";
 
 /**
- * Who spoke, and who reacted, stands in headings: no message has any, so none can pass for another's.
- * @param names whom `@` may mention.
- * @param level of the heading with its name.
+ * Authors and reactions are written as headings. Messages cannot contain headings, so none can
+ * forge another author.
+ * @param names The names that `@` can mention.
+ * @param level The level of the channel name's heading.
  */
 export function channelMarkdown(
   { name, topic, messages }: SavedChannel,
@@ -32,7 +33,7 @@ export function channelMarkdown(
   return `${parts.join("\n\n")}\n`;
 }
 
-/** Enough to find it again. */
+/** How much of a parent message a reply quotes: enough to find it. */
 const quotedLettersMax = 40;
 
 function headOf({ at, author, edited, pinned }: SavedMessage, question?: SavedMessage): string {
@@ -45,7 +46,7 @@ function headOf({ at, author, edited, pinned }: SavedMessage, question?: SavedMe
   return `${head}, in answer to ${question.author || "somebody"}: “${quoted}”`;
 }
 
-/** A path within the export, as links in Markdown have it. */
+/** Encodes a path within the export for use in a Markdown link. */
 export const addressIn = (path: string): string =>
   path.split("/").map(encodeURIComponent).join("/").replaceAll("(", "%28").replaceAll(")", "%29");
 
@@ -70,7 +71,7 @@ const words = (text: string, ...marks: readonly string[]): SavedNode[] =>
 
 type Marks = NonNullable<SavedNode["marks"]>;
 
-/** A line ends where somebody has ended it. */
+/** Converts each newline to a hard break. */
 function textNodes(text: string, marks: Marks): SavedNode[] {
   return withLineFeeds(text)
     .split("\n")

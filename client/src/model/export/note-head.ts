@@ -1,4 +1,7 @@
-/** The front matter of an exported note: its properties as typed, then what only the list of notes knows. */
+/**
+ * The front matter of an exported note: its properties as typed, followed by metadata from the
+ * catalog.
+ */
 import { type Content, Element, type Piece, Text } from "../content/content.ts";
 import { knownProperties, valuesIn } from "../note/properties.ts";
 import { propertiesLanguage } from "../note/source-syntax.ts";

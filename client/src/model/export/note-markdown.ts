@@ -1,6 +1,6 @@
 /**
- * A note as CommonMark, with what GitHub adds to it: tasks, struck words, tables, alerts. What can be folded away is
- * HTML there, too.
+ * Serializes a note as CommonMark with GitHub's extensions: tasks, strikethrough, tables and
+ * alerts. Toggles are written as HTML.
  */
 import { getSchema, Node as NodeExtension } from "@tiptap/core";
 import { Fragment, type Node } from "@tiptap/pm/model";
@@ -44,7 +44,7 @@ function listKindOf({ type: { name }, attrs }: Node): "numbers" | "bullets" | un
   return name === "bulletList" || name === "taskList" ? "bullets" : undefined;
 }
 
-/** Lists that follow each other would be one if they had the same marks. */
+/** Whether to use the alternate marker. Adjacent lists with the same marker would merge. */
 const isSecond = (parent: Node, index: number): boolean => {
   const kind = listKindOf(parent.child(index));
   let changes = 0;
@@ -74,7 +74,7 @@ const bullets: WriteNode = (state, node, parent, index) => {
   state.renderList(node, "  ", () => mark);
 };
 
-/** An item begins with a paragraph, which Markdown knows only with words in it. */
+/** Omits an item's empty first paragraph, which Markdown cannot express. */
 const listItem: WriteNode = (state, node) => {
   const [first, ...others] = node.children;
   const isEmpty = first?.content.size === 0 && others.length > 0;
@@ -85,7 +85,10 @@ const spaces: Readonly<Record<string, string>> = { " ": "&#32;", "\t": "&#9;", "
 
 const spelled = (lead: string): string => lead.replaceAll(/./gu, (space) => spaces[space] ?? space);
 
-/** Words that begin with a space would lose it, or be code, and an empty line would be none. */
+/**
+ * Escapes leading spaces, which would be lost or start a code block, and preserves empty
+ * paragraphs.
+ */
 const paragraph: WriteNode = (state, node, parent) => {
   const { firstChild: first } = node;
   if (first === null && parent.childCount > 1) state.write(emptyLine);
@@ -98,7 +101,7 @@ const paragraph: WriteNode = (state, node, parent) => {
   state.closeBlock(node);
 };
 
-/** `- ---` is a line and no item. */
+/** `- ---` would parse as a rule instead of an item that contains one. */
 const horizontalRule: WriteNode = (state, node, parent) => {
   state.write(parent.type.name.endsWith("Item") ? "___" : "---");
   state.closeBlock(node);
@@ -106,7 +109,7 @@ const horizontalRule: WriteNode = (state, node, parent) => {
 
 const heading: WriteNode = (state, node) => {
   state.write(`${"#".repeat(Number(node.attrs["level"]))} `);
-  // Hashes at its end would belong to the mark.
+  // A trailing `#` would be read as heading syntax.
   const endsWithHash = node.lastChild?.text?.endsWith("#") === true;
   state.renderInline(endsWithHash ? node.cut(0, node.content.size - 1) : node, false);
   if (endsWithHash) state.text("\\#", false);
@@ -140,7 +143,7 @@ const taskItem: WriteNode = (state: MarkdownSerializerState, node) => {
   const [status = " "] = /^[^\s[\]\\`]$/u.exec(stringOf(node.attrs["status"])) ?? [];
   state.write(`[${node.attrs["checked"] === true ? "x" : status}] `);
   const { firstChild: first } = node;
-  // Of all blocks only a file can share the line of the box.
+  // A file is the only block that can share the checkbox's line.
   if (first?.content.size === 0 && node.maybeChild(1)?.type.name !== "file")
     state.closeBlock(first);
   listItem(state, node, node, 0);
@@ -179,7 +182,7 @@ const table: WriteNode = (state, node, parent, index) => {
   const rows = node.children.map(({ children }) => children.map(cellMarkdown));
   const width = Math.max(...rows.map(({ length }) => length));
   const [first, ...others] = rows;
-  // A table without a header has an empty one there.
+  // Markdown requires a header row, so a table without one gets an empty one.
   const [header, body] = isHeader && first ? [first, others] : [[], rows];
   const lines = Array.from({ length: width }, (_, column) => {
     const { align } = (node.firstChild?.maybeChild(column)?.attrs ?? {}) as { align?: string };
@@ -195,7 +198,7 @@ const table: WriteNode = (state, node, parent, index) => {
 
 const isHeaderCell = ({ type }: Node): boolean => type.name === "tableHeader";
 
-/** Of a cell that Markdown's own tables can have: nothing but words and files, in one column and one row. */
+/** Whether a cell fits a Markdown table: only text and files, and no spans. */
 function isOfLines({ attrs, children }: Node): boolean {
   const { colspan, rowspan } = attrs as { readonly colspan?: number; readonly rowspan?: number };
   const isLine = ({ type, content }: Node) =>
@@ -206,7 +209,10 @@ function isOfLines({ attrs, children }: Node): boolean {
   return (colspan ?? 1) === 1 && (rowspan ?? 1) === 1 && children.every(isLine);
 }
 
-/** What is in its cells is Markdown all the same, between empty lines (markdown-table.ts reads it). */
+/**
+ * Writes an HTML table with Markdown in its cells, between blank lines. markdown-table.ts parses
+ * it.
+ */
 const htmlTable: WriteNode = (state, node) => {
   const writeLine = (words: string) => {
     state.write(words);
@@ -219,7 +225,7 @@ const htmlTable: WriteNode = (state, node) => {
       const name = isHeaderCell(cell) ? "th" : "td";
       writeLine(cellTag(name, cell.attrs));
       state.closeBlock(cell);
-      // Also where lists stand close to what is before them.
+      // Forces the blank line, even before a tight list.
       state.write();
       state.renderContent(cell);
       writeLine(`</${name}>`);
@@ -230,7 +236,7 @@ const htmlTable: WriteNode = (state, node) => {
   state.closeBlock(node);
 };
 
-/** On one line, as a table there takes it. */
+/** Serializes a cell on one line, as Markdown tables require. */
 const cellMarkdown = (cell: Node): string =>
   serializer
     .serialize(cell, { tightLists: true })
@@ -267,8 +273,8 @@ const file: WriteNode = (state, node) => {
   const { file: address, name, alt, caption, width, pictureWidth } = node.attrs as FileAttributes;
   const said = caption === "" ? "" : ` "${state.esc(caption).replaceAll('"', '\\"')}"`;
   const isPicture = pictureWidth > 0 || node.attrs["syntax"] === "embed";
-  // Programs that know nothing of it show the same picture.
-  // Others may have put anything there.
+  // The width goes in the URL fragment, which other programs ignore. The attribute is untrusted, so
+  // it is checked.
   const isDrawn = isPicture && Number.isInteger(width) && width >= 10 && width < 100;
   const place = isDrawn
     ? `${address}#width=${width}`
@@ -309,22 +315,25 @@ function escapesDollars(block: Node): boolean {
   return escapes;
 }
 
-// Markdown takes HTML: what a member has typed would become part of whatever page shows the file. Some programs
-// take `==words==` for marked ones, and hide `%%words%%`.
+// Escapes HTML, which would otherwise become part of any page that shows the file. Also escapes
+// `==text==`, which some programs highlight, and `%%text%%`, which they hide.
 const escaped = /<(?!\s|[^a-zA-Z/!?\s@>][^\s@>]*[\s>])|&|=(?==[^\s=])|(?<=%)%|%(?=%)/g;
 const escapedWithDollars = new RegExp(`${escaped.source}|\\$`, "g");
 
-/** What would begin a block there. */
+/** Matches syntax that would start a block at the beginning of a line. */
 const blockMark =
   /^(?:[->]|\+(?=\s|$)|#(?=#*(?:\s|$))|=(?==*\s*$)|[|:](?=[-|:\s]*$)|\d+[.)](?=\s|$))/u;
 
-/** prosemirror-markdown sees to the first line of a block only. */
+/**
+ * Escapes block syntax after a line break too. prosemirror-markdown only does so on a block's first
+ * line.
+ */
 const words: WriteNode = (state, node, parent, index) => {
   const { text = "" } = node;
   state.options.escapeExtraCharacters = escapesDollars(parent) ? escapedWithDollars : escaped;
   const beginsLine = parent.maybeChild(index - 1)?.type.name === "hardBreak";
   const [lead = ""] = (beginsLine && (/^[ \t]+/u.exec(text) ?? blockMark.exec(text))) || [];
-  // With a link behind it that would be a picture; the library misses it behind a backslash.
+  // `!` before a link would make it an image. The library misses this case after a backslash.
   const end = text.endsWith("\\!") && parent.maybeChild(index + 1) !== null ? "!" : "";
   if (lead === "" && end === "") {
     const hasBrackets = /^.*\[.*$/u.test(text) && node.marks.length === 0;
@@ -424,14 +433,14 @@ export function noteMarkdown(
   return `${markdownOf([...(text === "" ? [] : [heading]), ...noteNodes(content, addresses)])}\n`;
 }
 
-/** What a note says, for who knows its own kinds alone. */
+/** Converts content to ProseMirror JSON that uses only the note schema's types. */
 export const noteNodes = (content: Content, addresses: Addresses): readonly SavedNode[] =>
   nodesOf(addressed(form.hold(unwrapped(content), []), addresses));
 
 export const documentOf = (nodes: readonly SavedNode[]): Node =>
   schema.nodeFromJSON({ type: "doc", content: nodes });
 
-/** @param nodes of the note's own kinds. */
+/** @param nodes Must use only the note schema's types. */
 export function markdownOf(nodes: readonly SavedNode[]): string {
   const write = (isRaw: (source: string) => boolean) =>
     serialized(withRawNodes(nodes, isRaw).map(withSafeLines));
@@ -445,7 +454,7 @@ export function markdownOf(nodes: readonly SavedNode[]): string {
 
 function serialized(nodes: readonly SavedNode[]): string {
   const document = writingSchema.nodeFromJSON({ type: "doc", content: nodes });
-  // Empty lines at the end are where somebody would have written on.
+  // Drop trailing empty paragraphs, which are only there to type in.
   const last = document.children.findLastIndex(
     ({ type, content }) => type.name !== "paragraph" || content.size > 0,
   );
@@ -456,7 +465,10 @@ function serialized(nodes: readonly SavedNode[]): string {
   return serializer.serialize(written, options);
 }
 
-/** A carriage return ends a line in Markdown, too; and code within a line is not escaped, so it must stay one. */
+/**
+ * Normalizes carriage returns, which also end a line in Markdown. Inline code is not escaped, so it
+ * must stay on one line.
+ */
 function withSafeLines(node: SavedNode): SavedNode {
   const { text, marks: all = [], content } = node;
   if (content !== undefined) return { ...node, content: content.map(withSafeLines) };
@@ -479,13 +491,13 @@ const addressed = (content: Content, addresses: Addresses): Content =>
     }),
   );
 
-/** To where the app's own editor would lead nobody: scripts, for one. */
+/** Removes links that the editor would refuse to open, such as script URLs. */
 function withoutWrongLink({ text, marks: all }: Run): Run {
   const { link, ...others } = all as { readonly link?: { readonly href?: string } };
   return { text, marks: isLinkAddress(link?.href) ? all : others };
 }
 
-/** What a later version has put around words is left out, not the words. */
+/** Removes unknown elements from newer versions, but keeps their text. */
 function unwrapped(content: Content): Content {
   const isWithinLine = isLine(content);
   return normalized(

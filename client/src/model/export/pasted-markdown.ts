@@ -6,7 +6,10 @@ import type { JSONContent } from "@tiptap/core";
 import { continuesName, delimitedAtEnd } from "../note/emphasis.ts";
 import { readMarkdownLines } from "./read-markdown.ts";
 
-/** These pass through the parser as Unicode noncharacters, which it treats as letters. */
+/**
+ * These characters are hidden from the parser by mapping them to Unicode noncharacters, which it
+ * treats as letters.
+ */
 const shielded = "\\*_& \t";
 const firstShield = 0xfd_d0;
 const shields = /[\ufdd0-\ufdd5]/gu;

@@ -1,6 +1,7 @@
 /**
- * Markdown as a note: the reverse of note-markdown.ts, which has a corpus to hold both to. CommonMark with what
- * GitHub adds to it; formulas, footnotes and simple HTML. Anything else stays as text.
+ * Parses Markdown into a note. It is the inverse of note-markdown.ts, and one test corpus checks
+ * both. It supports CommonMark with GitHub's extensions, formulas, footnotes and simple HTML.
+ * Anything else stays as text.
  */
 import { getSchema } from "@tiptap/core";
 import type { Node } from "@tiptap/pm/model";
@@ -25,7 +26,7 @@ const tokenizer = new MarkdownIt({ html: true, linkify: true }).use(markdownExte
 tokenizer.validateLink = (address) => !isScriptAddress(address);
 tokenizer.normalizeLink = encodeAddress;
 tokenizer.normalizeLinkText = (address) => address;
-// Only addresses that say what they are: "read.me" is a file.
+// Link only URLs with a scheme, because "read.me" is a file name.
 tokenizer.linkify.set({ fuzzyLink: false, fuzzyEmail: false });
 tokenizer.core.ruler.after("block", "blocks of a note", (state) => {
   const newToken: NewToken = (type, nesting) => new state.Token(type, "", nesting);
@@ -112,7 +113,7 @@ const parser = new MarkdownParser(schema, tokenizer, {
   },
 });
 
-/** @param surroundings of a text that comes with other notes and with files. */
+/** @param surroundings Resolves links, if the text comes with other notes and files. */
 export function readMarkdown(text: string, surroundings?: Surroundings): Node {
   const environment: Environment = { ...(surroundings && { surroundings }) };
   return parser.parse(text, environment);

@@ -1,6 +1,6 @@
 /**
- * A space as one JSON file, for people and for other programs: what it says, without keys and history. A
- * note's content has the form in which ProseMirror and Tiptap take a document.
+ * The JSON export of a space, for people and other programs. It has the content, without keys or
+ * history. Notes use the ProseMirror and Tiptap document format.
  */
 import { expiryDaysMax } from "@skein/shared/crdt/op/expiry.ts";
 import { nameFault } from "@skein/shared/space/name.ts";
@@ -19,7 +19,7 @@ export interface SpaceFile {
   readonly version: number;
   readonly name: string;
   readonly members: readonly { readonly name: string; readonly role: string }[];
-  /** Each behind the one that it is in. */
+  /** Each folder comes after its parent. */
   readonly folders?: readonly SavedFolder[];
   /** In the order in which the app lists them. */
   readonly notes: readonly SavedNote[];
@@ -29,56 +29,55 @@ export interface SpaceFile {
 export interface SavedFolder {
   readonly id: string;
   readonly title: string;
-  /** Id of the folder that it is in. */
+  /** The id of the parent folder. */
   readonly parent?: string;
   readonly icon?: string;
   readonly archived?: boolean;
   readonly trashed?: boolean;
 }
 
-/** Names are as people called themselves when the file was written, times ISO 8601. */
+/** Names are those at the time of the export. Times are ISO 8601. */
 export interface SavedNote {
-  /** By which messages name it: `[Title](note:id)`. */
+  /** The id used in links: `[Title](note:id)`. */
   readonly id?: string;
   readonly title: string;
-  /** Where it lies as Markdown, from the folder of `space.json` on. */
+  /** The path of its Markdown file, relative to the folder of `space.json`. */
   readonly path?: string;
-  /** In the bin. */
   readonly trashed: boolean;
   readonly createdAt: string;
   readonly createdBy: string;
-  /** Id of the folder that it is in. */
+  /** The id of the parent folder. */
   readonly parent?: string;
   readonly icon?: string;
   readonly archived?: boolean;
   readonly template?: boolean;
   readonly tags?: readonly string[];
   readonly content: readonly SavedNode[];
-  /** Those that stand in the content. */
+  /** The files that the content references. */
   readonly files?: readonly NoteFile[];
   readonly comments?: readonly SavedComment[];
 }
 
-/** A comment with all that answers it, oldest first. */
+/** A comment thread, oldest message first. */
 export interface SavedComment {
-  /** The words that it is about; left out where that is the whole note. */
+  /** The quoted text. Absent for a comment on the whole note. */
   readonly about?: string;
   readonly resolved?: boolean;
   readonly messages: readonly SavedMessage[];
 }
 
-/** `id`: by which `file` in the content names it. */
+/** `id` matches the `file` attribute of nodes in the content. */
 export type NoteFile = SavedFile & { readonly id: string };
 
 export interface SavedChannel {
   readonly name: string;
-  /** The one that a space has from the start. */
+  /** True for the channel that a space is created with. */
   readonly first?: boolean;
   readonly topic?: string;
   readonly archived?: boolean;
   readonly pinned?: boolean;
   readonly announcementOnly?: boolean;
-  /** Counts for what is written there from now on. */
+  /** The lifetime of messages sent from now on. */
   readonly disappearAfterDays?: number;
   /** Oldest first. */
   readonly messages: readonly SavedMessage[];
@@ -87,28 +86,31 @@ export interface SavedChannel {
 export interface SavedMessage {
   readonly at: string;
   readonly author: string;
-  /** Empty where only files were sent. */
+  /** Empty if the message has only files. */
   readonly text: string;
   readonly files?: readonly SavedFile[];
-  /** Where the message that it answers stands in its channel, from 0; left out if that is gone. */
+  /** The zero-based index of the parent message in this channel. Absent if that was deleted. */
   readonly answers?: number;
-  /** `text` is a question and its numbered options. */
+  /** If true, `text` is a question followed by numbered options. */
   readonly poll?: boolean;
   readonly edited?: boolean;
   readonly pinned?: boolean;
   readonly reactions?: readonly { readonly emoji: string; readonly by: readonly string[] }[];
-  /** From `at` on. */
+  /** Counted from `at`. */
   readonly disappearsAfterDays?: number;
 }
 
 export interface SavedFile {
-  /** As it was sent; on the disk it may have another. */
+  /** The original name. The exported file may have a different one. */
   readonly name: string;
-  /** Bytes. */
+  /** In bytes. */
   readonly size: number;
-  /** From the folder of `space.json` on, with slashes; left out where nobody in reach had the file. */
+  /**
+   * Relative to the folder of `space.json`, with forward slashes. Absent if no reachable device had
+   * the file.
+   */
   readonly path?: string;
-  /** A smaller picture of it, and how large the picture is. */
+  /** The thumbnail's path, and the image's dimensions. */
   readonly preview?: { readonly path: string; readonly width: number; readonly height: number };
 }
 
@@ -116,7 +118,7 @@ export interface SavedNode {
   readonly type: string;
   readonly attrs?: Attributes;
   readonly content?: readonly SavedNode[];
-  /** Of text alone. */
+  /** Present only on text nodes. */
   readonly text?: string;
   readonly marks?: readonly { readonly type: string; readonly attrs?: Attributes }[];
 }
@@ -126,7 +128,7 @@ export const spaceFormat = "skein space";
 /** 2: messages have files, and may have nothing else. 3: notes have files, too. 4: messages may disappear. */
 export const spaceFileVersion = 4;
 
-/** What is wrong with it, if it is no such file. */
+/** Parses and validates an export. Returns a description of the problem if it is invalid. */
 export function readSpaceFile(text: string): SpaceFile | string {
   let file: unknown;
   try {
@@ -193,7 +195,10 @@ function isFile(file: unknown): boolean {
   return path === undefined || isWithin(path);
 }
 
-/** Whoever wrote the export is not to choose what else on this disk is read. */
+/**
+ * Whether a path stays inside the export. Its author must not be able to make the importer read
+ * other files.
+ */
 const isWithin = (path: unknown): boolean =>
   typeof path === "string" &&
   !/[\\:\0]/u.test(path) &&
@@ -240,13 +245,13 @@ export const nodesOf = (content: Content): SavedNode[] =>
     });
   });
 
-/** What a list of nodes says, as JSON; undefined if it is none. */
+/** Parses a JSON array of nodes. Returns undefined if it is invalid. */
 export function readNodes(json: string): Content | undefined {
   try {
     const nodes: unknown = JSON.parse(json);
     return isListOf(nodes, isNode) ? contentOf(nodes as SavedNode[]) : undefined;
   } catch (error) {
-    // Nested deeper than anybody writes.
+    // A RangeError means that the nesting overflowed the stack.
     if (error instanceof SyntaxError || error instanceof RangeError) return undefined;
     throw error;
   }

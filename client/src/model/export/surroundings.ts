@@ -1,6 +1,6 @@
 /**
- * What stands around a text that comes from elsewhere: the notes and files that its addresses lead to. Markdown
- * that somebody pastes has nothing around it.
+ * The context of an imported text: the notes and files that its links point to. Pasted Markdown has
+ * no such context.
  */
 import type { Token } from "markdown-it";
 import type { FileAttributes } from "../note/note-file.ts";
@@ -13,17 +13,20 @@ type FoundFile = Pick<FileAttributes, "file" | "name"> &
   Partial<Pick<FileAttributes, "pictureWidth" | "pictureHeight">>;
 
 export interface Surroundings {
-  /** Of an address relative to the text, or of a name as `[[name]]` has it. The empty name is the text itself. */
+  /**
+   * Resolves an address relative to the text, or a `[[name]]`. The empty name means the text
+   * itself.
+   */
   readonly find: (address: string, isName: boolean) => Found | undefined;
   /** Reports content that was kept as source text, or that changed its form. */
   readonly remark?: (kind: "kept" | "changed", words: string) => void;
-  /** A file in the middle of a sentence leaves its words there and follows the paragraph. */
+  /** If true, a file in mid-sentence leaves its label there and is placed after the paragraph. */
   readonly keepsSentences?: boolean;
   /** Lets a Markdown dialect edit the block tokens before their inline content is parsed. */
   readonly prepare?: (tokens: readonly Token[]) => void;
 }
 
-/** Where markdown-it carries it: the environment of one text. */
+/** The markdown-it `env` object for one text. */
 export interface Environment {
   readonly surroundings?: Surroundings;
 }

@@ -1,9 +1,12 @@
-/** `[[Note]]`, `[[folder/Note#Heading|words]]` and `![[picture.png]]`, as Obsidian and many others write them. */
+/**
+ * Parses `[[Note]]`, `[[folder/Note#Heading|label]]` and `![[picture.png]]`, as used by Obsidian
+ * and others.
+ */
 import type { ParserInline } from "markdown-it";
 import type { Environment } from "./surroundings.ts";
 
 export interface WikiLink {
-  /** As it stands there. */
+  /** The link's source text. */
   readonly written: string;
   readonly name: string;
   readonly heading: string;
@@ -15,7 +18,7 @@ const form = /!?\[\[([^\][\n|#]*)(#[^\][\n|]*)?(?:\|([^\][\n]*))?\]\](?!\((?:htt
 
 type Rule = Parameters<ParserInline["ruler"]["before"]>[2];
 
-/** Only in texts that come with their surroundings: elsewhere they are words. */
+/** Applies only to imported files, which have `surroundings`. Elsewhere the brackets stay text. */
 export const readWikiLink: Rule = (state, silent) => {
   const { surroundings } = state.env as Environment;
   if (surroundings === undefined) return false;
@@ -46,7 +49,7 @@ export function decodeAddress(address: string): string {
 export const encodeAddress = (address: string): string =>
   address.replaceAll(/[\s\p{Cc}<>"\\`]/gu, encodeURIComponent);
 
-/** With its `#`, or empty. */
+/** Returns the encoded anchor with its `#`, or an empty string. */
 export const encodeAnchor = (anchor: string): string =>
   anchor &&
   `#${encodeAddress(anchor.replaceAll("%", "%25")).replaceAll("(", "%28").replaceAll(")", "%29")}`;

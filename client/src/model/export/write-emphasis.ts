@@ -12,7 +12,7 @@ const hasStrayDelimiter = (markdown: string): boolean =>
     .parseInline(markdown, {})[0]
     ?.children?.some(({ type, content }) => type === "text" && /\*|~~/u.test(content)) === true;
 
-/** @param write serializes one text block on trial. */
+/** @param write Serializes one text block, to test whether its delimiters parse. */
 export function emphasisMarks(write: (block: Node) => string): MarkdownSerializer["marks"] {
   const needsHtml = new WeakMap<Node, boolean>();
   const isHtml = (block: Node): boolean => {

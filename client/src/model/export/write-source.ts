@@ -4,10 +4,10 @@ import { sourceLanguage, stringOf } from "../note/source-syntax.ts";
 import type { SavedNode } from "./space-file.ts";
 import { encodeAnchor } from "./wiki-links.ts";
 
-/** Where notes and files stand that a note names. */
+/** Provides the addresses of the notes and files that a note references. */
 export interface Addresses {
   readonly note: (id: string) => string;
-  /** Undefined for one that is missing. */
+  /** Returns undefined if the file is missing. */
   readonly file: (id: string) => string | undefined;
   /** The name by which `[[name]]` finds a note. Without one, a wiki link is written as a Markdown link. */
   readonly wikiName?: (id: string) => string | undefined;
@@ -34,14 +34,14 @@ export function noteLinkRun(attributes: Attributes, addresses: Addresses): Run {
     }
   }
   const address = isLocal ? "" : addresses.note(note);
-  // An address within the app has used its fragment already.
+  // An in-app address already has a fragment.
   const href = address.includes("#") ? address : address + encodeAnchor(anchor);
   return { text: label || title, marks: { link: { href } } };
 }
 
 /**
  * Replaces source text by `raw` nodes, which are written without escaping.
- * @param isRaw source that it refuses is written as code.
+ * @param isRaw Source for which this returns false is written as code instead.
  */
 export function withRawNodes(
   nodes: readonly SavedNode[],

@@ -1,4 +1,4 @@
-/** What is said of a file on its way, and of one that does not move. */
+/** Status messages for file transfers that are running or stalled. */
 import type { Standstill, Transfer } from "@skein/shared/device/file-transfers.ts";
 import { bytesInWords } from "../text/list-words.ts";
 
@@ -33,5 +33,5 @@ export function standstillWords(stands: Standstill, way: Transfer["way"]): strin
 
 const controls = /[\p{Cc}\p{Bidi_Control}]/gu;
 
-/** Without what would make it read as another name: some letters turn the direction of all that follow. */
+/** Removes control and bidirectional characters, which could make a file name look like another. */
 export const plainName = (name: string): string => name.replaceAll(controls, "") || "File";

@@ -1,7 +1,7 @@
 /**
- * What a file is by its first bytes, never by its name or by what its sender says: the few kinds of pictures
- * that are shown, and how large they would be in memory. Sizes are read from the headers that decoders go by,
- * so that a few bytes which stand for a billion pixels are never decoded.
+ * Detects the format and dimensions of a displayable image from its first bytes, never from its
+ * name or the sender's claims. Dimensions come from the headers that decoders use, so a tiny file
+ * that expands to a billion pixels is never decoded.
  */
 
 export interface PictureKind {
@@ -10,21 +10,26 @@ export interface PictureKind {
   readonly height: number;
 }
 
-/** Where the size of any picture stands, behind all that a camera writes before it. */
+/** Enough bytes to reach any image's dimensions, past the metadata that cameras write first. */
 export const headBytes = 1_000_000;
-/** A quarter of a gigabyte when decoded; telephones take 50 million. */
+/** A quarter of a gigabyte when decoded. Phone cameras take up to 50 million pixels. */
 const shownPixelsMax = 64_000_000;
-/** Of a preview, which is shown unasked, with many others: twice what any version of the app makes. */
+/**
+ * The limit for thumbnails, many of which are shown automatically. It is twice what any version of
+ * the app creates.
+ */
 export const previewPixelsMax = 1_000_000;
 
-/** Undefined for what is no picture of these kinds, is cut off, or is too large to be shown. */
+/**
+ * Returns undefined if the file is not a supported image, is truncated, or is too large to show.
+ */
 export function pictureKind(head: Uint8Array, pixelsMax = shownPixelsMax): PictureKind | undefined {
   const view = new DataView(head.buffer, head.byteOffset, head.byteLength);
   let kind: PictureKind | undefined;
   try {
     kind = pngOf(view) ?? gifOf(view) ?? webpOf(view) ?? jpegOf(view);
   } catch (error) {
-    // It ends before its size is told.
+    // A RangeError means that the data ends before the dimensions.
     if (!(error instanceof RangeError)) throw error;
   }
   if (kind === undefined) return undefined;
@@ -41,7 +46,7 @@ function pngOf(view: DataView): PictureKind | undefined {
   return { type: "image/png", width: view.getUint32(16), height: view.getUint32(20) };
 }
 
-/** Decoders make the screen that it names as large as its first frame (GIF89a, sections 18 to 23). */
+/** Decoders enlarge the logical screen to fit the first frame (GIF89a, sections 18 to 23). */
 function gifOf(view: DataView): PictureKind | undefined {
   if (!textAt(view, 0, "GIF87a") && !textAt(view, 0, "GIF89a")) return undefined;
   const flags = view.getUint8(10);
@@ -57,7 +62,7 @@ function gifOf(view: DataView): PictureKind | undefined {
   return { type: "image/gif", width: side(0), height: side(2) };
 }
 
-/** RFC 9649: a still picture, a lossless one, or one with extras. */
+/** RFC 9649: the lossy, lossless and extended formats. */
 function webpOf(view: DataView): PictureKind | undefined {
   if (!textAt(view, 0, "RIFF") || !textAt(view, 8, "WEBP")) return undefined;
   const type = "image/webp";
@@ -74,7 +79,7 @@ function webpOf(view: DataView): PictureKind | undefined {
   return { type, width: side(24), height: side(27) };
 }
 
-/** The first frame header among the segments; those without a length do not stand before it. */
+/** Finds the first frame header. Segments without a length are not valid before it. */
 function jpegOf(view: DataView): PictureKind | undefined {
   if (view.getUint16(0) !== 0xff_d8) return undefined;
   for (let at = 2; ;) {

@@ -1,20 +1,22 @@
-/** A small picture of a picture, made on the device that sends it: others fetch no more than that unasked. */
+/**
+ * A thumbnail, created by the sending device. It is all that other devices download automatically.
+ */
 import { pieceBytes } from "@skein/shared/crypto/sealed-object.ts";
 import { headBytes, pictureKind } from "./picture-kind.ts";
 import { drawSvg } from "./svg.ts";
 
 export interface DrawnPreview {
   readonly bytes: Blob;
-  /** Of the picture itself, the way up that it is shown. */
+  /** The dimensions of the original image, in its display orientation. */
   readonly width: number;
   readonly height: number;
 }
 
-/** Twice as many as it takes on the screen. */
+/** The longest side in pixels, twice the displayed size. */
 const sideMax = 640;
 const quality = 0.75;
 
-/** Undefined for what is no picture that anybody would be shown. */
+/** Returns undefined if the file is not a displayable image. */
 export async function previewOf(file: Blob): Promise<DrawnPreview | undefined> {
   const head = new Uint8Array(await file.slice(0, headBytes).arrayBuffer());
   if (pictureKind(head) === undefined) {
@@ -26,7 +28,7 @@ export async function previewOf(file: Blob): Promise<DrawnPreview | undefined> {
   try {
     picture = await createImageBitmap(file);
   } catch {
-    // It begins like one, and is damaged.
+    // The header is valid, but the image is corrupted.
     return undefined;
   }
   const { width, height } = picture;
@@ -37,18 +39,18 @@ export async function previewOf(file: Blob): Promise<DrawnPreview | undefined> {
   context?.drawImage(picture, 0, 0, canvas.width, canvas.height);
   picture.close();
   if (context === null) return undefined;
-  // JPEG is written several times as fast as WebP, but nothing shines through it.
+  // JPEG encodes several times faster than WebP, but has no transparency.
   const types = isOpaque(context) ? ["image/jpeg", "image/webp"] : ["image/webp", "image/jpeg"];
   for (const type of types) {
     if (type === "image/jpeg") layOnPaper(context);
-    // A browser that cannot write a kind writes PNG instead, which is large.
+    // A browser that cannot encode a type falls back to PNG, which is large.
     const bytes = await canvas.convertToBlob({ type, quality });
     if (bytes.size <= pieceBytes && bytes.type === type) return { bytes, width, height };
   }
   return undefined;
 }
 
-/** What is transparent would turn black, and dark lines on it could not be seen. */
+/** Adds a white background. Transparent areas would otherwise turn black and hide dark lines. */
 function layOnPaper(context: OffscreenCanvasRenderingContext2D): void {
   context.globalCompositeOperation = "destination-over";
   context.fillStyle = "white";

@@ -5,12 +5,12 @@ const sideMax = 2_048;
 
 export interface DrawnSvg {
   readonly png: Blob;
-  /** The size that it asks for. The PNG has up to twice as many pixels each way. */
+  /** The SVG's own size. The PNG has up to twice as many pixels in each direction. */
   readonly width: number;
   readonly height: number;
 }
 
-/** Undefined for anything but valid SVG, and outside a page. */
+/** Renders an SVG to PNG. Returns undefined for invalid SVG, or where there is no DOM. */
 export async function drawSvg(file: Blob): Promise<DrawnSvg | undefined> {
   if (typeof Image === "undefined" || file.size > bytesMax) return undefined;
   const head = await file.slice(0, 4_096).text();

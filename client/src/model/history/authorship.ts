@@ -1,14 +1,15 @@
 /**
- * Who wrote the letters of a note. A letter's id in the document tells under which client id it was put there;
- * but editors put text there anew when somebody only moves it, as by Enter in the middle of a line, or brings it
- * back, as by undo. What one change both takes away and puts elsewhere keeps its author, and so does a stretch that
- * comes back as it was taken away before, for whoever follows the document while that happens.
+ * Tracks who wrote each character of a note. A character's Yjs id names the client that inserted
+ * it. But editors reinsert text when it is only moved, as by Enter in mid-line, or restored, as by
+ * undo. So text keeps its author if one transaction both deletes and reinserts it, or if it
+ * reappears after a recent deletion. This only works for changes made while the document is
+ * observed.
  */
 import * as Y from "yjs";
 import type { MovedLetters } from "@skein/shared/device/version-rows.ts";
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 
-/** Letters side by side, and the client id under which they were written. */
+/** A number of consecutive characters, and the client id of their author. */
 export type Written = readonly [count: number, client: number];
 
 interface Letters {
@@ -17,21 +18,24 @@ interface Letters {
   readonly text: string;
 }
 
-/** Nobody types so many at once, and hardly anybody pastes just what is gone. */
+/**
+ * The shortest insertion that counts as restored text. Nobody types this many characters at once,
+ * and pasting exactly the deleted text is rare.
+ */
 const backMin = 8;
-/** Of the last stretches that were taken away. */
+/** How many recently deleted ranges are remembered. */
 const goneMax = 200;
 
-/** Deeper than that nobody nests; `model/content/live-content.ts` reads no further either. */
+/** Deeper than any real nesting. `model/content/live-content.ts` has the same limit. */
 const depthMax = 60;
 
 export class Authorship {
   readonly #moved = new Map<number, MovedLetters[]>();
-  /** What may come back, the last first. */
+  /** Recently deleted text that may be restored, newest first. */
   #gone: readonly (readonly Letters[])[] = [];
   readonly #undo: () => void;
 
-  /** Follows `doc` from now on; `moved` is what is known until then. */
+  /** Starts observing `doc`. `moved` holds the moves recorded earlier. */
   constructor(doc: Y.Doc, moved: readonly MovedLetters[]) {
     for (const each of moved) this.#learn(each);
     const follow = (transaction: Y.Transaction) => this.#follow(transaction);
@@ -43,7 +47,7 @@ export class Authorship {
     this.#undo();
   }
 
-  /** Of all letters, in the order of reading. */
+  /** Returns the authors of all characters, in reading order. */
   of(fragment: Y.XmlFragment): readonly Written[] {
     const written: [number, number][] = [];
     for (const { client, clock, text } of lettersIn(fragment)) {
@@ -56,7 +60,7 @@ export class Authorship {
     return written;
   }
 
-  /** What is to be remembered of letters that are still there. */
+  /** Returns the move records to store, for the characters that still exist. */
   movedIn(fragment: Y.XmlFragment): readonly MovedLetters[] {
     return [...lettersIn(fragment)].flatMap(({ client, clock, text }) => {
       let at = clock;
@@ -72,7 +76,7 @@ export class Authorship {
     getOrInsert(this.#moved, moved.client, () => []).push(moved);
   }
 
-  /** Who wrote the letters that stand under ids from `clock` on. */
+  /** Returns the original authors of a range of character ids. */
   #authors(client: number, clock: number, length: number): Written[] {
     const end = clock + length;
     const moved = (this.#moved.get(client) ?? [])
@@ -100,7 +104,10 @@ export class Authorship {
     if (long.length > 0) this.#gone = [...long, ...this.#gone].slice(0, goneMax);
   }
 
-  /** Whether one text stands in the other: a line may have been moved in part, or written on at once. */
+  /**
+   * Transfers authorship if one text contains the other. A line may have been moved in part, or
+   * extended in the same change.
+   */
   #match({ client, clock, text }: Letters, line: readonly Letters[]): boolean {
     const gone = textOf(line);
     const isPart = text.length > 1 || text === gone;
@@ -127,7 +134,7 @@ export class Authorship {
   }
 }
 
-/** Each of what is gone is looked through for all that comes. */
+/** A cache, because every insertion is compared with every deleted range. */
 const texts = new WeakMap<readonly Letters[], string>();
 
 function textOf(line: readonly Letters[]): string {
@@ -146,14 +153,14 @@ function lineOf(type: Y.XmlText): readonly Letters[] {
   const line: Letters[] = [];
   for (let item = type._start; item !== null; item = item.right) {
     if (item.deleted || !item.countable) continue;
-    // Other things than characters are for editors of another kind.
+    // Embeds belong to other kinds of editors.
     if (!(item.content instanceof Y.ContentString)) return [];
     line.push({ client: item.id.client, clock: item.id.clock, text: item.content.str });
   }
   return line;
 }
 
-/** Text that a transaction has brought, and left there. */
+/** Returns the text that a transaction inserted and did not delete again. */
 function putBy({ beforeState, afterState, doc }: Y.Transaction): readonly Letters[] {
   const put: Letters[] = [];
   for (const [client, end] of afterState) {
@@ -171,7 +178,10 @@ function putBy({ beforeState, afterState, doc }: Y.Transaction): readonly Letter
   return put;
 }
 
-/** Text that a transaction has deleted, as it stood side by side. Its letters go right after this. */
+/**
+ * Returns the text that a transaction deleted, in contiguous groups. Yjs discards its content right
+ * after this event.
+ */
 function takenBy(transaction: Y.Transaction): readonly (readonly Letters[])[] {
   const gone = new Set<Y.Item>();
   Y.iterateDeletedStructs(transaction, transaction.deleteSet, (struct) => {
@@ -185,7 +195,7 @@ function takenBy(transaction: Y.Transaction): readonly (readonly Letters[])[] {
   );
 }
 
-/** Those that stand side by side in a text, or stood there before they were taken away, together. */
+/** Groups items that are adjacent in a text, or were before they were deleted. */
 export function adjoining(items: ReadonlySet<Y.Item>): Y.Item[][] {
   const lines: Y.Item[][] = [];
   const parents = new Set([...items].map(({ parent }) => parent));

@@ -1,10 +1,13 @@
-/** What became of one content in another, as one text that shows both. Pure. */
+/** Diffs two versions of content into one tree that shows both. Pure. */
 import { type Content, Element, isLine, type Piece, type Run, Text } from "../content/content.ts";
 import { hunksOf } from "../content/hunks.ts";
 import { placesOf } from "../content/places.ts";
 import { markedWordsOf } from "../content/words.ts";
 
-/** `turned`: it is another kind of the same, as a heading that was a paragraph, or a task that is done. */
+/**
+ * `turned` means that an element changed its type or attributes, such as a paragraph that became a
+ * heading, or a ticked task.
+ */
 export type Change = "same" | "added" | "gone" | "turned";
 
 export type Shown<Author = never> =
@@ -45,11 +48,11 @@ export function compare(before: Content, now: Content): readonly Shown[] {
   return shown;
 }
 
-/** Whether there is anything but what stayed. */
+/** Whether the node or any descendant changed. */
 export const isChanged = (shown: Shown<unknown>): boolean =>
   shown.change !== "same" || (shown.kind === "element" && shown.children.some(isChanged));
 
-/** The same text, with who wrote which letters of it: `written` counts them in the order of reading. */
+/** Annotates content with authors. `written` gives their character counts in reading order. */
 export function withAuthors<Author>(
   content: Content,
   written: readonly (readonly [count: number, author: Author])[],
@@ -131,7 +134,7 @@ const wordsIn = (line: Content): readonly Word[] =>
       : [{ key: piece.key, isBlank: false, pieces: [piece] }],
   );
 
-/** Words in a row are one text again. */
+/** Appends a node, merging adjacent text with the same change and marks. */
 function joinTo(shown: Shown[], next: Shown): void {
   const last = shown.at(-1);
   const isSame =

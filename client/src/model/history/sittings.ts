@@ -1,18 +1,18 @@
 /**
- * Cuts what was written in a note into sittings, as people remember them: by who wrote, and where they paused.
- * Who writes at the same time as another sits with them. Pure: from authors and times to stretches.
+ * Groups a note's edits ("strokes") into editing sessions ("sittings") by author and by pauses.
+ * Authors who edit at the same time share one session. Pure.
  */
 
 export interface Stroke {
   readonly by: string;
-  /** As far as anybody knows; clocks of several people differ. */
+  /** Approximate, because the clocks of devices differ. */
   readonly atMs: number;
-  /** This person has not seen it yet: no sitting has some of each. */
+  /** True if the user has not seen this edit. A session never mixes seen and unseen edits. */
   readonly isNew: boolean;
 }
 
 export interface Sitting {
-  /** In the order in which they began. */
+  /** The authors, in the order of their first edits. */
   readonly by: readonly string[];
   readonly fromMs: number;
   readonly toMs: number;
@@ -21,13 +21,13 @@ export interface Sitting {
 
 const minuteMs = 60_000;
 const pauseMs = 5 * minuteMs;
-/** Whoever writes on for hours finds their way back, too. */
+/** The longest session, so that hours of continuous writing still give several versions. */
 const lengthMsMax = 60 * minuteMs;
-/** Times are told every half minute. */
+/** Edits this close together count as simultaneous. Times are recorded every half minute. */
 const togetherMs = 2 * minuteMs;
 
 export interface PlacedSitting extends Sitting {
-  /** Of its first stroke in the list. */
+  /** The index of the session's first edit in the list. */
   readonly at: number;
 }
 
@@ -48,7 +48,7 @@ export function sittingsOf(strokes: readonly Stroke[]): readonly PlacedSitting[]
   return sittings;
 }
 
-/** Whether the second, which comes after the first, is more of the same. */
+/** Whether `next` continues the session `before`. */
 export const continues = (before: Sitting, next: Sitting): boolean =>
   next.by.every((each) => before.by.includes(each)) && isNear(before, next, pauseMs);
 
@@ -60,8 +60,8 @@ export const joined = (before: Sitting, next: Sitting): Sitting => ({
 });
 
 /**
- * Where the sitting begins in which somebody goes on whom others have interrupted a moment ago; counted from the
- * end. All who wrote between have written with them.
+ * If this author was interrupted by others a moment ago, returns the negative index of the author's
+ * earlier session. Everyone who edited in between joins that session.
  */
 function interrupted(sittings: readonly Sitting[], next: Sitting): number | undefined {
   let after = next;

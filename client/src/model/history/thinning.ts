@@ -1,12 +1,12 @@
 /**
- * Which versions of a note are kept: all of the last day, then the last one of each hour, day, week and month,
- * the older the fewer. Named versions are no concern of this: they stay for ever.
+ * The retention policy for note versions: all from the last day, then the last of each hour, day,
+ * week and month as they get older. Named versions are not passed in, and are kept forever.
  */
 
 const hourMs = 3_600_000;
 const dayMs = 24 * hourMs;
 
-/** From that age on, one in so long. */
+/** From `ageMs` on, one version is kept per `everyMs`. */
 const schedule = [
   { ageMs: 730 * dayMs, everyMs: 28 * dayMs },
   { ageMs: 60 * dayMs, everyMs: 7 * dayMs },
@@ -14,7 +14,7 @@ const schedule = [
   { ageMs: dayMs, everyMs: hourMs },
 ] as const;
 
-/** Of one note, so that a long one does not fill a disk with its past. */
+/** The limit for all versions of one note, so that a long note's history does not fill the disk. */
 export const versionBytesMax = 16_000_000;
 
 export interface Kept {
@@ -22,7 +22,10 @@ export interface Kept {
   readonly bytes: number;
 }
 
-/** The places of those that go. The newest always stays, and so does the one at `pinned` unless space runs out. */
+/**
+ * Returns the indexes of the versions to delete. The newest always stays, and so does the one at
+ * `pinned` unless space runs out.
+ */
 export function thinned(
   versions: readonly Kept[],
   nowMs: number,
@@ -44,7 +47,7 @@ export function thinned(
   return gone;
 }
 
-/** Those in one slot are there for one another. Each of the last day has its own. */
+/** Only one version per slot is kept. Each version from the last day has its own slot. */
 function slotOf(toMs: number, nowMs: number): string | symbol {
   const step = schedule.find(({ ageMs }) => nowMs - toMs >= ageMs);
   return step === undefined ? Symbol("own") : `${step.everyMs} ${Math.floor(toMs / step.everyMs)}`;

@@ -2,7 +2,7 @@
 import { lenientTextOf } from "./text-of-file.ts";
 import type { VaultFile } from "./vault-file.ts";
 
-/** A text file is read as one string. */
+/** The size limit for text files, which are read as one string. */
 export const textBytesMax = 200_000_000;
 const headBytes = 65_536;
 

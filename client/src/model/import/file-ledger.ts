@@ -2,7 +2,10 @@
 import type { LeftOut, VaultFile } from "./vault-file.ts";
 
 export class FileLedger {
-  /** By `open`, which identifies a file after a reader has renamed it, and where two files have one path. */
+  /**
+   * Keyed by `open`, which identifies a file even after a rename or when two files have the same
+   * path.
+   */
   readonly #unused: Map<VaultFile["open"], string>;
   readonly #reasons = new Map<VaultFile["open"], string>();
 
@@ -10,12 +13,12 @@ export class FileLedger {
     this.#unused = new Map(files.map(({ open, path }) => [open, path]));
   }
 
-  /** Its content is imported or passed on, or the reader has reported it. */
+  /** Marks a file as handled: imported, passed on or already reported. */
   readonly use = ({ open }: VaultFile): void => {
     this.#unused.delete(open);
   };
 
-  /** Has no effect on a file that is also used. */
+  /** Records why a file is left out. Has no effect on a file that is also used. */
   readonly skip = ({ open }: VaultFile, reason: string): void => {
     this.#reasons.set(open, reason);
   };

@@ -1,4 +1,4 @@
-/** A text from elsewhere as a note: what it is called, and what stands in it. Pure. */
+/** Converts an imported text file to a note's title and content. Pure. */
 import type { Node } from "@tiptap/pm/model";
 import { clipped } from "@skein/shared/space/catalog-view.ts";
 import { isTaken } from "../note/attributes.ts";
@@ -11,9 +11,9 @@ import { writtenTags } from "../text/written-tags.ts";
 import { type FrontMatter, parseFrontMatter } from "./front-matter.ts";
 import { nameOf, withoutNotionId } from "./vault-map.ts";
 
-/** Longer ones are no notes: they would hold up whoever opens them. */
+/** Longer texts are not imported as notes, because opening them would block the page. */
 export const noteLettersMax = 500_000;
-/** Yjs, ProseMirror and people all read a note from the outside to the inside. */
+/** The nesting limit, because Yjs and ProseMirror read a note recursively. */
 const depthMax = 40;
 
 export interface TextHead {
@@ -24,7 +24,7 @@ export interface TextHead {
 
 const isMarkdown = (path: string): boolean => !/\.txt$/iu.test(path);
 
-/** What the list of notes needs to know before the whole is read. */
+/** Reads the title and front matter, which the note list needs before the body is parsed. */
 export function headOf(path: string, text: string): TextHead {
   const { front, body, isBroken } = isMarkdown(path) ? parseFrontMatter(text) : plainText(text);
   const [name] = splitName(nameOf(path));
@@ -37,7 +37,9 @@ const plainText = (body: string): ReturnType<typeof parseFrontMatter> => ({
   body,
 });
 
-/** Undefined for what is nested deeper than a note can be, or is none for another reason. */
+/**
+ * Parses the body. Returns undefined if it is nested too deeply or is otherwise invalid for a note.
+ */
 export function readForeign(
   path: string,
   text: string,
@@ -58,7 +60,7 @@ export function finishedNodes(
   try {
     document.check();
   } catch {
-    // Editors would delete such a part, with its words.
+    // Editors would delete an invalid block together with its text.
     return undefined;
   }
   const { content = [] } = document.toJSON() as SavedNode;
@@ -101,16 +103,16 @@ export function tagsInText(nodes: readonly SavedNode[]): readonly string[] {
   ];
 }
 
-/** Its first heading, if the file is called by it: programs write the title into both. */
+/** Returns the first heading if it matches the file name. Programs write the title into both. */
 function headingLike(body: string, name: string): string | undefined {
   const line = /^\s*#[^\S\n]+([^\n]+)/u.exec(body.slice(0, headingLettersMax))?.[1]?.trim();
   if (line === undefined) return undefined;
   const heading = wordsOf({ type: "doc", content: nodesIn(line) });
-  // Notion writes the title there, and what is left of it into the name.
+  // Notion puts the full title in the heading, and a reduced form in the file name.
   if (withoutNotionId(name) !== name) return heading;
   const [called, said] = [withoutNotionId(name), heading].map(bare);
   if (called === undefined || said === undefined || called === "") return undefined;
-  // Long names are cut.
+  // Long file names are truncated.
   const isCut = called.length >= cutFrom && said.startsWith(called);
   return isCut || said === called ? heading : undefined;
 }
@@ -121,7 +123,7 @@ const cutFrom = 30;
 const nodesIn = (line: string): readonly SavedNode[] =>
   (readMarkdown(line).toJSON() as SavedNode).content ?? [];
 
-/** What disks allow in names is left of both. */
+/** Keeps only letters and digits, because file names cannot contain every character. */
 const bare = (text: string): string =>
   text
     .normalize("NFC")

@@ -8,7 +8,9 @@ import { carriedStyle } from "../note/normalize-html.ts";
 const depthMax = 200;
 const skipped = /^(?:title|script|style|link|meta|base|template)$/u;
 const embedded = /^(?:i?frame|embed|object|video|audio|source)$/u;
-/** Handlers, and what would name a note or file of this space. */
+/**
+ * Attributes to drop: event handlers, and those that could reference a note or file of this space.
+ */
 const refused = /^(?:on|data-(?:note|file|source|md-))|^(?![a-z][\w-]*$)/u;
 
 /** Undefined if it is nested too deeply. Embedded pages and media become links. */

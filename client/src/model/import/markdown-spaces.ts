@@ -8,7 +8,7 @@ const property = /^[\p{L}\p{N}\s_-]{0,80}[\p{L}\p{N}]::?\s/u;
 
 const plain = (text: string): string => text.replaceAll(nonBreaking, " ");
 
-/** Code, prose and Skein's own exports keep theirs. */
+/** Replaces non-breaking spaces in syntax. Code, prose and Skein's own exports keep theirs. */
 export function withPlainSyntax(text: string): string {
   if (text.search(nonBreaking) < 0) return text;
   if (parseFrontMatter(text).front.isExported) return withPlainTasks(text);

@@ -38,7 +38,7 @@ export interface ReadContext extends Surroundings {
 }
 
 export interface AdapterContext {
-  /** Of the folder or archive. */
+  /** The name of the folder or archive. */
   readonly name: string;
   readonly signal: AbortSignal;
   readonly remark: (kind: Remark["kind"], path: string, words: string) => void;

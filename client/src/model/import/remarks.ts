@@ -1,4 +1,4 @@
-/** What an import could not take over as it was, for people. */
+/** An entry of the import report, about something that could not be imported unchanged. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { SavedNode } from "../export/space-file.ts";
 import { nameOf } from "./vault-map.ts";
@@ -6,9 +6,9 @@ import { textNode } from "./foreign-text.ts";
 
 export interface Remark {
   readonly kind: "left out" | "long" | "links" | "properties" | "letters" | "kept" | "changed";
-  /** Path of the file. */
+  /** The path of the file. */
   readonly of: string;
-  /** Of a link, where it was to lead; else what there is to say about the file. */
+  /** A link's missing target, or a description of what happened to the file. */
   readonly words: string;
   readonly note?: DocumentId | undefined;
 }
@@ -38,12 +38,15 @@ export function remarksAsNote(remarks: readonly Remark[]): SavedNode[] {
   });
 }
 
-/** For one file. */
+/** The most remarks listed for one file. */
 const shownMax = 20;
 /** With more links than this, a note is slow to open. */
 const filesPerPage = 500;
 
-/** The remarks for each note of the report. Every affected file is in one. */
+/**
+ * Splits the remarks into pages, one for each note of the report. Every affected file is on one
+ * page.
+ */
 export function reportPages(remarks: readonly Remark[]): Remark[][] {
   const byFile = Map.groupBy(remarks, ({ of }) => of).values();
   const pages = Map.groupBy(byFile, (_, at) => Math.floor(at / filesPerPage));

@@ -3,10 +3,15 @@ import { readSpaceFile, spaceFileName } from "../export/space-file.ts";
 import { FileLedger } from "./file-ledger.ts";
 import type { CommentedNote, Vault, VaultFile } from "./vault-file.ts";
 
-/** It has all that was ever said in channels, too, and is read in one. */
+/**
+ * The limit for `space.json`, which also contains every channel message and is read as one string.
+ */
 const spaceFileBytesMax = 200_000_000;
 
-/** Of an export of a whole space: what was said in channels is no note, and what was said about notes comes with them. */
+/**
+ * Reduces an export of a whole space to its notes. Channel messages are left out, and comments stay
+ * with their notes.
+ */
 export async function notesOfSpace(vault: Vault): Promise<Vault> {
   const space = vault.files.find(({ path }) => path === spaceFileName);
   if (space === undefined || !vault.files.some(({ path }) => path.startsWith("notes/"))) {
@@ -30,7 +35,9 @@ export async function notesOfSpace(vault: Vault): Promise<Vault> {
   return { ...vault, files, leftOut: [...vault.leftOut, ...lost], ...(notes && { notes }) };
 }
 
-/** Undefined if the file is damaged, too large, or from before it told where notes lie. */
+/**
+ * Returns undefined if the file is corrupted, too large, or too old to record the paths of notes.
+ */
 async function commentedNotes({
   size,
   open,

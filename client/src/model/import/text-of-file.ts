@@ -66,7 +66,10 @@ function utf16Of(bytes: Uint8Array): string | undefined {
   });
 }
 
-/** By HTML or XML. A declaration that can be read as ASCII is not UTF-16, whatever it says. */
+/**
+ * Returns the encoding that HTML or XML declares. A declaration that is readable as ASCII is not
+ * UTF-16, whatever it says.
+ */
 function declaredEncoding(bytes: Uint8Array): string | undefined {
   const head = new TextDecoder().decode(bytes.subarray(0, 2_048));
   const name = /<(?:meta|\?xml)[^>]*(?:charset|encoding)=["']?(?!utf)([\w-]+)/iu.exec(head)?.[1];

@@ -1,14 +1,14 @@
-/** What somebody brings from elsewhere: files under paths, from a folder or an archive. */
+/** The input of an import. A vault is a list of files with paths, from a folder or an archive. */
 
 import type { SavedComment } from "../export/space-file.ts";
 
 export interface VaultFile {
-  /** From the folder on, with slashes; none of its parts is empty, `.` or `..`. */
+  /** Relative to the root, with forward slashes. No segment is empty, `.` or `..`. */
   readonly path: string;
   readonly size: number;
-  /** When somebody changed it last, if that is known. */
+  /** The modification time, if known. */
   readonly modifiedMs: number | undefined;
-  /** Rejects with what is wrong with it, in words (`Unreadable`). */
+  /** Rejects with `Unreadable`, whose message describes the problem. */
   readonly open: (signal: AbortSignal) => Promise<Blob>;
   /** The folder of its archive, if several were chosen together. */
   readonly root?: string;
@@ -20,7 +20,7 @@ export interface VaultFile {
   readonly isChatArchive?: boolean;
 }
 
-/** A file, and why it does not come in. */
+/** A file that is not imported, and the reason. */
 export interface LeftOut {
   readonly path: string;
   readonly reason: string;
@@ -30,28 +30,28 @@ export interface Vault {
   readonly name: string;
   readonly files: readonly VaultFile[];
   readonly leftOut: readonly LeftOut[];
-  /** Of an export of a space. */
+  /** Present if the vault is an exported space. */
   readonly notes?: readonly CommentedNote[];
   /** The private audiences of a Skein export that have notes, each laid out like an exported space. */
   readonly privateParts?: readonly Vault[];
 }
 
-/** A note of an export, and what people said about it. */
+/** A note of a Skein export, with its comments. */
 export interface CommentedNote {
   readonly path: string;
-  /** By which comments name it. */
+  /** The id by which comments link to it. */
   readonly id: string | undefined;
   readonly comments: readonly SavedComment[];
 }
 
-/** Its message is for people: "is encrypted". */
+/** The message is shown to the user after the file name, for example "is encrypted". */
 export class Unreadable extends Error {
   override readonly name = "Unreadable";
 }
 
 /**
- * The path as parts by which it can be looked up, whoever wrote it. Undefined for one that leads out of its
- * folder: nothing honest has it.
+ * Normalizes an untrusted path for lookups. Returns undefined if it is too deep or leads outside
+ * its folder, which no legitimate archive does.
  */
 export function cleanPath(path: string): string | undefined {
   const parts = path
@@ -64,7 +64,7 @@ export function cleanPath(path: string): string | undefined {
   return leadsOut || parts.length === 0 || parts.length > depthMax ? undefined : parts.join("/");
 }
 
-/** Nobody sorts deeper than that. */
+/** Deeper than any real folder structure. */
 const depthMax = 40;
 
 /** Why `cleanPath` refused a path. */
@@ -79,7 +79,7 @@ export const isOfProgram = (path: string): boolean =>
     path,
   ) || /(?:^|\/)(?:thumbs\.db|desktop\.ini|icon\r)$/iu.test(path);
 
-/** What somebody chose in a browser: a folder, or some files. */
+/** Builds a vault from the folder or files that the user chose in the browser. */
 export function chosenVault(chosen: readonly File[]): Vault {
   const files: VaultFile[] = [];
   const leftOut: LeftOut[] = [];
@@ -95,7 +95,7 @@ export function chosenVault(chosen: readonly File[]): Vault {
   return withoutRoot({ name: "", files, leftOut });
 }
 
-/** A folder that everything lies in gives its name to the whole. */
+/** If all files are in one folder, strips it from the paths and uses it as the vault's name. */
 export function withoutRoot(vault: Vault): Vault {
   // macOS adds this folder beside the one that it compresses.
   const own = vault.files.filter(({ path }) => !path.startsWith("__MACOSX/"));

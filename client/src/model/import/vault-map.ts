@@ -1,4 +1,4 @@
-/** Where the links of a text lead, among all that came with it: by path, by name, or by the id that Notion gives. */
+/** Resolves links between imported files by path, by name, or by Notion's id. */
 import { splitName } from "../export/file-names.ts";
 import { decodeAddress } from "../export/wiki-links.ts";
 import { parseUrl } from "../../platform/parse-url.ts";
@@ -12,7 +12,7 @@ export interface Item {
 
 const folded = (text: string): string => text.normalize("NFC").toLowerCase();
 
-/** "Garden 0123…": what Notion adds to each name, so that none is there twice. */
+/** Matches the id that Notion appends to make each name unique: "Garden 0123…". */
 const notionId =
   /[ -]([0-9a-f]{32}|[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})(?:_all)?(?=$|\.[a-z]+$)/iu;
 
@@ -51,8 +51,8 @@ export class VaultMap<Known extends Item> {
   }
 
   /**
-   * @param isName as `[[name]]` has it; else an address as links have them.
-   * @param preferred paths that win among equally good ones.
+   * @param isName Whether `address` is a `[[name]]` instead of a link address.
+   * @param preferred Paths that win among equally good matches.
    */
   find(
     address: string,
@@ -113,7 +113,7 @@ function index<Known>(map: Map<string, Known[]>, names: readonly string[], item:
   }
 }
 
-/** Undefined for what leads out of the whole. */
+/** Resolves a relative path. Returns undefined if it leads outside the vault. */
 function resolved(address: string, folder: string): string | undefined {
   const parts = address.startsWith("/") || folder === "" ? [] : folder.split("/");
   for (const part of address.split("/")) {

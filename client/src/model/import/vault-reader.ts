@@ -57,7 +57,10 @@ export class VaultReader {
   #charsLeft = charsHeldMax;
   #maps: ReadonlyMap<string | undefined, VaultMap<Item>> | undefined;
 
-  /** @param newId gets a text that is the same whenever the same note is read. */
+  /**
+   * @param newId Creates a note's id from a string that is the same each time that note is
+   * imported.
+   */
   constructor(newId: (source: string) => DocumentId, signal: AbortSignal) {
     this.#newId = newId;
     this.#signal = signal;
@@ -203,7 +206,7 @@ export class VaultReader {
     return this.#maps.get(from.root)?.find(address, from.linksFrom ?? from.path, isName)?.path;
   }
 
-  /** Undefined for what cannot be a note. It is attached as a file. */
+  /** Returns undefined if the file cannot be a note. It is then attached instead. */
   async #textOf(file: SourceFile): Promise<string | undefined> {
     const { path, size, format } = file;
     const charsMax = format?.charsMax ?? noteLettersMax;

@@ -1,4 +1,4 @@
-/** Makes a link out of the first words of a text that name a note. Pure. */
+/** Turns the first plain-text mention of a note's title into a link. Pure. */
 import {
   type Content,
   Element,
@@ -11,7 +11,7 @@ import {
 } from "../content/content.ts";
 import { linklessBlocks, linklessMarks } from "./linkless.ts";
 
-/** The same content where there are none. */
+/** Returns `content` itself if `said` does not match. */
 export function linkWords(content: Content, said: RegExp, link: Element): Content {
   let isDone = false;
   const within = (pieces: Content): Content =>

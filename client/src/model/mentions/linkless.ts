@@ -1,4 +1,6 @@
-/** Where no link to a note can stand: what these are in the schema of notes (model/note/note-kit.ts). */
+/**
+ * The blocks and marks of the note schema (model/note/note-kit.ts) that cannot contain a note link.
+ */
 
 export const linklessBlocks: ReadonlySet<string> = new Set(["codeBlock", "detailsSummary"]);
 export const linklessMarks: readonly string[] = ["link", "code", "source"];

@@ -1,18 +1,19 @@
 /**
- * Which attributes are taken from a document. Whoever writes in it may put anything there, and some become
- * classes of the page or say where a link opens: with them a link could lie over the whole app.
+ * Validates node and mark attributes from a document. Any writer can store any value, and some
+ * attributes become CSS classes or link targets. Unchecked, they could make a link cover the whole
+ * app.
  */
 
-/** As a ProseMirror schema has them. */
+/** Attribute specs, as in a ProseMirror schema. */
 type KnownAttributes = Readonly<Record<string, { readonly default?: unknown }>>;
 
 export function isTaken(name: string, value: unknown, known: KnownAttributes): boolean {
   if (value === known[name]?.default) return true;
   if (name === "class" || name === "rel" || name === "target") return false;
-  // A code block has it in its class.
+  // A code block's language becomes part of its CSS class.
   if (name === "language") return typeof value === "string" && /^\S*$/u.test(value);
   if (name === "align") return ["left", "center", "right"].includes(String(value));
-  // A cell that claims a million columns would have everybody's page count them.
+  // A cell that spans a million columns would freeze every reader's page.
   if (name === "colspan" || name === "rowspan") return isWhole(value, 1, spanMax);
   if (name === "colwidth") {
     return (
@@ -22,7 +23,7 @@ export function isTaken(name: string, value: unknown, known: KnownAttributes): b
   return value === null || ["string", "number", "boolean"].includes(typeof value);
 }
 
-/** Of columns or rows that one cell may cover. */
+/** The most columns or rows that one cell may span. */
 const spanMax = 100;
 
 const isWhole = (value: unknown, min: number, max: number): boolean =>
@@ -34,11 +35,11 @@ export interface Spans {
 }
 
 /**
- * How many more places a table has than cells. An editor counts them all, and fills those that no cell covers: one
- * long row and many short ones make millions.
+ * Returns how many more grid positions a table has than cells. The editor counts all positions and
+ * fills the uncovered ones, so one long row with many short ones can create millions.
  */
 export function gapsOf(rows: readonly (readonly Spans[])[]): number {
-  /** By row the columns of the cells that end above it. */
+  /** For each row, the number of columns whose cells end just above it. */
   const ending = new Map<number, number>();
   let [covered, width, cells] = [0, 0, 0];
   for (const [at, row] of rows.entries()) {

@@ -1,4 +1,4 @@
-/** A box around what should not be missed: the five kinds that GitHub's Markdown has. */
+/** The callout node: a highlighted box, in the five kinds of GitHub's Markdown alerts. */
 import { InputRule, mergeAttributes, Node } from "@tiptap/core";
 import { findWrapping } from "@tiptap/pm/transform";
 
@@ -8,7 +8,7 @@ export type CalloutKind = (typeof calloutKinds)[number];
 declare module "@tiptap/core" {
   interface Commands<ReturnType> {
     callout: {
-      /** Around the selected blocks, or another kind for the one around them. */
+      /** Wraps the selected blocks in a callout, or changes the kind of the enclosing one. */
       setCallout: (kind: CalloutKind) => ReturnType;
     };
   }
@@ -55,7 +55,9 @@ export const Callout = Node.create({
     };
   },
 
-  /** `[!tip]` at the beginning of a paragraph, with `>` before it or without. */
+  /**
+   * Typing `[!tip]` at the start of a paragraph, with or without `>` before it, creates a callout.
+   */
   addInputRules() {
     return [
       new InputRule({

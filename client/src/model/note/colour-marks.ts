@@ -1,11 +1,11 @@
 /**
- * Lines under words, what a marker leaves behind them, and colours of their letters. A colour has a name and no
- * value: the page gives it one that can be read, in light and in dark. The names are CSS's own, so another editor
- * that a note is published to, and a browser that opens an export, show something like it.
+ * The marks for underline, highlight and text colour. Colours are stored by name, and the
+ * stylesheet picks legible values for light and dark mode. The names are CSS colour names, so
+ * external editors and exports show something similar.
  */
 import { Mark, mergeAttributes } from "@tiptap/core";
 
-/** By the names under which they stand in a note, what people call them. */
+/** Maps each stored colour name to its label. */
 export const letterColours: ReadonlyMap<string, string> = new Map([
   ["red", "Red"],
   ["brown", "Brown"],
@@ -27,11 +27,11 @@ export const markerColours: ReadonlyMap<string, string> = new Map([
   ["lightgray", "Grey"],
 ]);
 
-/** Others may have put anything there: it stays, and shows as plain words. */
+/** An unknown colour from a peer is preserved, but rendered as plain text. */
 const shown = (colours: ReadonlyMap<string, string>, color: unknown) =>
   typeof color === "string" && colours.has(color) ? { "data-color": color } : {};
 
-/** In Markdown they are HTML, and so around what has marks of its own there. */
+/** These marks become HTML in Markdown, which has to enclose Markdown's own marks. */
 const priority = 900;
 
 const Underline = Mark.create({
@@ -40,7 +40,8 @@ const Underline = Mark.create({
   parseHTML: () => [
     { tag: "u" },
     {
-      // As word processors write it. Links have such a line by themselves.
+      // Word processors underline with a style. Links are ignored, since they are underlined by
+      // default.
       tag: "span",
       consuming: false,
       getAttrs: (element) => {
@@ -77,7 +78,7 @@ const Highlight = Mark.create({
   },
 });
 
-/** Colours of other pages stay there: nobody has chosen them for this one. */
+/** Parses only Skein's own colours. Those pasted from other pages were not chosen for this one. */
 const LetterColour = Mark.create({
   name: "textStyle",
   priority,

@@ -1,6 +1,7 @@
 /**
- * Nodes that the app draws: a note that another one names, a picture, a file. What draws them comes after the
- * note (aids/islands.tsx); until then, and for a reader without a connection, their words stand there.
+ * Node views that React renders: note links, images and files. The rendering code
+ * (aids/islands.tsx) loads after the note. Until then, or if it cannot be loaded offline, they show
+ * plain text.
  */
 import type { Editor, NodeViewRenderer } from "@tiptap/core";
 import type { Node } from "@tiptap/pm/model";
@@ -11,19 +12,19 @@ export interface Island {
   readonly key: string;
   readonly dom: HTMLElement;
   readonly node: Cell<Node>;
-  /** Where it stands; undefined once it is gone. */
+  /** Returns the node's position, or undefined once it is deleted. */
   readonly getPos: () => number | undefined;
 }
 
 let count = 0;
 const byEditor = new WeakMap<Editor, Cell<readonly Island[]>>();
 
-/** In no order. */
+/** Returns the editor's islands, in no particular order. */
 export function islandsOf(editor: Editor): Cell<readonly Island[]> {
   return getOrInsert(byEditor, editor, () => new Cell<readonly Island[]>([]));
 }
 
-/** @param words what stands there before it is drawn. */
+/** @param words Returns the placeholder text, shown until React renders the node. */
 export const islandView =
   (tag: "span" | "div", words: (node: Node) => string): NodeViewRenderer =>
   ({ editor, node, getPos }) => {
@@ -42,7 +43,8 @@ export const islandView =
         return true;
       },
       ignoreMutation: () => true,
-      // What is pressed or typed in it is its own business; that it is dragged is the editor's.
+      // Controls inside the node handle their own events, except dragging, which the editor
+      // handles.
       stopEvent: ({ type, target }) =>
         !/^(?:drag|drop)/u.test(type) &&
         target instanceof Element &&

@@ -1,6 +1,6 @@
 /**
- * Links, in the form in which Tiptap's own extension stores them. That one always loads a finder of
- * addresses, with all top-level domains there are, to answer what model/text/linkify.ts does as well.
+ * The link mark, stored in the same form as Tiptap's Link extension. That extension always loads a
+ * URL detector with every top-level domain, which would duplicate model/text/linkify.ts.
  */
 import { Mark, mergeAttributes, PasteRule } from "@tiptap/core";
 import { Plugin } from "@tiptap/pm/state";
@@ -41,7 +41,7 @@ export const Link = Mark.create({
     },
     {
       tag: "a[href]",
-      // How it opens is ours to say.
+      // Override the pasted attributes that control how the link opens.
       getAttrs: (element) => {
         const href = element.getAttribute("href");
         return isLinkAddress(href) ? { target: "_blank", rel, class: null } : false;
@@ -67,7 +67,7 @@ export const Link = Mark.create({
     };
   },
 
-  /** Addresses in what is pasted; those that lead somewhere already stay as they are. */
+  /** Links the URLs in pasted text, except those that are already links. */
   addPasteRules() {
     return [
       new PasteRule({
@@ -93,7 +93,8 @@ export const Link = Mark.create({
     return [
       new Plugin({
         props: {
-          // In text that can be edited the browser follows no link by itself, and a mere click puts the caret there.
+          // Browsers do not follow links in editable text. A plain click places the caret, and Ctrl
+          // or Cmd opens the link.
           handleClick: (view, _, event) => {
             const link = event.target instanceof Element && event.target.closest("a[href]");
             const isMeant = event.button === 0 && (event.ctrlKey || event.metaKey);
@@ -101,7 +102,7 @@ export const Link = Mark.create({
             openLink(link.getAttribute("href") ?? "");
             return true;
           },
-          /** An address over selected words becomes where they lead. */
+          /** Pasting a URL over selected text links that text. */
           handlePaste: (view, event) => {
             const address = event.clipboardData?.getData("text/plain").trim() ?? "";
             const { selection, tr } = view.state;

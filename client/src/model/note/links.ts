@@ -1,17 +1,17 @@
 /**
- * Links by shortcut, and as you type: `[words](https://…)`, and an address followed by a space. Tiptap's own autolink
- * answers every change of the document, those of others included, so that each reader would write the
- * link once more; input rules answer only the keys of this person.
+ * Validates and opens links, and creates them by shortcut or while typing: `[text](https://…)`, or
+ * a URL followed by a space. Tiptap's autolink reacts to remote changes too, so every reader would
+ * write the link again. Input rules react only to local typing.
  */
 import { Extension, InputRule } from "@tiptap/core";
 import { segmentsOf } from "../text/linkify.ts";
 import { parseUrl } from "../../platform/parse-url.ts";
 
-/** Not every scheme: some start programs with arguments that the link chooses. */
+/** An allowlist, because some schemes start programs with arguments that the link controls. */
 const appAddress =
   /^(?:tel|sms|zotero|obsidian|logseq|notion|evernote|bear|x-devonthink-item):[^\s<>]+$/iu;
 
-/** Web, mail and known app addresses in full; nothing relative, no scripts, no data. */
+/** Accepts absolute web, mail and known app URLs. Relative, script and data URLs are rejected. */
 export function isLinkAddress(address: string | null | undefined): boolean {
   if (typeof address === "string" && appAddress.test(address)) return true;
   if (typeof address !== "string" || !/^(?:https?|mailto):/iu.test(address)) return false;
@@ -19,7 +19,7 @@ export function isLinkAddress(address: string | null | undefined): boolean {
   return url !== null && (url.protocol === "mailto:" || url.hostname !== "");
 }
 
-/** Not by `window.open`, during which Firefox lets no transaction of the database go on (storage/idb-kv.ts). */
+/** Avoids `window.open`, during which Firefox blocks IndexedDB transactions (storage/idb-kv.ts). */
 export function openLink(href: string): void {
   if (!isLinkAddress(href)) return;
   const app = `${location.origin}${location.pathname}`;

@@ -5,7 +5,7 @@
 
 export interface NoteMention {
   readonly member: string;
-  /** As it was written. */
+  /** The member's name when the mention was written. */
   readonly name: string;
 }
 

@@ -38,7 +38,7 @@ function joinSublists(root: Element): void {
   }
 }
 
-/** The schema requires it. Any other first block would end the list. */
+/** The schema requires a paragraph first. Any other first block would end the list. */
 function startItemsWithParagraphs(root: Element): void {
   for (const item of root.querySelectorAll("li")) {
     const first = firstContent(item);

@@ -1,20 +1,20 @@
 /**
- * A picture or another file in a note. Here it stands by its name alone (runtime/files/note-files.ts says why); how
- * wide a picture is, and what is said of it, belongs to the note.
+ * The node for an image or file in a note. It references the file only by name
+ * (runtime/files/note-files.ts explains why). The width, caption and alt text are part of the note.
  */
 import { mergeAttributes, Node } from "@tiptap/core";
 import { islandView } from "./islands.ts";
 
 export interface FileAttributes {
-  /** `nameOfObject` of what it holds. */
+  /** The `nameOfObject` of the stored file. */
   readonly file: string;
   readonly name: string;
-  /** For those who cannot see the picture. */
+  /** The description for screen readers. */
   readonly alt: string;
   readonly caption: string;
-  /** Of the text's width, in percent. */
+  /** As a percentage of the text width. */
   readonly width: number;
-  /** Of a picture, in pixels, so that there is room for it before it has come; 0 for any other file. */
+  /** An image's size in pixels, to reserve space before it loads. 0 for other files. */
   readonly pictureWidth: number;
   readonly pictureHeight: number;
 }

@@ -1,9 +1,10 @@
 /**
- * What a note is made of. The set is the note's format: adding a kind of node here makes notes that
- * older versions show read-only, so it takes a new version in shared/note/note-schema.ts.
+ * The note schema, as Tiptap extensions. This set defines the note format. Older versions show a
+ * note with an unknown node read-only, so adding one needs a new version in
+ * shared/note/note-schema.ts.
  *
- * Each extension by itself and not the starter kit, which brings a second history and a finder of links
- * along: a tenth of what the first note loads.
+ * Extensions are listed individually, because StarterKit includes a second undo history and a link
+ * detector, a tenth of the editor bundle.
  */
 import type { Extensions } from "@tiptap/core";
 import { Blockquote } from "@tiptap/extension-blockquote";
@@ -41,7 +42,7 @@ import { scriptMarks } from "./script-marks.ts";
 import { NoteTable } from "./table.ts";
 import { toggleParts } from "./toggle.ts";
 
-/** Code is in no dictionary. */
+/** Turns off spell checking in code. */
 const unchecked = { HTMLAttributes: { spellcheck: "false" } };
 
 /** Tiptap's rules delete asterisks and underscores that are not markup. The editor has its own (emphasis.ts). */

@@ -1,6 +1,7 @@
 /**
- * A note that this one names. Like in messages it is known by its id and shows by the title that it has now; the
- * one that it had when somebody wrote this stands beside the id, for whoever lacks the note.
+ * The node for a link to another note. As in messages, it stores the note's id and shows its
+ * current title. The title at the time of writing is stored too, for readers who do not have that
+ * note.
  */
 import { mergeAttributes, Node } from "@tiptap/core";
 import { islandView } from "./islands.ts";
@@ -25,7 +26,7 @@ export const NoteLink = Node.create({
   parseHTML: () => [
     {
       tag: "a[data-note]",
-      // Before the rule for other links.
+      // Takes precedence over the rule for ordinary links.
       priority: 1_001,
       getAttrs: (element) => isId(element.getAttribute("data-note")) && null,
     },

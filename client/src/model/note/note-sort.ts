@@ -1,4 +1,4 @@
-/** In which order somebody sees the notes: their own choice, on all their devices. */
+/** The sort order of the note list, a personal setting that applies on all of a user's devices. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { CatalogNote } from "@skein/shared/space/catalog-view.ts";
 
@@ -14,7 +14,7 @@ export const sortWords: Readonly<Record<NoteSort, string>> = {
 
 const names = new Intl.Collator(undefined, { numeric: true, sensitivity: "base" });
 
-/** Folders first, unless they are arranged by hand. */
+/** Folders come first, except in manual order. */
 export function sorted(
   notes: readonly CatalogNote[],
   sort: NoteSort,

@@ -1,28 +1,33 @@
 /**
- * Cuts a large pasted text into slices that are inserted one per transaction, with the page free to
- * paint between them. Each becomes an operation of its own, far below the size limit of an entry, and
- * no slice makes a paragraph that a browser would take seconds to lay out.
+ * Splits a large pasted text into slices that are inserted one per transaction, so the page can
+ * paint in between. Each slice becomes its own operation, well below the size limit of a log entry.
+ * Paragraphs are capped too, so none takes seconds to lay out.
  */
 
-/** Pasted in one go below this. */
+/** Text up to this length is pasted in one transaction. */
 export const pasteCharsDirect = 20_000;
-/** More than this is explained and not inserted. */
+/** Longer text is refused with an explanation. */
 export const pasteCharsMax = 3_000_000;
-/** Rich text beyond this is pasted as plain text: parsing it would stop the page. */
+/** Longer HTML is pasted as plain text, because parsing it would freeze the page. */
 export const pasteHtmlCharsMax = 300_000;
 
-/** A table of more cells is pasted as lines of text: each change in it would have all of them laid out. */
+/**
+ * A table with more cells is pasted as lines of text, because every edit lays out all its cells.
+ */
 export const pasteCellsMax = 2_000;
 
-/** As Yjs writes it; below the 64 KiB of an entry's body with room for what stands around it. */
+/** The encoded size of a slice. It leaves room for overhead within an entry's 64 KiB body. */
 const sliceBytesMax = 40_000;
-/** What a paragraph costs beside its words: two structs with their ids. */
+/** The overhead of a paragraph: two Yjs structs with their ids. */
 const paragraphBytes = 24;
 const paragraphCharsMax = 8_000;
 
 const encoder = new TextEncoder();
 
-/** Slices of paragraphs; joined they are the text, with over-long lines broken at a space where there is one. */
+/**
+ * Returns slices of paragraphs that together make up the text. Overlong lines are broken, at a
+ * space if possible.
+ */
 export function pasteSlices(text: string): string[][] {
   const slices: string[][] = [];
   let slice: string[] = [];
@@ -49,7 +54,7 @@ function broken(line: string): string[] {
   while (rest.length > paragraphCharsMax) {
     const space = rest.lastIndexOf(" ", paragraphCharsMax);
     let at = space > paragraphCharsMax / 2 ? space + 1 : paragraphCharsMax;
-    // Never between the two halves of a character outside the basic plane.
+    // Never split a surrogate pair.
     if (/[\uD800-\uDBFF]/u.test(rest.charAt(at - 1))) at--;
     parts.push(rest.slice(0, at));
     rest = rest.slice(at);

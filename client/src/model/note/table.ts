@@ -1,7 +1,7 @@
 /**
- * Tables as Tiptap has them, with one difference: a table whose rows are not equally long is made whole by
- * those who change it, and not by everybody who looks. Two people who add a column at once leave such a
- * table behind, and each reader's repair would add cells of its own.
+ * Tiptap's table, with one difference: a table with uneven rows is repaired only by a user who
+ * edits it, not by every viewer. Two concurrent column insertions produce such a table, and each
+ * viewer's repair would add its own cells.
  */
 import { InputRule } from "@tiptap/core";
 import { Table } from "@tiptap/extension-table/table";
@@ -17,7 +17,7 @@ const columnPxMin = 64;
 const isMine = (transaction: Transaction): boolean =>
   transaction.docChanged && transaction.getMeta(ySyncPluginKey) === undefined;
 
-/** Of the table that the rows among these make. */
+/** Applies `gapsOf` to the table rows among these nodes. */
 export const gapsAmong = (nodes: readonly Node[]): number =>
   gapsOf(
     nodes.flatMap(({ type, children }) =>
@@ -25,7 +25,10 @@ export const gapsAmong = (nodes: readonly Node[]): number =>
     ),
   );
 
-/** Where nothing stands behind the table with the caret, people could not write on. */
+/**
+ * Adds a paragraph after the current table if nothing follows it, so that the user can continue
+ * typing.
+ */
 export function lineBehindTable(tr: Transaction): boolean {
   const { $from } = tr.selection;
   for (let depth = $from.depth; depth > 0; depth--) {
@@ -80,10 +83,11 @@ export const NoteTable = Table.extend({
         ...editing.spec,
         appendTransaction(transactions, before, now) {
           try {
-            // It looks at the tables that differ between the two.
+            // It repairs the tables that differ between the two states, so equal states disable it.
             return repair?.(transactions, transactions.some(isMine) ? before : now, now);
           } catch (error) {
-            // Whoever selects a row that is shorter than others; the selection stays as it is.
+            // Thrown when a row that is shorter than the others is selected. Leave the selection
+            // unchanged.
             if (error instanceof RangeError) return null;
             throw error;
           }
@@ -91,7 +95,7 @@ export const NoteTable = Table.extend({
       }),
     ];
   },
-  /** `| One | Two |` and Enter: the header row of a table. */
+  /** Typing `| One | Two |` and Enter creates a table with that header row. */
   addInputRules() {
     return [
       new InputRule({
@@ -122,6 +126,6 @@ export const NoteTable = Table.extend({
       }),
     ];
   },
-  // The resizing plugin brings the view of a table, for readers as well.
+  // The resizing plugin provides the table's node view, for readers as well.
   addNodeView: () => null,
 }).configure({ cellMinWidth: columnPxMin });

@@ -1,6 +1,6 @@
 /**
- * What can be folded away under its first line. Whether it is open is each reader's own business and stands
- * nowhere in the note.
+ * The toggle block, whose content collapses under its first line. The open state is local to each
+ * reader and is not stored in the note.
  */
 import { Details, DetailsContent, DetailsSummary } from "@tiptap/extension-details";
 
@@ -8,7 +8,8 @@ const Toggle = Details.configure({
   renderToggleButton: ({ element, isOpen }) => {
     element.setAttribute("aria-label", "Show or hide content");
     element.setAttribute("aria-expanded", String(isOpen));
-    // Tiptap does this a moment later, and takes the caret from where somebody has gone by then.
+    // Focus immediately. Tiptap does it slightly later, and would take the focus from wherever the
+    // user has moved.
     element.onclick = () =>
       element
         .closest<HTMLElement>(".ProseMirror[contenteditable=true]")

@@ -1,6 +1,6 @@
 /**
- * Where in the app a person is, as the fragment of the address: nothing of it ever reaches a relay. Also
- * takes invite links out of the address bar before anything else may look at them.
+ * The app's routes, encoded in the URL fragment so that they never reach a relay. This file also
+ * removes invite links from the address bar before other code can read them.
  */
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 
@@ -21,21 +21,24 @@ export type Place =
       readonly kind: "note";
       readonly space: SpaceTag;
       readonly note: DocumentId;
-      /** A comment on it, as below. */
+      /** The comment to show, in the same form as a channel's `message`. */
       readonly message?: string;
     }
   | {
       readonly kind: "channel";
       readonly space: SpaceTag;
       readonly channel: DocumentId;
-      /** Where it is opened, as `OpenChannel.reach` takes it; the address loses it at once. */
+      /**
+       * The message to open the channel at, as `OpenChannel.reach` takes it. It is removed from the
+       * URL immediately.
+       */
       readonly message?: string;
     };
 
 const pattern =
   /^\/s\/([0-9a-f]{32})(?:\/(?:(notes|channels|members|trash|archive|unread|saved|tasks)|(?:n\/([0-9a-f]{16})|c\/([0-9a-f]{16}))(?:\/m\/([0-9a-f@:]+))?))?\/?$/;
 
-/** Anything that is not an address of ours is the start. */
+/** Parses a route. An unknown path gives the start page. */
 export function placeOf(path: string): Place {
   const match = pattern.exec(path);
   if (match === null) return { kind: "start" };
@@ -67,17 +70,18 @@ export function documentOf(place: Place): DocumentId | undefined {
 }
 
 /**
- * Whether a fragment is an invite or links a device, whole or damaged: it must leave the address bar at once.
- * So does a scanned safety number, which is no place either.
+ * Whether a fragment is an invite or device link, even a malformed one, and so must leave the
+ * address bar immediately. The same applies to a scanned safety number, which is not a route
+ * either.
  */
 export function isInvite(fragment: string): boolean {
   return /^#?\/?(?:join|link|compare)(?:\/|$)/i.test(fragment);
 }
 
-/** Of a link that `takeInvite` has taken: whether it is that of another device of one's own. */
+/** Whether a link from `takeInvite` links another of the user's devices. */
 export const linksDevice = (link: string): boolean => /#\/?link(?:\/|$)/i.test(link);
 
-/** Of a link that `takeInvite` has taken: whether somebody has scanned a safety number. */
+/** Whether a link from `takeInvite` is a scanned safety number. */
 export const isComparison = (link: string): boolean => /#\/?compare(?:\/|$)/i.test(link);
 
 interface Page {
@@ -86,8 +90,8 @@ interface Page {
 }
 
 /**
- * Takes an invite out of the address bar and returns the link as it was opened; the entry in the
- * browser's history is overwritten, so that neither reload nor "back" shows the secret again.
+ * Removes an invite from the address bar and returns the original link. The history entry is
+ * replaced, so neither reload nor Back shows the secret again.
  */
 export function takeInvite({ location, history }: Page): string | undefined {
   if (!isInvite(location.hash)) return undefined;

@@ -1,7 +1,8 @@
 /**
- * Messages, to be gone through one by one. They are found newest first and never ranked, and there may be a
- * million: an inverted index of them took many times the memory (docs/design/search.md). A few hundred
- * of them are one text, a line each, which is what the database keeps and what `indexOf` is fast in.
+ * Searches messages by linear scan. Results are newest first and never ranked, and there may be a
+ * million messages, for which an inverted index needs many times the memory
+ * (docs/design/search.md). Each batch of a few hundred messages is one string with a line per
+ * message. The database stores that string, and `indexOf` scans it quickly.
  */
 import { orderKey } from "@skein/shared/chat/order-key.ts";
 import type { Stamp } from "@skein/shared/crdt/crdt.ts";
@@ -10,41 +11,46 @@ import { writtenTags } from "../text/written-tags.ts";
 import { foundMax, isWhereSought, saysLink, type TextQuery } from "./text-query.ts";
 import { matchesInside, indexedTermsOf, spellingsOf, termsOf } from "../text/words.ts";
 
-/** A message as it is now. */
+/** The current state of a message. */
 export interface SaidMessage extends Stamp {
   readonly atMs: number;
   readonly text: string;
-  /** Names of the files that it has. */
+  /** The names of its attachments. */
   readonly files: string | undefined;
 }
 
-/** Of messages, the newest first. It is kept on the disk: another form of it needs another `wordsForm`. */
+/**
+ * The search data of a batch, newest message first. It is stored on disk, so a format change needs
+ * a new `wordsForm`.
+ */
 export interface MessageWords {
   readonly form: number;
   readonly authors: readonly ReplicaId[];
-  /** For each message: place of its author, seq, index, Lamport time, `atMs`. */
+  /** For each message: the index into `authors`, seq, index, Lamport time, `atMs`. */
   readonly numbers: readonly number[];
-  /** For each a line with its end: its terms, tags and marks, each with a space before it. */
+  /**
+   * One newline-terminated line per message: its terms, tags and markers, each preceded by a space.
+   */
   readonly lines: string;
 }
 
-/** A stretch of a channel, as the scan has it. */
+/** A batch of consecutive messages in a channel. */
 export interface Stretch {
   readonly channel: DocumentId;
-  /** Lamport time. None of its messages is newer, and no other stretch of the channel has the same. */
+  /** A Lamport time, unique among the channel's batches. No message in the batch is newer. */
   readonly to: number;
   readonly words: MessageWords;
-  /** Whose its `authors` are. */
+  /** The member that each replica in `authors` belongs to. */
   readonly members: readonly (MemberId | undefined)[];
 }
 
-/** Raised also when `indexedTermsOf` or `writtenTags` make something else of a text. */
+/** The format version. Also raise it when `indexedTermsOf` or `writtenTags` change their output. */
 export const wordsForm = 5;
 
 const messageNumbers = 5;
 /** Terms are lowercase, so none matches inside these. */
 const [linkMark, fileMark] = [" <LINK>", " <FILE>"];
-/** With a stroke at its end, so that `garden` finds `garden/beds` and not `gardens`. */
+/** Ends with a slash, so that `garden` matches `garden/beds` but not `gardens`. */
 const tagMark = (tag: string): string => ` #${tag}/`;
 
 export const messageCount = ({ numbers }: MessageWords): number => numbers.length / messageNumbers;
@@ -85,8 +91,9 @@ export class MessageScan {
   }
 
   /**
-   * Those that have words beginning with all of the query's and pass its filters, the newest first: each as its
-   * channel, a space and its order key. Matches inside words follow those.
+   * Returns the messages that pass the filters and have a word starting with each query term,
+   * newest first. Matches inside words follow those. Each result is the channel, a space and the
+   * order key.
    */
   find(query: TextQuery): string[] {
     const inside = this.#find(query, true);
@@ -125,7 +132,9 @@ export class MessageScan {
   }
 }
 
-/** What a line has to have; first the longest, which fewest will. */
+/**
+ * Returns the substrings that a line must contain, longest first because it is the most selective.
+ */
 const soughtBy = (
   { words, tags = [], hasLink, hasFile }: TextQuery,
   isInside: boolean,
@@ -159,7 +168,7 @@ function foundIn(
   return found;
 }
 
-/** Numbers of the lines that have all of it, ascending. */
+/** Yields the numbers of the lines that contain all the substrings, ascending. */
 function* linesWith(lines: string, [first = "", ...others]: readonly string[]): Generator<number> {
   let [number, begin] = [0, 0];
   while (begin < lines.length) {

@@ -1,19 +1,25 @@
-/** Ranks what the switcher offers against a few typed letters: whole beginnings, then words, then letters. */
+/**
+ * Ranks the quick switcher's entries against typed text: label prefixes first, then word prefixes,
+ * then scattered characters.
+ */
 import { folded } from "../text/fold.ts";
 
 export interface Findable {
   readonly label: string;
-  /** Other words it answers to. */
+  /** Extra search keywords. */
   readonly words?: string;
 }
 
-/** Best first, those that do not match left out; in the given order where they match alike or nothing is typed. */
+/** Returns the matches, best first. Ties, and an empty query, keep the given order. */
 export function findIn<T extends Findable>(entries: readonly T[], typed: string): T[] {
   const { close, loose } = foundApart(entries, typed);
   return [...close, ...loose];
 }
 
-/** The same in two parts. `loose` have only the letters, in order: far less likely meant than a text with the word. */
+/**
+ * Like `findIn`, in two groups. `loose` entries only contain the characters in order, and are much
+ * less likely to be wanted than a full-text match.
+ */
 export function foundApart<T extends Findable>(
   entries: readonly T[],
   typed: string,
@@ -34,7 +40,7 @@ export function foundApart<T extends Findable>(
 
 function scoreOf(entry: Findable, query: string): number {
   const label = folded(entry.label).trim();
-  // As channels and members are written elsewhere.
+  // Also try without a leading `#` or `@`, as channels and members are written elsewhere.
   const own = Math.max(score(label, query), score(label, query.replace(/^[#@](?=\S)/u, "")));
   return own > 0 ? own : score(folded(entry.words ?? ""), query) / 2;
 }

@@ -1,6 +1,6 @@
 /**
- * The index of everything that is written in a space: which texts have the words that somebody
- * types. Runs in a worker (worker/search-worker.ts).
+ * The full-text index of a space's notes and messages. It runs in a worker
+ * (worker/search-worker.ts).
  */
 import MiniSearch, { type Query } from "minisearch";
 import type { DocumentId } from "@skein/shared/id/id.ts";
@@ -17,7 +17,7 @@ import { matchesInside, indexedTermsOf, naming, spellingsOf, termsOf } from "../
 export interface IndexedNote {
   readonly id: DocumentId;
   readonly text: string;
-  /** Where its links lead. */
+  /** The URLs of the note's links. */
   readonly addresses?: string;
 }
 
@@ -45,17 +45,17 @@ class NoteIndex extends MiniSearch<IndexedNote> {
 
 export class TextIndex {
   readonly #messages = new MessageScan();
-  /** MiniSearch removes a note only by its words. */
+  /** MiniSearch needs a note's old text to remove it. */
   readonly #notes = new Map<string, IndexedNote>();
   readonly #index = new NoteIndex({
     fields: ["text", "addresses"],
     tokenize: indexedTermsOf,
-    // They come folded.
+    // The tokenizer has already normalized the terms.
     processTerm: (term) => term,
     searchOptions: { tokenize: termsOf, prefix: true, combineWith: "AND" },
   });
 
-  /** In place of what they said before. */
+  /** Adds notes, replacing their earlier text. */
   putNotes(notes: readonly IndexedNote[]): void {
     for (const note of notes) {
       const before = this.#notes.get(note.id);
@@ -66,7 +66,10 @@ export class TextIndex {
     }
   }
 
-  /** What takes the time, for `putStretch` and for the disk. */
+  /**
+   * Tokenizes a batch of messages, which is the slow part. The result is for `putStretch` and for
+   * storing.
+   */
   wordsOf(messages: readonly SaidMessage[]): MessageWords {
     return wordsOf(messages);
   }
@@ -79,7 +82,10 @@ export class TextIndex {
     this.#messages.drop(channel, to);
   }
 
-  /** Ids of notes that are meant, then messages as the scan names them. None if there is nothing to go by. */
+  /**
+   * Returns the ids of matching notes, then messages in the form of `MessageScan.find`. An empty
+   * query finds nothing.
+   */
   find(query: TextQuery): string[] {
     const { words, without: _, ...filters } = query;
     const hasWords = termsOf(words).length > 0;
@@ -92,7 +98,7 @@ export class TextIndex {
     return [...ranked.map(({ id }) => id), ...this.#messages.find(query)];
   }
 
-  /** Ids of notes that say a title, the best match first. */
+  /** Returns the ids of notes whose text contains the title, best match first. */
   notesNaming(title: string): DocumentId[] {
     const said = naming(title);
     const found: DocumentId[] = [];
@@ -106,7 +112,9 @@ export class TextIndex {
   }
 }
 
-/** By the query's filters, whatever its words. Authors, times and files are what messages have. */
+/**
+ * Whether the note passes the query's filters. Author, time and file filters match only messages.
+ */
 function isMeant({ id, text, addresses = "" }: IndexedNote, query: TextQuery): boolean {
   if (query.from !== undefined || query.beforeMs !== undefined || query.hasFile) return false;
   if (!isWhereSought(id, query)) return false;
@@ -114,5 +122,5 @@ function isMeant({ id, text, addresses = "" }: IndexedNote, query: TextQuery): b
   return isTagged !== false && (!query.hasLink || addresses !== "" || saysLink(text));
 }
 
-/** Whoever asks reads all of these. */
+/** The result limit, because the caller reads every one of these notes. */
 const namingMax = 500;

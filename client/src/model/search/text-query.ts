@@ -1,28 +1,28 @@
-/** What somebody looks for in texts: words, and in what they stand. */
+/** A parsed search query: words and filters. */
 import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
 import { tagOf } from "@skein/shared/space/catalog-view.ts";
 import { writtenTags } from "../text/written-tags.ts";
 import { termsOf } from "../text/words.ts";
 
 export interface TextQuery {
-  /** Texts have all of them, or words that begin like them. */
+  /** A match has a word that starts with each of these. */
   readonly words: string;
-  /** Messages of these; undefined: of everybody, and notes. */
+  /** Only messages by these members. If undefined, all messages and notes. */
   readonly from: readonly MemberId[] | undefined;
   readonly in: readonly DocumentId[] | undefined;
-  /** Not in these: they are in the trash, and would take the places of others. */
+  /** Trashed documents to exclude, which would otherwise use up the result limit. */
   readonly without?: ReadonlySet<DocumentId>;
-  /** Messages from before that moment. */
+  /** Only messages from before this time. */
   readonly beforeMs: number | undefined;
   readonly hasLink: boolean;
   readonly hasFile: boolean;
-  /** Texts have all of them. */
+  /** A match has all of these tags. */
   readonly tags: readonly SoughtTag[] | undefined;
 }
 
 export interface SoughtTag {
   readonly tag: string;
-  /** Notes that have it beside their text. */
+  /** The notes that have the tag in their metadata. */
   readonly notes: readonly DocumentId[];
 }
 
@@ -36,15 +36,16 @@ export interface Names {
   readonly documents: readonly (Named<DocumentId> & { readonly tags?: readonly string[] })[];
 }
 
-/** More than these nobody reads; one more word helps better. */
+/** The result limits. Adding a word helps more than a longer list. */
 export const foundMax = { note: 10, message: 50 } as const;
 
 const filter = /(?<!\S)(from|in|before|has|tag):( (?!\w+:))?(?:"([^"]*)"?|(\S*))/giu;
 const date = /^(\d{4})(?:-(\d{1,2}))?(?:-(\d{1,2}))?$/;
 
 /**
- * `from:ana in:#general before:2026-12-24 has:link plums`. Names may be begun, and stand in quotes if they
- * have spaces. What is no filter, or one without a value that makes sense, stays among the words.
+ * Parses a query such as `from:ana in:#general before:2026-12-24 has:link plums`. Names may be
+ * prefixes, and are quoted if they contain spaces. Anything that is not a valid filter is searched
+ * as words.
  */
 export function textQuery(typed: string, { members, documents }: Names): TextQuery {
   let from: readonly MemberId[] | undefined;
@@ -52,7 +53,10 @@ export function textQuery(typed: string, { members, documents }: Names): TextQue
   let beforeMs: number | undefined;
   let [hasLink, hasFile] = [false, false];
   let tags: readonly SoughtTag[] | undefined;
-  /** False if the value makes no sense there. @param mustName only what is called just so makes any. */
+  /**
+   * Applies a filter. Returns false if the value is invalid. @param mustName Accept only an exact
+   * name.
+   */
   const narrow = (kind: string, value: string, mustName: boolean): boolean => {
     switch (kind) {
       case "from": {
@@ -94,7 +98,7 @@ export function textQuery(typed: string, { members, documents }: Names): TextQue
     filter,
     (whole, kind: string, space?: string, quoted?: string, plain?: string) => {
       const value = quoted ?? plain ?? "";
-      // Behind a space it may be the next word, with the value still to be typed.
+      // After a space, this may be the next search word, with the filter's value still to be typed.
       const isApart = space !== undefined;
       if (value === "" || narrow(kind.toLowerCase(), value, isApart)) return "";
       return isApart ? value : whole;
@@ -108,7 +112,7 @@ export function textQuery(typed: string, { members, documents }: Names): TextQue
 const isWithin = (tag: string, sought: string): boolean =>
   tag === sought || tag.startsWith(`${sought}/`);
 
-/** Whether somebody wrote `#tag` in a text. */
+/** Whether the text contains `#tag` or one of its subtags. */
 export function saysTag(text: string, sought: string): boolean {
   for (const { tag } of writtenTags(text)) if (isWithin(tag, sought)) return true;
   return false;
@@ -119,7 +123,9 @@ export const saysLink = (text: string): boolean => /\b(?:https?:\/\/|mailto:|www
 export const isWhereSought = (document: DocumentId, query: TextQuery): boolean =>
   query.in?.includes(document) !== false && query.without?.has(document) !== true;
 
-/** Those whose whole name it is, or else those with words that begin with those of `typed`, in order. */
+/**
+ * Returns the exact name matches, or else the names that contain `typed` at the start of a word.
+ */
 function called<Id>(all: readonly Named<Id>[], typed: string, isWhole: boolean): Id[] {
   const sought = termsOf(typed).join(" ");
   if (sought === "") return [];

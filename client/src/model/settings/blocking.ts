@@ -2,7 +2,7 @@
 import type { MemberId, SpaceTag } from "@skein/shared/id/id.ts";
 
 const keyPrefix = "blocked/";
-/** So that the list fits a setting. */
+/** The most earlier conversations listed, so that the value fits in a setting. */
 const earlierMax = 1_800;
 
 /** Each blocked member's setting. */

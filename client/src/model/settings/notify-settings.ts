@@ -1,10 +1,13 @@
 /**
- * When a person wants to be told of messages, as it stands among their settings: docs/protocol.md section 4.2.
- * What a value says that this version does not know counts as not set.
+ * Encodes a user's notification preferences as personal settings (docs/protocol.md section 4.2). A
+ * value that this version does not understand counts as unset.
  */
 import type { DeviceId, DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 
-/** Of one channel. `none` is muted: it is also counted more quietly. `left`: nor does it stand in their list. */
+/**
+ * The level of one channel. `none` mutes it and makes its unread count less prominent. `left` also
+ * hides it from the user's list.
+ */
 export type NotifyLevel = "all" | "mentions" | "none" | "left";
 
 export const levelKey = (space: SpaceTag, channel: DocumentId): string =>
@@ -18,7 +21,10 @@ export function levelOf(value: string | undefined): NotifyLevel {
 
 export const levelValue = (level: NotifyLevel): string => (level === "all" ? "" : `1 ${level}`);
 
-/** Of one device: whether it notifies at all, and whether others who see its screen may read what was said. */
+/**
+ * Whether a device shows notifications, and whether they include message text that bystanders could
+ * read.
+ */
 export type DeviceNotifies = "off" | "names" | "text";
 
 export const deviceKey = (device: DeviceId): string => `notify/device/${device}`;
@@ -31,7 +37,7 @@ export function deviceNotifiesOf(value: string | undefined): DeviceNotifies {
 export const deviceValue = (notifies: DeviceNotifies): string =>
   notifies === "off" ? "" : `1 ${notifies}`;
 
-/** By the clock on the wall, "22:00" for one; the end may lie in the next morning. */
+/** Local times such as "22:00". The end may be on the next morning. */
 export interface QuietHours {
   readonly from: string;
   readonly to: string;
@@ -50,7 +56,7 @@ export function quietHoursOf(value: string | undefined): QuietHours | undefined 
 export const quietValue = (quiet: QuietHours | undefined): string =>
   quiet === undefined ? "" : `1 ${quiet.from} ${quiet.to}`;
 
-/** @param now "HH:MM". From a time to the same time is the whole day. */
+/** @param now "HH:MM". Equal start and end times mean the whole day. */
 export function isQuietAt(quiet: QuietHours | undefined, now: string): boolean {
   if (quiet === undefined) return false;
   const { from, to } = quiet;

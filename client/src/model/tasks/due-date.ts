@@ -70,8 +70,9 @@ export function datesIn(text: string, kind: keyof typeof markers): TaskDate[] {
 export const isInSentence = ({ before }: TaskDate): boolean => /^\w+\s+$/u.test(before);
 
 /**
- * The date that counts: the last field, or else the first date in a sentence. Concurrent changes
- * leave several in a row, so this returns them all, earliest first. Valid dates take precedence.
+ * Returns the effective date: the last field, or else the first date in a sentence. Concurrent
+ * changes leave several in a row, so this returns them all, earliest first. Valid dates take
+ * precedence.
  */
 export function countingDates(text: string, kind: keyof typeof markers = "due"): TaskDate[] {
   const all = datesIn(text, kind);

@@ -8,7 +8,7 @@ const ofOneOccurrence =
 
 export interface NextOccurrence {
   readonly edits: readonly TextEdit[];
-  /** Its dates depend on the day of the tick. */
+  /** True if its dates depend on the day on which the task was ticked. */
   readonly isRelative: boolean;
 }
 

@@ -42,7 +42,7 @@ export function removeCopies(content: Y.XmlFragment, task: Y.XmlElement): void {
     if (isBare(other) && copyKey(other) === key) remove(list, other);
 }
 
-/** Call it after the task's tick has changed. @param today `YYYY-MM-DD`. */
+/** Call this after the task was ticked or unticked. @param today `YYYY-MM-DD`. */
 export function updateOccurrences(
   transaction: Y.Transaction,
   content: Y.XmlFragment,
@@ -68,7 +68,7 @@ export function updateOccurrences(
       remove(list, other);
     }
   } else if (!othersIn(list, task).some(isNext)) {
-    // Below, so that a second click at the same place takes the tick back.
+    // Insert it below, so that a second click in the same place unticks the original.
     const copy = new Y.XmlElement("taskItem");
     setAttribute(copy, "checked", false);
     copy.insert(0, paragraphsOf(task).map(copyOf));
@@ -77,7 +77,7 @@ export function updateOccurrences(
   }
 }
 
-/** Copies what is shown. `clone` would copy what is stored. */
+/** Copies the visible content. `clone` would copy the stored form. */
 function copyOf(type: Y.XmlElement | Y.XmlText): Y.XmlElement | Y.XmlText {
   if (type instanceof Y.XmlText) {
     const text = new Y.XmlText();

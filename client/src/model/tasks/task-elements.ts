@@ -45,7 +45,7 @@ export function copyKey(task: Y.XmlElement): string | undefined {
   return repeatRuleIn(proseOf(segments)) && JSON.stringify(segments.map(({ part }) => part));
 }
 
-/** Without finished, cancelled and empty ones, and with one of several copies. */
+/** Lists the open tasks, skipping empty ones and duplicate copies. */
 export function openTasksIn(content: Y.XmlFragment): Task[] {
   const listed = new Map<Y.XmlFragment, Set<string>>();
   return placedTasks(content).flatMap(({ element, list, isCancelled }, position) => {
@@ -61,7 +61,7 @@ export function openTasksIn(content: Y.XmlFragment): Task[] {
   });
 }
 
-/** Undefined if it was deleted or reworded. */
+/** Finds a listed task's element. Returns undefined if it was deleted or reworded. */
 export function findTask(content: Y.XmlFragment, task: Task): Y.XmlElement | undefined {
   const element = taskElements(content).find((each) => idOf(each) === task.id);
   return element && taskText(readTask(element)) === taskText(task) ? element : undefined;

@@ -9,13 +9,13 @@ import type { TaskPart } from "./task.ts";
 /** Text with the same marks, an inline element, or the gap between two paragraphs. */
 interface Segment {
   readonly part: TaskPart;
-  /** In the task's text. */
+  /** The offset in the task's text. */
   readonly start: number;
   /** The text as dates and rules are read from it: code and struck-out text are masked. */
   readonly prose: string;
   readonly marks: Marks;
   readonly type: Y.XmlText | Y.XmlElement | undefined;
-  /** In `type`. */
+  /** The offset in `type`. */
   readonly offset: number;
 }
 

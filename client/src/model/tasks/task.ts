@@ -15,7 +15,7 @@ export interface TaskPart {
 export interface Task {
   /** The Yjs id of its element. */
   readonly id: string;
-  /** Among all tasks of its note, including finished ones. */
+  /** The index among all tasks of its note, including finished ones. */
   readonly position: number;
   readonly parts: readonly TaskPart[];
   /** `YYYY-MM-DD`. */

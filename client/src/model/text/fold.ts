@@ -1,17 +1,20 @@
 /** Text folding, shared by search, find in note, mentions and note links. */
 
-/** What makes "pa" and "ba" of the Japanese "ha", where that is written apart. */
+/** The combining marks that turn Japanese "ha" into "ba" and "pa". */
 export const voicing = String.raw`\u3099\u309A\uFF9E\uFF9F`;
 
 export const isPlain = (text: string): boolean => /^[\p{ASCII}]*$/u.test(text);
 
-/** Marks that people leave out: accents, the points of Arabic and Hebrew, the nukta. Not the vowels of Hindi. */
+/**
+ * Marks that people omit when typing: accents, Arabic and Hebrew vowel points, and the nukta. Hindi
+ * vowel signs are kept.
+ */
 const accent = new RegExp(
   String.raw`[[\p{M}&&[\p{sc=Inherited}\p{sc=Arabic}\p{sc=Hebrew}\u093C]]--[${voicing}]]`,
   "gv",
 );
 
-/** As texts are compared: without case and accents. */
+/** Normalizes text for comparison, removing case and accents. */
 export const folded = (text: string): string =>
   isPlain(text)
     ? text.toLowerCase()
@@ -22,7 +25,7 @@ export const folded = (text: string): string =>
         .replaceAll(unparted, plainLetter)
         .replaceAll(/[^\P{Nd}0-9]/gu, asciiDigit);
 
-/** Letters that Unicode does not take apart, and that people type without their strokes all the same. */
+/** Letters that Unicode does not decompose, but that people still type in their plain form. */
 const plainByLetter: Readonly<Record<string, string>> = {
   ...{ ı: "i", ł: "l", ø: "o", đ: "d", ħ: "h", ß: "ss", æ: "ae", œ: "oe", ς: "σ" },
   // Persian and Arabic keyboards, then Hebrew final letters.

@@ -7,25 +7,28 @@ import { isWordBefore, unspaced } from "./word-edges.ts";
 
 export interface Segment {
   readonly text: string;
-  /** Where it leads; undefined for plain text. */
+  /** The link target. Undefined for plain text. */
   readonly href: string | undefined;
 }
 
 const beginning = /https?:\/\/|mailto:|www\./giu;
 const candidate = /(?:https?:\/\/|mailto:|www\.)[^\s<>"“”«»]+/iuy;
-/** More than any host has. Only the host can make an address none. */
+/** Longer than any host name. Only the host can make an address invalid. */
 const headMax = 400;
 const protocols: ReadonlySet<string> = new Set(["http:", "https:", "mailto:"]);
 const brackets: Readonly<Record<string, string>> = { ")": "(", "]": "[", "}": "{" };
 
-/** The address if it is a web or mail address and nothing else; undefined for scripts, data and the like. */
+/**
+ * Returns the normalized URL of a web or mail address. Returns undefined for other schemes, such as
+ * scripts and data.
+ */
 export function safeAddress(address: string): string | undefined {
   const url = parseUrl(/^www\./iu.test(address) ? `https://${address}` : address);
   if (url === null || !protocols.has(url.protocol)) return undefined;
   return url.protocol !== "mailto:" && url.hostname === "" ? undefined : url.href;
 }
 
-/** Covers the whole text, in order. */
+/** Splits the whole text into links and plain segments, in order. */
 export function segmentsOf(text: string): Segment[] {
   const segments: Segment[] = [];
   let done = 0;
@@ -41,17 +44,18 @@ export function segmentsOf(text: string): Segment[] {
 }
 
 /**
- * The address that begins at `at`, if one does.
- * @param isUnderscored an underscore behind it closes an emphasis; otherwise it is the last of a key.
+ * Returns the link that begins at `at`, if any.
+ * @param isUnderscored Whether a trailing underscore closes emphasis. Otherwise it is part of the
+ * URL.
  */
 export function linkAt(
   text: string,
   at: number,
   isUnderscored = false,
 ): { readonly text: string; readonly href: string } | undefined {
-  // A word that merely contains the letters, like "awww.".
+  // Not a link inside a word such as "awww.".
   if (isWordBefore(text, at)) return undefined;
-  // In Japanese that is laughter.
+  // In Japanese, "www" means laughter.
   if (/^\p{L}www\.\P{ASCII}/iu.test(text.slice(Math.max(0, at - 1), at + 5))) return undefined;
   if (!hasHost(text.slice(at, at + headMax))) return undefined;
   candidate.lastIndex = at;
@@ -63,7 +67,10 @@ export function linkAt(
   return { text: address, href };
 }
 
-/** Asked first: a text can have thousands of beginnings that are none, and each would be read to its end. */
+/**
+ * A cheap first check. A text can have thousands of false starts, and each would otherwise be read
+ * to its end.
+ */
 function hasHost(head: string): boolean {
   candidate.lastIndex = 0;
   const [begun = ""] = candidate.exec(head) ?? [];
@@ -73,8 +80,8 @@ function hasHost(head: string): boolean {
 }
 
 /**
- * What a link says. Where that looks like an address, and is not its own, its host stands beside it: a finger cannot
- * hover. Nothing in it turns letters around.
+ * Returns a link's label. If the label looks like a different address, the real host is appended,
+ * because touch screens have no hover. Bidirectional control characters are removed.
  */
 export function linkWords(text: string, href: string): string {
   const words = text.replaceAll(/\p{Bidi_Control}/gu, "");
@@ -88,13 +95,13 @@ const unseen = /[\p{Cf}\p{Default_Ignorable_Code_Point}]/gu;
 
 function isOwnAddress(seen: string, { href, hostname, pathname }: URL): boolean {
   if (hostname === "") return seen === pathname || seen === href;
-  // Letters of other scripts can look like those of any host.
+  // Letters of other scripts can imitate any host name.
   if (hostname.includes("xn--") && !seen.includes(hostname)) return false;
   const claimed = parseUrl(/^(?:https?|mailto):/iu.test(seen) ? seen : `https://${seen}`);
   return claimed?.hostname === hostname && claimed.username === "";
 }
 
-/** Once, also where it is asked for twice. */
+/** Appends the host to a label, unless it already ends with it. */
 export function withHost(words: string, href: string): string {
   const { hostname, pathname } = new URL(href);
   const host = ` (${hostname || pathname || "mail"})`;
@@ -107,11 +114,17 @@ function plain(text: string): Segment {
 
 const unspacedPart = new RegExp(`[${unspaced}]|([，。、；！？（）「」])`, "u");
 
-/** Up to its last, Latin ending, where what follows is in no such host: "'s", a dash, an emoji, a Korean particle. */
+/**
+ * Matches a host up to its Latin top-level domain, if what follows cannot belong to it: "'s", a
+ * dash, an emoji or a Korean particle.
+ */
 const hostBeforeSentence =
   /^(?:https?:\/\/|www\.)[^/?#]{0,253}?(?<!www)\.[a-z]{2,63}(?::\d{1,5})?(?=[',\p{sc=Hangul}]|[^\p{ASCII}\p{L}\p{M}\p{N}])(?![\p{sc=Hangul}·][\p{L}\p{N}·-]{0,63}\.[a-z]{2})/iu;
 
-/** Where no space ends it: at such a script's punctuation, or where its letters follow a host of Latin ones. */
+/**
+ * Ends an address that no space follows: at CJK punctuation, or where a script without spaces
+ * follows a Latin host.
+ */
 function withoutSentence(address: string): string {
   const [host] = hostBeforeSentence.exec(address) ?? [];
   if (host !== undefined) return host;
@@ -121,9 +134,12 @@ function withoutSentence(address: string): string {
   return found?.[1] !== undefined || endsHost ? before : address;
 }
 
-/** Without the punctuation of the sentence around it; a bracket stays if it was opened inside. */
+/**
+ * Strips trailing sentence punctuation. A closing bracket stays if it was opened inside the
+ * address.
+ */
 function withoutTail(address: string, isUnderscored: boolean): string {
-  /** By closing bracket: how many more of it there are than were opened. */
+  /** For each closing bracket, how many of them are unmatched. */
   const unopened = new Map<string, number>();
   let end = address.length;
   for (; end > 0; end--) {

@@ -1,4 +1,4 @@
-/** Lists of names and numbers as people say them. */
+/** Formats lists of names, counts and byte sizes for display. */
 
 /** "Ana", "Ana and Ben", "Ana, Ben and Cleo", "Ana, Ben and 3 others". */
 export function namesInWords(names: readonly string[], namedMax = 3): string {
@@ -23,7 +23,10 @@ export function bytesInWords(bytes: number): string {
   return `${(bytes / 1e9).toFixed(1)} GB`;
 }
 
-/** Of more than is allowed: rounded, it may be the very limit. */
+/**
+ * Formats a size that exceeds a limit. Rounding could make it equal the limit, so it then says
+ * "just over".
+ */
 export function bytesOverInWords(bytes: number, bytesMax: number): string {
   const words = bytesInWords(bytes);
   return words === bytesInWords(bytesMax) ? `just over ${words}` : words;

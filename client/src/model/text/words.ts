@@ -1,6 +1,6 @@
 /**
- * Words as search knows them: without case and accents. Scripts that put no spaces between words are taken
- * letter by letter, so that what stands in the middle of a sentence is found as well.
+ * Tokenizes text for search, ignoring case and accents. Scripts without spaces are split into
+ * single characters, so that text in mid-sentence is found too.
  */
 import { unspaced } from "./word-edges.ts";
 import { voicing, isPlain, folded } from "./fold.ts";
@@ -10,7 +10,7 @@ export { folded } from "./fold.ts";
 
 export interface Word {
   readonly term: string;
-  /** Where it stands, in UTF-16 units. */
+  /** The start offset, in UTF-16 units. */
   readonly at: number;
   readonly end: number;
 }
@@ -20,10 +20,10 @@ const word = new RegExp(
   "gv",
 );
 
-/** Longer ones are no words: of keys and addresses the beginning is enough. */
+/** Longer terms, such as keys and URLs, are truncated. */
 const termUnitsMax = 120;
 
-/** Most texts need no more, and take a third of the time with it. */
+/** The pattern for ASCII text, which is the common case and three times faster. */
 const plainWord = /[a-z0-9]+/gi;
 
 function* wordsIn(text: string): Generator<Word> {
@@ -35,15 +35,18 @@ function* wordsIn(text: string): Generator<Word> {
 
 export function termsOf(text: string): string[] {
   if (!isPlain(text)) return Array.from(wordsIn(text), ({ term }) => term);
-  // The same without their places, which took most of the time of a first search.
+  // Skip computing offsets, which dominates the time of a first search.
   return (text.toLowerCase().match(plainWord) ?? []).map((term) => term.slice(0, termUnitsMax));
 }
 
-/** A hyphen or an apostrophe in a word, a separator in a number: people type "wifi", "dont" and "1000". */
+/**
+ * Matches a hyphen or apostrophe in a word, or a separator in a number. People search for "wifi",
+ * "dont" and "1000".
+ */
 const joint = /[\p{L}\p{M}\p{N}][-‐‑'’\u00AD\u200C][\p{L}\p{N}]|\d[,.]\d/uy;
 const mayHaveJoint = /\S[-‐‑'’\u00AD\u200C]\S|\d[,.]\d/u;
 
-/** Those that are written in parts, each as one. */
+/** Yields each compound word as a single joined term. */
 function* compoundsIn(text: string): Generator<Word> {
   if (!mayHaveJoint.test(text)) return;
   let whole: Word | undefined;
@@ -61,7 +64,7 @@ function* compoundsIn(text: string): Generator<Word> {
   if (whole !== undefined && isCompound) yield whole;
 }
 
-/** By which a text is found: its terms, and those of `compoundsIn`. */
+/** Returns the terms under which a text is indexed: its words and its joined compounds. */
 export function indexedTermsOf(text: string): string[] {
   const terms = termsOf(text);
   if (!isPlain(text)) return [...terms, ...Array.from(compoundsIn(text), ({ term }) => term)];
@@ -71,7 +74,7 @@ export function indexedTermsOf(text: string): string[] {
   return terms;
 }
 
-/** What was typed, and where it has words in parts the same with each as one: a text is to have either. */
+/** Returns the query, plus a variant with its compounds joined. A text may match either. */
 export function spellingsOf(typed: string): string[] {
   let [joined, done] = ["", 0];
   for (const { term, at, end } of compoundsIn(typed)) {
@@ -91,7 +94,7 @@ export const matchesInside = (sought: string): boolean =>
 const hasTerm = (term: string, sought: string): boolean =>
   matchesInside(sought) ? term.includes(sought) : term.startsWith(sought);
 
-/** The terms of that spelling by which a text was found. */
+/** Returns the terms of the query variant that matched this text. */
 function soughtIn(text: string, typed: string): string[] {
   const [parted = [], joined] = spellingsOf(typed).map(termsOf);
   if (joined === undefined) return parted;
@@ -104,8 +107,8 @@ function soughtIn(text: string, typed: string): string[] {
 const plainCompound = /(?<![a-z0-9])[a-z0-9]+(?:(?:[-']|(?<=\d)[,.](?=\d))[a-z0-9]+)+/g;
 
 /**
- * Finds a title wherever a text names it: as words of its own, in any case, in one line. Undefined for those that
- * say too little to be meant.
+ * Builds a pattern that finds a title as whole words within one line, ignoring case. Returns
+ * undefined for titles too short to be distinctive.
  */
 export function naming(title: string): RegExp | undefined {
   const words = title.trim().split(/\s+/u);
@@ -124,7 +127,7 @@ export interface Piece {
   readonly isMatch: boolean;
 }
 
-/** The text in pieces: those words that match a word of `typed` are matches. */
+/** Splits the text into pieces, marking the words that match the query. */
 export function marked(text: string, typed: string): Piece[] {
   const pieces: Piece[] = [];
   let shown = 0;
@@ -138,7 +141,9 @@ export function marked(text: string, typed: string): Piece[] {
   return pieces;
 }
 
-/** In the order in which they stand. A word in parts is one only for what none of its parts begins with. */
+/**
+ * Returns the matches in text order. A compound counts only for terms that none of its parts match.
+ */
 function matchesIn(text: string, sought: readonly string[]): Word[] {
   const beginningWith = (some: readonly string[]) => (each: Word) =>
     some.some((begun) => hasTerm(each.term, begun));
@@ -152,7 +157,7 @@ function matchesIn(text: string, sought: readonly string[]): Word[] {
 const unitsBefore = 32;
 const unitsMax = 200;
 
-/** A line of the text with a match near its beginning: the first of the longest word, which says most. */
+/** Returns a one-line excerpt that starts near the first match of the longest query term. */
 export function excerptAround(text: string, typed: string): string {
   for (const sought of soughtIn(text, typed).sort((a, b) => b.length - a.length)) {
     for (const words of [wordsIn(text), compoundsIn(text)]) {
@@ -162,7 +167,7 @@ export function excerptAround(text: string, typed: string): string {
   return excerptAt(text, 0);
 }
 
-/** The same for what stands at a place. */
+/** Returns a one-line excerpt that starts near an offset. */
 export function excerptAt(text: string, at: number): string {
   let from = 0;
   if (at > unitsBefore) from = text.indexOf(" ", at - unitsBefore) + 1 || at;

@@ -1,9 +1,11 @@
-/** Tags as people write them into a text: `#garden`, `#garden/beds`. Where a note keeps its own, see tagNote. */
+/**
+ * Finds tags written in text: `#garden`, `#garden/beds`. For a note's tag metadata, see `tagNote`.
+ */
 import { tagOf } from "@skein/shared/space/catalog-view.ts";
 
 export interface WrittenTag {
   readonly tag: string;
-  /** In the text, from the mark on. */
+  /** The offset of the `#`. */
   readonly from: number;
   readonly to: number;
 }

@@ -15,13 +15,16 @@ export interface ImportedChat {
   readonly topic?: string;
   readonly isPrivate: boolean;
   readonly isArchived?: boolean;
-  /** A date from the export, if none of them tells days from months. */
+  /** An example date, set if no date in the export shows whether days or months come first. */
   readonly ambiguousDate?: string;
   /** A date that is read day first unless the user objects, though it could start with its year. */
   readonly assumedDate?: string;
-  /** The orders that either date can have. */
+  /** The possible orders for `ambiguousDate` or `assumedDate`. */
   readonly dateOrders?: readonly DateOrder[];
-  /** Oldest first. A file's path is in the vault. The order counts only with `dateOrders`. */
+  /**
+   * Returns the messages, oldest first. File paths refer to the imported files. `order` matters
+   * only with `dateOrders`.
+   */
   readonly messages: (order: DateOrder) => readonly SavedMessage[];
 }
 
@@ -34,8 +37,8 @@ export interface ChatContext {
 }
 
 /**
- * Empty, with a warning, if it cannot be read.
- * @param repair corrects the bytes before they are decoded.
+ * Reads a file as text. If that fails, it warns and returns an empty string.
+ * @param repair Corrects the bytes before they are decoded.
  */
 export async function chatText(
   file: VaultFile,

@@ -49,10 +49,10 @@ const signatures: readonly (readonly [ChatFormat, name: RegExp, ...contents: Reg
   ],
 ];
 
-/** Unpacking is slow, and several steps of an import ask. */
+/** A cache, because unpacking is slow and several import steps need the format. */
 const formats = new WeakMap<VaultFile["open"], ChatFormat | undefined>();
 
-/** Undefined for what is not a chat. */
+/** Returns undefined if the file is not a chat. */
 export async function chatFormatOf(
   file: VaultFile,
   signal: AbortSignal,

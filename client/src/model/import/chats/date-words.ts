@@ -17,11 +17,11 @@ export const withLatinDigits = (text: string): string =>
     return digits.get(digit) ?? digit;
   });
 
-/** Phones differ in the dots and spaces of "p. m.". */
+/** Keeps only the letters, because phones differ in the dots and spaces of "p. m.". */
 export const lettersOf = (text: string): string =>
   text.replaceAll(/[^\p{L}\p{M}]+/gu, "").normalize();
 
-/** What the words in a timestamp say. */
+/** The meaning of the words in a timestamp. */
 export interface Meaning {
   /** The hours of its day period, from 0 to 23. */
   readonly hours?: readonly number[] | undefined;
@@ -143,7 +143,7 @@ const erasOf = (locale: string): readonly (readonly [name: string, years: number
     }),
   );
 
-/** The hour of the day for one of a 12-hour clock. */
+/** Converts an hour on a 12-hour clock to the hour of the day. */
 export function hourIn(period: readonly number[] | undefined, hour: number): number {
   if (period === undefined || hour > 12) return hour;
   const [early, late] = [hour % 12, (hour % 12) + 12];

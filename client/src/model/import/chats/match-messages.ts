@@ -2,15 +2,15 @@
 
 export interface TimedText {
   readonly timeMs: number;
-  /** With its header. Empty for a message that was erased. */
+  /** Includes the header line. Empty for an erased message. */
   readonly text: string;
   readonly fileNames: readonly string[];
 }
 
 interface Matches<Earlier> {
-  /** By place in the export. */
+  /** The earlier message for each index in the export. */
   readonly pairs: ReadonlyMap<number, Earlier>;
-  /** Most of what people wrote agrees, in the period that both cover. */
+  /** True if most messages agree in the period that both cover. */
   readonly isSameChat: boolean;
 }
 
@@ -20,7 +20,7 @@ interface Row<Message = TimedText> {
   readonly timeMs: number;
   readonly header: string;
   readonly body: string;
-  /** Both together. */
+  /** The header and body together. */
   readonly words: string;
 }
 
@@ -98,10 +98,13 @@ const rowsOf = <Message extends TimedText>(messages: readonly Message[]): Row<Me
     .toSorted((a, b) => a.timeMs - b.timeMs);
 
 const shiftsMax = 4;
-/** A shorter text is often said twice. */
+/** Shorter texts are often sent more than once. */
 const distinctiveChars = 20;
 
-/** By how much the export's times are later, most frequent first. Summer time and each earlier import can add one. */
+/**
+ * Returns the likely offsets of the export's times, most frequent first. Summer time and each
+ * earlier import can add one.
+ */
 function zoneShifts(rows: readonly Row[], oldRows: readonly Row[]): number[] {
   const stepMs = 15 * minuteMs;
   const firsts = (all: readonly Row[]) => new Map(all.toReversed().map((row) => [row.words, row]));
@@ -160,6 +163,6 @@ function mostlyAgree(
 
 const hasFiles = ({ message }: Row): boolean => message.fileNames.length > 0;
 
-/** Different chats have the same notices. */
+/** Excludes system notices, which are the same in different chats. */
 const isByPerson = ({ message: { text } }: Row): boolean =>
   text !== "" && !/^\*\*(\w+)\*\* \(imported from \1\)/u.test(text);

@@ -79,7 +79,7 @@ function attachmentText(attachment: Json, nameFor: (id: unknown) => string): str
   return texts.join("\n");
 }
 
-/** What the export says about a file that it does not contain. */
+/** Describes a file that the export mentions but does not contain. */
 function fileText(file: Json, name: string): string[] {
   const outside =
     file["is_external"] === true || file["mode"] === "external"

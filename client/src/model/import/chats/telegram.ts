@@ -180,6 +180,6 @@ function formatted(part: unknown): string {
   if (type === "blockquote") return `\n${text.replaceAll(/^/gmu, "> ")}\n`;
   if (type === "text_link") return `${text} (${firstOf(part, "href")})`;
   const mark = marks.get(type);
-  // A mark must touch its words.
+  // Markdown delimiters must be adjacent to the text.
   return mark === undefined ? text : text.replaceAll(/\S(?:.*\S)?/gu, `${mark}$&${mark}`);
 }

@@ -13,7 +13,7 @@ export function authorReader(
   texts: readonly string[],
   chatName: string,
 ): (text: string) => Authored {
-  // A name may have a quotation mark too. Its other messages show that it is one.
+  // A name may contain a quotation mark too. The author's other messages show that it is a name.
   const authors = new Set<string>();
   for (const text of texts) {
     const [whole, name] = authorForm.exec(text) ?? [];

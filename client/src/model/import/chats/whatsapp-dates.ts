@@ -11,7 +11,7 @@ import {
 } from "./date-words.ts";
 
 export interface Timestamp {
-  /** In the line, with the separator after it. */
+  /** Its length in the line, including the separator after it. */
   readonly length: number;
   /** Its separator, and whether it has seconds. One export has one form. */
   readonly form: string;
@@ -38,7 +38,7 @@ const [dateFirst, timeFirst] = [
     new RegExp(String.raw`^(?<x>\D{0,20})${first}(?<y>\D{1,24})${second}(?<z>\D{0,24})$`, "u"),
 ) as [RegExp, RegExp];
 
-/** As on iPhones, on Android and on older iPhones. */
+/** The separators after a timestamp on iPhones, on Android and on older iPhones. */
 const separator = /\]\p{Cf}*:?\s?|\s\p{Cf}*[-–—]\p{Cf}*(?:\s|$)|:\s/gu;
 const charsMax = 100;
 
@@ -78,11 +78,14 @@ interface Reading {
 
 /** Reads the timestamps of one chat together, since one alone tells neither its language nor its order. */
 export class Timeline {
-  /** Those that fit. With several, the user has to choose; with none, the dates cannot be read. */
+  /**
+   * The date orders that fit. With several, the user has to choose. With none, the dates cannot be
+   * read.
+   */
   readonly orders: readonly DateOrder[];
   /** A date on which the orders disagree. */
   readonly ambiguousDate: string | undefined;
-  /** In place of `ambiguousDate`, if the only other reading is an unlikely year. */
+  /** Set instead of `ambiguousDate` if the only other reading gives an unlikely year. */
   readonly assumedDate: string | undefined;
   readonly #meanings: Map<string, Meaning>;
   readonly #days = new Map<string, number | undefined>();

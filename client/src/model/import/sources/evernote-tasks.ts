@@ -71,7 +71,7 @@ const isBlank = (node: Node): boolean =>
     node instanceof Element && node.matches(":is(en-media, img, input), :has(en-media, img, input)")
   );
 
-/** A box that starts a line makes the line a task. Any other becomes text. */
+/** A checkbox that starts a line makes the line a task. Any other becomes text. */
 function convertCheckboxes(root: HTMLElement): void {
   for (const block of new Set(
     Array.from(root.querySelectorAll("en-todo"), (todo) => todo.closest(blocks)),
@@ -95,7 +95,7 @@ function convertCheckboxes(root: HTMLElement): void {
     const own = elementBeside(box, "ul", {});
     first.before(own);
     own.append(elementBeside(box, "li", {}, ...line));
-    // Out of the paragraph, so that it can join the list before it.
+    // Lift the list out of the paragraph, so that it can join the list before it.
     while (own.parentElement?.matches("div, p") && !before(own)) {
       const parent = own.parentElement;
       parent.before(own);

@@ -104,7 +104,7 @@ const colours = new Map([
   ["red", "pink"],
 ]);
 
-/** Evernote marks them by a style, in its HTML export too. */
+/** Converts Evernote's highlights, which are a style even in its HTML export. */
 function convertHighlights(root: Element): void {
   for (const element of root.querySelectorAll<HTMLElement>('[style*="--en-highlight"]')) {
     const name = styleOf(element, "highlight");

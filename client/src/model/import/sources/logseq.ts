@@ -90,7 +90,10 @@ function journalNames(name: string): string[] {
 
 const monthName = new Intl.DateTimeFormat("en", { month: "long", timeZone: "UTC" });
 
-/** A box says all that TODO and DONE do. The other keywords stay beside theirs. */
+/**
+ * Maps task keywords to checkboxes. TODO and DONE are dropped, and the other keywords stay in the
+ * text.
+ */
 const boxes = [
   [/^TODO /u, "[ ] "],
   [/^DONE /u, "[x] "],

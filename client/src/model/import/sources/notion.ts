@@ -30,7 +30,10 @@ export const notion: SourceAdapter = (files, context) => {
   });
 };
 
-/** With the id, and without it as in newer exports. */
+/**
+ * Returns the possible folders of a database's rows: with the id, and without it as in newer
+ * exports.
+ */
 function rowFoldersOf(table: string): string[] {
   const folder = table.replace(/(?:_all)?\.csv$/u, "");
   return [folder, withoutNotionId(folder)];
