@@ -1,6 +1,6 @@
 /**
- * Exports in folders. What an earlier one has left there is replaced as a whole, and only when the new one is
- * complete.
+ * Writes and finds exports on disk. An earlier export is replaced as a whole, and only once the new
+ * one is complete.
  */
 import { existsSync } from "node:fs";
 import { mkdir, readdir, readFile, rename, rm, writeFile } from "node:fs/promises";
@@ -9,10 +9,13 @@ import { privateFolder } from "../model/export/private-layout.ts";
 import { readSpaceFile, type SpaceFile, spaceFileName } from "../model/export/space-file.ts";
 import { ExportRefused, type ExportTarget } from "../runtime/api/transfer.ts";
 
-/** Of folders that are ours to remove. No space's folder begins with a dot (`fileNames`). */
+/**
+ * The prefix of temporary folders, which are safe to delete. No space's folder begins with a dot
+ * (`fileNames`).
+ */
 const workingPrefix = ".skein-";
 
-/** The folder below `target` that holds now what `write` has written. */
+/** Runs `write`, and returns the folder below `target` that holds the result. */
 export async function writeExport<T>(
   target: string,
   folderName: string,

@@ -1,4 +1,4 @@
-/** Makes a new space of an export in a folder. */
+/** Creates a new space from an export folder. */
 import { openAsBlob } from "node:fs";
 import { realpath } from "node:fs/promises";
 import { join, sep } from "node:path";
@@ -26,7 +26,10 @@ export function importSpace(
   return createFromSaved(host, file, (path) => sourceOf(folder, path), options);
 }
 
-/** Not held in memory. Undefined for what leads out of the export, whoever has put a link there. */
+/**
+ * Opens a file of the export without loading it into memory. Returns undefined if the path or a
+ * symlink leads outside the export.
+ */
 async function sourceOf(folder: string, path: string): Promise<Blob | undefined> {
   try {
     const file = await realpath(join(folder, ...path.split("/")));

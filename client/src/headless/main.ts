@@ -1,6 +1,7 @@
 /**
- * The headless peer: a device like any other (runtime/compose/app.ts), in Node, with a folder for its database and
- * without anybody at it. Composes, tells what happens in a line each, and ends in order when it is told to.
+ * The entry point of `skein peer`: an ordinary device (runtime/compose/app.ts) that runs unattended
+ * in Node, with its database in a folder. It logs one line per event and shuts down cleanly on a
+ * signal.
  */
 import type { Kv } from "@skein/shared/device/kv.ts";
 import { nameFault } from "@skein/shared/space/name.ts";
@@ -31,12 +32,12 @@ const wronglyCalled = 2;
 const endsWithinMs = 5_000;
 const inviteLifeMs = 7 * 86_400_000;
 
-/** It cannot do what was asked; the message says what to do. */
+/** An expected failure, whose message tells the user what to do. */
 class Refused extends Error {}
 
-// What it writes is for its owner alone: keys, and what people say.
+// Its files contain keys and messages, so only the owner may read them.
 process.umask(0o077);
-// As in a browser: what fails by itself ends nothing else.
+// As in a browser, an unhandled rejection does not end the process.
 process.on("unhandledRejection", (error) => complain(wordsOf(error)));
 process.exit(await main(process.argv.slice(2)));
 
@@ -126,17 +127,19 @@ async function exportAll(
       lacks ||= (await (await space.files()).missing()).length > 0;
     }
   });
-  // A peer that is at work there has everything fetched that is to be had.
+  // Open the folder for writing only to download missing files. If a running peer holds it, that
+  // peer has already fetched all that is available.
   const open = lacks ? openOrRead : readFolder;
   await withDevice(options, open, undefined, async ({ app, isReader }) => {
     const conversations = withPrivate ? await conversationsOf(app) : [];
     if (isReader) for (const { catalog } of conversations) catalog.lead(async () => true);
     const nameFor = fileNames();
-    // One that is refused, perhaps for good, keeps none of the others from being written.
+    // A space that cannot be exported, perhaps permanently, must not block the others.
     const refusals: string[] = [];
     for (const space of spacesOf(app)) {
       const name = space.name.get();
-      // The list of notes may lie behind the log, where a peer ended in the middle: here it is only looked at.
+      // The catalog may lag behind the log if the peer was interrupted. Bring it up to date for
+      // reading only.
       if (isReader) space.catalog.lead(async () => true);
       const fetching = isReader ? {} : { bring: bringer() };
       const done = await writeExport<ExportedWithPrivate>(target, nameFor(name), (to) =>
@@ -163,7 +166,10 @@ async function exportAll(
   });
 }
 
-/** Resolves once they are listed: a direct conversation is not before its messages have been looked at. */
+/**
+ * Resolves once the conversations are listed. A direct conversation is listed only after its
+ * messages have been read.
+ */
 async function conversationsOf(app: LiveApp): Promise<LiveSpace[]> {
   const inner = spacesOf(app).flatMap((space) => space.inner.all.get());
   const conversations = inner.flatMap(({ tag }) => app.space(tag) ?? []);
@@ -211,11 +217,11 @@ async function importAll(
 interface RunningDevice {
   readonly app: LiveApp;
   readonly kv: Kv;
-  /** It takes no part: another process may be at work in the folder. */
+  /** True if the folder is open read-only, because another process may be using it. */
   readonly isReader: boolean;
 }
 
-/** Opens the device that lives in the folder, and closes it whatever happens. */
+/** Opens the device in the folder, runs `task`, and always closes the device. */
 async function withDevice(
   { data, relayOnly, task: { kind } }: PeerOptions,
   open: (folder: string) => PeerFolder,

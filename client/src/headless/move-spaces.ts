@@ -5,7 +5,9 @@ import { certificatesToBring, showToken } from "../runtime/core/relay-admission.
 import type { RelayOrigin } from "../transport/address.ts";
 import type { PeerTask } from "./options.ts";
 
-/** Returns why it stopped, or undefined. @param token the new relay's, or empty. */
+/**
+ * Returns an error message, or undefined on success. @param token The new relay's token, or empty.
+ */
 export async function moveSpaces(
   spaces: readonly LiveSpace[],
   { from, to }: Extract<PeerTask, { kind: "move" }>,

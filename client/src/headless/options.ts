@@ -1,14 +1,19 @@
-/** What the person who starts a headless peer wants of it. */
+/** Parses the command-line options of `skein peer`. */
 import { resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { type RelayOrigin, relayOrigin } from "../transport/address.ts";
 
 export interface PeerOptions {
-  /** The peer's own folder. */
+  /** The peer's data folder. */
   readonly data: string;
-  /** How others see it; undefined = as before, at first the machine's name. */
+  /**
+   * The name that other members see. Undefined keeps the current one, initially the machine's name.
+   */
   readonly name: string | undefined;
-  /** No member learns this machine's address; undefined = as before, at first they may. */
+  /**
+   * If true, no member learns this machine's IP address. Undefined keeps the current setting,
+   * initially false.
+   */
   readonly relayOnly: boolean | undefined;
   readonly task: PeerTask;
 }
@@ -47,7 +52,7 @@ Set SKEIN_SPACE_TOKEN to import into a private relay, move to one, or refill one
 
 export { machineName } from "../sdk/names.ts";
 
-/** A sentence that says what is wrong with the arguments, or "help". */
+/** Returns the options, "help", or a sentence that says what is wrong with the arguments. */
 export function readOptions(args: readonly string[]): PeerOptions | string {
   let values;
   try {

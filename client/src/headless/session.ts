@@ -25,7 +25,7 @@ const folderPollMs = 100;
 
 /** Failures set `process.exitCode`. */
 export async function runProgram(program: Command, args: readonly string[]): Promise<void> {
-  // The reader of a pipe, such as `head`, has had enough.
+  // EPIPE means that the reader of a pipe, such as `head`, has finished.
   process.stdout.on("error", ({ code }: NodeJS.ErrnoException) =>
     process.exit(code === "EPIPE" ? 0 : exitCodes.failed),
   );
@@ -49,7 +49,10 @@ export const command = (parent: Command, usage: string, description: string): Co
     .option("--space <space>", "name or id, if the device is in several")
     .option("--timeout <seconds>", "how long to wait for the folder or the relay", wholeNumber, 30);
 
-/** @param listens whether the command keeps running, so that others' ticks should wait for it. */
+/**
+ * @param listens Whether the command keeps running, so that senders' delivery receipts should wait
+ * for it.
+ */
 export function inSpace(
   flags: Flags,
   task: (space: MemberSpace) => Promise<void>,

@@ -1,6 +1,6 @@
 /**
- * Tells in a line each what an operator wants to know of a peer: that it is connected or waits, that it has
- * everything, and what is wrong. What comes and goes within moments is not told.
+ * Logs a peer's status for its operator, one line per event: connection changes, completed syncs
+ * and problems. Brief changes are not logged.
  */
 import type { Trouble } from "../runtime/api/app.ts";
 import type { Network } from "../runtime/api/sync.ts";
@@ -11,10 +11,10 @@ import { troubleWords } from "../runtime/api/trouble-words.ts";
 import { strandedAdvice } from "../sdk/unsendable.ts";
 import { counted } from "../model/text/list-words.ts";
 
-/** Networks break for a moment all the time. */
+/** The delay before a change is logged, because networks often drop for a moment. */
 const toldAfterMs = 2_000;
 
-/** Connections and troubles, until the result is called. */
+/** Logs connection changes and problems. Returns a function that stops it. */
 export function watchDevice(app: LiveApp, say: (line: string) => void): () => void {
   const told = new Set<string>();
   let last = "";
@@ -38,7 +38,7 @@ export function watchDevice(app: LiveApp, say: (line: string) => void): () => vo
   };
 }
 
-/** Whether spaces are here in whole, until the result is called. */
+/** Logs when each space is fully synced. Returns a function that stops it. */
 export function watchSpaces(app: LiveApp, say: (line: string) => void): () => void {
   const undo: (() => void)[] = [];
   const watched = new Set<string>();
@@ -57,11 +57,11 @@ export function watchSpaces(app: LiveApp, say: (line: string) => void): () => vo
   };
 }
 
-/** Says that it has everything, once after each time it was cut off. */
+/** Logs once that the space is fully synced, and again after each disconnection. */
 function watchSpace(space: LiveSpace, say: (line: string) => void): () => void {
   let isTold = false;
   const tell = async (): Promise<void> => {
-    // The list of notes follows its entries, by seconds where the machine is busy.
+    // The catalog can lag seconds behind the log on a busy machine.
     await space.catalog.untilCurrent();
     const notes = counted(space.notes.get().length, "note");
     const channels = counted(space.channels.get().length, "channel");
@@ -78,7 +78,7 @@ function watchSpace(space: LiveSpace, say: (line: string) => void): () => void {
   return soonAfter(space.sync, look);
 }
 
-/** Looks a moment after something has changed, and once at first. */
+/** Calls `look` shortly after each change, and once at the start. */
 function soonAfter(changing: Observable<unknown>, look: () => void): () => void {
   let timer: ReturnType<typeof setTimeout> | undefined;
   const ask = (): void => {

@@ -157,7 +157,7 @@ export const spaceSignatures: Signatures<MemberSpace> = {
   restoreNote: { note: text },
 };
 
-/** These throw. The others reject. */
+/** These methods throw on invalid arguments. The others reject. */
 const synchronous = new Set(["spaces", "space", "onPresence", "subscribe", "changes"]);
 
 /** Replaces the methods of `api`. @param guard runs before each call, and may throw. */

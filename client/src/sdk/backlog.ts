@@ -22,7 +22,7 @@ export interface Unhandled {
 const statusLagMs = 1_000;
 
 export class Backlog {
-  /** `read` may find more than it did. */
+  /** True if `read` may find more than it did last time. */
   isStale = true;
   readonly close: () => void;
   readonly #home: LiveSpace;

@@ -76,9 +76,12 @@ export function changes(
   }
 
   function watch(core: SpaceCore): void {
-    // Healing a fork applies the whole history again.
+    // Resolving a fork applies the whole history again.
     let seen = core.vector.get();
-    /** What searches of snapshots cover. It can be ahead of the entries reported so far. */
+    /**
+     * The log positions covered by scans of snapshots. It can be ahead of the entries reported so
+     * far.
+     */
     let searched = seen;
     /** A gap is announced after the entries that follow it. */
     let latest: { before: VersionVector; entries: readonly ReadyEntry[] } = {

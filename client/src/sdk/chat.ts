@@ -68,7 +68,7 @@ export function chatFacade(app: LiveApp, space: LiveSpace, life: Lifetime): Chat
           if (home.core.rules.isAnnouncementOnly(open.id) && !home.core.rules.mayModerate)
             throw new SkeinError("read-only", `Only owners can post in "${channel}".`);
           checkMessage(text, files);
-          // Choosing a namesake takes up space too.
+          // The stored form is longer, because it binds mentions to members.
           checkMessage(textToStore(home.core, text), files);
           if (replyTo !== undefined) await requireRow(open, currentId(home.core, replyTo));
           const attached = await attach(home, files, signal);

@@ -22,7 +22,7 @@ interface Credential {
   readonly identity: StoredIdentity;
   readonly relayOnly: boolean;
   readonly spaces: readonly (readonly [SpaceTag, SpaceRecord])[];
-  /** Those of the personal space, which is written to without waiting for a relay. */
+  /** The rows of the personal space, which is written to without waiting for a relay. */
   readonly rows: readonly Row[];
 }
 
@@ -91,7 +91,7 @@ function parse(text: string): Credential {
     ) as Credential;
     if (text.startsWith(prefix) && credential.rowsVersion <= rowsVersion) return credential;
   } catch {
-    // The cause could quote the secret.
+    // Drop the cause, because it could quote the secret.
   }
   throw new SkeinError("invalid-input", "The `credential` is incomplete, or from a newer Skein.");
 }

@@ -16,7 +16,7 @@ import type { LogHead } from "@skein/shared/log/store.ts";
 import type { SpaceCore } from "../runtime/core/space-core.ts";
 import { pageSize } from "./stored-messages.ts";
 
-/** Without its text, so that a long backlog stays small. */
+/** A message without its text, so that a long backlog stays small. */
 export type Arrival = Omit<KeptMessage, "text">;
 
 /** A handled message, or the seq of a wholly handled entry. */
@@ -42,7 +42,10 @@ function isHandled({ id }: Stamp, position: Position = 0): boolean {
     : id.index <= position.id.index;
 }
 
-/** Oldest first. Reads back only as far as the oldest of them. */
+/**
+ * Returns the messages after the given positions, oldest first. It reads back only as far as
+ * needed.
+ */
 export async function messagesAfter(
   tx: Reading,
   space: SpaceTag,
@@ -79,7 +82,10 @@ export async function messagesAfter(
   return newestFirst.reverse();
 }
 
-/** Undefined if it is gone, or if a fork has put another message in its place. */
+/**
+ * Reads the message. Returns undefined if it is gone, or if a fork has put another message in its
+ * place.
+ */
 export async function readArrival(
   { device, tag }: SpaceCore,
   channel: DocumentId,

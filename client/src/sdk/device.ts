@@ -51,7 +51,8 @@ export class NodeDevice {
     const { kv, isReader } = this.#folder;
     const { relayOnly, onError = warn } = this.#options;
     const newPeerSocket = isReader ? undefined : await nodePeerSockets();
-    // Locks and broadcast channels are named after it. Two folders in one process must not share them.
+    // Locks and broadcast channels are named after this id. Two folders in one process must not
+    // share them.
     const replica = randomBytes(8).toString("hex");
     const isSendOnly = !isReader && (await this.#isSendOnly());
     this.#platform = {
@@ -110,7 +111,7 @@ export class NodeDevice {
   }
 }
 
-/** Whether others may lack something that is in no log: this device's traits, or keys. */
+/** Whether peers may still lack data that is not in a log: this device's traits, or keys. */
 const hasNews = ({ core, inner }: LiveSpace): boolean =>
   !core.board.features.has(core.replica) ||
   (core.record.get().undelivered ?? 0) > 0 ||

@@ -1,6 +1,8 @@
 /**
- * Conversations that are newer than a credential. Their keys are handed to a device only once, so the job
- * that gets them leaves them in the personal space, with the key of its log, for the jobs that follow.
+ * Handles conversations that were started after a credential was exported. A "job" is one run from
+ * a fresh folder with that credential. A device receives a conversation's keys only once. So the
+ * job that receives them stores them in the personal space, with its log's signing key, for later
+ * jobs.
  */
 import { setTimeout as pause } from "node:timers/promises";
 import { CopyTurns } from "../node/copy-turns.ts";
@@ -106,7 +108,7 @@ function isEntering({ record, sent }: SpaceCore): boolean {
   return admission.kind === "named" && admission.isDone === false && sent.get().storedTo === 0;
 }
 
-/** Also true if waiting cannot help. */
+/** Whether the space is in sync and fully uploaded. Also true if waiting cannot help. */
 function isCurrent(core: SpaceCore): boolean {
   const { catchUp, sent, head } = core;
   if (!catchUp.isOnline || CopyTurns.of(core)?.isOverBranchLimit === true) return true;

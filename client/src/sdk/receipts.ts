@@ -7,7 +7,7 @@ import { SkeinError } from "./errors.ts";
 import { when } from "./lifetime.ts";
 
 const levels: readonly string[] = ["sent", "delivered", "read"];
-/** Own entries that are corrupted are never applied, and their receipt says so. */
+/** Limits the wait, because corrupted own entries are never applied. Their receipt reports that. */
 const rebuildMsMax = 30_000;
 
 export async function untilReceipt(
@@ -24,7 +24,7 @@ export async function untilReceipt(
     const isRebased = (): boolean => currentId(core, givenId) !== id;
     const place = stampOfName(id)?.id;
     const ownSeq = place?.replica === core.replica && place.seq <= core.head.get() ? place.seq : 0;
-    // Healing a fork empties the channel and applies its messages again.
+    // Resolving a fork empties the channel and applies its messages again.
     await core.untilApplied(ownSeq, rebuildMsMax);
     const applied = core.vector.get();
     const row = await requireRow(open, id).catch(async (error: unknown) => {

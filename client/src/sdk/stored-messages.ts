@@ -12,7 +12,10 @@ import type { Message } from "./types.ts";
 
 export const pageSize = 200;
 
-/** Omits deleted, expired and refused ones. @param stored neighbours in the channel, oldest first. */
+/**
+ * Omits deleted, expired and refused messages. @param stored Consecutive messages of the channel,
+ * oldest first.
+ */
 export async function visibleMessages(
   { core, removals }: LiveSpace,
   channel: DocumentId,

@@ -1,4 +1,4 @@
-/** A private relay's token. */
+/** Stores and presents the token that a private relay requires for new spaces. */
 import { setTimeout as pause } from "node:timers/promises";
 import type { Kv } from "@skein/shared/device/kv.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
@@ -22,7 +22,7 @@ export const tokenRefusal = (token: string): SkeinError =>
       : "SKEIN_SPACE_TOKEN is not this relay's token.",
   );
 
-/** The runtime then presents it whenever that relay does not know a space. */
+/** Stores the token. The runtime then presents it whenever that relay does not know a space. */
 export async function rememberToken(
   kv: Kv,
   relay: RelayOrigin,

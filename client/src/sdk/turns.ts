@@ -12,7 +12,7 @@ const pollMs = 10;
 
 /** Only the first write waits for a connection, so an offline program is delayed once at most. */
 const hasWaited = new WeakSet<LiveSpace>();
-/** Spaces whose last wait timed out. They write at once until they are in step again. */
+/** Spaces whose last wait timed out. They write immediately until they are in sync again. */
 const isStalled = new WeakSet<LiveSpace>();
 
 /** Runs `write` in this copy's turn, or without one if the relay is unreachable or too slow. */

@@ -6,7 +6,7 @@ import type { LiveSpace } from "../runtime/compose/space.ts";
 import { SkeinError } from "./errors.ts";
 
 const pollMs = 250;
-/** A fork that the relay can still take heals sooner than this. */
+/** A fork that the relay can still accept is resolved sooner than this. */
 const overLimitMsMax = 15_000;
 
 export const strandedAdvice =

@@ -49,7 +49,7 @@ export function alignLines(from: readonly string[], to: readonly string[]): Alig
     }
   }
   const places = [...align(left, right)];
-  // Rules and fences around which the two have different blank lines.
+  // Pair rules and fences that have different blank lines around them in the two texts.
   for (const hunk of hunksOf(left.map(comparable), right.map(comparable))) {
     const [here, there] = [rulesIn(left, hunk.from, hunk.to), rulesIn(right, hunk.at, hunk.until)];
     if (here.length === there.length)
@@ -62,7 +62,7 @@ function rulesIn(keys: readonly string[], from: number, to: number): number[] {
   return keys.slice(from, to).flatMap((key, at) => (key === " " ? [from + at] : []));
 }
 
-/** Its words. All rules, fences and table separators have the same blank key. */
+/** Returns the line's words. All rules, fences and table separators have the same blank key. */
 function lineKey(line: string): string {
   const body = line.slice(prefixOf(line).length);
   return body.match(/[\p{L}\p{N}\p{So}]+/gu)?.join(" ") ?? (body === "" ? "" : " ");

@@ -22,7 +22,7 @@ import { foundFile } from "./links.ts";
 import { fold, freePath, isNotePath, stepsTo, within } from "./paths.ts";
 import type { AttachmentRecord } from "./records.ts";
 
-/** @param before what the note's link to this file led to so far. */
+/** @param before The previous target of the note's link to this file. */
 export async function upload(
   context: Context,
   note: DocumentId,
@@ -148,7 +148,10 @@ export async function download(
   return isComplete;
 }
 
-/** Elsewhere than in `attachments`, a program might run or obey a file of another kind. */
+/**
+ * File types that are safe outside `attachments`. A program might execute or obey other types
+ * there.
+ */
 const passiveFile =
   /\.(?:a?png|avif|bmp|gif|heic|ico|jpe?g|svg|tiff?|webp|flac|m4a|mp3|ogg|opus|wav|mkv|mov|mp4|ogv|webm|pdf|epub|od[pst]|(?:doc|ppt|xls)x|csv|zip|base|canvas)$/iu;
 

@@ -13,7 +13,10 @@ import { placesOf } from "../../model/content/places.ts";
 import { wordsOf } from "../../model/content/words.ts";
 import { comparable } from "./align.ts";
 
-/** For a file and a note that were never synced: everything of both, and what they share once. */
+/**
+ * Merges a file and a note that were never synced. It keeps the content of both, and shared content
+ * once.
+ */
 export function union(file: Content, note: Content): Content {
   const [, mine, theirs] = withMergedProperties([], file, note);
   let next = 0;

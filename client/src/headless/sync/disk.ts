@@ -286,7 +286,7 @@ export class Disk {
       try {
         fs.fsyncSync(descriptor);
       } catch (error) {
-        // Nor can some network drives.
+        // Some network drives cannot flush a directory either.
         if ((error as NodeJS.ErrnoException).code !== "EINVAL") throw error;
       } finally {
         fs.closeSync(descriptor);

@@ -67,7 +67,7 @@ export async function checkDisplaced(
   for (const each of displaced) {
     const { aside, base, atMs } = each;
     const isOld = Math.abs(Date.now() - atMs) >= savingMs;
-    // Before it is read, or a last write could be missed.
+    // Check for writers before reading, or a last write could be missed.
     const isOpen = isOld && disk.hasWriter(aside);
     const outcome = await attempt(context, path, async () => {
       const file = await disk.read(aside, base.text);

@@ -15,7 +15,7 @@ import { tablesOf } from "./state.ts";
 import { labelOf, StepRunner } from "./steps.ts";
 import { TextSync } from "./text-sync.ts";
 
-/** Restoring, moving and renaming one note takes three. */
+/** The most planning rounds in a pass. Restoring, moving and renaming one note takes three. */
 const roundsMax = 6;
 
 export class FolderSync {
@@ -191,7 +191,7 @@ export class FolderSync {
       for (const id of this.#unsent) {
         if ((records.get(id)?.unsent ?? 0) > storedTo) continue;
         this.#unsent.delete(id);
-        // Whoever trashes the note from now on can have seen the edit.
+        // Any device that trashes the note from now on may have seen the edit.
         if (!space.tree.get().is("trashed", id)) records.update(id, { unsent: undefined });
       }
     }

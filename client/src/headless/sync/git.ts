@@ -37,7 +37,10 @@ export class GitGuard {
     this.#root = root;
   }
 
-  /** Whether git has done anything since `check`. What was read from the folder since may be half of it. */
+  /**
+   * Whether git has done anything since `check`. If so, files read since then may show a
+   * half-finished operation.
+   */
   hasMoved(): boolean {
     return (this.#hasMoved ||= JSON.stringify(repositoryOf(this.#root)) !== this.#checked);
   }

@@ -236,7 +236,7 @@ export class FolderLinks {
     return this.#context.records.get(note)?.place.title;
   }
 
-  /** With current titles, so that a rename is nobody's edit. */
+  /** Gives note links their current titles, so that a rename does not count as an edit. */
   #withWikiLinks(content: Content): Content {
     return mapElements(content, ({ name, attributes }) => {
       if (name !== "noteLink") return attributes;

@@ -157,7 +157,7 @@ export class NextText {
     return isOther ? this.#links.find(key, path, this.#targets.values()) : found;
   }
 
-  /** Leads each link to the target that it had where it was typed. */
+  /** Points each link at the target that it had in the folder where it was typed. */
   #relinked(text: string): string {
     const { base, path } = this.#record;
     const moved = (key: string): string | undefined => {

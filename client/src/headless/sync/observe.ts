@@ -12,7 +12,7 @@ import { isNotePath } from "./paths.ts";
 import type { ListedNote, Observed } from "./plan.ts";
 import { Trashings } from "./trashings.ts";
 
-/** Members decide how deep the tree is. */
+/** A limit, because members control the depth of the tree. */
 const depthMax = 100;
 
 export function titlesTo(tree: NoteTree, id: DocumentId | undefined): string[] {

@@ -26,7 +26,7 @@ export interface Observed {
   /** Oldest first. */
   readonly notes: ReadonlyMap<DocumentId, ListedNote>;
   readonly listing: Listing;
-  /** Of unknown files, and of the files of trashed notes. */
+  /** The text of unknown files, and of the files of trashed notes. */
   readonly texts: ReadonlyMap<string, string>;
   /** Notes without a file that have changed since they had one. */
   readonly edited: ReadonlySet<DocumentId>;

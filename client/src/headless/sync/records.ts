@@ -78,10 +78,10 @@ export interface NoteRecord {
   /** See `FileInfo`. */
   readonly identity?: string | undefined;
   readonly stamp?: string | undefined;
-  /** Of the note when the file last had all of it. */
+  /** The note's version when the file was last fully in sync with it. */
   readonly version?: string | undefined;
   readonly digest?: string | undefined;
-  /** The log position of an edit that no other party is known to have. */
+  /** The log position of an edit that no relay or peer is known to have. */
   readonly unsent?: number | undefined;
   /** `deleted` in the folder, or `trashed` in the space. */
   readonly gone?: "deleting" | "deleted" | "trashed" | undefined;

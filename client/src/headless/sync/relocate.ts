@@ -57,7 +57,10 @@ function likeliestRoot(
   return scores.filter(({ score }) => score > 0).sort((a, b) => b.score - a.score)[0]?.root;
 }
 
-/** The original may have been synced since it was copied. What the copy lacks is then nobody's edit. */
+/**
+ * Rewinds the records to match a copied folder. The original may have been synced since the copy
+ * was made, and what the copy lacks must not count as an edit.
+ */
 async function rewind(context: Context): Promise<void> {
   const { disk, records, listing } = context;
   const texts = new Map<string, string>();

@@ -1,4 +1,7 @@
-/** What a folder tells the others about how a file is written, and what it takes from them. Pure. */
+/**
+ * Decides which Markdown formatting choices (a file's "spelling", see spelling.ts) a folder shares
+ * with other folders, and which it adopts. Pure.
+ */
 import { digestOf, isPlain, listIn, shapesIn, similarKeys, type Spelling } from "./spelling.ts";
 
 /** Undefined deletes an entry. */
@@ -10,11 +13,11 @@ export interface SharedLink {
   readonly id: string;
   /** The address was the target's relative path. */
   readonly isExact: boolean;
-  /** Of an attachment, from the top of the folder. */
+  /** An attachment's directory, relative to the synced folder. */
   readonly directory: string | undefined;
 }
 
-/** Its value is `formOf` the first file. */
+/** The key for the encoding and line ending (`formOf`) of the note's first file. */
 export const formKey = "form";
 
 /** A value must fit into one log entry. */

@@ -154,7 +154,7 @@ export class StepRunner {
     await write(() => space.catalog.trashNote(id, false));
   }
 
-  /** Only what changed, so that a rename here and a move in the space both apply. */
+  /** Applies only what changed, so that a rename here and a move in the space both take effect. */
   async #moveNote({ id, path: from, place }: NoteRecord, path: string): Promise<void> {
     const {
       space: { catalog },
@@ -219,7 +219,7 @@ export class StepRunner {
     }
     if (hasFile && !disk.trash(path, listing.files.get(path))) return false;
     records.update(id, { gone: "trashed", unsent: undefined, earlier: undefined });
-    // Before another note's file takes the path.
+    // Commit before another note's file takes the path.
     await commit(this.#context);
     return true;
   }

@@ -32,7 +32,7 @@ interface Pushed {
   readonly id: DocumentId;
   readonly file: TextFile | undefined;
   readonly draft?: Draft | undefined;
-  /** Only in a dry run, which does not store it. */
+  /** The merged content. Set only in a dry run, which does not store it. */
   readonly merged?: Content | undefined;
 }
 
@@ -50,7 +50,10 @@ export class TextSync {
     this.#links = new FolderLinks(context, new Map());
   }
 
-  /** Call it when paths have changed. @param texts of new files. */
+  /**
+   * Rebuilds the link index. Call it when paths have changed. @param texts The text of each new
+   * file, by path.
+   */
   relink(texts: ReadonlyMap<string, string>): void {
     const aliases = Array.from(
       texts,
@@ -88,7 +91,7 @@ export class TextSync {
       records.update(id, { outgoing: rest.draft?.outgoing, ...this.#appended() });
       await this.#append([rest]);
     }
-    // Before any file moves.
+    // Upgrade old records before any file is moved.
     for (const { id, path, base } of records.all()) {
       if (base === undefined || base.exact) continue;
       const upgraded = this.#links.baseOf(base.text, base.links, path, { hasOwnSpelling: true });
@@ -269,7 +272,7 @@ export class TextSync {
     return { base: next, draft, merged: edit?.content };
   }
 
-  /** A link keeps its target, whatever has been renamed or moved since. */
+  /** Resolves the links in a text. A known link keeps its target, even after renames and moves. */
   async #resolve({ id, path, base }: NoteRecord, text: string): Promise<Links> {
     const context = this.#context;
     const targets = new Map<string, string | undefined>();
@@ -313,7 +316,7 @@ export class TextSync {
     const context = this.#context;
     const { records, space, disk } = context;
     const { id, path } = record;
-    // Before the content, so that an edit in between is not missed.
+    // Read the version before the content, so that an edit in between is not missed.
     const version = await versionOf(space, id);
     if (version === record.version && !this.hasStaleLinks(record)) return undefined;
     const stored = await readNote(space, id);
@@ -343,7 +346,7 @@ export class TextSync {
     records.update(id, { incoming });
     displace();
     return async () => {
-      // Again, since the rest of the batch has taken time.
+      // Repeat this to renew its timestamp, since the rest of the batch has taken time.
       displace();
       const put = (): boolean =>
         file ? disk.replace(staged, path, file) : disk.place(staged, path);

@@ -48,7 +48,7 @@ export class Trashings {
     );
   }
 
-  /** By hash, of the catalog's changes since it was last compacted. */
+  /** Returns the log position of each catalog change since the last compaction, by hash. */
   async #readPositions(): Promise<Map<string, Position>> {
     const { readChange } = await import("@skein/shared/crdt/engine/automerge-change.ts");
     const { device, tag, documents } = this.#space.core;
@@ -62,7 +62,10 @@ export class Trashings {
     return positions;
   }
 
-  /** Undefined if the entries in between are pruned, erased or too many. */
+  /**
+   * Whether the entry at `start` causally follows `edit`. Undefined if the entries in between are
+   * pruned, erased or too many.
+   */
   async #dependsOn(start: Position, edit: Position): Promise<boolean | undefined> {
     const logs = Map.groupBy(this.#space.core.vector.get().keys(), prefixOf);
     const lamportMin = (await this.#read(edit))?.lamport ?? 0;

@@ -11,13 +11,13 @@ import { ignoreFile } from "./ignored.ts";
 /** Retries what failed, and finds changes that the system did not report. */
 const rescanMs = 60_000;
 
-/** Until the signal aborts. */
+/** Runs until the signal aborts. */
 export async function watchFolder(
   sync: FolderSync,
   { space, disk, signal, onProblem }: SyncOptions,
   onReady: () => void,
 ): Promise<void> {
-  // It asks for Node 20.19, so only watching loads it.
+  // Chokidar requires Node 20.19, so it is only loaded for watching.
   const { watch } = await import("chokidar");
   const { core } = space;
   const nothing = (): { paths: Set<string>; notes: Set<DocumentId>; all: boolean } => ({

@@ -5,7 +5,10 @@ import { join } from "node:path";
 
 const lsofTimeoutMs = 5_000;
 
-/** Inode numbers, of the files in `.skein` at least. Windows does not rename a file that is open like this. */
+/**
+ * Returns inode numbers, covering at least the files in `.skein`. Empty on Windows, which refuses
+ * to rename such a file.
+ */
 export function openForWriting(root: string): Set<string> {
   if (process.platform === "win32") return new Set();
   return new Set(process.platform === "linux" ? fromProc(root) : fromLsof(root));
@@ -32,7 +35,7 @@ function fromLsof(root: string): string[] {
   return String(stdout).match(/(?<=^a[wu]\ni)\d+/gmu) ?? [];
 }
 
-/** Processes end, and those of other users cannot be inspected. */
+/** Ignores errors, because processes can exit and those of other users cannot be inspected. */
 function orNothing(list: () => string[]): string[] {
   try {
     return list();
