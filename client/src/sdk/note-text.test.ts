@@ -201,6 +201,8 @@ it("leaves a block that does not read back as it was printed", () => {
     new Element("codeBlock", { language: "skein:source" }, [new Text([{ text, marks: {} }])]);
   const content = [
     source("one\n\ntwo"),
+    new Element("file", { file: "a1", name: "a.svg", anchor: "icon" }, []),
+    ...parse("between"),
     source("%% open"),
     ...parse("gate 4711\n\nx %% y\n\nMonday"),
   ];

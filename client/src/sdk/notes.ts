@@ -123,7 +123,9 @@ function parse(markdown: string, note: Content): Content {
     elementsIn(note, "noteLink").map(({ attributes }) => [shown(attributes), attributes]),
   );
   return mapElements(
-    parseNote(withPlainTasks(markdown), { find: (address) => files.get(address) }),
+    parseNote(withPlainTasks(markdown), {
+      find: (address) => files.get(address.replace(/#.*/su, "")),
+    }),
     ({ name, attributes }) => (name === "noteLink" && links.get(shown(attributes))) || attributes,
   );
 }

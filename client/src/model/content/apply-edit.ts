@@ -32,17 +32,19 @@ function withOriginals(
   const edits = hunksOf(copy, edited);
   let [before, after] = [copy, edited];
   for (const { from, to, at, until } of outlineHunks(original, copy).toReversed()) {
-    const isEmptyEnd =
-      to === original.length && to > from && outline(original[to - 1] as Piece) === "paragraph()";
+    const isEmptyEnd = to === original.length && to > from && isEmpty(original[to - 1]);
     const blocks = original.slice(from, isEmptyEnd ? to - 1 : to);
     const isEdited = edits.some((edit) => edit.from < until && edit.to > at);
-    if (isEdited || blocks.every(({ isBlank }) => isBlank)) continue;
+    if (isEdited || blocks.every(isEmpty)) continue;
     const last = edits.findLast((edit) => edit.to <= at);
     before = before.toSpliced(at, until - at, ...blocks);
     after = after.toSpliced(at + (last ? last.until - last.to : 0), until - at, ...blocks);
   }
   return [original, before, after];
 }
+
+const isEmpty = (piece: Piece | undefined): boolean =>
+  piece !== undefined && outline(piece) === "paragraph()";
 
 function editBlocks(original: Content, copy: Content, edited: Content): Content {
   const sources = counterparts(original, copy);
