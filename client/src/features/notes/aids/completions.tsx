@@ -1,6 +1,7 @@
 /**
- * The list that opens at the caret behind `/`, `@`, `[[`, `#` and `:`. The text keeps the focus and its keys, and says
- * which entry is chosen (`aria-activedescendant`), as the composer of messages does.
+ * The autocomplete list that opens at the caret after `/`, `@`, `[[`, `#` and `:`. The editor keeps
+ * the focus and announces the chosen entry through `aria-activedescendant`, as the message composer
+ * does.
  */
 /* oxlint-disable jsx-a11y/prefer-tag-over-role, jsx-a11y/click-events-have-key-events */
 import { type ReactNode, useEffect, useId, useLayoutEffect, useRef, useState } from "react";
