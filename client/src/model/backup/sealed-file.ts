@@ -34,7 +34,7 @@ export class CannotOpen extends Error {
   override readonly name = "CannotOpen";
   readonly fault: SealedFault;
   constructor(fault: SealedFault) {
-    super(`a backup that cannot be opened: ${fault}`);
+    super(`The backup cannot be opened: ${fault}.`);
     this.fault = fault;
   }
 }

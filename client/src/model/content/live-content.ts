@@ -58,7 +58,7 @@ export class LiveContent {
       this.put(rewordedInPlace(this.content, content), origin, { ...options, movesLines: false });
     if (isSame(this.content, content)) return;
     const { doc } = this.#fragment;
-    if (doc === null) throw new Error("a fragment without its document");
+    if (doc === null) throw new Error("The fragment is not attached to a Yjs document.");
     doc.transact(
       () => writeContent(this.#fragment, content, (type) => this.#parts(type), options),
       origin,

@@ -45,7 +45,7 @@ function piecesOf(tokens: readonly Token[]): readonly Piece[] {
     else if (token.nesting === 0) siblings.push({ open: token, inside: [], close: undefined });
     else {
       const closed = open.pop();
-      if (closed === undefined) throw new Error(`${token.type} closes nothing`);
+      if (closed === undefined) throw new Error(`The token ${token.type} has no opening token.`);
       const piece = { open: closed.token, inside: closed.inside, close: token };
       (open.at(-1)?.inside ?? root).push(piece);
     }

@@ -30,7 +30,7 @@ const linesFrom = (state: StateBlock, start: number): string =>
 
 function builtIn(name: string): BlockRule {
   const [rule] = new MarkdownIt("zero").enable(name).block.ruler.getRules("");
-  if (rule === undefined) throw new Error(`markdown-it has no rule ${name}`);
+  if (rule === undefined) throw new Error(`markdown-it has no rule named ${name}.`);
   return rule;
 }
 const [builtInTable, builtInReference] = [builtIn("table"), builtIn("reference")];

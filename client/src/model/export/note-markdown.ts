@@ -286,7 +286,7 @@ const file: WriteNode = (state, node) => {
 const { nodes, marks } = defaultMarkdownSerializer;
 const known = <T>(from: Readonly<Record<string, T>>, name: string): T => {
   const found = from[name];
-  if (found === undefined) throw new Error(`prosemirror-markdown writes no ${name}`);
+  if (found === undefined) throw new Error(`prosemirror-markdown has no serializer for ${name}.`);
   return found;
 };
 

@@ -13,7 +13,7 @@ let all: Promise<readonly Named[]> | undefined;
 
 async function load(): Promise<readonly Named[]> {
   const answer = await fetch("/emoji/en/data.json");
-  if (!answer.ok) throw new Error(`the names of emoji: ${answer.status}`);
+  if (!answer.ok) throw new Error(`The emoji names could not be loaded (HTTP ${answer.status}).`);
   const named = (await answer.json()) as readonly Named[];
   return named.filter(({ group }) => group !== undefined);
 }

@@ -74,7 +74,8 @@ export async function keepFile(
   { app, space, note }: Pick<PuttingFiles, "app" | "space" | "note">,
   file: File,
 ): Promise<Partial<FileAttributes>> {
-  if (file.size > largestOf(app.setting(largestSetting).get()) * 1e6) throw new Error("too large");
+  if (file.size > largestOf(app.setting(largestSetting).get()) * 1e6)
+    throw new Error("The file exceeds the maximum file size.");
   const kept = await keep(app, space, file, file.name, () => {});
   await note.files.attach([kept]);
   return attributesOf(kept);
@@ -96,7 +97,8 @@ async function keep(
   const object = await files.keep(source, (bytes) => onShare(bytes / file.size), signal);
   const preview = small && drawn && { width: drawn.width, height: drawn.height, object: small };
   const kept = { name, object, preview };
-  if ((await files.say([kept])).length > 0) throw new Error("gone before it was put anywhere");
+  if ((await files.say([kept])).length > 0)
+    throw new Error("The file was deleted before it could be attached.");
   return kept;
 }
 

@@ -61,6 +61,6 @@ export class ReplaceWords extends Step {
   }
 
   override toJSON(): never {
-    throw new Error("a step that stays in its editor");
+    throw new Error("A replace-all step cannot be serialized.");
   }
 }

@@ -38,7 +38,7 @@ export function writeBlocks(
 ): readonly Y.XmlElement[] {
   const { type: content, mapping } = binding;
   const { doc } = content;
-  if (doc === null) throw new Error("a note without its document");
+  if (doc === null) throw new Error("The note is not attached to a Yjs document.");
   const places: Place[] = [];
   const tables = new Map<unknown, NodeAt & { readonly layout: TableLayout | undefined }>();
   collect(content, before, 0, changedIn(before, after));
