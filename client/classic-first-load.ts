@@ -66,9 +66,9 @@ export interface Split {
 
 /**
  * Throws if the module uses a feature that a script cannot reproduce.
- * @param mayWait whether top-level `await` is allowed. Importers would not wait for its exports.
+ * @param allowsAwait whether top-level `await` is allowed. Importers would not wait for its exports.
  */
-export function splitModule(name: string, code: string, mayWait: boolean): Split {
+export function splitModule(name: string, code: string, allowsAwait: boolean): Split {
   const { program, module: syntax } = parseSync(name, code, { sourceType: "module", range: true });
   const edits = syntax.importMetas.map((span) => ({ ...span, text: "importMeta" }));
   for (const { start, end, moduleRequest, entries } of syntax.staticImports) {
@@ -104,7 +104,7 @@ export function splitModule(name: string, code: string, mayWait: boolean): Split
     .reduce((text, edit) => text.slice(0, edit.start) + edit.text + text.slice(edit.end), code);
   const exported = [...localsByName].map(([outer, local]) => `${outer}:${local}`);
   const script =
-    `"use strict";globalThis.skeinChunks??={};(${mayWait ? "async " : ""}function(importMeta){${body}\n` +
+    `"use strict";globalThis.skeinChunks??={};(${allowsAwait ? "async " : ""}function(importMeta){${body}\n` +
     `${exportsOf(name)}={${exported.join()}}})({url:document.currentScript.src});`;
   const [error] = parseSync(name, script, { sourceType: "script" }).errors;
   if (error !== undefined)

@@ -58,8 +58,8 @@ function emojiData(): Plugin {
     },
     configureServer({ middlewares }) {
       for (const [fileName, path] of Object.entries(files)) {
-        middlewares.use(`/${fileName}`, (_, answer) => {
-          answer.setHeader("Content-Type", "application/json").end(readFileSync(path));
+        middlewares.use(`/${fileName}`, (_, response) => {
+          response.setHeader("Content-Type", "application/json").end(readFileSync(path));
         });
       }
     },

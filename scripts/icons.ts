@@ -10,15 +10,15 @@ import { chromiumLaunchOptions } from "./chromium.ts";
 const folder = join(import.meta.dirname, "../client/public");
 const drawing = readFileSync(join(folder, "icon.svg"), "utf8");
 /** A variant with square corners and more padding, for platforms that apply their own mask. */
-const whole = drawing
+const maskable = drawing
   .replace('rx="14"', "")
   .replace("translate(6.4 6.4) scale(.8)", "translate(12.8 12.8) scale(.6)");
 
 const icons = [
-  { name: "icon-180.png", size: 180, svg: whole },
+  { name: "icon-180.png", size: 180, svg: maskable },
   { name: "icon-192.png", size: 192, svg: drawing },
   { name: "icon-512.png", size: 512, svg: drawing },
-  { name: "icon-maskable-512.png", size: 512, svg: whole },
+  { name: "icon-maskable-512.png", size: 512, svg: maskable },
 ] as const;
 
 const browser = await chromium.launch(chromiumLaunchOptions());

@@ -37,7 +37,7 @@ stopWithNpm(/^(exec )?node scripts\/run\.mjs /);
 try {
   process.exitCode = await main(process.argv[2], process.argv.slice(3));
 } catch (error) {
-  say(error.message);
+  printError(error.message);
   process.exitCode = 1;
 }
 
@@ -48,7 +48,7 @@ async function main(name, args) {
     return isPnpm || process.env["_SKEIN_INSTALLING"] ? 0 : main("package", []);
   }
   if (!Object.hasOwn(commands, name ?? "")) {
-    say(`usage: node scripts/run.mjs ${Object.keys(commands).join(" | ")} [arguments…]`);
+    printError(`usage: node scripts/run.mjs ${Object.keys(commands).join(" | ")} [arguments…]`);
     return 2;
   }
   await install();
@@ -76,7 +76,7 @@ async function install() {
   const want = hash.digest("hex");
   if (existsSync(stamp) && readFileSync(stamp, "utf8") === want) return;
 
-  say("Installing dependencies (once, and after they change) …");
+  printError("Installing dependencies (once, and after they change) …");
   const { packageManager } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
   const attempts = existsSync(join(root, bin, "pnpm")) ? [[join(bin, "pnpm")]] : [];
   attempts.push(["npx", "--yes", packageManager]);
@@ -90,7 +90,7 @@ async function install() {
   throw new Error(`${result.output}\nThe dependencies could not be installed; see above.`);
 }
 
-function runInstaller(words) {
+function runInstaller(argv) {
   const env = {
     ...process.env,
     CI: "true",
@@ -104,8 +104,8 @@ function runInstaller(words) {
   // On Windows both installers are batch files. No argument is an absolute path, so none needs
   // quotes.
   return process.platform === "win32"
-    ? runProgram(words.join(" "), [], { ...options, shell: true })
-    : runProgram(words[0], words.slice(1), options);
+    ? runProgram(argv.join(" "), [], { ...options, shell: true })
+    : runProgram(argv[0], argv.slice(1), options);
 }
 
 /** This process's environment, with the project's tools first on the PATH. */
@@ -118,6 +118,6 @@ function environment() {
   return env;
 }
 
-function say(text) {
+function printError(text) {
   process.stderr.write(`${text}\n`);
 }

@@ -64,10 +64,10 @@ async function main(): Promise<number> {
   return code;
 }
 
-async function runSuite(step: Step, isAside: boolean): Promise<Result> {
+async function runSuite(step: Step, isBackground: boolean): Promise<Result> {
   const { name } = step;
   const startMs = performance.now();
-  if (!isAside) sayName(name);
+  if (!isBackground) sayName(name);
   const missing = (step.needs ?? []).filter((tool) => !provide(tool));
   if (missing.length > 0) {
     const what = `${missing.join(", ")} is missing and could not be installed`;
@@ -80,7 +80,7 @@ async function runSuite(step: Step, isAside: boolean): Promise<Result> {
     performance.now() + step.limitMinutes * 60_000,
     totalMsMax - earlier.ms,
   );
-  const outcome = await step.run({ ...step, deadlineMs }, isAside);
+  const outcome = await step.run({ ...step, deadlineMs }, isBackground);
   return { name, ms: performance.now() - startMs, outcome, note: "" };
 }
 

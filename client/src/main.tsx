@@ -63,7 +63,7 @@ async function start(): Promise<void> {
   watchInstall();
   watchSpellCheck();
   followNotifications();
-  refuseFilesBesideFields();
+  preventStrayFileDrops();
   const shown = Promise.withResolvers<void>();
   const place = placeOf(location.hash.slice(1));
   try {
@@ -84,7 +84,7 @@ async function start(): Promise<void> {
         restart();
       },
     });
-    lendHandToLab(app);
+    connectToLab(app);
     void shown.promise.then(() => watchPersistence(app));
     // Browser tests read it to wait until the device is idle.
     if (navigator.webdriver) Object.assign(globalThis, { skeinWork: () => app.workReport() });
@@ -102,7 +102,7 @@ async function start(): Promise<void> {
   collectDestination();
   watchUpdates();
   import("./ui/keyboard-ways.ts").then(
-    ({ watchKeyboardWays }) => watchKeyboardWays(),
+    ({ watchKeyboardNavigation }) => watchKeyboardNavigation(),
     // The Tab key still reaches everything without it, and the next page load tries again.
     () => {},
   );
@@ -141,15 +141,15 @@ async function askForPassphrase(door: LockedDoor): Promise<void> {
  * Lets the convergence lab remote-control this tab, if the lab opened it. Such tabs use a separate
  * device identity.
  */
-function lendHandToLab(app: App): void {
+function connectToLab(app: App): void {
   const query = new URLSearchParams(location.search);
   const tab = Number(query.get("hand"));
   if (query.get("replica") !== "lab" || !Number.isInteger(tab) || tab < 1) return;
-  void import("./lab/hand.ts").then(({ lendHand }) => lendHand(app, tab));
+  void import("./lab/hand.ts").then(({ serveLabCommands }) => serveLabCommands(app, tab));
 }
 
 /** Stops the browser from navigating to a file that is dropped outside a drop target. */
-function refuseFilesBesideFields(): void {
+function preventStrayFileDrops(): void {
   const refuse = (event: DragEvent) => {
     if (event.dataTransfer?.types.includes("Files") === true) event.preventDefault();
   };

@@ -21,8 +21,8 @@ const program: Command = new Command("skein")
   .addHelpText("after", "\nRun skein COMMAND --help for the options of a command.")
   .exitOverride(({ exitCode }) => process.exit(exitCode === 0 ? 0 : usageError));
 
-const words = process.argv.slice(2);
-if (words[0] === "help") words.splice(0, Infinity, ...words.slice(1), "--help");
+const cliArgs = process.argv.slice(2);
+if (cliArgs[0] === "help") cliArgs.splice(0, Infinity, ...cliArgs.slice(1), "--help");
 
 for (const [name, { summary, readsEnvFile, run }] of Object.entries(subcommands)) {
   program
@@ -33,7 +33,7 @@ for (const [name, { summary, readsEnvFile, run }] of Object.entries(subcommands)
     .allowUnknownOption()
     .allowExcessArguments()
     .action(async () => {
-      const args = words.slice(words.indexOf(name) + 1);
+      const args = cliArgs.slice(cliArgs.indexOf(name) + 1);
       const rest = readsEnvFile ? applyEnvFiles(args) : args;
       if (readsEnvFile) setUpRelayTls();
       else setUpDeviceTls();
@@ -42,7 +42,7 @@ for (const [name, { summary, readsEnvFile, run }] of Object.entries(subcommands)
     });
 }
 
-await program.parseAsync(words, { from: "user" });
+await program.parseAsync(cliArgs, { from: "user" });
 
 /**
  * Loads the settings files, of which the last takes precedence. Returns the remaining arguments.

@@ -1,7 +1,7 @@
 /** `skein serve`: turns flags into settings and starts the relay. */
 import { Command, InvalidArgumentError } from "commander";
 import { describeAccess, help } from "../../server/src/base/config.ts";
-import { unquote, Wrong } from "../../server/src/base/setting-values.ts";
+import { unquote, InvalidSetting } from "../../server/src/base/setting-values.ts";
 import { type Setting, settings } from "../../server/src/base/settings.ts";
 
 const flags: Readonly<Record<string, Setting<unknown>>> = {
@@ -41,7 +41,8 @@ export async function serveMain(args: readonly string[]): Promise<void> {
 }
 
 function checked({ parse, example }: Setting<unknown>, text: string): string {
-  const value = text === "" || text.startsWith("--") ? new Wrong("needs a value") : parse(text);
-  if (!(value instanceof Wrong)) return text;
+  const value =
+    text === "" || text.startsWith("--") ? new InvalidSetting("needs a value") : parse(text);
+  if (!(value instanceof InvalidSetting)) return text;
   throw new InvalidArgumentError(`It ${value.because}. For example ${example}`);
 }

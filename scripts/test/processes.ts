@@ -107,7 +107,7 @@ export async function endLeftovers(): Promise<string[]> {
   if (process.platform !== "linux") return [];
   let found: { pid: number; what: string }[] = [];
   for (let tries = 0; tries < 20; tries++) {
-    found = marked();
+    found = processesOfRun();
     if (found.length === 0) return [];
     await pause(100);
   }
@@ -118,7 +118,7 @@ export async function endLeftovers(): Promise<string[]> {
   return found.map(({ what }) => what);
 }
 
-function marked(): { pid: number; what: string }[] {
+function processesOfRun(): { pid: number; what: string }[] {
   const mark = `SKEIN_TEST_RUN=${runId}`;
   return readdirSync("/proc").flatMap((name) => {
     if (!/^\d+$/.test(name)) return [];

@@ -148,7 +148,7 @@ export function vitest(projects: readonly string[], workers?: number): Runner {
       // A file that could not be loaded, or a hook that threw.
       if (result.status === "failed" && failedHere === 0) failures.push(`${path}: does not run`);
     }
-    failures.push(...troubleBeside(suite, failures.length, code, found, late));
+    failures.push(...runFailures(suite, failures.length, code, found, late));
     return { passed, failed: failures.length, skipped, failures };
   };
 }
@@ -185,7 +185,7 @@ export function playwright(config: string): Runner {
     });
     const found = readReport<PlaywrightReport>(file);
     const failures = (found?.suites ?? []).flatMap((inner) => failedSpecs(inner, "test/browser"));
-    failures.push(...troubleBeside(suite, failures.length, code, found, late));
+    failures.push(...runFailures(suite, failures.length, code, found, late));
     const { expected = 0, skipped = 0 } = found?.stats ?? {};
     return { passed: expected, failed: failures.length, skipped, failures };
   };
@@ -205,7 +205,7 @@ function failedSpecs(suite: PlaywrightSuite, path: string): string[] {
 /**
  * Failures that belong to no test: a crash, an unhandled rejection, a timeout or a missing report.
  */
-function troubleBeside(
+function runFailures(
   suite: SuiteRun,
   failuresKnown: number,
   code: number,

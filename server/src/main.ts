@@ -26,10 +26,10 @@ import type { Job } from "./base/sweeper.ts";
 import { systemEnv } from "./base/system-env.ts";
 
 /** Prints a message for the operator. Standard output is reserved for the address. */
-const complain = (words: string): void => void process.stderr.write(`${words}\n`);
+const printError = (message: string): void => void process.stderr.write(`${message}\n`);
 
-const failed = 1;
-const wronglyCalled = 2;
+const exitFailure = 1;
+const exitUsage = 2;
 
 tuneGc();
 
@@ -41,39 +41,39 @@ async function main(args: readonly string[]): Promise<number> {
     return 0;
   }
   if (args.length > 0) {
-    complain(
+    printError(
       `Unexpected arguments: ${args.join(" ")}. Use SKEIN_ variables to configure the relay; see --help.`,
     );
-    return wronglyCalled;
+    return exitUsage;
   }
   const verdict = readConfig(process.env);
   if (verdict.kind === "refused") {
-    for (const problem of verdict.problems) complain(problem);
-    return wronglyCalled;
+    for (const problem of verdict.problems) printError(problem);
+    return exitUsage;
   }
   const { config, warnings } = verdict;
-  for (const warning of warnings) complain(warning);
+  for (const warning of warnings) printError(warning);
   if (import.meta.main && existsSync(".env")) {
-    complain(
+    printError(
       "This entry point ignores .env, including any token in it. Use `skein serve` to read it.",
     );
   }
   const log = openLog(config.logLevel);
-  const endAtOnce = (error: unknown): never => {
+  const exitWithError = (error: unknown): never => {
     log.fatal({ error }, "the relay is exiting");
-    process.exit(failed);
+    process.exit(exitFailure);
   };
-  process.on("uncaughtException", endAtOnce);
+  process.on("uncaughtException", exitWithError);
 
-  const app = await readAppFiles(config.appFolder).catch((error: unknown) => asWords(error));
+  const app = await readAppFiles(config.appFolder).catch((error: unknown) => messageOf(error));
   if (typeof app === "string") {
-    complain(`The app in ${config.appFolder} cannot be read: ${app}`);
-    return failed;
+    printError(`The app in ${config.appFolder} cannot be read: ${app}`);
+    return exitFailure;
   }
-  const store = await openStore(config, log, endAtOnce);
+  const store = await openStore(config, log, exitWithError);
   if (store instanceof StoreRefused) {
-    complain(store.message);
-    return failed;
+    printError(store.message);
+    return exitFailure;
   }
   const { bus, newRate, metrics } = await openBus(config, log);
   let running: RunningRelay;
@@ -90,12 +90,12 @@ async function main(args: readonly string[]): Promise<number> {
       registry: store.registry,
     });
   } catch (error) {
-    complain(whyNotListening(error, config));
+    printError(whyNotListening(error, config));
     await bus.close();
     await store.close();
-    return failed;
+    return exitFailure;
   }
-  leaveWhenTold(running, log);
+  shutDownOnSignal(running, log);
   process.stdout.write(`Skein is at ${running.address}\n`);
   return 0;
 }
@@ -121,8 +121,10 @@ async function openStore(
     const store = await Store.open({ url: databaseUrl, bucket, bounds, clock, onBlobsLost });
     if (store instanceof Store && existsSync(join(folder, "skein.db"))) {
       const { migrationHint } = await import("./admin/transfers.ts");
-      const hint = await migrationHint({ dataFolder: folder, databaseUrl, bucket }).catch(asWords);
-      if (hint !== undefined) complain(hint);
+      const hint = await migrationHint({ dataFolder: folder, databaseUrl, bucket }).catch(
+        messageOf,
+      );
+      if (hint !== undefined) printError(hint);
     }
     return store;
   }
@@ -162,13 +164,13 @@ async function openBus(
   if (url === undefined) {
     return { bus: new MemoryBusHub().connect(), newRate: memoryRate, metrics: [] };
   }
-  const [{ RedisBus }, { fleetRates }] = await Promise.all([
+  const [{ RedisBus }, { clusterRates }] = await Promise.all([
     import("./bus/redis.ts"),
     import("./limits/fleet-rates.ts"),
   ]);
   const cluster = isRedisCluster ? { otherUrls } : undefined;
   const bus = new RedisBus({ url, cluster, limits: relayLimits, log });
-  const newRate = fleetRates(bus.scripts, () => systemEnv.clock.now());
+  const newRate = clusterRates(bus.scripts, () => systemEnv.clock.now());
   return { bus, newRate, metrics: bus.metrics };
 }
 
@@ -176,25 +178,25 @@ async function openBus(
 const sameSignalMs = 300;
 
 /** The first signal starts a graceful shutdown. A second signal or a timeout exits immediately. */
-function leaveWhenTold(running: RunningRelay, log: Log): void {
-  let toldAtMs: number | undefined;
+function shutDownOnSignal(running: RunningRelay, log: Log): void {
+  let signalledAtMs: number | undefined;
   const leave = (): void => {
     const now = performance.now();
-    if (toldAtMs !== undefined) {
-      if (now - toldAtMs > sameSignalMs) process.exit(failed);
+    if (signalledAtMs !== undefined) {
+      if (now - signalledAtMs > sameSignalMs) process.exit(exitFailure);
       return;
     }
-    toldAtMs = now;
+    signalledAtMs = now;
     log.info("draining");
     setTimeout(() => {
       log.error("shutdown timed out");
-      process.exit(failed);
+      process.exit(exitFailure);
     }, running.closesWithinMs).unref();
     running.close().then(
       () => process.exit(0),
       (error: unknown) => {
         log.error({ error }, "shutdown failed");
-        process.exit(failed);
+        process.exit(exitFailure);
       },
     );
   };
@@ -222,7 +224,7 @@ function whyNotListening(error: unknown, config: Config): string {
     case "EAI_AGAIN":
       return `${host} is not an address of this machine. Choose another: ${name}_HOST=127.0.0.1`;
     default:
-      return `Skein cannot listen on ${host}, port ${port}: ${asWords(error)}`;
+      return `Skein cannot listen on ${host}, port ${port}: ${messageOf(error)}`;
   }
 }
 
@@ -236,6 +238,6 @@ function isAbout(error: unknown, { port, host }: { port: number; host: string })
 }
 
 // A hoisted declaration, because `main` runs before the end of this file is evaluated.
-function asWords(error: unknown): string {
+function messageOf(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }

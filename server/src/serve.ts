@@ -10,13 +10,13 @@ import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
 import { Admin } from "./admin/admin.ts";
 import type { AppFiles } from "./http/app-files.ts";
-import { BlobPages } from "./http/blob-pages.ts";
+import { BlobRoutes } from "./http/blob-pages.ts";
 import type { Bus } from "./bus/bus.ts";
 import type { Config } from "./base/config.ts";
-import { keepFromCrowding } from "./net/crowd.ts";
+import { limitConnectionsPerAddress } from "./net/crowd.ts";
 import { drain, drainLongestMs } from "./http/drain.ts";
-import { Fleet, stepsPerRound } from "./http/fleet.ts";
-import { HeadTurns } from "./limits/head-turns.ts";
+import { ClusterBalancer, stepsPerRound } from "./http/fleet.ts";
+import { SignatureCheckQueue } from "./limits/head-turns.ts";
 import { brokenRequestHandler, createServer, requestHandler } from "./http/http.ts";
 import { listen } from "./net/listen.ts";
 import { type RelayLimits, relayLimits, withoutRates } from "./limits/limits.ts";
@@ -127,7 +127,7 @@ export async function serve(options: ServeOptions): Promise<RunningRelay> {
   const suite = relaySuite();
   const now = (): number => env.clock.now();
   /** Options shared by all components that handle client requests. */
-  const door = { limits, newRate, visitorOf, origins, meter, log, now };
+  const common = { limits, newRate, visitorOf, origins, meter, log, now };
   const watch = options.registry && new SpaceWatch(options.registry, env.clock);
   const paced = pacedStore(
     store,
@@ -136,15 +136,15 @@ export async function serve(options: ServeOptions): Promise<RunningRelay> {
   );
   const explained = (error: unknown) => explain(error, log);
   const storage = new SpaceStorage({ store, config, limits, now });
-  const headTurns = new HeadTurns(env.clock, limits);
+  const signatureChecks = new SignatureCheckQueue(env.clock, limits);
   const relay: Relay = new Relay({
     env,
     suite,
     store: paced,
     bus,
     explain: explained,
-    turnToCheck: () => headTurns.next(),
-    mayWhisper: whisperLimit(limits, env, meter),
+    turnToCheck: () => signatureChecks.next(),
+    mayWhisper: ephemeralRateLimit(limits, env, meter),
     helloSignatures: {
       perSecond: limits.helloSignaturesPerSecond,
       burst: limits.helloSignaturesBurst,
@@ -161,7 +161,7 @@ export async function serve(options: ServeOptions): Promise<RunningRelay> {
       ? undefined
       : new YjsRooms({ ...options.yjs, bus, env, limits, meter, log, isDraining });
   const sockets = new Sockets({
-    ...door,
+    ...common,
     env,
     sessionsMax: config.sessionsMax,
     isDraining,
@@ -171,11 +171,11 @@ export async function serve(options: ServeOptions): Promise<RunningRelay> {
   });
   const push =
     options.push &&
-    new PushRoutes({ ...door, suite, store, bus, explain: explained, push: options.push });
+    new PushRoutes({ ...common, suite, store, bus, explain: explained, push: options.push });
   server.on(
     "request",
     requestHandler({
-      ...door,
+      ...common,
       app,
       store,
       readiness: new Readiness({
@@ -183,13 +183,13 @@ export async function serve(options: ServeOptions): Promise<RunningRelay> {
         clock: env.clock,
       }),
       newSpaces: new NewSpaces({
-        ...door,
+        ...common,
         suite,
         store,
         token: config.spaceToken,
         memberSpacesMax: config.memberSpacesMax,
       }),
-      blobs: new BlobPages({ ...door, suite, store: paced, storage, explain: explained }),
+      blobs: new BlobRoutes({ ...common, suite, store: paced, storage, explain: explained }),
       push,
       otherRelays: config.otherRelays,
       stunServers: config.stunServers ?? [],
@@ -200,14 +200,14 @@ export async function serve(options: ServeOptions): Promise<RunningRelay> {
   server.on("error", (error) => log.error({ error }, "the server failed"));
   const onCut = (): void => void meter.dropped++;
   server.on("drop", onCut);
-  keepFromCrowding(server, {
+  limitConnectionsPerAddress(server, {
     countMax: limits.connectionsPerAddressMax + limits.httpConnectionsPerAddressMax,
     proxies: config.proxies,
     onCut,
   });
   server.on("clientError", brokenRequestHandler(meter));
 
-  const fleet = new Fleet({ bus, sockets, env, limits });
+  const balancer = new ClusterBalancer({ bus, sockets, env, limits });
   const fleetStepMs = limits.fleetRoundMs / stepsPerRound;
   const evict = (space: SpaceTag): void => relay.evict(space, blockedMessage);
   const sweeper = new Sweeper({
@@ -236,7 +236,7 @@ export async function serve(options: ServeOptions): Promise<RunningRelay> {
         everyMs: fleetStepMs,
         firstMs: fleetStepMs,
         countMax: Number.POSITIVE_INFINITY,
-        slice: async () => fleet.step(),
+        slice: async () => balancer.step(),
       },
       {
         name: "activity of connected spaces",
@@ -268,7 +268,7 @@ export async function serve(options: ServeOptions): Promise<RunningRelay> {
   if (admin && storeTimes) {
     admin.show(
       new Metrics({
-        ...{ meter, relay, sockets, bus, fleet, yjs, storeTimes, isDraining },
+        ...{ meter, relay, sockets, bus, fleet: balancer, yjs, storeTimes, isDraining },
         sessionsMax: config.sessionsMax,
         others: options.metrics ?? [],
       }),
@@ -276,9 +276,9 @@ export async function serve(options: ServeOptions): Promise<RunningRelay> {
   }
 
   async function close(): Promise<void> {
-    fleet.leave();
+    balancer.leave();
     const swept = sweeper.close();
-    headTurns.close();
+    signatureChecks.close();
     await drain({ sockets, limits, noticeMs, random: env.random, wait: delay });
     await until(() => sockets.size === 0, limits.closeMs);
     sockets.close();
@@ -338,15 +338,15 @@ function explain(error: unknown, log: Log): ReturnType<RelayOptions["explain"]> 
  * The number of spaces with an ephemeral message rate limiter. Evicting an inactive one loses
  * nothing.
  */
-const whisperingSpaces = 10_000;
+const ephemeralBucketsMax = 10_000;
 
-function whisperLimit(
+function ephemeralRateLimit(
   limits: RelayLimits,
   env: Env,
   meter: Meter,
 ): NonNullable<RelayOptions["mayWhisper"]> {
   const rate = { perSecond: limits.whispersPerSecond, burst: limits.whispersBurst };
-  const buckets = new RecentMap<SpaceTag, TokenBucket>(whisperingSpaces);
+  const buckets = new RecentMap<SpaceTag, TokenBucket>(ephemeralBucketsMax);
   return (space, copies) => {
     const now = env.clock.now();
     const bucket = buckets.get(space) ?? new TokenBucket(rate, now);
@@ -358,9 +358,9 @@ function whisperLimit(
 }
 
 /** Polls until the condition holds or the time is up. */
-async function until(isSo: () => boolean, withinMs: number): Promise<void> {
+async function until(condition: () => boolean, withinMs: number): Promise<void> {
   const stepMs = 10;
-  for (let passedMs = 0; passedMs < withinMs && !isSo(); passedMs += stepMs) {
+  for (let passedMs = 0; passedMs < withinMs && !condition(); passedMs += stepMs) {
     await new Promise((resolve) => setTimeout(resolve, stepMs));
   }
 }

@@ -23,10 +23,10 @@ import { entriesWithin } from "./clock/version-vector.ts";
 import { Delivery, readyOf } from "./device/delivery.ts";
 import { LogOpener } from "./device/log-opener.ts";
 import type { Gate } from "./device/gate.ts";
-import type { RegisterDesk } from "./device/register-desk.ts";
+import type { OwnRegisterStore } from "./device/register-desk.ts";
 import type { Installation } from "./device/snapshot/install.ts";
 import { applyMax } from "./device/projection.ts";
-import { unplaced } from "./device/snapshot/unplaced.ts";
+import { ambiguousLogs } from "./device/snapshot/unplaced.ts";
 import type {
   Application as Outcome,
   AppliedState,
@@ -55,9 +55,9 @@ const arrivingMax = 8;
  */
 const ownHeadEveryMs = 30_000;
 /** The minimum interval between full reapplications. It bounds the cost of repeated forks. */
-const anewEveryMs = 60_000;
+const reapplyIntervalMs = 60_000;
 /** Spare copies of acknowledged own entries are deleted in batches of at least this many. */
-const sparesMany = 32;
+const sparesDropBatch = 32;
 /** After a failed commit, how long until the next try. */
 const retryAfterMs = 5_000;
 
@@ -107,7 +107,7 @@ export interface ReplicaOptions {
   readonly leaderEpoch: number;
   readonly keyring: Keyring;
   readonly gate: Gate;
-  readonly registers: RegisterDesk;
+  readonly registers: OwnRegisterStore;
   /** The blob store that serves this device's snapshot chunks to peers. */
   readonly shelf: BlobShelf;
   /** See `ExchangeOptions`. */
@@ -162,7 +162,7 @@ export class Replica implements ExchangeHost {
   readonly #scope = new ReceiptScope();
   #sparesDroppedTo = 0;
   /** When all entries were last reapplied. */
-  #anewAtMs = Number.NEGATIVE_INFINITY;
+  #reappliedAtMs = Number.NEGATIVE_INFINITY;
   /** For each log, the last entry that is shown but not yet applied. */
   readonly #arriving = new Map<ReplicaId, number>();
   #installing: { readonly fill: Fill; readonly done: (outcome: Outcome) => void } | undefined;
@@ -172,8 +172,8 @@ export class Replica implements ExchangeHost {
   /** Storing `#applying` failed, and it waits for the next retry. */
   #applyFailed = false;
   #retryAtMs = Number.POSITIVE_INFINITY;
-  #lookedAtMs: number;
-  #troubled = false;
+  #polledAtMs: number;
+  #hasStoreError = false;
   /** Own registers that could not be stored, and wait for the next retry. */
   readonly #unpublished = new Map<RegisterName, StoredRegister>();
   #deposed = false;
@@ -184,7 +184,7 @@ export class Replica implements ExchangeHost {
     this.#applied = base.applied;
     this.#isPartial = base.isPartial;
     this.#ownLog = base.ownLog;
-    this.#lookedAtMs = options.env.clock.now();
+    this.#polledAtMs = options.env.clock.now();
     const { env, suite, tag, store } = options;
     this.exchange = new Exchange({
       env,
@@ -204,7 +204,7 @@ export class Replica implements ExchangeHost {
         repair: (run) => store.repair(tag, run),
         readSpares: (replica, first, last) => store.readSpares(tag, replica, first, last),
         heads: () => store.heads(tag),
-        split: (split) => this.#takeApart(split),
+        split: (split) => this.#splitLog(split),
         putRegisters: (registers) => store.putRegisters(tag, registers),
       },
     });
@@ -221,7 +221,7 @@ export class Replica implements ExchangeHost {
     for (const head of base.heads) this.#opener.know(head);
     for (const head of base.heads) this.#opener.load(head.replica);
     // The previous leader may have crashed between applying entries and publishing its clock.
-    this.#tellClock();
+    this.#publishClock();
   }
 
   #newOpener(before: LogOpener | undefined): LogOpener {
@@ -355,7 +355,7 @@ export class Replica implements ExchangeHost {
       store.publish(tag, leaderEpoch, register),
       (outcome) => {
         if (outcome === "fenced") return this.#depose();
-        this.#worked();
+        this.#onStoreRecovered();
         if (outcome === "moved") return this.#overtaken(register);
         if (!registers.holdBack(register)) this.exchange.ownRegister(register);
         host.onRegister(register);
@@ -392,10 +392,10 @@ export class Replica implements ExchangeHost {
   }
 
   wakeAtMs(): number {
-    const look = this.#lookedAtMs + ownHeadEveryMs;
+    const pollAtMs = this.#polledAtMs + ownHeadEveryMs;
     return Math.min(
       this.#retryAtMs,
-      look,
+      pollAtMs,
       this.#options.registers.wakeAtMs(),
       this.inbox.wakeAtMs(),
     );
@@ -408,15 +408,15 @@ export class Replica implements ExchangeHost {
       this.#retry();
     }
     // Use the absolute difference, in case the clock has jumped back.
-    if (Math.abs(now - this.#lookedAtMs) >= ownHeadEveryMs) this.#look(now);
+    if (Math.abs(now - this.#polledAtMs) >= ownHeadEveryMs) this.#pollOwnHead(now);
     this.#publishDue();
-    this.#giveHeldBack(false);
+    this.#sendDeferred(false);
     this.inbox.listIfDue();
   }
 
   /** Sends deferred registers now, because the device may be about to close. */
   beforeLeaving(): void {
-    if (!this.#deposed) this.#giveHeldBack(true);
+    if (!this.#deposed) this.#sendDeferred(true);
   }
 
   close(): void {
@@ -484,7 +484,7 @@ export class Replica implements ExchangeHost {
   #ownStored(session: Session): void {
     const seq = session.storedTo(this.#ownLog);
     this.#options.host.onOwnStored(session, seq);
-    if (!session.durable || seq < this.#sparesDroppedTo + sparesMany) return;
+    if (!session.durable || seq < this.#sparesDroppedTo + sparesDropBatch) return;
     this.#sparesDroppedTo = seq;
     const { store, tag } = this.#options;
     this.#effects.start(
@@ -508,7 +508,7 @@ export class Replica implements ExchangeHost {
   }
 
   /** Switches the own log to a branch. */
-  #goOnIn(log: ReplicaId): void {
+  #switchOwnLog(log: ReplicaId): void {
     if (log === this.#ownLog) return;
     const left = this.#ownLog;
     this.#ownLog = log;
@@ -598,7 +598,7 @@ export class Replica implements ExchangeHost {
         if (outcome !== "applied") return this.#depose();
         this.#applying = undefined;
         this.#applied = after;
-        this.#worked();
+        this.#onStoreRecovered();
         for (const { replica, seq } of entries) {
           if ((this.#arriving.get(replica) ?? 0) <= seq) this.#arriving.delete(replica);
         }
@@ -607,7 +607,7 @@ export class Replica implements ExchangeHost {
         for (const replica of new Set(entries.map((entry) => entry.replica))) {
           this.#opener.loadKin(replica);
         }
-        this.#tellClock();
+        this.#publishClock();
         this.#publishDue();
         host.onChanged();
         this.#installIfFree();
@@ -620,7 +620,7 @@ export class Replica implements ExchangeHost {
     );
   }
 
-  #tellClock(): void {
+  #publishClock(): void {
     if (this.#isPartial) return;
     const { vector } = this.#applied;
     this.#scope.learnBranches(spansOf(this.exchange.holdings.logs.values()));
@@ -651,27 +651,27 @@ export class Replica implements ExchangeHost {
   /**
    * Splits a forked log. If the branch was applied under the log's id, all entries are reapplied.
    */
-  async #takeApart(split: Split): Promise<SplitOff> {
+  async #splitLog(split: Split): Promise<SplitOff> {
     const { store, tag, leaderEpoch, host } = this.#options;
     let off = { kind: "moved" } as SplitOff;
     let replaced: ReadonlySet<ReplicaId> = new Set();
     const now = this.#options.env.clock.now();
     await this.install(async (before) => {
-      const isAnew = (before.vector.get(split.replica) ?? 0) >= split.branch.seq;
+      const needsReapply = (before.vector.get(split.replica) ?? 0) >= split.branch.seq;
       const isOwn = split.replica === this.#ownLog;
       // The next comparison retries. The own log cannot wait, because nothing is sent until it is
       // split.
-      const isTooSoon = now < this.#anewAtMs + anewEveryMs && now >= this.#anewAtMs;
-      if (isAnew && isTooSoon && !isOwn) return "moved";
+      const isTooSoon = now < this.#reappliedAtMs + reapplyIntervalMs && now >= this.#reappliedAtMs;
+      if (needsReapply && isTooSoon && !isOwn) return "moved";
       const takeApart = (foundation?: Installation) =>
         store.takeApart(tag, leaderEpoch, before, split, isOwn, foundation);
       let taken = await takeApart();
       const foundation = taken.kind === "stuck" ? host.foundation(split) : undefined;
       if (foundation !== undefined) {
-        replaced = unplaced(foundation.manifest, [...this.exchange.holdings.logs.values()]);
+        replaced = ambiguousLogs(foundation.manifest, [...this.exchange.holdings.logs.values()]);
         taken = await takeApart(foundation);
       }
-      if (isAnew && taken.kind === "split") this.#anewAtMs = now;
+      if (needsReapply && taken.kind === "split") this.#reappliedAtMs = now;
       if (taken.kind === "fenced") return "fenced";
       if (taken.kind !== "split") return "moved";
       off = taken;
@@ -693,7 +693,7 @@ export class Replica implements ExchangeHost {
   completed(): void {
     if (this.#deposed) return;
     this.#isPartial = false;
-    this.#tellClock();
+    this.#publishClock();
     this.#publishDue();
   }
 
@@ -714,7 +714,7 @@ export class Replica implements ExchangeHost {
       filled,
       ({ outcome, base }) => {
         if (outcome === "fenced") this.#depose();
-        if (base !== undefined) this.#goOnFrom(base);
+        if (base !== undefined) this.#restartFrom(base);
         end(outcome);
       },
       (error) => {
@@ -724,26 +724,26 @@ export class Replica implements ExchangeHost {
     );
   }
 
-  #goOnFrom(base: ReplicaBase): void {
+  #restartFrom(base: ReplicaBase): void {
     this.#opener.close();
     this.#arriving.clear();
     this.#applied = base.applied;
     this.#isPartial = base.isPartial;
     this.#opener = this.#newOpener(this.#opener);
     for (const head of base.heads) this.exchange.began(head);
-    this.#goOnIn(base.ownLog);
+    this.#switchOwnLog(base.ownLog);
     // Include the logs that arrived since the base was read.
     const { logs } = this.exchange.holdings;
     for (const head of logs.values()) this.#opener.know(head);
     // An empty list tells the host to reload whatever it caches from the read models.
     this.#options.host.onApplied([], base.applied);
     this.#opener.loadAll();
-    this.#tellClock();
+    this.#publishClock();
     this.#options.host.onChanged();
   }
 
-  #look(now: number): void {
-    this.#lookedAtMs = now;
+  #pollOwnHead(now: number): void {
+    this.#polledAtMs = now;
     const { store, tag } = this.#options;
     this.#effects.start(
       store.writerBase(tag, this.#ownLog),
@@ -763,7 +763,7 @@ export class Replica implements ExchangeHost {
     });
   }
 
-  #giveHeldBack(isLeaving: boolean): void {
+  #sendDeferred(isLeaving: boolean): void {
     for (const register of this.#options.registers.takeHeldBack(isLeaving)) {
       this.exchange.ownRegister(register);
     }
@@ -775,7 +775,7 @@ export class Replica implements ExchangeHost {
     const unpublished = [...this.#unpublished.values()];
     this.#unpublished.clear();
     if (this.#applying === undefined) {
-      if (unpublished.length === 0) this.#worked();
+      if (unpublished.length === 0) this.#onStoreRecovered();
     } else if (this.#applyFailed) {
       this.#applyFailed = false;
       this.#apply(this.#applying);
@@ -786,14 +786,14 @@ export class Replica implements ExchangeHost {
     this.inbox.listAgain();
   }
 
-  #worked(): void {
-    if (!this.#troubled || this.#retryAtMs !== Number.POSITIVE_INFINITY) return;
-    this.#troubled = false;
+  #onStoreRecovered(): void {
+    if (!this.#hasStoreError || this.#retryAtMs !== Number.POSITIVE_INFINITY) return;
+    this.#hasStoreError = false;
     this.#options.host.onStoreTrouble(undefined);
   }
 
   #failed(error: unknown): void {
-    this.#troubled = true;
+    this.#hasStoreError = true;
     this.#retryAtMs = this.#options.env.clock.now() + retryAfterMs;
     this.#options.host.onStoreTrouble(error);
     // The wake time has changed.

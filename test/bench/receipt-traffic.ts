@@ -6,8 +6,8 @@
  */
 import { webSuite } from "@skein/client/runtime/crypto/web-suite.ts";
 import type { EntrySealer } from "@skein/shared/crypto/seal.ts";
-import { ReceiptPost } from "@skein/shared/device/receipt-post.ts";
-import { RegisterDesk } from "@skein/shared/device/register-desk.ts";
+import { ReceiptSender } from "@skein/shared/device/receipt-post.ts";
+import { OwnRegisterStore } from "@skein/shared/device/register-desk.ts";
 import { type RegisterPace, registerPace } from "@skein/shared/device/register-pace.ts";
 import { encodeWhisperContent } from "@skein/shared/gossip/whisper-content.ts";
 import { Keyring } from "@skein/shared/crypto/keyring.ts";
@@ -61,8 +61,8 @@ async function hourOf(
 ): Promise<ReceiptTraffic> {
   let nowMs = 0;
   const env = { clock: { now: () => nowMs }, random };
-  const desk = new RegisterDesk(env, sealer, pace);
-  const post = new ReceiptPost(env, desk);
+  const desk = new OwnRegisterStore(env, sealer, pace);
+  const post = new ReceiptSender(env, desk);
   const others = Array.from({ length: count - 1 }, () => replicaId(random.bytes(16)));
   const here = others.map((replica) => ({ replica, incarnation: 1 }));
   const people = {

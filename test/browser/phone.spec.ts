@@ -21,7 +21,7 @@ interface Fiber {
   readonly memoizedProps: { readonly value?: Record<string, (what?: object) => void> } | null;
 }
 
-/** Calls `Ways` directly: the menus and faults that lead to each dialog have their own journeys. */
+/** Calls `AppNavigation` directly: the menus and faults that lead to each dialog have their own journeys. */
 const open = (page: Page, method: "show" | "setSide", what?: object) =>
   page.evaluate(
     (call) => {

@@ -6,7 +6,7 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { WebSocket } from "ws";
-import { besideAddress, type RelayOrigin } from "@skein/client/transport/address.ts";
+import { failoverAddress, type RelayOrigin } from "@skein/client/transport/address.ts";
 import { Prng } from "@skein/shared/simulated/prng.ts";
 import { FaultProxy } from "../support/fault-proxy.ts";
 import { Fleet } from "../support/fleet.ts";
@@ -78,7 +78,7 @@ test("who looks for another relay is led on from one that has frozen, before the
   }
   const haproxy = await Haproxy.start({ port, relays });
   onTestFinished(() => haproxy.stop());
-  const socket = new WebSocket(besideAddress(`http://127.0.0.1:${port}` as RelayOrigin));
+  const socket = new WebSocket(failoverAddress(`http://127.0.0.1:${port}` as RelayOrigin));
   onTestFinished(() => socket.on("error", () => {}).terminate());
   // Any other request would be left there for 30 s.
   await expect.poll(() => asked.size, { timeout: 15_000 }).toBeGreaterThan(1);

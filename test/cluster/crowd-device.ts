@@ -11,7 +11,7 @@ import { documentId } from "@skein/shared/id/id.ts";
 import type { Suite } from "@skein/shared/crypto/suite.ts";
 import type { Env } from "@skein/shared/env.ts";
 import type { NewSpace } from "@skein/shared/space/new-space.ts";
-import { pillState, pillWords } from "@skein/client/features/sync/pill-words.ts";
+import { pillState, pillText } from "@skein/client/features/sync/pill-words.ts";
 import { relayOrigin } from "@skein/client/transport/address.ts";
 import { Alarm } from "@skein/client/transport/alarm.ts";
 import { RelayTransport } from "@skein/client/transport/relay-transport.ts";
@@ -180,7 +180,7 @@ export class CrowdDevice {
     const present = { devicesOnline: 1, devicesDirect: 0 };
     const facts = { network, waiting: 0, missing: 0, equal: true, coming: 0, ...present };
     const pill = pillState(facts, [], true);
-    if (pill.kind === "trouble") this.complaints.push(`${this.name}: "${pillWords(pill, now)}"`);
+    if (pill.kind === "trouble") this.complaints.push(`${this.name}: "${pillText(pill, now)}"`);
   }
 }
 

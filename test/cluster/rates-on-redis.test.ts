@@ -2,7 +2,7 @@
 import { BlockList } from "node:net";
 import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
 import { RedisBus } from "../../server/src/bus/redis.ts";
-import { fleetRates } from "../../server/src/limits/fleet-rates.ts";
+import { clusterRates } from "../../server/src/limits/fleet-rates.ts";
 import { relayLimits } from "../../server/src/limits/limits.ts";
 import { openLog } from "../../server/src/base/log.ts";
 import { RedisServer } from "../support/redis.ts";
@@ -28,7 +28,7 @@ async function relayOfFleet(): Promise<number> {
   proxies.addAddress("127.0.0.1");
   const relay = await startRelay({
     bus,
-    newRate: fleetRates(bus.scripts, () => Date.now()),
+    newRate: clusterRates(bus.scripts, () => Date.now()),
     config: { proxies },
     limits: { upgradesPerMinute },
   });

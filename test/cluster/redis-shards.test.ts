@@ -4,10 +4,10 @@ import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import { openLog } from "@skein/server/base/log.ts";
-import { lookAgainMs } from "@skein/server/bus/catching-up.ts";
+import { nextPollMs } from "@skein/server/bus/catching-up.ts";
 import { RedisBus, type RedisBusOptions } from "@skein/server/bus/redis.ts";
 import { primaryOf, slotOf } from "@skein/server/bus/redis-slots.ts";
-import { fleetRates } from "@skein/server/limits/fleet-rates.ts";
+import { clusterRates } from "@skein/server/limits/fleet-rates.ts";
 import { relayLimits } from "@skein/server/limits/limits.ts";
 import { MemoryRelayStore } from "@skein/server/store/memory.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
@@ -96,7 +96,7 @@ test("the documented user publishes and shares rate limits, and shards forward n
     end();
   }
   for (const key of ["a", "b", "c", "d", "e", "f"]) {
-    const take = (bus: RedisBus) => fleetRates(bus.scripts, Date.now)("test", 100).take(key, 80);
+    const take = (bus: RedisBus) => clusterRates(bus.scripts, Date.now)("test", 100).take(key, 80);
     const count = (bus: RedisBus) =>
       bus.scripts.eval("return redis.call('incrby', KEYS[1], 0)", {
         keys: [`skein:test:${key}`],
@@ -207,7 +207,7 @@ test("while a shard is down the others work, also for a relay that starts then",
   const [inLost, inKept] = [await listen(hearer, lost), await listen(hearer, kept)];
   await down.kill();
   await expect.poll(() => hearer.health.state, patience).toBe("down");
-  expect([lost, kept].map((space) => lookAgainMs(limits, hearer, false, space))).toEqual([
+  expect([lost, kept].map((space) => nextPollMs(limits, hearer, false, space))).toEqual([
     limits.lookAloneMs,
     limits.lookEveryMs,
   ]);

@@ -7,7 +7,7 @@ import { nextExpiryMs } from "@skein/shared/device/expiry-rows.ts";
 import { encodeAmendment } from "@skein/shared/chat/amendment.ts";
 import { draftPost } from "@skein/shared/chat/post.ts";
 import { nameOfObject } from "@skein/shared/chat/file.ts";
-import { FileShelf } from "@skein/shared/device/file-shelf.ts";
+import { DeviceFileStore } from "@skein/shared/device/file-shelf.ts";
 import { newestSeqsMax } from "@skein/shared/device/message-rows.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import { lastSeq } from "@skein/shared/log/entry.ts";
@@ -225,7 +225,7 @@ it("files go with their message, unless one that stays has them as well", async 
   await shows(ana, ["both", "I need this one"]);
   const { device, tag, onHollow } = ana.space.core;
   const kept = async () =>
-    (await new FileShelf(device.kv, tag).all()).map(({ object }) => nameOfObject(object));
+    (await new DeviceFileStore(device.kv, tag).all()).map(({ object }) => nameOfObject(object));
   expect(await kept()).toHaveLength(2);
   // A tab that dies as soon as the message is gone leaves no file that nothing names.
   const left = new Promise((resolve) => onHollow.on(() => resolve(kept())));

@@ -2,9 +2,9 @@
 import { createHash } from "node:crypto";
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import { type AttachedFile, nameOfObject } from "@skein/shared/chat/file.ts";
-import { FileShelf, type KeptFile } from "@skein/shared/device/file-shelf.ts";
+import { DeviceFileStore, type StoredFile } from "@skein/shared/device/file-shelf.ts";
 import { blobId } from "@skein/shared/id/id.ts";
-import { bringer } from "@skein/client/runtime/api/bring-file.ts";
+import { createFileDownloader } from "@skein/client/runtime/api/bring-file.ts";
 import { ChosenFiles } from "@skein/client/features/files/chosen-files.ts";
 import { Records } from "@skein/shared/device/records.ts";
 import { exportSpace, type ExportTarget } from "@skein/client/runtime/export/export-space.ts";
@@ -235,8 +235,8 @@ it("leaves no room taken where the tab died as soon as its message was deleted",
   await vi.waitFor(() => expect(receipt.get().level).toBe("delivered"), eventually);
   const [disk] = ana.disks.values();
   if (disk === undefined) throw new Error("no disk");
-  const shelf = new FileShelf(disk.open(), tag);
-  const drop = vi.spyOn(FileShelf.prototype, "drop").mockReturnValue(new Promise(() => {}));
+  const shelf = new DeviceFileStore(disk.open(), tag);
+  const drop = vi.spyOn(DeviceFileStore.prototype, "drop").mockReturnValue(new Promise(() => {}));
   onTestFinished(() => drop.mockRestore());
   mine.remove(mine.messages.get().at(-1)?.key ?? "");
   space.removals.finish();
@@ -277,9 +277,9 @@ it("leaves no room taken by what was begun long ago, and never came or was never
   anas.die();
   const [disk] = ana.disks.values();
   if (disk === undefined) throw new Error("no disk");
-  const shelf = new FileShelf(disk.open(), tag);
+  const shelf = new DeviceFileStore(disk.open(), tag);
   const atMs = Date.now() - 31 * 24 * 3_600_000;
-  const isKept = (row: KeptFile) => nameOfObject(row.object) === nameOfObject(kept.object);
+  const isKept = (row: StoredFile) => nameOfObject(row.object) === nameOfObject(kept.object);
   const begun = (await shelf.all()).filter((row) => !isKept(row));
   for (const row of begun) await shelf.keep({ ...row, atMs });
   await shelf.keep({ object: part.object, as: "coming", atMs });
@@ -400,7 +400,7 @@ it("stays whole when a made-up one with its pieces is found lacking, or is given
   relay.stop();
   const chunks = [blobId(new Uint8Array(32)), ...file.object.chunks];
   const made = { key: file.object.key, size: 4 * pieceBytes, chunks };
-  const shelf = new FileShelf(here.core.device.kv, tag);
+  const shelf = new DeviceFileStore(here.core.device.kv, tag);
   await shelf.keep({ object: made, as: "whole", atMs: Date.now() });
   expect(await (await here.files()).open(made, "")).toBeUndefined();
   expect(await looked(here, file)).toBe(hashOf(bytes));
@@ -408,7 +408,7 @@ it("stays whole when a made-up one with its pieces is found lacking, or is given
   await shelf.keep({ object: made, as: "coming", atMs: 0 });
   anas.close();
   const again = spaceOf(await ana.tab(), tag);
-  const kept = () => new FileShelf(again.core.device.kv, tag).kept(nameOfObject(made));
+  const kept = () => new DeviceFileStore(again.core.device.kv, tag).kept(nameOfObject(made));
   await vi.waitFor(async () => expect(await kept()).toBeUndefined(), eventually);
   expect(await looked(again, file)).toBe(hashOf(bytes));
 });
@@ -420,7 +420,7 @@ it("stays whole when room is made of a made-up one with its pieces", async () =>
   const receipt = await send(here, await openGeneral(here), "My film", [file]);
   await vi.waitFor(() => expect(receipt.get().level).toBe("delivered"), eventually);
   const made = { ...file.object, size: pieceBytes, chunks: file.object.chunks.slice(1, 2) };
-  await new FileShelf(here.core.device.kv, tag).keep({ object: made, as: "whole", atMs: 0 });
+  await new DeviceFileStore(here.core.device.kv, tag).keep({ object: made, as: "whole", atMs: 0 });
   const files = await here.files();
   expect(await files.free([made])).toEqual([nameOfObject(made)]);
   expect(await files.open(file.object, "")).toBeDefined();
@@ -434,7 +434,7 @@ it("of which the disk has spoilt a piece comes anew", async () => {
   const receipt = await send(here, await openGeneral(here), "My film", [file]);
   await vi.waitFor(() => expect(receipt.get().level).toBe("delivered"), eventually);
   const spoilt = file.object.chunks.slice(1).map((id) => ({ id, bytes: new Uint8Array(9) }));
-  await new FileShelf(here.core.device.kv, tag).put(spoilt);
+  await new DeviceFileStore(here.core.device.kv, tag).put(spoilt);
   expect(await (await here.files()).open(file.object, "")).toBeUndefined();
   expect(await looked(here, file)).toBe(hashOf(bytes));
 });
@@ -552,7 +552,9 @@ it("is in an export, fetched for it where it has to be, and named there if nobod
       written.set(path, hashOf(Buffer.concat(pieces)));
     },
   };
-  expect(await exportSpace(there, target, { bring: bringer(500) })).toMatchObject({ missing: 1 });
+  expect(await exportSpace(there, target, { bring: createFileDownloader(500) })).toMatchObject({
+    missing: 1,
+  });
   expect([...written.keys()]).toEqual([
     "files/general/film.mp4",
     "channels/general.md",

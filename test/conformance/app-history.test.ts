@@ -9,7 +9,7 @@ import { plainText } from "@skein/client/model/content/content.ts";
 import { LiveContent } from "@skein/client/model/content/live-content.ts";
 import { nodesOf, type SavedNode } from "@skein/client/model/export/space-file.ts";
 import { restoringOrigin } from "@skein/client/runtime/history/note-history.ts";
-import { keepPast } from "@skein/client/runtime/notes/past.ts";
+import { storeNoteHistory } from "@skein/client/runtime/notes/past.ts";
 import { noteSnapshot } from "@skein/client/runtime/notes/note-snapshot.ts";
 import type { OpenNote } from "@skein/client/runtime/api/notes.ts";
 import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
@@ -71,7 +71,7 @@ async function textIn(history: NoteHistory, { key }: NoteVersion): Promise<strin
 
 /** As the tab that leads does it when there are many updates. */
 async function compact({ core, tag }: LiveSpace, note: OpenNote): Promise<void> {
-  await keepPast(core, note.id, new Map());
+  await storeNoteHistory(core, note.id, new Map());
   const { kv, store } = core.device;
   const epoch = await kv.read([stores.leadership], (tx) => tx.get(stores.leadership, "epoch"));
   const snapshot = await noteSnapshot(core, note.id);
@@ -91,13 +91,13 @@ it.each(["imported", "duplicated"])(
     if (id === undefined) throw new Error("no note");
     const note = await space.openNote(id);
     // This one is stored before the edit, as by compaction.
-    if (how === "duplicated") await keepPast(space.core, id, undefined);
+    if (how === "duplicated") await storeNoteHistory(space.core, id, undefined);
     note.doc.getXmlFragment(note.fragment).delete(1);
     await note.close();
     await space.core.untilApplied(space.core.head.get());
     for (const days of [0, 100]) {
       world.aheadMs = days * 24 * 60 * minuteMs;
-      if (days > 0) await keepPast(space.core, id, undefined);
+      if (days > 0) await storeNoteHistory(space.core, id, undefined);
       const history = await space.openHistory(id);
       const texts = await Promise.all(history.versions.get().map((each) => textIn(history, each)));
       expect(texts).toEqual([lines.toSpliced(1, 1).join("\n"), lines.join("\n")]);

@@ -2,7 +2,7 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { MemoryRelayStore } from "@skein/server/store/memory.ts";
 import { inboxNameOf } from "@skein/shared/device/addressed-receipts.ts";
-import { RegisterBoard } from "@skein/shared/device/register-board.ts";
+import { RegisterValues } from "@skein/shared/device/register-board.ts";
 import {
   another,
   eventually,
@@ -49,7 +49,7 @@ const untilInfo = (author: Talker, text: string, levels: Record<string, string>)
 
 /** The devices whose read marks the relay has stored in the author's inbox, or for everybody. */
 async function storedReaders({ space: { core }, channel }: Talker): Promise<number> {
-  const board = new RegisterBoard(core.keyring);
+  const board = new RegisterValues(core.keyring);
   await board.know([{ kind: "read", document: channel.id }]);
   const filter = { name: await inboxNameOf(core.keyring, core.me), senders: [] };
   const addressed = (await relay.store.addressedRegisters?.(core.tag, filter)) ?? [];

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { readUnhanded } from "@skein/shared/device/hollowing.ts";
+import { readUnsentMarker } from "@skein/shared/device/hollowing.ts";
 import { snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
 import { lastSeq } from "@skein/shared/log/entry.ts";
 import { handingLock } from "@skein/client/runtime/outbox/handing.ts";
@@ -339,7 +339,7 @@ async function offlineWhileBeginning() {
   await untilAlone(ana);
   // The connection is over, and all has been said of that, before the disk answers that it began.
   const { kv } = ana.space.core.device;
-  const unhanded = () => readUnhanded(kv, ana.space.tag);
+  const unhanded = () => readUnsentMarker(kv, ana.space.tag);
   const write = kv.write.bind(kv);
   const answer = Promise.withResolvers<void>();
   kv.write = async (scope, durability, body) => {
@@ -451,7 +451,7 @@ it("what a snapshot is made of counts as gone: it has the words in it", async ()
   const { core } = again.space;
   const published = () => [...core.board.notices.values()].flatMap((each) => each.published ?? []);
   await vi.waitFor(() => expect(published()).toHaveLength(1), eventually);
-  expect(await readUnhanded(core.device.kv, core.tag)).toBeUndefined();
+  expect(await readUnsentMarker(core.device.kv, core.tag)).toBeUndefined();
 });
 
 it("is not looked into any more once its space is closed", async () => {

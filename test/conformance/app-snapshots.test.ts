@@ -5,12 +5,12 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import * as Y from "yjs";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
-import { FileShelf } from "@skein/shared/device/file-shelf.ts";
+import { DeviceFileStore } from "@skein/shared/device/file-shelf.ts";
 import { draftPost } from "@skein/shared/chat/post.ts";
 import type { BlobId, DocumentId } from "@skein/shared/id/id.ts";
 import { decodeManifest } from "@skein/shared/device/snapshot/manifest.ts";
 import type { SnapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
-import { SnapshotShelf } from "@skein/shared/device/snapshot/shelf.ts";
+import { SnapshotStore } from "@skein/shared/device/snapshot/shelf.ts";
 import { plainText } from "@skein/client/model/content/content.ts";
 import type { OpenChannel } from "@skein/client/runtime/api/chat.ts";
 import type { OpenNote } from "@skein/client/runtime/api/notes.ts";
@@ -84,7 +84,7 @@ const published = (space: LiveSpace) =>
 
 async function manifestOf({ core, tag }: LiveSpace) {
   const { kv, suite } = core.device;
-  const plain = await new SnapshotShelf(kv, tag).checkpoint();
+  const plain = await new SnapshotStore(kv, tag).checkpoint();
   const manifest = plain && decodeManifest(suite, tag, plain);
   if (manifest === undefined || isMalformed(manifest)) throw new Error("no checkpoint");
   return manifest;
@@ -443,7 +443,7 @@ it("keeps no file of a message that was to disappear, which a snapshot does not 
   relay?.stop();
   await relay?.store.begin(space.tag, (await manifestOf(space)).logs);
   relay?.start();
-  const shelf = new FileShelf(ben.space.core.device.kv, space.tag);
+  const shelf = new DeviceFileStore(ben.space.core.device.kv, space.tag);
   expect(await shelf.all()).toHaveLength(1);
   ben.browser.online.set(true);
   await expect.poll(() => shelf.all(), { ...eventually, timeout: 12_000 }).toEqual([]);

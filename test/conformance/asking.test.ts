@@ -1,6 +1,6 @@
 /** A link by which one asks to come in: docs/protocol.md section 10.4. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { historyWords } from "@skein/client/features/presence/history-words.ts";
+import { memberEventParts } from "@skein/client/features/presence/history-words.ts";
 import type { Space } from "@skein/client/runtime/api/space.ts";
 import {
   arrive,
@@ -65,7 +65,7 @@ it("somebody asks while nobody is there, and is let in while they are away", asy
     eventually,
   );
   const [last] = (await garden.memberHistory()).events;
-  expect(last && historyWords(last).join("")).toBe("Ana added Ben as an editor");
+  expect(last && memberEventParts(last).join("")).toBe("Ana added Ben as an editor");
 });
 
 it("a request is declined, taken back, or over with its link, and every owner sees the same", async () => {

@@ -1,7 +1,7 @@
 /** Two members start a direct conversation with each other while apart. */
 import { afterEach, beforeEach, expect, it } from "vitest";
 import type { ConversationRow, OpenChannel } from "@skein/client/runtime/api/chat.ts";
-import { bringer } from "@skein/client/runtime/api/bring-file.ts";
+import { createFileDownloader } from "@skein/client/runtime/api/bring-file.ts";
 import { openTimeline, partsOf } from "@skein/client/runtime/api/conversations.ts";
 import { exportParts } from "@skein/client/runtime/api/export-private.ts";
 import { channelsOf } from "@skein/client/sdk/channels.ts";
@@ -84,7 +84,7 @@ it("both see one, with its unread count, ticks, search and export", async () => 
 
   const files = new Map<string, unknown>();
   const target = { write: async (path: string, content: unknown) => void files.set(path, content) };
-  await exportParts(ben.tab.app, his.space, target, { bring: bringer() });
+  await exportParts(ben.tab.app, his.space, target, { bring: createFileDownloader() });
   expect([...files.keys()].filter((path) => path.endsWith("channels/Ana.md"))).toHaveLength(2);
   const forPrograms = await channelsOf(ben.tab.app, ben.space);
   expect(forPrograms.map(({ name }) => name)).toEqual(["general", "Ana", "Ana (2)"]);

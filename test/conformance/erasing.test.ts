@@ -2,7 +2,7 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { encodeAmendment } from "@skein/shared/chat/amendment.ts";
 import { readErasures } from "@skein/shared/device/erasing.ts";
-import { FileShelf } from "@skein/shared/device/file-shelf.ts";
+import { DeviceFileStore } from "@skein/shared/device/file-shelf.ts";
 import { openHeld } from "@skein/shared/device/opening.ts";
 import { snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
 import { stampOfName } from "@skein/client/runtime/messages/message-views.ts";
@@ -96,7 +96,7 @@ it("erases the text, edits and file key for members, the relay and a new joiner"
   await remove(ben, "barracuda");
   await recovers([ana, ben], sought, ["thanks"]);
   expect(await hits()).toBe(0);
-  expect(await new FileShelf(ben.space.core.device.kv, ben.space.tag).all()).toEqual([]);
+  expect(await new DeviceFileStore(ben.space.core.device.kv, ben.space.tag).all()).toEqual([]);
 
   const cleo = await newcomer("Cleo", ana);
   await untilErased(cleo);

@@ -1,7 +1,7 @@
 /** The `features` register. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { outdatedDevices } from "@skein/client/runtime/core/features.ts";
-import { RegisterDesk } from "@skein/shared/device/register-desk.ts";
+import { OwnRegisterStore } from "@skein/shared/device/register-desk.ts";
 import { another, eventually, spaceOf, together } from "../support/app-people.ts";
 import { AppWorld } from "../support/app-world.ts";
 import { untilIdle } from "../support/idle.ts";
@@ -14,7 +14,7 @@ beforeEach(() => {
 afterEach(() => world.end());
 
 it("a device advertises its features once after an update, for a space and its conversations", async () => {
-  const silent = vi.spyOn(RegisterDesk.prototype, "setItems").mockReturnValue(false);
+  const silent = vi.spyOn(OwnRegisterStore.prototype, "setItems").mockReturnValue(false);
   const [ana, ben] = await together(world, "Ana", "Ben").finally(() => silent.mockRestore());
   const { me, replica, identity } = ben.space.core;
   const tag = await ana.tab.app.converse(ana.space.tag, { kind: "direct", others: [me] });

@@ -315,7 +315,7 @@ it("carries attachments both ways, but no file that only another member names", 
       fs.readFileSync(join(home, "copy", path), "utf8"),
     ),
   ).toEqual([
-    'Top\n\n![[cut list.pdf]]\n\n[late](attachments/late.txt)\n\n![[own.txt]]\n',
+    "Top\n\n![[cut list.pdf]]\n\n[late](attachments/late.txt)\n\n![[own.txt]]\n",
     "v2",
     "late",
   ]);

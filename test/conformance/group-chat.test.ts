@@ -2,7 +2,7 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { bookmarkKey, bookmarkValue } from "@skein/client/model/settings/bookmarks.ts";
 import type { Message, OpenChannel } from "@skein/client/runtime/api/chat.ts";
-import { bringer } from "@skein/client/runtime/api/bring-file.ts";
+import { createFileDownloader } from "@skein/client/runtime/api/bring-file.ts";
 import { forward } from "@skein/client/runtime/api/forward.ts";
 import { savedMessages } from "@skein/client/runtime/export/saved-messages.ts";
 import { Element, Text } from "@skein/client/model/content/content.ts";
@@ -10,7 +10,7 @@ import { LiveContent } from "@skein/client/model/content/live-content.ts";
 import { noteMarkdown } from "@skein/client/model/export/note-markdown.ts";
 import { withPlainMentions } from "@skein/client/model/export/plain-mentions.ts";
 import { mentionAddress } from "@skein/client/model/note/mention-address.ts";
-import { sayMessages } from "@skein/client/runtime/import/saved-messages.ts";
+import { importSavedMessages } from "@skein/client/runtime/import/saved-messages.ts";
 import { newsIn } from "@skein/client/runtime/unread/new-messages.ts";
 import { messageOf } from "@skein/client/sdk/channels.ts";
 import { Lifetime } from "@skein/client/sdk/lifetime.ts";
@@ -131,7 +131,7 @@ it("shows a poll's line for older versions nowhere, and forwards its results", a
 
   const other = await ben.space.createChannel("copy");
   const messages = (await exported(ben)).slice(0, 1);
-  await sayMessages(ben.space.core, other, {
+  await importSavedMessages(ben.space.core, other, {
     messages,
     notes: new Map(),
     namesAuthors: false,
@@ -277,7 +277,7 @@ it("forwards a file into another space, and posts nothing if that cannot be fini
     "too long",
   );
   await expect(forward({ ...job, signal: AbortSignal.abort() })).rejects.toThrow(/abort/);
-  expect(await bringer()(await ben.space.files(), object)).toBe(true);
+  expect(await createFileDownloader()(await ben.space.files(), object)).toBe(true);
   expect(await forward(job)).toBe("posted");
   const [copy] = (await stored(target, "*Forwarded")).files;
   expect(textsIn(target)).toEqual(["*Forwarded from Ana*\nFor @Ben"]);

@@ -8,7 +8,7 @@ import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
 import { beginningWith } from "@skein/shared/device/key.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import { fairRoller } from "@skein/shared/device/stories.contract.ts";
-import { KeptWords } from "@skein/shared/device/word-rows.ts";
+import { SearchIndexStore } from "@skein/shared/device/word-rows.ts";
 import {
   eventually,
   type Talker,
@@ -177,8 +177,8 @@ it("what is taken back leaves the disk, and the words before an edit are found a
 it("what is deleted between being read and being kept is not kept", async () => {
   const [ana] = await talking(world, "Ana");
   await say(ana, [...numbered("plum", 6), "secret"]);
-  const keeping = vi.spyOn(KeptWords.prototype, "keep");
-  keeping.mockImplementationOnce(async function (this: KeptWords, channel, lease, stretch) {
+  const keeping = vi.spyOn(SearchIndexStore.prototype, "keep");
+  keeping.mockImplementationOnce(async function (this: SearchIndexStore, channel, lease, stretch) {
     expect(JSON.stringify(stretch)).toContain("secret");
     await remove(ana, keyOf(ana, "secret"));
     return this.keep(channel, lease, stretch);
@@ -301,7 +301,7 @@ it("reports the share that an unfinished search has covered", async () => {
   const [ana] = await talking(world, "Ana");
   await say(ana, numbered("plum", 12));
   const disk = Promise.withResolvers<boolean>();
-  vi.spyOn(KeptWords.prototype, "keep").mockReturnValue(disk.promise);
+  vi.spyOn(SearchIndexStore.prototype, "keep").mockReturnValue(disk.promise);
   const search = searchOf(ana);
   const find = () => search.find(wordsAlone("plum"));
   await expect.poll(find, eventually).toMatchObject({ texts: { length: 3 }, progress: 0.25 });
@@ -317,8 +317,8 @@ it("idle indexing does not store a message that was erased after it was read", a
   const [ana] = await talking(world, "Ana");
   await say(ana, [...numbered("plum", 8), "secret"]);
   await untilIdleDevices(ana.browser);
-  const keep = vi.spyOn(KeptWords.prototype, "keep");
-  keep.mockImplementationOnce(async function (this: KeptWords, ...batch) {
+  const keep = vi.spyOn(SearchIndexStore.prototype, "keep");
+  keep.mockImplementationOnce(async function (this: SearchIndexStore, ...batch) {
     ana.channel.remove(keyOf(ana, "secret"));
     ana.space.removals.finish();
     await untilIdleDevices(ana.browser);

@@ -1,10 +1,10 @@
 /** A small space, which has no snapshot, after more key rotations than an invite holds. */
 import { expect, it, onTestFinished, vi } from "vitest";
-import { bringer } from "@skein/client/runtime/api/bring-file.ts";
+import { createFileDownloader } from "@skein/client/runtime/api/bring-file.ts";
 import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
 import { keysToHand } from "@skein/client/runtime/core/key-record.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
-import { RegisterDesk } from "@skein/shared/device/register-desk.ts";
+import { OwnRegisterStore } from "@skein/shared/device/register-desk.ts";
 import { decodeKeyPage, encodeKeyPage } from "@skein/shared/space/key-pages.ts";
 import {
   another,
@@ -61,7 +61,7 @@ it("shows the whole history to a newcomer and a recovered device after 200 remov
       .get()
       .flatMap((message) => message.files)
       .map(async ({ object }) => {
-        await bringer()(theirs, object);
+        await createFileDownloader()(theirs, object);
         return (await theirs.open(object, ""))?.text();
       });
     expect(await Promise.all(contents)).toEqual(said);
@@ -81,9 +81,9 @@ it("takes no invented keys, and still finds the real ones among them", async () 
   const inventedIn = ({ core }: LiveSpace): number =>
     core.record.get().contentKeys.filter((key) => new Set(key).size === 1).length;
   // The owner's page has too many keys to be true. Cleo, an editor, publishes a plausible number.
-  const { setKeyPage, setProfile } = Object.getOwnPropertyDescriptors(RegisterDesk.prototype);
-  vi.spyOn(RegisterDesk.prototype, "setKeyPage").mockImplementation(function (
-    this: RegisterDesk,
+  const { setKeyPage, setProfile } = Object.getOwnPropertyDescriptors(OwnRegisterStore.prototype);
+  vi.spyOn(OwnRegisterStore.prototype, "setKeyPage").mockImplementation(function (
+    this: OwnRegisterStore,
     page,
     value,
   ) {
@@ -91,8 +91,8 @@ it("takes no invented keys, and still finds the real ones among them", async () 
     if (isMalformed(keys)) throw keys;
     setKeyPage.value?.call(this, page, encodeKeyPage([...invented, ...keys]));
   });
-  vi.spyOn(RegisterDesk.prototype, "setProfile").mockImplementation(function (
-    this: RegisterDesk,
+  vi.spyOn(OwnRegisterStore.prototype, "setProfile").mockImplementation(function (
+    this: OwnRegisterStore,
     name,
   ) {
     setProfile.value?.call(this, name);

@@ -9,7 +9,7 @@ import {
   documentKinds,
   pathOfScenario,
   type Scenario,
-  scenarioIn,
+  parseScenario,
   standard,
 } from "@skein/client/lab/scenario.ts";
 import { describe, expect, it } from "vitest";
@@ -155,7 +155,7 @@ describe("the lab", () => {
     ]);
 
     const link = pathOfScenario({ ...standard, steps: first.world.steps });
-    const again = await begin(scenarioIn(link) ?? { ...standard, seed: 2 });
+    const again = await begin(parseScenario(link) ?? { ...standard, seed: 2 });
     expect(await again.at(12_000)).toEqual(seen);
     expect(seen.replicas[0]?.lines.flatMap(({ units }) => units.map(({ text }) => text))).toContain(
       "(anybody)",
@@ -188,7 +188,7 @@ describe("the lab", () => {
 
   it("takes nothing for a scenario that is none", () => {
     const link = pathOfScenario({ ...standard, steps: [{ kind: "copy", of: 1, atMs: 5 }] });
-    expect(scenarioIn(link)).toBeDefined();
+    expect(parseScenario(link)).toBeDefined();
     const spoilt = [
       link.replace("v=1", "v=2"),
       link.replace("replicas=5", "replicas=500"),
@@ -197,6 +197,6 @@ describe("the lab", () => {
       link.replace("5.copy.1", "5.copy.x"),
       "/lab",
     ];
-    for (const path of spoilt) expect([path, scenarioIn(path)]).toEqual([path, undefined]);
+    for (const path of spoilt) expect([path, parseScenario(path)]).toEqual([path, undefined]);
   });
 });

@@ -1,6 +1,6 @@
 /** A space that runs out of logs. The limit is lowered, because thousands of logs take long to sync. */
 import { expect, it, onTestFinished } from "vitest";
-import { bringer } from "@skein/client/runtime/api/bring-file.ts";
+import { createFileDownloader } from "@skein/client/runtime/api/bring-file.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 import {
   arrive,
@@ -63,7 +63,7 @@ it("warns at four fifths, tells a device that does not fit, and has room for it 
     channel.messages.get()[0]?.files[0]?.object ?? object,
     await copy.files(),
   ];
-  await bringer()(theirs, copied);
+  await createFileDownloader()(theirs, copied);
   expect(await (await theirs.open(copied, ""))?.text()).toBe("80 × 30");
   expect(copy.sync.get().logsUsed).toBeUndefined();
 });

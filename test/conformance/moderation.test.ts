@@ -9,7 +9,7 @@ import { authoredChanges } from "@skein/shared/device/authored-updates.ts";
 import { catalogGenesis, channelBucket } from "@skein/shared/space/catalog-genesis.ts";
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
 import { snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
-import { CatalogEngine, type Gesture } from "@skein/client/runtime/catalog/catalog-engine.ts";
+import { CatalogEngine, type CatalogEditFn } from "@skein/client/runtime/catalog/catalog-engine.ts";
 import { stampOfName } from "@skein/client/runtime/api/chat.ts";
 import { forward } from "@skein/client/runtime/api/forward.ts";
 import { exportSpace } from "@skein/client/runtime/export/export-space.ts";
@@ -255,7 +255,7 @@ it("refuses an editor's posts in an announcement channel, and tells their author
 });
 
 /** Changes the catalog as an older or modified app would, whatever the channel's rules. */
-async function writeCatalog({ space: { core } }: Talker, ...gestures: Gesture[]) {
+async function writeCatalog({ space: { core } }: Talker, ...gestures: CatalogEditFn[]) {
   const engine = await CatalogEngine.load(core, () => nextActor++);
   for (const gesture of gestures) {
     const build = engine.edit(gesture);

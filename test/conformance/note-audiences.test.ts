@@ -1,6 +1,6 @@
 /** Private notes, notes of conversations, and moves between audiences. */
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { progressRows } from "@skein/client/features/devices/revocation-words.ts";
+import { progressRows } from "@skein/client/features/devices/revocation-text.ts";
 import { Element, keyOf, plainText } from "@skein/client/model/content/content.ts";
 import { linkTarget } from "@skein/client/runtime/api/audiences.ts";
 import { exportWithPrivate } from "@skein/client/runtime/api/export-private.ts";

@@ -4,7 +4,7 @@ import * as Y from "yjs";
 import { nameOfObject } from "@skein/shared/chat/file.ts";
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
 import { queueRelayErasure } from "@skein/shared/device/erased-documents.ts";
-import { FileShelf } from "@skein/shared/device/file-shelf.ts";
+import { DeviceFileStore } from "@skein/shared/device/file-shelf.ts";
 import { snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { commentsOn } from "@skein/shared/note/comments-channel.ts";
@@ -14,7 +14,7 @@ import { exportSpace } from "@skein/client/runtime/export/export-space.ts";
 import { appendStep } from "@skein/client/runtime/erasure/owner-steps.ts";
 import { NoteFiles } from "@skein/client/runtime/files/note-files.ts";
 import { EarlierNotes } from "@skein/client/runtime/import/earlier-notes.ts";
-import { keepPast } from "@skein/client/runtime/notes/past.ts";
+import { storeNoteHistory } from "@skein/client/runtime/notes/past.ts";
 import {
   another,
   compared,
@@ -127,7 +127,7 @@ async function exported({ space }: Talker) {
   return all;
 }
 
-const shelved = ({ space }: Talker) => new FileShelf(space.core.device.kv, space.tag).all();
+const shelved = ({ space }: Talker) => new DeviceFileStore(space.core.device.kv, space.tag).all();
 
 it("erases a folder's text, history, comments and files for members, the relay and a new member", async () => {
   const [ana, ben] = await talking(world, "Ana", "Ben");
@@ -143,7 +143,7 @@ it("erases a folder's text, history, comments and files for members, the relay a
   const history = await ana.space.openHistory(note);
   await history.name(history.versions.get()[0]?.key ?? "", "First draft");
   history.close();
-  await keepPast(ben.space.core, note, undefined);
+  await storeNoteHistory(ben.space.core, note, undefined);
   await expectFound(ben, 2);
   const sought = ["sow beans", secret, "Treasurer", "First draft", "safe.txt", asText(file.key)];
   await expectReadable([ana, ben], sought, sought);

@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import * as Y from "yjs";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
-import { activityWords } from "@skein/client/features/notes/tree/activity-words.ts";
+import { describeActivity } from "@skein/client/features/notes/tree/activity-words.ts";
 import { another, eventually, together } from "../support/app-people.ts";
 import { AppWorld } from "../support/app-world.ts";
 
@@ -32,7 +32,7 @@ it("everybody sees who did what to the notes, and can take it back", async () =>
   const told = async ({ space }: { readonly space: LiveSpace }) =>
     (await space.noteActivity(3)).map((each) => {
       const name = space.members.get().find(({ id }) => id === each.by)?.name;
-      return `${name} ${activityWords(each, space.tree.get())}`;
+      return `${name} ${describeActivity(each, space.tree.get())}`;
     });
   const all = ["Ben moved “Beds” to “Garden”", "Ana created “Beds”", "Ana created “Garden”"];
   expect([await told(ana), await told(ben)]).toEqual([all, all]);

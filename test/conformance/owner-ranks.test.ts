@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { memberOf } from "@skein/client/runtime/devices/custody.ts";
 import { changeMember } from "@skein/client/runtime/keys/key-change.ts";
 import { orderKey } from "@skein/shared/chat/order-key.ts";
-import { keepOperation, operationsOf } from "@skein/shared/device/operation-rows.ts";
+import { putOperation, operationsOf } from "@skein/shared/device/operation-rows.ts";
 import { idBytes, replicaId } from "@skein/shared/id/id.ts";
 import { charterFor, signCharter } from "@skein/shared/space/membership-charter.ts";
 import {
@@ -178,7 +178,7 @@ it("a tab knows the primary owner from an operation that an older version parked
     );
     if (ranked === undefined) throw new Error("the space is not ranked");
     tx.delete("operations", [tag, documents.membership, orderKey(ranked)]);
-    keepOperation(tx, "parked", tag, documents.membership, ranked);
+    putOperation(tx, "parked", tag, documents.membership, ranked);
   });
   expect((await another(ana)).space.ownership.get().primary).toBe(idOf(ana));
 });

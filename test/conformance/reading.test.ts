@@ -5,7 +5,7 @@ import type { Space } from "@skein/client/runtime/api/space.ts";
 import { farMessages } from "@skein/client/runtime/unread/far-messages.ts";
 import { levelKey, levelValue } from "@skein/client/model/settings/notify-settings.ts";
 import { newsIn } from "@skein/client/runtime/unread/new-messages.ts";
-import { Marking } from "@skein/client/features/unread/marking.ts";
+import { ReadMarker } from "@skein/client/features/unread/marking.ts";
 import {
   eventually,
   openGeneral,
@@ -54,7 +54,7 @@ describe("what is unread", () => {
     await untilKept(ana.space, ben.space);
     const news = ana.space.news.get()[0]!;
     const here = await openGeneral(ana.space);
-    const marking = new Marking(here, ana.space.news);
+    const marking = new ReadMarker(here, ana.space.news);
     marking.ledTo(news.mentions[2]!.message);
     const sees = (text: string) => marking.saw(keyOf(here, text));
     sees("@Ana, seeds");
@@ -77,7 +77,7 @@ describe("what is unread", () => {
     const news = ana.space.news.get()[0]!;
     const here = await openGeneral(ana.space);
     expect(news.mentions).toHaveLength(2);
-    const marking = new Marking(here, ana.space.news);
+    const marking = new ReadMarker(here, ana.space.news);
     marking.ledTo(news.mentions[1]!.message);
     await here.markAllRead();
     await untilNone(ana.space);
@@ -94,7 +94,7 @@ describe("what is unread", () => {
     for (const text of ["@Ana, keys", "Seeds"]) await there.post(text);
     await untilNews(ana.space, { count: 2 });
     const here = await openGeneral(ana.space);
-    const marking = new Marking(here, ana.space.news);
+    const marking = new ReadMarker(here, ana.space.news);
     marking.ledTo(here.nameOf(keyOf(here, "Seeds"))!);
     const marked = vi.spyOn(here, "markRead");
     marking.saw(keyOf(here, "Seeds"));
@@ -119,7 +119,7 @@ describe("what is unread", () => {
     await untilNews(ana.space, { count: 2 });
     const here = await openGeneral(ana.space);
     const mention = here.nameOf(keyOf(here, "@Ana, keys"))!;
-    const marking = new Marking(here, ana.space.news);
+    const marking = new ReadMarker(here, ana.space.news);
     marking.ledTo(here.nameOf(keyOf(here, "Seeds"))!);
     marking.saw(keyOf(here, "Seeds"));
     await here.reachDay(0);
@@ -137,7 +137,7 @@ describe("what is unread", () => {
     await untilNews(ana.space, { count: 2 });
     const here = await openGeneral(ana.space);
     const marked = vi.spyOn(here, "markRead");
-    const marking = new Marking(here, ana.space.news);
+    const marking = new ReadMarker(here, ana.space.news);
     marking.ledTo(here.nameOf(keyOf(here, "@Ana, keys"))!);
     marking.saw(keyOf(here, "Seeds"));
     expect(marked).not.toHaveBeenCalled();

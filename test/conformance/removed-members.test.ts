@@ -1,6 +1,6 @@
 /** What somebody writes who was removed, on the devices of those who stay: docs/protocol.md section 4.2. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { historyWords } from "@skein/client/features/presence/history-words.ts";
+import { memberEventParts } from "@skein/client/features/presence/history-words.ts";
 import type { SpaceCore } from "@skein/client/runtime/core/space-core.ts";
 import { lastSeq } from "@skein/shared/log/entry.ts";
 import type { VerifiedRun } from "@skein/shared/log/store.ts";
@@ -91,7 +91,7 @@ it("counts as far as anybody who stays had it, on all devices, and no further", 
   }
 
   const { events, people } = await cleo.space.memberHistory();
-  expect(events.map((event) => historyWords(event).join(""))).toEqual([
+  expect(events.map((event) => memberEventParts(event).join(""))).toEqual([
     "Ana removed Ben",
     "Cleo joined as an editor with a link that Ana created",
     "Ben joined as an editor with a link that Ana created",

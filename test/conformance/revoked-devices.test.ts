@@ -9,14 +9,14 @@ import { SpaceCore } from "@skein/client/runtime/core/space-core.ts";
 import { newReplica } from "@skein/client/runtime/core/space-records.ts";
 import { readEpochs } from "@skein/client/runtime/keys/key-change.ts";
 import { LackingKeys } from "@skein/client/runtime/keys/lacking-keys.ts";
-import { answerPlea } from "@skein/client/runtime/keys/pleas.ts";
+import { answerKeyRequest } from "@skein/client/runtime/keys/pleas.ts";
 import { RevocationDelivery } from "@skein/client/runtime/keys/revocation-delivery.ts";
 import { revocationPlan } from "@skein/client/runtime/keys/revocation-plan.ts";
 import { RevocationWatch } from "@skein/client/runtime/keys/revocation-state.ts";
 import { knownCertificate } from "@skein/client/runtime/core/key-record.ts";
 import { preferencesOf, recipientsIn } from "@skein/client/runtime/push/recipients.ts";
 import { epochIdOf } from "@skein/shared/crypto/keyring.ts";
-import { RegisterDesk } from "@skein/shared/device/register-desk.ts";
+import { OwnRegisterStore } from "@skein/shared/device/register-desk.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { openHandover } from "@skein/shared/space/handover.ts";
 import {
@@ -101,7 +101,7 @@ async function answers({ space: { core } }: Person, asking: SpaceCore): Promise<
     operations: await asking.admission(),
   } as const;
   const desk = { core, parent: undefined, request: vi.fn<() => Promise<never>>() };
-  return answerPlea(desk, await readEpochs(core), asking.replica, plea);
+  return answerKeyRequest(desk, await readEpochs(core), asking.replica, plea);
 }
 
 /** Whether the member supplies the key of the first rotation, after a second one. */
@@ -435,7 +435,7 @@ it("the review lists its invites and grants, and undoes the chosen ones", async 
 
 /** Ben's device behaves like version 0.2.0 until it is reloaded. */
 async function pendingOnBen() {
-  const silent = vi.spyOn(RegisterDesk.prototype, "setItems").mockReturnValue(false);
+  const silent = vi.spyOn(OwnRegisterStore.prototype, "setItems").mockReturnValue(false);
   const [founder, ben] = await talking(world, "Ana", "Ben").finally(() => silent.mockRestore());
   founder.tab.close();
   const ana = await another(founder);
@@ -501,7 +501,7 @@ it("an excluded device does not get the keys from its member's personal space", 
   const phone = await alsoOn(world, ana);
   await say(ana.space, phone.space, "Before");
   await idle(ana, ben, phone);
-  const silent = vi.spyOn(RegisterDesk.prototype, "setItems").mockReturnValue(false);
+  const silent = vi.spyOn(OwnRegisterStore.prototype, "setItems").mockReturnValue(false);
   const tablet = await alsoOn(world, ben);
   ignoreRevocations(tablet);
   vi.spyOn(tablet.space.core, "sealWhisper").mockReturnValue(new Promise(() => {}));

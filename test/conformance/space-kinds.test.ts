@@ -1,11 +1,11 @@
 /** What each kind of space says about its readers, and what blocking and deletion do across kinds. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { visibleTo } from "@skein/client/features/notes/sharing/audience-words.ts";
-import { originalsWords } from "@skein/client/features/notes/tree/originals-words.ts";
+import { visibleTo } from "@skein/client/features/notes/sharing/audience-text.ts";
+import { describeOriginals } from "@skein/client/features/notes/tree/originals-text.ts";
 import { audienceWith } from "@skein/client/runtime/api/audiences.ts";
 import { exportWithPrivate } from "@skein/client/runtime/api/export-private.ts";
 import type { NotePlace } from "@skein/client/runtime/api/note-sharing.ts";
-import { readersInWords, spaceTitle } from "@skein/client/runtime/api/space-words.ts";
+import { readersInWords, spaceTitle } from "@skein/client/runtime/api/space-text.ts";
 import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
 import { eventually, type Person, spaceOf, talking, together } from "../support/app-people.ts";
 import { AppWorld } from "../support/app-world.ts";
@@ -109,7 +109,7 @@ it("emptying the trash deletes the originals of notes that moved once or several
   const once = await moved(ana, "Pay", ana.space, mine);
   const often = await moved(ana, "Rent", mine, ana.space, shared, mine);
   const plan = await planned(ana, once.at(-1)!, often.at(-1)!);
-  expect(originalsWords(plan)).toEqual([
+  expect(describeOriginals(plan)).toEqual([
     "This also erases the originals “Pay” and “Rent”, left in the trash of “Garden” by a move.",
     "This also erases the original “Rent”, left in the trash of “Private notes” by a move.",
     "This also erases the original “Rent”, left in the trash of “board” by a move.",
@@ -126,7 +126,7 @@ it("says who can read an original that a deletion leaves", async () => {
   const plan = await planned(ben, last!);
   // A restore after the confirmation opened is kept too.
   await shared.trashNote(middle!.note, false);
-  expect(originalsWords(await planned(ben, last!))).toEqual([
+  expect(describeOriginals(await planned(ben, last!))).toEqual([
     "The original “Pay” remains in the trash of “Garden”, visible to all current and future members of Garden. You cannot delete notes there.",
     "The restored original “Pay” remains in “board”, visible to you and Ana, and anyone added to board later.",
   ]);

@@ -7,7 +7,7 @@ import { draftPost } from "@skein/shared/chat/post.ts";
 import type { RawOperation, Stamp } from "@skein/shared/crdt/crdt.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import { stores } from "@skein/shared/device/stores.ts";
-import { readUnhanded } from "@skein/shared/device/hollowing.ts";
+import { readUnsentMarker } from "@skein/shared/device/hollowing.ts";
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
 import {
   another,
@@ -121,7 +121,7 @@ it("shows nothing that was taken back", async () => {
   const { core } = space;
   await vi.waitFor(async () => {
     expect(core.isAlone()).toBe(true);
-    expect(await readUnhanded(core.device.kv, core.tag)).toBeDefined();
+    expect(await readUnsentMarker(core.device.kv, core.tag)).toBeDefined();
   }, eventually);
   const key = keyOf(channel, "Plums?");
   const thread = await space.openThread(channel.id, channel.nameOf(key) ?? "");

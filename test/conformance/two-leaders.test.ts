@@ -4,7 +4,7 @@ import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { Segment } from "@skein/shared/device/log-segments.ts";
 import { MemoryDisk } from "@skein/shared/device/memory-kv.ts";
 import { deviceStores, stores } from "@skein/shared/device/stores.ts";
-import { RegisterDesk } from "@skein/shared/device/register-desk.ts";
+import { OwnRegisterStore } from "@skein/shared/device/register-desk.ts";
 import type { Lock } from "@skein/shared/device/writer.ts";
 import type { Env } from "@skein/shared/env.ts";
 import { documentId } from "@skein/shared/id/id.ts";
@@ -55,7 +55,7 @@ function tabOf(owner: SigningPair, on: MemoryDisk): Tab {
 
 /** A delivery clock of somebody else. */
 async function clockOf(other: Tab, vector: VersionVector): Promise<StoredRegister> {
-  const desk = new RegisterDesk(env, other.sealer);
+  const desk = new OwnRegisterStore(env, other.sealer);
   desk.clockMoved(vector);
   const [register] = await desk.takeDue();
   if (register === undefined) throw new Error("a clock that moved is due");
@@ -102,7 +102,7 @@ describe("a new leader", () => {
     const replica = await leader.lead(topics);
     const author = leader.replicaId;
     // As a relay has it, from before the profile was restored from a copy.
-    const before = new RegisterDesk(env, leader.sealer);
+    const before = new OwnRegisterStore(env, leader.sealer);
     // Of two values under one number either may be the newer.
     for (const seq of [1, 3, 5, 7, 9, 11]) {
       before.markRead(topics[1], new Map([[author, seq]]));
@@ -135,8 +135,8 @@ async function published(tab: Tab): Promise<{ number: number; mark: number | und
 
 describe("a name under a number that is used", () => {
   it("is published above it", async () => {
-    const one = new RegisterDesk(env, tabOf(pair, disk).sealer);
-    const two = new RegisterDesk(env, tabOf(pair, disk).sealer);
+    const one = new OwnRegisterStore(env, tabOf(pair, disk).sealer);
+    const two = new OwnRegisterStore(env, tabOf(pair, disk).sealer);
     one.setProfile("Ana");
     two.setProfile("Ana B");
     const [theirs] = await one.takeDue();

@@ -3,12 +3,15 @@ import { expect, it } from "vitest";
 import { fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import {
-  decodePastIndex,
-  decodePasts,
-  encodePastIndex,
-  encodePasts,
+  decodeHistoryIndex,
+  decodeHistories,
+  encodeHistoryIndex,
+  encodeHistories,
 } from "@skein/shared/device/handed-past.ts";
-import { decodeHandedOn, encodeHandedOn } from "@skein/shared/device/register-values.ts";
+import {
+  decodeSharedHistoryRef,
+  encodeSharedHistoryRef,
+} from "@skein/shared/device/register-values.ts";
 import { bytesOf, type Field, loadVectors } from "../support/vectors.ts";
 
 interface PastVector {
@@ -38,40 +41,42 @@ function read<Value>(
 }
 
 it("what notes said is read, and written to exactly these bytes", () => {
-  const value = read(pasts, decodePasts);
+  const value = read(pasts, decodeHistories);
   // JSON leaves out what is undefined in an object.
   const told = value.map((past) => ({
     ...past,
     versions: past.versions.map((version) => ({ ...version, from: version.from ?? null })),
   }));
   expect(inJson(told)).toEqual(pasts?.value);
-  expect(toHex(encodePasts(value))).toBe(toHex(bytesOf(pasts?.bytes ?? [])));
+  expect(toHex(encodeHistories(value))).toBe(toHex(bytesOf(pasts?.bytes ?? [])));
 });
 
 it("so is where that lies, and the register that tells of it", () => {
-  const packs = read(index, decodePastIndex);
+  const packs = read(index, decodeHistoryIndex);
   expect(inJson(packs)).toEqual(index?.value);
-  expect(toHex(encodePastIndex(packs))).toBe(toHex(bytesOf(index?.bytes ?? [])));
+  expect(toHex(encodeHistoryIndex(packs))).toBe(toHex(bytesOf(index?.bytes ?? [])));
   for (const register of registers) {
-    const handedOn = read(register, decodeHandedOn);
+    const handedOn = read(register, decodeSharedHistoryRef);
     expect(inJson(handedOn)).toEqual(register.value);
-    expect(toHex(encodeHandedOn(handedOn))).toBe(toHex(bytesOf(register.bytes)));
+    expect(toHex(encodeSharedHistoryRef(handedOn))).toBe(toHex(bytesOf(register.bytes)));
   }
 });
 
 it("refuses what says more than a note may have said, or says it otherwise than it is written", () => {
-  const [past] = read(pasts, decodePasts);
+  const [past] = read(pasts, decodeHistories);
   const version = past?.versions[1];
   if (past === undefined || version === undefined) throw new Error("no version");
   const long = "x".repeat(1_000_000);
   const blocks = Array.from({ length: 34 }, () => long);
   expect(
-    isMalformed(decodePasts(encodePasts([{ ...past, versions: [{ ...version, blocks }] }]))),
+    isMalformed(
+      decodeHistories(encodeHistories([{ ...past, versions: [{ ...version, blocks }] }])),
+    ),
   ).toBe(true);
   const bytes = bytesOf(pasts?.bytes ?? []);
   const replicas = toHex(bytes).replace(
     "a1".repeat(16) + "b2".repeat(16),
     "b2".repeat(16) + "a1".repeat(16),
   );
-  expect(isMalformed(decodePasts(fromHex(replicas)))).toBe(true);
+  expect(isMalformed(decodeHistories(fromHex(replicas)))).toBe(true);
 });

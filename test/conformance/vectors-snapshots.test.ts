@@ -15,7 +15,7 @@ import {
   sealObject,
   writeObjectRef,
 } from "@skein/shared/crypto/sealed-object.ts";
-import { cutIn } from "@skein/shared/device/snapshot/channel-segments.ts";
+import { mergeIntoSegments } from "@skein/shared/device/snapshot/channel-segments.ts";
 import {
   decodeMessages,
   decodeOperations,
@@ -206,7 +206,7 @@ describe("of a snapshot", () => {
       const id = { replica: idOf(replica), seq: at + 1, index };
       return { id, lamport: at + 1, timeMs: 0, text: "x" };
     });
-    const segments = await cutIn(
+    const segments = await mergeIntoSegments(
       {
         suite,
         open: async () => [],

@@ -26,10 +26,10 @@ import { labelledSha256 } from "@skein/shared/crypto/labelled-hash.ts";
 import { readObjectRef, writeObjectRef } from "@skein/shared/crypto/sealed-object.ts";
 import type { AgreementPair, Suite } from "@skein/shared/crypto/suite.ts";
 import {
-  decodePastIndex,
-  decodePasts,
-  encodePastIndex,
-  encodePasts,
+  decodeHistoryIndex,
+  decodeHistories,
+  encodeHistoryIndex,
+  encodeHistories,
 } from "@skein/shared/device/handed-past.ts";
 import { newSegment, unpackSegment } from "@skein/shared/device/log-segments.ts";
 import {
@@ -436,15 +436,15 @@ export const decoders: readonly TargetEntry[] = [
     name: "pasts",
     about: "what notes said earlier, from another device",
     seeds: () => vectorsOf("pasts.json").slice(0, 1),
-    decode: decodePasts,
-    encode: encodePasts,
+    decode: decodeHistories,
+    encode: encodeHistories,
   }),
   target({
     name: "past-index",
     about: "where that lies",
     seeds: () => vectorsOf("pasts.json").slice(1, 2),
-    decode: decodePastIndex,
-    encode: encodePastIndex,
+    decode: decodeHistoryIndex,
+    encode: encodeHistoryIndex,
   }),
   target({
     name: "desk",

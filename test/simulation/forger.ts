@@ -9,7 +9,7 @@ import { seedBytes } from "@skein/shared/crypto/access-keys.ts";
 import type { Suite } from "@skein/shared/crypto/suite.ts";
 import { encodeWhisperContent } from "@skein/shared/gossip/whisper-content.ts";
 import type { MemberId, SpaceTag } from "@skein/shared/id/id.ts";
-import { lamportAfter, lamportMax } from "@skein/shared/log/plain.ts";
+import { lamportLimitAfter, lamportMax } from "@skein/shared/log/plain.ts";
 import {
   accessLabels,
   accessStatement,
@@ -53,7 +53,7 @@ export class Forger {
 
   /** @param entries that have come out. */
   lamport(entries: number): number {
-    return this.dice.pick([lamportMax, lamportAfter(entries), lamportAfter(entries) + 1]);
+    return this.dice.pick([lamportMax, lamportLimitAfter(entries), lamportLimitAfter(entries) + 1]);
   }
 
   /** Of members, whatever its author may: they name whom they like, and links of others as their own. */

@@ -6,7 +6,7 @@ import { type Delivered, keyOfId } from "@skein/shared/crdt/crdt.ts";
 import { AmendedMessage, type Amendment } from "@skein/shared/crdt/op/amendment.ts";
 import type { Suite } from "@skein/shared/crypto/suite.ts";
 import { Delivery } from "@skein/shared/device/delivery.ts";
-import { RegisterDesk } from "@skein/shared/device/register-desk.ts";
+import { OwnRegisterStore } from "@skein/shared/device/register-desk.ts";
 import { labels } from "@skein/shared/log/chain.ts";
 import { LogDigest } from "@skein/shared/log/digest.ts";
 import { newerRegister, registerLabels } from "@skein/shared/log/register.ts";
@@ -16,7 +16,7 @@ import type { Frame } from "@skein/shared/protocol/messages.ts";
 import { Forks } from "@skein/shared/sync/forks.ts";
 import { Exchange } from "@skein/shared/sync/exchange.ts";
 import { Session } from "@skein/shared/sync/session.ts";
-import { Mending } from "@skein/shared/sync/mending.ts";
+import { LogRepair } from "@skein/shared/sync/mending.ts";
 import { Connection } from "@skein/shared/sync/connection.ts";
 import { accessLabels } from "@skein/shared/protocol/access.ts";
 import { Replica } from "@skein/shared/replica.ts";
@@ -35,7 +35,7 @@ import { Writer } from "@skein/shared/device/writer.ts";
 import type { Appended, VerifiedRun } from "@skein/shared/log/store.ts";
 import type { Retry } from "@skein/shared/sync/retry.ts";
 import type { Bus } from "../../server/src/bus/bus.ts";
-import { CatchingUp } from "../../server/src/bus/catching-up.ts";
+import { StorePoller } from "../../server/src/bus/catching-up.ts";
 import type { RelayStore } from "../../server/src/store/store.ts";
 import type { Tab } from "@skein/shared/simulated/party.ts";
 import { toySuite } from "@skein/shared/simulated/toy-suite.ts";
@@ -56,7 +56,7 @@ export interface Mutant {
   readonly relayBus?: (bus: Bus) => Bus;
   readonly kv?: (kv: Kv, dice: Prng) => Kv;
   readonly tab?: (tab: Tab, kv: Kv) => void;
-  readonly desk?: (desk: RegisterDesk) => void;
+  readonly desk?: (desk: OwnRegisterStore) => void;
   readonly documents?: (documents: SimDocuments) => void;
   /** In code that no port leads to; returns its own undoing. */
   readonly plant?: () => () => void;
@@ -300,7 +300,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: "own registers begin at nothing",
     breaks: "a register goes on above its last number and value",
-    plant: () => replaced(RegisterDesk.prototype, "readBack", () => async () => {}),
+    plant: () => replaced(OwnRegisterStore.prototype, "readBack", () => async () => {}),
   },
   {
     name: "reading begins an entry late",
@@ -378,7 +378,7 @@ export const mutants: readonly Mutant[] = [
     name: "damaged entries not asked for",
     breaks: "what is damaged here is taken from whoever has it",
     mix: { often: ["flipped bits"] },
-    plant: () => replaced(Mending.prototype, "ask", () => () => {}),
+    plant: () => replaced(LogRepair.prototype, "ask", () => () => {}),
   },
   {
     name: "mended in memory only",
@@ -422,7 +422,7 @@ export const mutants: readonly Mutant[] = [
     name: "losses of the bus not looked for",
     breaks: "what a bus loses is found in the store",
     mix: { busForgets: 1, often: ["bus loss"] },
-    plant: () => replaced(CatchingUp.prototype, "look", () => () => {}),
+    plant: () => replaced(StorePoller.prototype, "look", () => () => {}),
   },
   {
     name: "branch without its proof",

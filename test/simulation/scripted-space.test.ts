@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { Delivery } from "@skein/shared/device/delivery.ts";
 import { documentId, idBytes, prefixOf } from "@skein/shared/id/id.ts";
-import { lamportAfter } from "@skein/shared/log/plain.ts";
+import { lamportLimitAfter } from "@skein/shared/log/plain.ts";
 import { closingBy, closingOfOwnerLinks } from "@skein/shared/space/membership-closing.ts";
 import { inviteId } from "@skein/shared/space/membership-operation.ts";
 import { policyFor } from "@skein/shared/space/membership-restriction.ts";
@@ -303,12 +303,12 @@ it.each([4, 8])(
   "a device that stores 8 entries and has applied %i hears a ruling at the Lamport bound",
   async (applied) => {
     const { space, ben, dan } = await garden();
-    space.write(ben, [{ kind: "remove", member: dan.member, cut: [] }], lamportAfter(7));
+    space.write(ben, [{ kind: "remove", member: dan.member, cut: [] }], lamportLimitAfter(7));
     const gate = await space.gate();
     gate.cameOut(applied);
     gate.holds(8);
     expect(gate.membership.members.get(dan.member)?.removedBy).toBe(ben.member);
-    expect(gate.membership.spokenAt).toBeLessThan(lamportAfter(applied));
+    expect(gate.membership.spokenAt).toBeLessThan(lamportLimitAfter(applied));
   },
 );
 
@@ -326,7 +326,7 @@ it("defers a removed member's late entry while its dependant is beyond the Lampo
   delivery.add({
     ...entry,
     replica: ben.replica,
-    plain: { ...plain, deps, lamport: lamportAfter(3) },
+    plain: { ...plain, deps, lamport: lamportLimitAfter(3) },
   });
   delivery.add({ ...entry, replica: dan.replica, plain: { ...plain, deps: [], lamport: 10 } });
 

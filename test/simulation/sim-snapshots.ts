@@ -8,7 +8,7 @@ import { snapshotEngines } from "@skein/shared/device/snapshot/engines.ts";
 import type { SnapshotEngines } from "@skein/shared/device/snapshot/checkpoint.ts";
 import type { SnapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
 import type { Operation } from "@skein/shared/device/store.ts";
-import type { UpkeepHost } from "@skein/shared/device/snapshot/upkeep.ts";
+import type { SnapshotMaintenanceHost } from "@skein/shared/device/snapshot/upkeep.ts";
 import {
   encodeTruncation,
   truncationLabel,
@@ -82,7 +82,7 @@ export function updatesIn(snapshot: Uint8Array): Operation[] {
 /** Signs an owner's order. */
 export async function signedOrder(
   { suite, space }: Ground,
-  ...[number, snapshot, rows]: Parameters<UpkeepHost["order"]>
+  ...[number, snapshot, rows]: Parameters<SnapshotMaintenanceHost["order"]>
 ): Promise<Uint8Array> {
   const { secret } = await suite.signingPairFromSeed(space.seeds.admin);
   const statement = { suite: suite.id, space: space.tag, number, snapshot, rows };

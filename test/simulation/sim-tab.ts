@@ -8,7 +8,7 @@ import { orderDrops } from "@skein/shared/device/body-drops.ts";
 import { type Kv, KvFailure } from "@skein/shared/device/kv.ts";
 import { RelayLink } from "@skein/shared/device/link.ts";
 import type { PeerLink } from "@skein/shared/device/peer-link.ts";
-import type { RegisterDesk } from "@skein/shared/device/register-desk.ts";
+import type { OwnRegisterStore } from "@skein/shared/device/register-desk.ts";
 import type { RegisterPace } from "@skein/shared/device/register-pace.ts";
 import type { RegisterTopic } from "@skein/shared/device/register-board.ts";
 import type { Env } from "@skein/shared/env.ts";
@@ -366,9 +366,9 @@ export class SimTab {
   }
 
   /** What is published can be had, when it is; relays may lose it later. */
-  #watchNotices(desk: RegisterDesk): void {
+  #watchNotices(desk: OwnRegisterStore): void {
     const setNotice = desk.setNotice.bind(desk);
-    const watched: Partial<RegisterDesk> = {
+    const watched: Partial<OwnRegisterStore> = {
       setNotice: (notice) => {
         if (notice.published !== desk.notice.published) {
           this.#books.published(this.device, notice);

@@ -1,7 +1,7 @@
 /** People who share a space, each with a browser of their own (app-world.ts). */
 import { expect, vi } from "vitest";
 import { draftPost } from "@skein/shared/chat/post.ts";
-import { readUnhanded } from "@skein/shared/device/hollowing.ts";
+import { readUnsentMarker } from "@skein/shared/device/hollowing.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { OpenChannel } from "@skein/client/runtime/api/chat.ts";
 import type { Role } from "@skein/client/runtime/api/members.ts";
@@ -169,7 +169,7 @@ export async function untilAlone({ space }: Person): Promise<void> {
   const { core } = space;
   await vi.waitFor(async () => {
     expect(core.isAlone()).toBe(true);
-    expect(await readUnhanded(core.device.kv, core.tag)).toBeDefined();
+    expect(await readUnsentMarker(core.device.kv, core.tag)).toBeDefined();
   }, eventually);
 }
 

@@ -11,7 +11,7 @@ import { Keyring } from "@skein/shared/crypto/keyring.ts";
 import { memberOfSeed } from "@skein/shared/crypto/member-seed.ts";
 import type { AgreementPair, Suite } from "@skein/shared/crypto/suite.ts";
 import { openHeld } from "@skein/shared/device/opening.ts";
-import { RegisterBoard } from "@skein/shared/device/register-board.ts";
+import { RegisterValues } from "@skein/shared/device/register-board.ts";
 import type { DeviceStore } from "@skein/shared/device/store.ts";
 import type { ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import { isRefusal } from "@skein/shared/log/refusal.ts";
@@ -81,7 +81,7 @@ export async function readableWith(copy: CopiedKeys, store: RelayStore): Promise
             grants.push(...((await openRotation(suite, key, rotation))?.grants ?? []));
         }
       }
-      const board = new RegisterBoard(keyring);
+      const board = new RegisterValues(keyring);
       await board.know([{ kind: "handovers" }]);
       for (const register of await store.registers(tag)) await board.take(register);
       for (const pair of pairs) {

@@ -4,14 +4,14 @@
  * device in common.
  */
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
-import { ReceiptPost } from "@skein/shared/device/receipt-post.ts";
+import { ReceiptSender } from "@skein/shared/device/receipt-post.ts";
 import {
   decodeWhisperContent,
   encodeWhisperContent,
 } from "@skein/shared/gossip/whisper-content.ts";
 import type { MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import { parseWhisper } from "@skein/shared/protocol/whisper.ts";
-import { PassingOn } from "@skein/shared/sync/passing-on.ts";
+import { MessageForwarder } from "@skein/shared/sync/passing-on.ts";
 import { openWhisper, sealWhisper } from "@skein/shared/sync/sealed-whisper.ts";
 import type { MeshRoom } from "./mesh-room.ts";
 import type { Tab } from "@skein/shared/simulated/party.ts";
@@ -24,8 +24,8 @@ export function tellReceipts({ all, world }: MeshRoom): void {
     const { tab } = member;
     const { desk, replicaId, sealer, writer } = tab;
     if (desk === undefined) throw new Error("a device that does not lead");
-    hear(tab, new PassingOn(world.env, replicaId));
-    const post = new ReceiptPost(world.env, desk);
+    hear(tab, new MessageForwarder(world.env, replicaId));
+    const post = new ReceiptSender(world.env, desk);
     const memberOf = (log: ReplicaId) => (log === replicaId ? undefined : personOf(log));
     let counter = 0;
     world.onTick(() => {
@@ -57,7 +57,7 @@ export function tellReceipts({ all, world }: MeshRoom): void {
   }
 }
 
-function hear(tab: Tab, passingOn: PassingOn): void {
+function hear(tab: Tab, passingOn: MessageForwarder): void {
   tab.onWhisper = (session, publicKey, bytes) => {
     const sessions = tab.replica?.exchange.sessions ?? [];
     if (passingOn.take(sessions, session, publicKey, bytes)) return;

@@ -2,7 +2,7 @@
 import { expect, vi } from "vitest";
 import { type Content, Element, plainText, Text } from "@skein/client/model/content/content.ts";
 import { LiveContent } from "@skein/client/model/content/live-content.ts";
-import { bringer } from "@skein/client/runtime/api/bring-file.ts";
+import { createFileDownloader } from "@skein/client/runtime/api/bring-file.ts";
 import type { NotePlace, NoteSharing } from "@skein/client/runtime/api/note-sharing.ts";
 import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
 import { NoteFiles } from "@skein/client/runtime/files/note-files.ts";
@@ -86,6 +86,6 @@ export async function fileText(
     await space.files(),
     await new NoteFiles(space.core, place.note).find(name),
   ];
-  if (file === undefined || !(await bringer()(files, file.object))) return undefined;
+  if (file === undefined || !(await createFileDownloader()(files, file.object))) return undefined;
   return (await files.open(file.object, ""))?.text();
 }

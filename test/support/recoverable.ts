@@ -2,11 +2,11 @@
 import type { SpaceCore } from "@skein/client/runtime/core/space-core.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { type ObjectRef, openObject } from "@skein/shared/crypto/sealed-object.ts";
-import { decodePastIndex } from "@skein/shared/device/handed-past.ts";
+import { decodeHistoryIndex } from "@skein/shared/device/handed-past.ts";
 import { openHeld } from "@skein/shared/device/opening.ts";
-import { RegisterBoard } from "@skein/shared/device/register-board.ts";
+import { RegisterValues } from "@skein/shared/device/register-board.ts";
 import { decodeManifest } from "@skein/shared/device/snapshot/manifest.ts";
-import { SnapshotShelf } from "@skein/shared/device/snapshot/shelf.ts";
+import { SnapshotStore } from "@skein/shared/device/snapshot/shelf.ts";
 import type { DeviceStore } from "@skein/shared/device/store.ts";
 import { deviceStores } from "@skein/shared/device/stores.ts";
 import type { BlobId } from "@skein/shared/id/id.ts";
@@ -30,7 +30,7 @@ export async function recoverableOnDevice(core: SpaceCore): Promise<string> {
   const rows = await kv.read(deviceStores, (tx) =>
     Promise.all(deviceStores.map((name) => tx.range(name, all))),
   );
-  const shelf = new SnapshotShelf(kv, core.tag);
+  const shelf = new SnapshotStore(kv, core.tag);
   const manifests = [await shelf.checkpoint(), (await shelf.held())?.manifest];
   const opened = await decrypted(core, store, (id) => shelf.get(id), manifests);
   return textIn([rows, opened]);
@@ -61,14 +61,14 @@ async function decrypted(
     const bytes = await openObject(keyring.suite, ref, getBlob);
     return bytes instanceof Uint8Array ? [bytes] : [];
   };
-  const board = new RegisterBoard(keyring);
+  const board = new RegisterValues(keyring);
   await board.know([{ kind: "snapshot" }, { kind: "past" }]);
   for (const register of await logs.registers(tag)) await board.take(register);
   for (const { published } of board.notices.values()) {
     if (published !== undefined) manifests.push(...(await open(published.root)));
   }
   for (const { index } of board.pasts.values()) {
-    for (const packs of (index ? await open(index) : []).map(decodePastIndex)) {
+    for (const packs of (index ? await open(index) : []).map(decodeHistoryIndex)) {
       if (isMalformed(packs)) throw packs;
       for (const { object } of packs) found.push(...(await open(object)));
     }

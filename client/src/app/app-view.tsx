@@ -7,7 +7,7 @@ import { useHashLocation } from "wouter/use-hash-location";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { App } from "../runtime/api/app.ts";
 import { placeKeysOf } from "../platform/place-keys.ts";
-import { soughtMessage } from "../features/common/sought-message.ts";
+import { messageJumpRequest } from "../features/common/sought-message.ts";
 import { threadInList } from "../features/common/between.ts";
 import {
   documentOf,
@@ -19,16 +19,16 @@ import {
   takeInvite,
   type Place,
 } from "../model/places/place.ts";
-import { useLetIn } from "../features/invites/use-let-in.ts";
+import { useJoinRequestOutcomes } from "../features/invites/use-let-in.ts";
 import { sideAfter } from "./side-after.ts";
 import { SpaceView } from "./space-view.tsx";
 import { TypedAhead } from "../features/find/typed-ahead.tsx";
 import {
   SpaceContext,
-  WaysContext,
+  AppNavigationContext,
   type Overlay,
   type Side,
-  type Ways,
+  type AppNavigation,
 } from "../features/common/app-context.ts";
 import { Announcer } from "../ui/announce.tsx";
 import { Failure } from "../ui/failure.tsx";
@@ -42,7 +42,7 @@ import { showTheme, themeOf, themeSetting } from "../ui/theme.ts";
 import { audienceWith } from "../runtime/api/audiences.ts";
 import type { Space } from "../runtime/api/space.ts";
 
-const FirstMinute = later(async () => (await import("./first-minute.tsx")).FirstMinute);
+const Onboarding = later(async () => (await import("./first-minute.tsx")).Onboarding);
 const Lab = later(async () => (await import("../lab/lab-view.tsx")).LabView);
 // Tooltips are optional: if they fail to load, buttons still have their own labels.
 const Tips = later(() =>
@@ -77,37 +77,37 @@ export function AppView({ app, invite, shared }: AppViewProps) {
 
   // Onboarding continues until it navigates away, even though the first space appears partway
   // through.
-  const [beginning, setBeginning] = useState(me === undefined || spaces.length === 0);
+  const [isOnboarding, setOnboarding] = useState(me === undefined || spaces.length === 0);
   /** The invite to use during onboarding. Later invites open a dialog instead. */
   const [link, setLink] = useState(
     // A new user has no contacts yet, so a key comparison link is ignored.
-    beginning && invite !== undefined && !isComparison(invite) ? invite : undefined,
+    isOnboarding && invite !== undefined && !isComparison(invite) ? invite : undefined,
   );
   const [overlay, setOverlay] = useState<Overlay | undefined>(
-    beginning || invite === undefined ? undefined : overlayOf(invite),
+    isOnboarding || invite === undefined ? undefined : overlayOf(invite),
   );
   const [side, setSide] = useSide();
 
   const onInvite = useCallback(
     (opened: string) => {
-      if (!beginning) setOverlay(overlayOf(opened));
+      if (!isOnboarding) setOverlay(overlayOf(opened));
       else if (!isComparison(opened)) setLink(opened);
     },
-    [beginning],
+    [isOnboarding],
   );
   const [path, navigate] = usePathWithoutInvites(onInvite);
   const place = useGuestPlace(app, placeOf(path));
   const isStart = place.kind === "start";
   const isLab = path.startsWith("/lab");
 
-  const go = useCallback<Ways["go"]>(
+  const go = useCallback<AppNavigation["go"]>(
     (to, options) => {
-      setBeginning(false);
+      setOnboarding(false);
       navigate(pathOf(to), options?.replace === true ? { replace: true } : undefined);
     },
     [navigate],
   );
-  const ways = useMemo<Ways>(
+  const ways = useMemo<AppNavigation>(
     () => ({ app, go, show: setOverlay, side, setSide }),
     [app, go, side, setOverlay, setSide],
   );
@@ -118,22 +118,22 @@ export function AppView({ app, invite, shared }: AppViewProps) {
   const open = place.kind === "start" ? undefined : app.space(place.space);
   const space = open?.within === undefined ? open : app.space(open.within);
   useEffect(() => {
-    if (isLab || beginning || home === undefined || space !== undefined) return;
+    if (isLab || isOnboarding || home === undefined || space !== undefined) return;
     // The route may name a conversation that has not loaded yet.
     if (!isStart && !isWhole) return;
     navigate(pathOf({ kind: "space", space: home, list: undefined }), { replace: true });
-  }, [isLab, beginning, home, space, isStart, isWhole, navigate]);
-  useFocusBack(overlay === undefined);
+  }, [isLab, isOnboarding, home, space, isStart, isWhole, navigate]);
+  useRestoreFocus(overlay === undefined);
   const enter = useCallback(
     (tag: SpaceTag) => go({ kind: "space", space: tag, list: undefined }),
     [go],
   );
-  useLetIn(app, beginning, enter);
-  useSoughtMessage(app, place, go, setSide);
+  useJoinRequestOutcomes(app, isOnboarding, enter);
+  useLinkedMessage(app, place, go, setSide);
   useLastPlace(place, space !== undefined, go);
   useDocumentTitle(app, place);
   const spaceOf = (shown: Overlay): Space | undefined => {
-    if (isOfChannel(shown)) return app.space(shown.space);
+    if (hasOwnSpace(shown)) return app.space(shown.space);
     if ("audience" in shown && shown.audience) return app.space(shown.audience);
     if (!("note" in shown) || space === undefined) return space;
     return shown.note === documentOf(place)
@@ -142,15 +142,15 @@ export function AppView({ app, invite, shared }: AppViewProps) {
   };
 
   return (
-    <WaysContext value={ways}>
+    <AppNavigationContext value={ways}>
       <Failure what="This page">
         {isLab ? (
           <Meanwhile>
             <Lab path={path} go={navigate} />
           </Meanwhile>
-        ) : beginning || home === undefined ? (
+        ) : isOnboarding || home === undefined ? (
           <Meanwhile>
-            <FirstMinute link={link} onLinkDone={() => setLink(undefined)} />
+            <Onboarding link={link} onLinkDone={() => setLink(undefined)} />
           </Meanwhile>
         ) : (
           space !== undefined &&
@@ -160,7 +160,7 @@ export function AppView({ app, invite, shared }: AppViewProps) {
           )
         )}
       </Failure>
-      {overlay !== undefined && !beginning && (
+      {overlay !== undefined && !isOnboarding && (
         <SpaceContext value={spaceOf(overlay)}>
           <Failure key={overlay.kind} what="This dialog" onClose={() => setOverlay(undefined)}>
             <Meanwhile
@@ -179,7 +179,7 @@ export function AppView({ app, invite, shared }: AppViewProps) {
           </Failure>
         </SpaceContext>
       )}
-      {shared && !beginning && (
+      {shared && !isOnboarding && (
         <Failure what="This dialog">
           <Meanwhile>
             <ShareDialog shared={shared} />
@@ -195,7 +195,7 @@ export function AppView({ app, invite, shared }: AppViewProps) {
           </Meanwhile>
         </Failure>
       )}
-    </WaysContext>
+    </AppNavigationContext>
   );
 }
 
@@ -203,7 +203,7 @@ export function AppView({ app, invite, shared }: AppViewProps) {
  * The open side panel. `go` reports each navigation synchronously, even to the current route, so a
  * panel opened right after it is not closed.
  */
-function useSide(): readonly [Side | undefined, Ways["setSide"]] {
+function useSide(): readonly [Side | undefined, AppNavigation["setSide"]] {
   const [side, setSide] = useState<Side>();
   const isSheet = useNarrow();
   useEffect(() => {
@@ -235,7 +235,7 @@ const overlayOf = (link: string): Overlay => ({
  * Whether the dialog names its own space, which may be a conversation rather than the displayed
  * space.
  */
-const isOfChannel = (overlay: Overlay) =>
+const hasOwnSpace = (overlay: Overlay) =>
   overlay.kind === "day" ||
   overlay.kind === "channel" ||
   overlay.kind === "stays" ||
@@ -306,7 +306,7 @@ function useKeys(show: (overlay: Overlay) => void, ready: boolean): void {
  * Restores the focus after the last dialog closes. A dialog that replaced another cannot do this
  * itself, because the element that opened it no longer exists.
  */
-function useFocusBack(isFree: boolean): void {
+function useRestoreFocus(hasNoDialog: boolean): void {
   const before = useRef<HTMLElement>(undefined);
   useEffect(() => {
     const remember = ({ target }: FocusEvent) => {
@@ -318,17 +318,22 @@ function useFocusBack(isFree: boolean): void {
   useEffect(() => {
     // The dialog's effects have been cleaned up, so nothing is inert. A component can still take
     // the focus later.
-    if (isFree && document.activeElement === document.body) {
+    if (hasNoDialog && document.activeElement === document.body) {
       before.current?.focus({ preventScroll: true });
     }
-  }, [isFree]);
+  }, [hasNoDialog]);
 }
 
 /**
  * Handles a route to a message or comment, such as a notification's. It reveals the message, then
  * replaces the route with that of the channel or note.
  */
-function useSoughtMessage(app: App, place: Place, go: Ways["go"], setSide: Ways["setSide"]): void {
+function useLinkedMessage(
+  app: App,
+  place: Place,
+  go: AppNavigation["go"],
+  setSide: AppNavigation["setSide"],
+): void {
   const path = pathOf(place);
   useEffect(() => {
     const to = placeOf(path);
@@ -338,7 +343,8 @@ function useSoughtMessage(app: App, place: Place, go: Ways["go"], setSide: Ways[
       return;
     }
     const { message, ...there } = to;
-    if (to.kind === "channel") soughtMessage.set({ channel: to.channel, message, mayBeLate: true });
+    if (to.kind === "channel")
+      messageJumpRequest.set({ channel: to.channel, message, mayBeLate: true });
     else threadInList.set({ note: to.note, name: message });
     go(there, { replace: true });
     if (to.kind === "note") setSide({ kind: "comments", note: to.note });
@@ -349,7 +355,7 @@ function useSoughtMessage(app: App, place: Place, go: Ways["go"], setSide: Ways[
  * Reopens a space at the note or channel last viewed on this device, if the screen shows the list
  * and the content side by side.
  */
-function useLastPlace(place: Place, exists: boolean, go: Ways["go"]): void {
+function useLastPlace(place: Place, exists: boolean, go: AppNavigation["go"]): void {
   const started = useRef(new Set<string>());
   const document = documentOf(place);
   const tag = place.kind === "start" ? undefined : place.space;

@@ -8,8 +8,8 @@ import { SignOutDialog } from "../features/devices/sign-out-dialog.tsx";
 import { PublishDialog } from "../features/notes/publish-dialog.tsx";
 import { PrimaryOwnerDialog } from "../features/presence/primary-owner-dialog.tsx";
 import { RemoveMemberDialog } from "../features/presence/managing.tsx";
-import { HandDialog } from "../features/sync/hand-dialog.tsx";
-import { useWays, type Overlay } from "../features/common/app-context.ts";
+import { ManualConnectDialog } from "../features/sync/hand-dialog.tsx";
+import { useAppNavigation, type Overlay } from "../features/common/app-context.ts";
 import { later } from "../ui/later.tsx";
 import { DescribeChannelDialog, NewChannelDialog } from "../features/channels/channel-dialogs.tsx";
 import { DayDialog } from "../features/channels/day-dialog.tsx";
@@ -23,7 +23,7 @@ import {
   NewFolderDialog,
   NoteIconDialog,
 } from "../features/notes/tree/note-dialogs.tsx";
-import { StaysDialog } from "../features/channels/stays-dialog.tsx";
+import { RetentionDialog } from "../features/channels/stays-dialog.tsx";
 import { TokenDialog } from "../features/spaces/token-dialog.tsx";
 import {
   JoinDialog,
@@ -97,7 +97,7 @@ export interface DialogsProps {
 
 /** Suspends while a dialog loads. */
 export function Dialogs({ overlay, onClose }: DialogsProps) {
-  const { show } = useWays();
+  const { show } = useAppNavigation();
   switch (overlay.kind) {
     case "invite":
       return <InviteDialog onClose={onClose} />;
@@ -168,7 +168,7 @@ export function Dialogs({ overlay, onClose }: DialogsProps) {
     case "channel":
       return <DescribeChannelDialog channel={overlay.channel} onClose={onClose} />;
     case "stays":
-      return <StaysDialog channel={overlay.channel} onClose={onClose} />;
+      return <RetentionDialog channel={overlay.channel} onClose={onClose} />;
     case "converse":
       return <ConverseDialog conversation={overlay.conversation} onClose={onClose} />;
     case "leave":
@@ -191,7 +191,7 @@ export function Dialogs({ overlay, onClose }: DialogsProps) {
         />
       );
     case "by hand":
-      return <HandDialog tag={overlay.space} given={overlay.code} onClose={onClose} />;
+      return <ManualConnectDialog tag={overlay.space} given={overlay.code} onClose={onClose} />;
     case "compare":
       return <CompareDialog member={overlay.member} onClose={onClose} />;
     case "compared":

@@ -1,7 +1,7 @@
 /** Onboarding: the user enters a name, then creates or joins a space. No account is needed. */
 import { useState } from "react";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
-import { useApp, useWays } from "../features/common/app-context.ts";
+import { useApp, useAppNavigation } from "../features/common/app-context.ts";
 import { attempt } from "../ui/attempt.ts";
 import { Avatar } from "../ui/avatar.tsx";
 import { Button } from "../ui/button.tsx";
@@ -10,11 +10,11 @@ import { Mark } from "../ui/mark.tsx";
 import { later, Meanwhile } from "../ui/later.tsx";
 import { useObservable } from "../ui/observable.ts";
 import { InstallHint } from "../features/devices/install-hint.tsx";
-import { Asked } from "../features/invites/asked.tsx";
+import { OwnJoinRequests } from "../features/invites/asked.tsx";
 import { JoinForm } from "../features/invites/join-form.tsx";
 import { linksDevice } from "../model/places/place.ts";
 import { SpaceForm } from "../features/spaces/space-form.tsx";
-import { Troubles } from "../features/spaces/troubles-bar.tsx";
+import { ProblemList } from "../features/spaces/troubles-bar.tsx";
 import { Form } from "../ui/form.tsx";
 import { useAction } from "../ui/use-action.ts";
 import "./first-minute.css";
@@ -24,7 +24,7 @@ const LinkDevice = later(
 );
 const Arriving = later(async () => (await import("../features/devices/arriving.tsx")).Arriving);
 
-export interface FirstMinuteProps {
+export interface OnboardingProps {
   /**
    * The link that the user opened. An invite makes the second step start with joining; a device
    * link starts device linking.
@@ -33,16 +33,16 @@ export interface FirstMinuteProps {
   readonly onLinkDone: () => void;
 }
 
-export function FirstMinute({ link, onLinkDone }: FirstMinuteProps) {
+export function Onboarding({ link, onLinkDone }: OnboardingProps) {
   const me = useObservable(useApp().me);
-  const [links, setLinks] = useState(false);
-  const [skips, setSkips] = useState(false);
+  const [isLinking, setLinking] = useState(false);
+  const [hasSkipped, setSkipped] = useState(false);
   const [wasNew] = useState(me === undefined);
   const isLinked = wasNew && me?.isFurther === true;
   const device = link !== undefined && linksDevice(link) ? link : undefined;
   const invite = device === undefined ? link : undefined;
   const step = () => {
-    if (!isLinked && (device !== undefined || (links && me === undefined))) {
+    if (!isLinked && (device !== undefined || (isLinking && me === undefined))) {
       return (
         <>
           <h1 className="first-title">Link your devices</h1>
@@ -50,29 +50,29 @@ export function FirstMinute({ link, onLinkDone }: FirstMinuteProps) {
             link={device}
             onClose={() => {
               onLinkDone();
-              setLinks(false);
+              setLinking(false);
             }}
           />
         </>
       );
     }
     if (me === undefined) {
-      return <NameStep invited={invite !== undefined} onLink={() => setLinks(true)} />;
+      return <NameStep invited={invite !== undefined} onLink={() => setLinking(true)} />;
     }
     // A user who opened an invite on a newly linked device goes straight to joining.
-    return me.isFurther && !skips && invite === undefined ? (
-      <Arriving onSkip={() => setSkips(true)} />
+    return me.isFurther && !hasSkipped && invite === undefined ? (
+      <Arriving onSkip={() => setSkipped(true)} />
     ) : (
       <SpaceStep name={me.name} link={invite} onLinkDone={onLinkDone} />
     );
   };
   return (
     <main className="first" data-region="content">
-      <Troubles hasDetails={false} />
+      <ProblemList hasDetails={false} />
       <div className="first-inner">
         <Mark size={44} />
         <Meanwhile>{step()}</Meanwhile>
-        {me === undefined && !links && <InstallHint link={link} />}
+        {me === undefined && !isLinking && <InstallHint link={link} />}
       </div>
     </main>
   );
@@ -129,19 +129,19 @@ function NameStep({ invited, onLink }: NameStepProps) {
   );
 }
 
-interface SpaceStepProps extends FirstMinuteProps {
+interface SpaceStepProps extends OnboardingProps {
   readonly name: string;
 }
 
 function SpaceStep({ name, link, onLinkDone }: SpaceStepProps) {
-  const { app, go } = useWays();
+  const { app, go } = useAppNavigation();
   const away = useObservable(app.away);
-  const [joins, setJoins] = useState(link !== undefined);
+  const [isJoining, setJoining] = useState(link !== undefined);
   const open = (space: SpaceTag) => {
     onLinkDone();
     go({ kind: "space", space, list: undefined }, { replace: true });
   };
-  return joins ? (
+  return isJoining ? (
     <>
       <h1 className="first-title">Join a space</h1>
       <JoinForm
@@ -150,7 +150,7 @@ function SpaceStep({ name, link, onLinkDone }: SpaceStepProps) {
         startsFocused={link === undefined}
         onCancel={() => {
           onLinkDone();
-          setJoins(false);
+          setJoining(false);
         }}
       />
     </>
@@ -176,26 +176,29 @@ function SpaceStep({ name, link, onLinkDone }: SpaceStepProps) {
       <div className="first-or">
         <span>or</span>
       </div>
-      <Button wide onPress={() => setJoins(true)}>
+      <Button wide onPress={() => setJoining(true)}>
         Join with a link
       </Button>
-      <Asked />
-      {away.map((put) => (
+      <OwnJoinRequests />
+      {away.map((removedSpace) => (
         <Button
-          key={put.tag}
+          key={removedSpace.tag}
           wide
           onPress={() =>
             attempt(
-              app.bringBack(put.tag).then((isThere) => {
-                if (isThere) open(put.tag);
+              app.bringBack(removedSpace.tag).then((isRestored) => {
+                if (isRestored) open(removedSpace.tag);
               }),
               "It could not be opened. Please try again.",
             )
           }
         >
-          Open {put.name} on this device
+          Open {removedSpace.name} on this device
         </Button>
       ))}
     </>
   );
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { Onboarding as FirstMinute, type OnboardingProps as FirstMinuteProps };

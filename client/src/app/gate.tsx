@@ -13,7 +13,7 @@ export type Obstacle =
   | { readonly kind: "insecure"; readonly host: string }
   | { readonly kind: "unsupported"; readonly missing: readonly string[] };
 
-interface Surroundings {
+interface BrowserGlobals {
   readonly isSecureContext: boolean;
   readonly location: { readonly host: string };
   readonly crypto?: { readonly subtle?: unknown };
@@ -25,17 +25,17 @@ interface Surroundings {
 }
 
 /** Returns the reason that the app cannot run here, or undefined if it can. */
-export function obstacleIn(surroundings: Surroundings): Obstacle | undefined {
-  if (!surroundings.isSecureContext) {
-    return { kind: "insecure", host: surroundings.location.host };
+export function obstacleIn(globals: BrowserGlobals): Obstacle | undefined {
+  if (!globals.isSecureContext) {
+    return { kind: "insecure", host: globals.location.host };
   }
   const parts: readonly (readonly [name: string, there: unknown])[] = [
-    ["web cryptography", surroundings.crypto?.subtle],
-    ["web locks", surroundings.navigator.locks],
-    ["IndexedDB", surroundings.indexedDB],
-    ["broadcast channels", surroundings.BroadcastChannel],
-    ["web sockets", surroundings.WebSocket],
-    ["JavaScript features from 2024", surroundings.Promise.withResolvers],
+    ["web cryptography", globals.crypto?.subtle],
+    ["web locks", globals.navigator.locks],
+    ["IndexedDB", globals.indexedDB],
+    ["broadcast channels", globals.BroadcastChannel],
+    ["web sockets", globals.WebSocket],
+    ["JavaScript features from 2024", globals.Promise.withResolvers],
   ];
   const missing = parts.filter(([, there]) => there === undefined).map(([name]) => name);
   return missing.length === 0 ? undefined : { kind: "unsupported", missing };
@@ -80,13 +80,13 @@ export function Gate({ obstacle }: { readonly obstacle: Obstacle }) {
 /** Shown when storage is denied, full or corrupted, or was written by a newer version. */
 export function CannotOpen({ error }: { readonly error: unknown }) {
   const detail = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
-  const [title, what, ...ways] = cannotOpenWords(error);
+  const [title, what, ...steps] = cannotOpenText(error);
   return (
     <Page title={title}>
       <p>{what}</p>
       <ul>
-        {ways.map((way) => (
-          <li key={way}>{way}</li>
+        {steps.map((step) => (
+          <li key={step}>{step}</li>
         ))}
       </ul>
       <p>
@@ -117,7 +117,7 @@ export function SavingBeforeLock({
 }
 
 /** Returns the title, an explanation, and the steps that the user can take. */
-function cannotOpenWords(error: unknown): readonly [string, string, ...string[]] {
+function cannotOpenText(error: unknown): readonly [string, string, ...string[]] {
   if (isOutdated(error)) {
     return [
       "A newer version of Skein was used here",

@@ -2,7 +2,7 @@
  * The side panel on wide screens. It is not a dialog, so it manages the focus and Escape itself.
  */
 import { type ReactNode, useEffect, useRef } from "react";
-import { type Side, useWays } from "../features/common/app-context.ts";
+import { type Side, useAppNavigation } from "../features/common/app-context.ts";
 import { isTyping } from "../ui/keys.ts";
 import { sideTitle } from "./side-title.ts";
 
@@ -13,7 +13,7 @@ export function SideBeside({
   readonly side: Side;
   readonly children: ReactNode;
 }) {
-  const { setSide } = useWays();
+  const { setSide } = useAppNavigation();
   const element = useRef<HTMLElement>(null);
   const opener = useRef<HTMLElement>(undefined);
   const wasInside = useRef(false);

@@ -7,7 +7,7 @@ import { MessageInfoPanel } from "../features/chat/message-info.tsx";
 import { ThreadPanel } from "../features/chat/thread-panel.tsx";
 import { MembersPanel } from "../features/presence/members-panel.tsx";
 import { SyncPanel } from "../features/sync/sync-panel.tsx";
-import { type Side, useWays } from "../features/common/app-context.ts";
+import { type Side, useAppNavigation } from "../features/common/app-context.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { later, Meanwhile } from "../ui/later.tsx";
 import { sideTitle } from "./side-title.ts";
@@ -27,7 +27,7 @@ const HistoryPanel = later(
 );
 
 export function SideSheet({ side }: { readonly side: Side }) {
-  const { setSide } = useWays();
+  const { setSide } = useAppNavigation();
   useEffect(() => {
     // A link to the route behind the sheet causes no navigation, so the sheet is closed here.
     const close = ({ target }: MouseEvent): void => {

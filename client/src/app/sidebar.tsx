@@ -6,7 +6,7 @@ import type { ReactNode } from "react";
 import { Search, Settings } from "lucide-react";
 import { MembersList } from "../features/presence/members-list.tsx";
 import { SyncPill } from "../features/sync/sync-pill.tsx";
-import { useWays } from "../features/common/app-context.ts";
+import { useAppNavigation } from "../features/common/app-context.ts";
 import { Avatar } from "../ui/avatar.tsx";
 import { BareButton } from "../ui/bare-button.tsx";
 import { IconButton } from "../ui/button.tsx";
@@ -65,7 +65,7 @@ export function SidebarContent({ place }: { readonly place: Place }) {
 }
 
 export function FindButton() {
-  const { show } = useWays();
+  const { show } = useAppNavigation();
   return (
     <IconButton label="Find" keys={mod("K")} onPress={() => show({ kind: "find" })}>
       <Search aria-hidden />
@@ -74,7 +74,7 @@ export function FindButton() {
 }
 
 function MeButton() {
-  const { app, show } = useWays();
+  const { app, show } = useAppNavigation();
   const me = useObservable(app.me);
   if (me === undefined) return null;
   return (

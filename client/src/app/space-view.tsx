@@ -8,7 +8,12 @@ import { ChannelView } from "../features/chat/channel-view.tsx";
 import { NoteView } from "../features/notes/note-view.tsx";
 import { MembersList } from "../features/presence/members-list.tsx";
 import { SyncPill } from "../features/sync/sync-pill.tsx";
-import { SpaceContext, useSpace, useWays, type Side } from "../features/common/app-context.ts";
+import {
+  SpaceContext,
+  useSpace,
+  useAppNavigation,
+  type Side,
+} from "../features/common/app-context.ts";
 import { inFront } from "../ui/attention.ts";
 import { Avatar } from "../ui/avatar.tsx";
 import { BareButton } from "../ui/bare-button.tsx";
@@ -27,7 +32,7 @@ import { FindButton, Sidebar, SidebarContent } from "./sidebar.tsx";
 import { SideBeside } from "./side-beside.tsx";
 import { SkipLinks } from "./skip-links.tsx";
 import { SpaceSwitcher } from "../features/spaces/space-switcher.tsx";
-import { TroublesBar } from "../features/spaces/troubles-bar.tsx";
+import { ProblemsBar } from "../features/spaces/troubles-bar.tsx";
 import { TasksLink } from "../features/tasks/tasks-link.tsx";
 import { UnreadLink } from "../features/unread/unread-link.tsx";
 import { Unread } from "../features/unread/unread.tsx";
@@ -68,7 +73,7 @@ export interface SpaceViewProps {
 export function SpaceView({ space, open, place, isAlone }: SpaceViewProps) {
   const phone = usePhone();
   const narrow = useNarrow();
-  const { app, side, setSide } = useWays();
+  const { app, side, setSide } = useAppNavigation();
   const isGuest = useMaybeObservable(space.guestNote) !== undefined;
   useFocusOf(open, place);
   useEffect(() => {
@@ -87,7 +92,7 @@ export function SpaceView({ space, open, place, isAlone }: SpaceViewProps) {
           <Sidebar>{!isAlone && <SidebarContent place={place} />}</Sidebar>
         )}
         <main className={phone ? "phone-main" : "main"} data-region="content">
-          <TroublesBar open={open} isTalking={place.kind === "channel"} />
+          <ProblemsBar open={open} isTalking={place.kind === "channel"} />
           {phone && place.kind === "space" && !isPage(place.list) ? (
             <PhoneList place={place} />
           ) : (
@@ -188,7 +193,7 @@ function SidePart({
   readonly children: ReactNode;
   readonly onClose?: () => void;
 }) {
-  const { app } = useWays();
+  const { app } = useAppNavigation();
   const space = useSpace();
   const conversations = useObservable(space.conversations);
   const spaceOfSide = (): Space => {
@@ -240,7 +245,7 @@ function PhoneList({ place }: { readonly place: Extract<Place, { kind: "space" }
 
 /** The top bar on phones. It is `slim` above a note or channel, which has its own header. */
 function PhoneBar({ slim }: { readonly slim: boolean }) {
-  const { app, show } = useWays();
+  const { app, show } = useAppNavigation();
   const me = useObservable(app.me);
   return (
     <header className="phone-bar" data-region="bar">
@@ -265,7 +270,7 @@ function PhoneBar({ slim }: { readonly slim: boolean }) {
 
 function PhoneTabs({ place }: Pick<SpaceViewProps, "place">) {
   const space = useSpace();
-  const summary = useObservable(useWays().app.spaces).find(({ tag }) => tag === space.tag);
+  const summary = useObservable(useAppNavigation().app.spaces).find(({ tag }) => tag === space.tag);
   const current: List =
     place.kind === "note"
       ? "notes"

@@ -11,7 +11,7 @@ import type { LiveSpace } from "../runtime/compose/space.ts";
 import { untilFilesAreSent } from "../runtime/spaces/forget-space.ts";
 import { relayOrigin } from "../transport/address.ts";
 import { counted } from "../model/text/list-words.ts";
-import { bringer } from "../runtime/api/bring-file.ts";
+import { createFileDownloader } from "../runtime/api/bring-file.ts";
 import { type ExportedWithPrivate, exportWithPrivate } from "../runtime/api/export-private.ts";
 import { exportSpace } from "../runtime/export/export-space.ts";
 import { fileNames } from "../model/export/file-names.ts";
@@ -28,7 +28,7 @@ import { NodeDevice, ownRelay, spacesOf, untilAccepted } from "../sdk/device.ts"
 import { admitWith, rememberToken } from "../sdk/tokens.ts";
 
 const failed = 1;
-const wronglyCalled = 2;
+const usageError = 2;
 const endsWithinMs = 5_000;
 const inviteLifeMs = 7 * 86_400_000;
 
@@ -38,7 +38,7 @@ class Refused extends Error {}
 // Its files contain keys and messages, so only the owner may read them.
 process.umask(0o077);
 // As in a browser, an unhandled rejection does not end the process.
-process.on("unhandledRejection", (error) => complain(wordsOf(error)));
+process.on("unhandledRejection", (error) => printError(describeError(error)));
 process.exit(await main(process.argv.slice(2)));
 
 async function main(args: readonly string[]): Promise<number> {
@@ -48,8 +48,8 @@ async function main(args: readonly string[]): Promise<number> {
     return 0;
   }
   if (typeof options === "string") {
-    complain(options);
-    return wronglyCalled;
+    printError(options);
+    return usageError;
   }
   try {
     if ((navigator.locks as LockManager | undefined) === undefined) {
@@ -66,7 +66,7 @@ async function main(args: readonly string[]): Promise<number> {
     const isExplained = [Refused, FolderRefused, ExportRefused, SkeinError].some(
       (each) => error instanceof each,
     );
-    complain(isExplained && error instanceof Error ? error.message : wordsOf(error));
+    printError(isExplained && error instanceof Error ? error.message : describeError(error));
     return failed;
   }
 }
@@ -75,7 +75,7 @@ function run(options: PeerOptions): Promise<void> {
   const { task } = options;
   switch (task.kind) {
     case "stay":
-      return stay(options, task.link);
+      return runUntilStopped(options, task.link);
     case "export":
       return exportAll(options, task.folder, task.withPrivate === true);
     case "import":
@@ -89,7 +89,7 @@ function run(options: PeerOptions): Promise<void> {
   }
 }
 
-async function stay(options: PeerOptions, link: string | undefined): Promise<void> {
+async function runUntilStopped(options: PeerOptions, link: string | undefined): Promise<void> {
   const invite = link === undefined ? undefined : parseInviteLink(link);
   if (invite?.kind === "refusal") {
     throw new Refused("--link is not a complete invite link. Copy it again and put it in quotes.");
@@ -120,16 +120,16 @@ async function exportAll(
   target: string,
   withPrivate: boolean,
 ): Promise<void> {
-  let lacks = false;
+  let hasMissingFiles = false;
   await withDevice(options, readFolder, undefined, async ({ app }) => {
     for (const space of [...spacesOf(app), ...(withPrivate ? await conversationsOf(app) : [])]) {
       await space.core.ready;
-      lacks ||= (await (await space.files()).missing()).length > 0;
+      hasMissingFiles ||= (await (await space.files()).missing()).length > 0;
     }
   });
   // Open the folder for writing only to download missing files. If a running peer holds it, that
   // peer has already fetched all that is available.
-  const open = lacks ? openOrRead : readFolder;
+  const open = hasMissingFiles ? openOrRead : readFolder;
   await withDevice(options, open, undefined, async ({ app, isReader }) => {
     const conversations = withPrivate ? await conversationsOf(app) : [];
     if (isReader) for (const { catalog } of conversations) catalog.lead(async () => true);
@@ -141,7 +141,7 @@ async function exportAll(
       // The catalog may lag behind the log if the peer was interrupted. Bring it up to date for
       // reading only.
       if (isReader) space.catalog.lead(async () => true);
-      const fetching = isReader ? {} : { bring: bringer() };
+      const fetching = isReader ? {} : { bring: createFileDownloader() };
       const done = await writeExport<ExportedWithPrivate>(target, nameFor(name), (to) =>
         withPrivate
           ? exportWithPrivate(app, space, to, fetching)
@@ -150,9 +150,9 @@ async function exportAll(
         if (!(error instanceof ExportRefused)) throw error;
         refusals.push(error.message);
       });
-      const trouble = app.troubles.get().find(({ kind }) => kind === "storage failed");
-      if (trouble !== undefined && "detail" in trouble) {
-        throw new Refused(`${options.data} cannot be read: ${trouble.detail}`);
+      const problem = app.troubles.get().find(({ kind }) => kind === "storage failed");
+      if (problem !== undefined && "detail" in problem) {
+        throw new Refused(`${options.data} cannot be read: ${problem.detail}`);
       }
       if (done === undefined) continue;
       const { missing, isBehind, skipped = [] } = done.written;
@@ -233,7 +233,7 @@ async function withDevice(
   const device = new NodeDevice(folder, {
     data,
     relayOnly,
-    onError: (error) => complain(wordsOf(error)),
+    onError: (error) => printError(describeError(error)),
   });
   try {
     const relay = (await ownRelay(kv)) ?? relayOrigin(origin ?? "");
@@ -257,10 +257,10 @@ function say(line: string): void {
   process.stdout.write(`${line}\n`);
 }
 
-function complain(line: string): void {
+function printError(line: string): void {
   process.stderr.write(`${line}\n`);
 }
 
-function wordsOf(error: unknown): string {
+function describeError(error: unknown): string {
   return error instanceof Error ? (error.stack ?? error.message) : String(error);
 }

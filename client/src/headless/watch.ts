@@ -12,27 +12,27 @@ import { strandedAdvice } from "../sdk/unsendable.ts";
 import { counted } from "../model/text/list-words.ts";
 
 /** The delay before a change is logged, because networks often drop for a moment. */
-const toldAfterMs = 2_000;
+const logAfterMs = 2_000;
 
 /** Logs connection changes and problems. Returns a function that stops it. */
 export function watchDevice(app: LiveApp, say: (line: string) => void): () => void {
-  const told = new Set<string>();
+  const logged = new Set<string>();
   let last = "";
 
-  const tellNetwork = (): void => {
-    const words = networkWords(app.network.get());
+  const logNetwork = (): void => {
+    const words = describeNetwork(app.network.get());
     if (words === undefined || words === last) return;
     last = words;
     say(words);
   };
-  const tellTroubles = (): void => {
-    const now = app.troubles.get().map((trouble) => wordsOf(trouble, app));
-    for (const words of now) if (!told.has(words)) say(words);
-    told.clear();
-    for (const words of now) told.add(words);
+  const logProblems = (): void => {
+    const now = app.troubles.get().map((problem) => describeProblem(problem, app));
+    for (const words of now) if (!logged.has(words)) say(words);
+    logged.clear();
+    for (const words of now) logged.add(words);
   };
-  const undo = [soonAfter(app.network, tellNetwork), app.troubles.subscribe(tellTroubles)];
-  tellTroubles();
+  const undo = [soonAfter(app.network, logNetwork), app.troubles.subscribe(logProblems)];
+  logProblems();
   return () => {
     for (const each of undo) each();
   };
@@ -42,7 +42,7 @@ export function watchDevice(app: LiveApp, say: (line: string) => void): () => vo
 export function watchSpaces(app: LiveApp, say: (line: string) => void): () => void {
   const undo: (() => void)[] = [];
   const watched = new Set<string>();
-  const look = (): void => {
+  const check = (): void => {
     for (const { tag } of app.spaces.get()) {
       const space = app.space(tag);
       if (space === undefined || watched.has(tag)) continue;
@@ -50,8 +50,8 @@ export function watchSpaces(app: LiveApp, say: (line: string) => void): () => vo
       undo.push(watchSpace(space, say));
     }
   };
-  undo.push(app.spaces.subscribe(look));
-  look();
+  undo.push(app.spaces.subscribe(check));
+  check();
   return () => {
     for (const each of undo) each();
   };
@@ -59,7 +59,7 @@ export function watchSpaces(app: LiveApp, say: (line: string) => void): () => vo
 
 /** Logs once that the space is fully synced, and again after each disconnection. */
 function watchSpace(space: LiveSpace, say: (line: string) => void): () => void {
-  let isTold = false;
+  let isLogged = false;
   const tell = async (): Promise<void> => {
     // The catalog can lag seconds behind the log on a busy machine.
     await space.catalog.untilCurrent();
@@ -67,25 +67,25 @@ function watchSpace(space: LiveSpace, say: (line: string) => void): () => void {
     const channels = counted(space.channels.get().length, "channel");
     say(`“${space.name.get()}” is here in whole: ${notes}, ${channels}`);
   };
-  const look = (): void => {
+  const check = (): void => {
     const { network, equal, missing, coming, devicesDirect } = space.sync.get();
-    if (network.kind !== "connected" && devicesDirect === 0) isTold = false;
-    else if (!isTold && equal && missing === 0 && coming === 0) {
-      isTold = true;
+    if (network.kind !== "connected" && devicesDirect === 0) isLogged = false;
+    else if (!isLogged && equal && missing === 0 && coming === 0) {
+      isLogged = true;
       void tell();
     }
   };
-  return soonAfter(space.sync, look);
+  return soonAfter(space.sync, check);
 }
 
-/** Calls `look` shortly after each change, and once at the start. */
-function soonAfter(changing: Observable<unknown>, look: () => void): () => void {
+/** Calls `check` shortly after each change, and once at the start. */
+function soonAfter(changing: Observable<unknown>, check: () => void): () => void {
   let timer: ReturnType<typeof setTimeout> | undefined;
   const ask = (): void => {
     timer ??= setTimeout(() => {
       timer = undefined;
-      look();
-    }, toldAfterMs);
+      check();
+    }, logAfterMs);
   };
   const stop = changing.subscribe(ask);
   ask();
@@ -95,7 +95,7 @@ function soonAfter(changing: Observable<unknown>, look: () => void): () => void 
   };
 }
 
-function networkWords(network: Network): string | undefined {
+function describeNetwork(network: Network): string | undefined {
   switch (network.kind) {
     case "off":
     case "connecting":
@@ -109,24 +109,24 @@ function networkWords(network: Network): string | undefined {
   }
 }
 
-function wordsOf(trouble: Trouble, app: LiveApp): string {
-  if (trouble.kind === "fork" && trouble.isStranded === true) return strandedAdvice;
-  switch (trouble.kind) {
+function describeProblem(problem: Trouble, app: LiveApp): string {
+  if (problem.kind === "fork" && problem.isStranded === true) return strandedAdvice;
+  switch (problem.kind) {
     case "storage full":
       return "The disk is full: free some space to resume saving";
     case "storage failed":
-      return `The folder cannot be written: ${trouble.detail}`;
+      return `The folder cannot be written: ${problem.detail}`;
     case "not opened":
-      return `A conversation in this folder cannot be opened: ${trouble.detail}`;
+      return `A conversation in this folder cannot be opened: ${problem.detail}`;
     case "relay moved":
-      return `An owner has moved a space to ${trouble.relay}. This peer follows once it can connect there`;
+      return `An owner has moved a space to ${problem.relay}. This peer follows once it can connect there`;
     case "token needed":
-      return `${trouble.relay} does not have one of the spaces: set SKEIN_SPACE_TOKEN to its token to upload it`;
+      return `${problem.relay} does not have one of the spaces: set SKEIN_SPACE_TOKEN to its token to upload it`;
     case "update needed":
       return "This folder was written by a newer version of Skein: update to use it";
     default: {
-      const name = "space" in trouble ? app.space(trouble.space)?.name.get() : undefined;
-      const { title, advice } = troubleWords(trouble, name);
+      const name = "space" in problem ? app.space(problem.space)?.name.get() : undefined;
+      const { title, advice } = troubleWords(problem, name);
       return `${title}. ${advice}`;
     }
   }

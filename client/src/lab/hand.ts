@@ -12,17 +12,17 @@ import type { Space } from "../runtime/api/space.ts";
 import { databaseName } from "../storage/idb-kv.ts";
 import { pathOf } from "../model/places/place.ts";
 import { addParagraph, paragraphsOf, textOf } from "./paragraphs.ts";
-import { labDevice, type TabDeed, type TabTalk, talkName } from "./tab-talk.ts";
+import { labDevice, type LabTabCommand, type LabTabMessage, labChannelName } from "./tab-talk.ts";
 
-const tellEveryMs = 400;
-const shownLetters = 80;
+const reportEveryMs = 400;
+const shownCharacters = 80;
 /**
  * The first tab creates the space. The others reload when they hear from it, or after this timeout.
  */
-const lookAgainMs = 15_000;
+const reloadAfterMs = 15_000;
 
 /** Puts this tab under the lab's control. `tab` is its number, from 1. */
-export async function lendHand(app: App, tab: number): Promise<void> {
+export async function serveLabCommands(app: App, tab: number): Promise<void> {
   const [summary] = app.spaces.get();
   const space = summary === undefined ? undefined : app.space(summary.tag);
   const [note] = space?.notes.get() ?? [];
@@ -40,24 +40,24 @@ export async function lendHand(app: App, tab: number): Promise<void> {
     note: await space.openNote(note.id),
     channel: await space.openChannel(general.id),
   };
-  const channel = new BroadcastChannel(talkName);
-  channel.addEventListener("message", ({ data }: MessageEvent<TabTalk>) => {
-    if (data.kind === "do" && data.tab === tab) void obey(app, open, data.deed, data.word);
+  const channel = new BroadcastChannel(labChannelName);
+  channel.addEventListener("message", ({ data }: MessageEvent<LabTabMessage>) => {
+    if (data.kind === "do" && data.tab === tab) void runCommand(app, open, data.deed, data.word);
   });
   const mine = `skein-lab-tab-${tab}`;
   // Held for the tab's lifetime, so that `isLeading` can find this tab's client id.
   void navigator.locks.request(mine, () => new Promise(() => {}));
-  const tell = async (): Promise<void> => {
+  const report = async (): Promise<void> => {
     channel.postMessage({
       kind: "shows",
       tab,
       hash: await hashOf(open),
-      text: textIn(open.note.doc).slice(-shownLetters),
+      text: textIn(open.note.doc).slice(-shownCharacters),
       leads: await isLeading(mine),
       isOffline: app.network.get().kind === "off",
-    } satisfies TabTalk);
+    } satisfies LabTabMessage);
   };
-  setInterval(() => void tell(), tellEveryMs);
+  setInterval(() => void report(), reportEveryMs);
 }
 
 interface Open {
@@ -67,13 +67,13 @@ interface Open {
 
 const untilBegun = (): Promise<void> =>
   new Promise((resolve) => {
-    new BroadcastChannel(talkName).addEventListener(
+    new BroadcastChannel(labChannelName).addEventListener(
       "message",
-      ({ data }: MessageEvent<TabTalk>) => {
+      ({ data }: MessageEvent<LabTabMessage>) => {
         if (data.kind === "shows") resolve();
       },
     );
-    setTimeout(resolve, lookAgainMs);
+    setTimeout(resolve, reloadAfterMs);
   });
 
 async function begin(app: App): Promise<Space | undefined> {
@@ -84,13 +84,18 @@ async function begin(app: App): Promise<Space | undefined> {
   return space;
 }
 
-async function obey(app: App, { note, channel }: Open, deed: TabDeed, word: string): Promise<void> {
+async function runCommand(
+  app: App,
+  { note, channel }: Open,
+  deed: LabTabCommand,
+  word: string,
+): Promise<void> {
   switch (deed) {
     case "write":
       return note.doc.transact(() => {
         const texts = paragraphsOf(note.doc);
         const last = texts.at(-1) ?? addParagraph(note.doc, "");
-        if (textOf(last).length > shownLetters) addParagraph(note.doc, word);
+        if (textOf(last).length > shownCharacters) addParagraph(note.doc, word);
         else last.insert(last.length, ` ${word}`);
       });
     case "say":
@@ -109,8 +114,8 @@ async function obey(app: App, { note, channel }: Open, deed: TabDeed, word: stri
 async function hashOf({ note, channel }: Open): Promise<string> {
   // Hash only the text: a tab uses local keys for the messages that it posted.
   const messages = channel.messages.get().map(({ text }) => text);
-  const said = new TextEncoder().encode(messages.join("\n"));
-  const bytes = concatBytes(canonicalState(note.doc), said);
+  const messageBytes = new TextEncoder().encode(messages.join("\n"));
+  const bytes = concatBytes(canonicalState(note.doc), messageBytes);
   return toHex(new Uint8Array(await crypto.subtle.digest("SHA-256", bytes)));
 }
 
@@ -123,3 +128,6 @@ async function isLeading(mine: string): Promise<boolean> {
   const leader = holderOf(`${databaseName(labDevice)}/leader`);
   return leader !== undefined && leader === holderOf(mine);
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { serveLabCommands as lendHand };

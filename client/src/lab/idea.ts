@@ -8,31 +8,32 @@ const words =
     " ",
   );
 /** At this many items, removals become more likely, so that the display stays readable. */
-const readableMany = 10;
+const readableItemsMax = 10;
 
-export const between = (dice: Random, least: number, most: number): number =>
-  least + Math.floor(dice.fraction() * (most - least + 1));
+export const between = (random: Random, least: number, most: number): number =>
+  least + Math.floor(random.fraction() * (most - least + 1));
 
-export const aWord = (dice: Random): string => words[between(dice, 0, words.length - 1)] ?? "tide";
+export const randomWord = (random: Random): string =>
+  words[between(random, 0, words.length - 1)] ?? "tide";
 
-export const someWords = (dice: Random, count: number): string =>
-  Array.from({ length: count }, () => aWord(dice)).join(" ");
+export const randomWords = (random: Random, count: number): string =>
+  Array.from({ length: count }, () => randomWord(random)).join(" ");
 
-export class Idea {
-  readonly #dice: Random;
+export class EditInput {
+  readonly #random: Random;
   readonly #typed: string | undefined;
 
-  constructor(dice: Random, typed: string | undefined) {
-    this.#dice = dice;
+  constructor(random: Random, typed: string | undefined) {
+    this.#random = random;
     this.#typed = typed;
   }
 
   get word(): string {
-    return this.#typed ?? aWord(this.#dice);
+    return this.#typed ?? randomWord(this.#random);
   }
 
   get words(): string {
-    return this.#typed ?? someWords(this.#dice, 2);
+    return this.#typed ?? randomWords(this.#random, 2);
   }
 
   /** Undefined unless the user typed an integer. */
@@ -43,22 +44,25 @@ export class Idea {
   /** Parses the input as `key: value`. A missing value is replaced with a random word. */
   get pair(): readonly [string, string] {
     const [key = "", ...value] = this.word.split(":");
-    return [key.trim(), value.join(":").trim() || aWord(this.#dice)];
+    return [key.trim(), value.join(":").trim() || randomWord(this.#random)];
   }
 
   between(least: number, most: number): number {
-    return between(this.#dice, least, most);
+    return between(this.#random, least, most);
   }
 
   isLikely(part: number): boolean {
-    return this.#dice.fraction() < part;
+    return this.#random.fraction() < part;
   }
 
   /** Sometimes picks an item to remove, more often when there are many. */
   tired<T>(things: Iterable<T>): T | undefined {
     const all = [...things];
     if (this.#typed !== undefined || all.length === 0) return undefined;
-    const goes = this.isLikely(all.length >= readableMany ? 0.7 : 0.2);
+    const goes = this.isLikely(all.length >= readableItemsMax ? 0.7 : 0.2);
     return goes ? all[this.between(0, all.length - 1)] : undefined;
   }
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { EditInput as Idea, randomWord as aWord, randomWords as someWords };

@@ -1,19 +1,19 @@
 import { describe, expect, it } from "vitest";
-import { kept } from "./kept.ts";
+import { shareUnchanged } from "./kept.ts";
 
 const line = (key: string, text: string) => ({ key, units: [{ text }] });
 
 describe("what is shown again", () => {
   it("is the same object where nothing in it has changed", () => {
     const before = { lines: [line("a", "one")], network: undefined, has: [1, 2] };
-    expect(kept(before, structuredClone(before))).toBe(before);
+    expect(shareUnchanged(before, structuredClone(before))).toBe(before);
   });
 
   it("keeps the parts that have not changed, wherever they have moved", () => {
     const before = { lines: [line("a", "one"), line("b", "two"), line("c", "three")], has: [1, 2] };
     const next = { lines: [line("b", "two"), line("c", "four"), line("d", "five")], has: [1, 2] };
     const wanted = structuredClone(next);
-    const shown = kept(before, next);
+    const shown = shareUnchanged(before, next);
     expect(shown).toEqual(wanted);
     expect(shown.has).toBe(before.has);
     expect(shown.lines[0]).toBe(before.lines[1]);
@@ -30,7 +30,7 @@ describe("what is shown again", () => {
       { list: [1, 2], name: "Ana", other: undefined },
     ]) {
       const wanted = structuredClone(next);
-      const shown = kept(before, next);
+      const shown = shareUnchanged(before, next);
       expect(shown).not.toBe(before);
       expect(shown).toEqual(wanted);
     }

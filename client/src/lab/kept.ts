@@ -3,33 +3,33 @@
  * `before`, so that React can skip it. `next` is mutated, so it must be plain, unshared data. Array
  * items with a `key` are matched by key, not position.
  */
-export function kept<T>(before: unknown, next: T): T {
+export function shareUnchanged<T>(before: unknown, next: T): T {
   if (!isObject(before) || !isObject(next)) return next;
   if (Array.isArray(before) !== Array.isArray(next)) return next;
   const isSame =
     Array.isArray(before) && Array.isArray(next)
-      ? keepItems(before, next)
-      : keepFields(before, next);
+      ? shareItems(before, next)
+      : shareFields(before, next);
   return isSame ? (before as T) : next;
 }
 
-function keepItems(before: readonly unknown[], next: unknown[]): boolean {
+function shareItems(before: readonly unknown[], next: unknown[]): boolean {
   const byKey = new Map(before.map((item) => [keyOf(item), item]));
   let isSame = before.length === next.length;
   for (const [at, item] of next.entries()) {
     const key = keyOf(item);
-    const own = kept(key === undefined ? before[at] : byKey.get(key), item);
+    const own = shareUnchanged(key === undefined ? before[at] : byKey.get(key), item);
     next[at] = own;
     isSame &&= Object.is(own, before[at]);
   }
   return isSame;
 }
 
-function keepFields(before: Fields, next: Fields): boolean {
+function shareFields(before: Fields, next: Fields): boolean {
   const names = Object.keys(next);
   let isSame = names.length === Object.keys(before).length;
   for (const name of names) {
-    const own = kept(before[name], next[name]);
+    const own = shareUnchanged(before[name], next[name]);
     next[name] = own;
     isSame &&= name in before && Object.is(own, before[name]);
   }
@@ -41,3 +41,6 @@ type Fields = Record<string, unknown>;
 const isObject = (value: unknown): value is Fields => typeof value === "object" && value !== null;
 
 const keyOf = (item: unknown): unknown => (isObject(item) ? item["key"] : undefined);
+
+/** @public Former names, for programs written against earlier releases. */
+export { shareUnchanged as kept };

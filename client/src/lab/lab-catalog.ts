@@ -9,7 +9,7 @@ import { Catalog, type CatalogEdit } from "@skein/shared/space/catalog.ts";
 import type { CatalogNote } from "@skein/shared/space/catalog-view.ts";
 import { NoteTree } from "@skein/shared/space/note-tree.ts";
 import { changeKind } from "../runtime/core/operation-kinds.ts";
-import { aWord, between } from "./idea.ts";
+import { randomWord, between } from "./idea.ts";
 import type { DocumentPorts, LabDocument, TextLine } from "./lab-document.ts";
 import { Tail } from "./tail.ts";
 
@@ -67,7 +67,7 @@ export class LabCatalog implements LabDocument {
   }
 
   write(text: string | undefined): void {
-    const edit = this.#gesture(text);
+    const edit = this.#randomEdit(text);
     if (edit === undefined) return;
     const { actor, change } = edit;
     const { tab, onBug } = this.#ports;
@@ -86,7 +86,7 @@ export class LabCatalog implements LabDocument {
   }
 
   /** Creates a note, or renames, moves or trashes a random one. */
-  #gesture(text: string | undefined): CatalogEdit<CatalogActor> | undefined {
+  #randomEdit(text: string | undefined): CatalogEdit<CatalogActor> | undefined {
     const { dice, env } = this.#ports;
     const open = this.#catalog;
     const timeMs = env.clock.now();
@@ -94,11 +94,11 @@ export class LabCatalog implements LabDocument {
     const one = notes[between(dice, 0, notes.length - 1)];
     if (text !== undefined || one === undefined || notes.length < notesMany / 2) {
       const id = documentId(this.#ports.env.random.bytes(8));
-      return open.createNote({ id, title: text ?? aWord(dice), createdBy: somebody }, timeMs);
+      return open.createNote({ id, title: text ?? randomWord(dice), createdBy: somebody }, timeMs);
     }
     const other = notes[between(dice, 0, notes.length - 1)];
     const kind = between(dice, 0, notes.length >= notesMany ? 3 : 2);
-    if (kind === 0) return open.renameNote(one.id, aWord(dice), timeMs);
+    if (kind === 0) return open.renameNote(one.id, randomWord(dice), timeMs);
     if (kind === 3) return open.trashNote(one.id, true, timeMs);
     const parent = kind === 1 && other !== one ? other?.id : undefined;
     return open.moveNote(one.id, parent, "last", timeMs);

@@ -1,10 +1,10 @@
 /** The lab's chat channel. Like the app, it reads pages of messages from the device's database. */
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { draftPost } from "@skein/shared/chat/post.ts";
-import type { KeptMessage } from "@skein/shared/device/message-rows.ts";
+import type { MessageRecord } from "@skein/shared/device/message-rows.ts";
 import { ReadModels } from "@skein/shared/device/read-models.ts";
 import { documentId } from "@skein/shared/id/id.ts";
-import { between, someWords } from "./idea.ts";
+import { between, randomWords } from "./idea.ts";
 import type { DocumentPorts, LabDocument, TextLine } from "./lab-document.ts";
 
 const channel = documentId(new Uint8Array(8).fill(0xc4));
@@ -14,7 +14,7 @@ const shownMax = 24;
 export class LabChannel implements LabDocument {
   readonly #ports: DocumentPorts;
   readonly #models: ReadModels;
-  #messages: readonly KeptMessage[] = [];
+  #messages: readonly MessageRecord[] = [];
   #count = 0;
 
   constructor(ports: DocumentPorts) {
@@ -51,7 +51,7 @@ export class LabChannel implements LabDocument {
 
   write(text: string | undefined): void {
     const { dice, env, tab, onBug } = this.#ports;
-    const draft = draftPost(text ?? someWords(dice, between(dice, 1, 3)), env.clock.now());
+    const draft = draftPost(text ?? randomWords(dice, between(dice, 1, 3)), env.clock.now());
     if (draft.kind !== "ready") return;
     tab.writer.append(channel, () => [draft.operation]).catch(onBug);
   }
@@ -59,4 +59,4 @@ export class LabChannel implements LabDocument {
   close(): void {}
 }
 
-const keyOf = ({ id }: KeptMessage): string => `${id.replica} ${id.seq} ${id.index}`;
+const keyOf = ({ id }: MessageRecord): string => `${id.replica} ${id.seq} ${id.index}`;

@@ -17,8 +17,8 @@ import { saveBlob } from "../features/files/save-file.ts";
 import { Button, IconButton } from "../ui/button.tsx";
 import { copyText } from "../ui/clipboard.ts";
 import { Choice, Switch } from "../ui/field.tsx";
-import { namesInWords } from "../model/text/list-words.ts";
-import { tell } from "../ui/notices.tsx";
+import { formatNames } from "../model/text/list-words.ts";
+import { showNotice } from "../ui/notices.tsx";
 import { useObservable } from "../ui/observable.ts";
 import type { LabRun } from "./lab-run.ts";
 import type { LineState, PartyState } from "./lab-state.ts";
@@ -78,7 +78,7 @@ export function LabTime({
 }
 
 const Clock = ({ run }: { readonly run: LabRun }) => (
-  <output className="lab-clock">{clockWords(useShown(run, ({ atMs }) => atMs))}</output>
+  <output className="lab-clock">{formatClock(useShown(run, ({ atMs }) => atMs))}</output>
 );
 
 interface ChosenProps {
@@ -114,7 +114,7 @@ export function LabChosen({ run, chosen }: ChosenProps) {
   const device = parties.length === 1 ? devices[only.party] : undefined;
   return (
     <div className="lab-chosen">
-      <p className="lab-hint">{namesInWords(parties.map(({ name }) => name))}</p>
+      <p className="lab-hint">{formatNames(parties.map(({ name }) => name))}</p>
       {around.length > 0 && (
         <Button
           size="small"
@@ -207,7 +207,7 @@ export function LabNetwork({ run, chosen, line, onLine }: LabNetworkProps) {
         {parties.length === 0
           ? "These settings apply to the whole network. Select a device to change only its connections."
           : only === undefined
-            ? `The network around ${namesInWords(parties.map(({ name }) => name))}.`
+            ? `The network around ${formatNames(parties.map(({ name }) => name))}.`
             : `The network between ${nameOf(only)} only.`}
       </p>
       {around.length > 1 && (
@@ -275,11 +275,11 @@ function useNames(run: LabRun): (line: LineState) => string {
   const devices = useShown(run, (state) => state.devices);
   const relays = useShown(run, (state) => state.relays);
   const names = new Map([...devices, ...relays].map(({ party, name }) => [party, name] as const));
-  return ({ parties }) => namesInWords(parties.map((party) => names.get(party) ?? ""));
+  return ({ parties }) => formatNames(parties.map((party) => names.get(party) ?? ""));
 }
 
 /** The label of each document kind. */
-const kindWords: Readonly<Record<DocumentKind, string>> = {
+const kindLabels: Readonly<Record<DocumentKind, string>> = {
   note: "a note (Yjs)",
   rich: "a note with bold text",
   recorded: "a note, from a recorded editing trace",
@@ -334,7 +334,7 @@ export function LabBeginning({
       <Choice
         label="Data type"
         value={scenario.document}
-        options={documentKinds.map((value) => ({ value, label: kindWords[value] }))}
+        options={documentKinds.map((value) => ({ value, label: kindLabels[value] }))}
         onChange={(document) => begin({ document })}
       />
       <Switch isOn={scenario.isTalkative} onChange={(isTalkative) => begin({ isTalkative })}>
@@ -353,7 +353,9 @@ export function CopyScenario({ run }: { readonly run: LabRun }) {
     if (scenario === undefined) return;
     const link = new URL(`#${pathOfScenario(scenario)}`, location.href).href;
     const isCopied = await copyText(link);
-    tell(isCopied ? "Link copied. It replays this run." : "The browser blocked clipboard access.");
+    showNotice(
+      isCopied ? "Link copied. It replays this run." : "The browser blocked clipboard access.",
+    );
   };
   return (
     <Button size="small" icon={<Link aria-hidden />} onPress={() => void copy()}>
@@ -411,7 +413,7 @@ function Slide({
   );
 }
 
-function clockWords(ms: number): string {
+function formatClock(ms: number): string {
   const seconds = Math.floor(ms / 1_000);
   const part = (value: number) => String(value).padStart(2, "0");
   const [hours, minutes] = [Math.floor(seconds / 3_600), Math.floor(seconds / 60) % 60];

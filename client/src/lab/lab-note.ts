@@ -13,14 +13,14 @@ import {
 import { type NotePeer, NotePeers } from "../runtime/notes/note-peers.ts";
 import { updateKind } from "../runtime/core/operation-kinds.ts";
 import { addParagraph, boldnessOf, paragraphsOf, textOf } from "./paragraphs.ts";
-import { hands, recordedBefore } from "./recording.ts";
-import { aWord, between, someWords } from "./idea.ts";
+import { recordedTypists, recordedBefore } from "./recording.ts";
+import { randomWord, between, randomWords } from "./idea.ts";
 import type { DocumentPorts, LabDocument, TextLine } from "./lab-document.ts";
 import { Tail } from "./tail.ts";
 
 const note = documentId(new Uint8Array(8).fill(0xd0));
 /** Size limits that keep the note readable however long the simulation runs. */
-const wordsMany = 36;
+const wordsMax = 36;
 const paragraphsMax = 4;
 
 /** The kind of automatic edits. */
@@ -41,7 +41,7 @@ export class LabNote implements LabDocument {
     const { suite, tab, index } = ports;
     this.#ports = ports;
     this.#writing = writing;
-    this.#keys = writing === "recorded" ? (hands[index]?.keys ?? []) : [];
+    this.#keys = writing === "recorded" ? (recordedTypists[index]?.keys ?? []) : [];
     this.#tail = new Tail(ports, note);
     this.#authors = new NoteAuthors(suite, note);
     this.#peers = new NotePeers(suite, tab.replicaId, tab.writer.nonce);
@@ -81,35 +81,35 @@ export class LabNote implements LabDocument {
     const { dice } = this.#ports;
     const { doc } = this.#session;
     if (text === undefined && this.#writing === "recorded") {
-      return doc.transact(() => this.#typeOn(doc));
+      return doc.transact(() => this.#typeNextKey(doc));
     }
     doc.transact(() => {
       const texts = paragraphsOf(doc);
       const count = texts.reduce((sum, each) => sum + wordsOf(textOf(each)).length, 0);
       const last = texts.at(-1);
       if (last === undefined || (texts.length < paragraphsMax && count > 8 * texts.length)) {
-        addParagraph(doc, text ?? someWords(dice, 3));
+        addParagraph(doc, text ?? randomWords(dice, 3));
         return;
       }
       if (text !== undefined) return last.insert(last.length, ` ${text}`);
       const into = texts[between(dice, 0, texts.length - 1)] ?? last;
       const before = textOf(into);
-      const places = placesIn(before);
+      const places = wordStarts(before);
       const at = places[between(dice, 0, places.length - 1)] ?? 0;
-      const isFull = count >= wordsMany || dice.fraction() < 0.2;
+      const isFull = count >= wordsMax || dice.fraction() < 0.2;
       const length = before.slice(at).search(/ |$/) + 1;
       if (this.#writing === "bold words" && length > 1 && dice.fraction() < 0.4) {
         const isBold = dice.fraction() < 0.7;
         return into.format(at, length - 1, { bold: isBold ? true : null });
       }
       if (isFull && at + length <= before.length) into.delete(at, length);
-      else into.insert(at, `${aWord(dice)} `);
+      else into.insert(at, `${randomWord(dice)} `);
     });
   }
 
   /** Types the next recorded key at the caret's current position. */
-  #typeOn(doc: Y.Doc): void {
-    const hand = hands[this.#ports.index];
+  #typeNextKey(doc: Y.Doc): void {
+    const hand = recordedTypists[this.#ports.index];
     if (hand === undefined) return;
     if (paragraphsOf(doc).length === 0) {
       for (const line of recordedBefore) addParagraph(doc, line);
@@ -121,16 +121,16 @@ export class LabNote implements LabDocument {
     const { text, index } = this.#place(doc, hand.line);
     if (key === "⌫") {
       if (index > 0) text.delete(index - 1, 1);
-      this.#put(text, Math.max(0, index - 1));
+      this.#setCaret(text, Math.max(0, index - 1));
     } else if (key === "\n") {
-      this.#put(addParagraph(doc, "", text), 0);
+      this.#setCaret(addParagraph(doc, "", text), 0);
     } else if (key === "↓") {
       const texts = paragraphsOf(doc);
       const below = texts[texts.indexOf(text) + 1] ?? text;
-      this.#put(below, below.length);
+      this.#setCaret(below, below.length);
     } else {
       text.insert(index, key);
-      this.#put(text, index + 1);
+      this.#setCaret(text, index + 1);
     }
   }
 
@@ -142,7 +142,7 @@ export class LabNote implements LabDocument {
     return { text, index: text.length };
   }
 
-  #put(text: Y.XmlText, index: number): void {
+  #setCaret(text: Y.XmlText, index: number): void {
     this.#caret = Y.createRelativePositionFromTypeIndex(text, index);
   }
 
@@ -191,7 +191,7 @@ export class LabNote implements LabDocument {
 const wordsOf = (text: string): string[] => text.split(" ").filter((word) => word !== "");
 
 /** The offsets at which words start. */
-const placesIn = (text: string): number[] => [
+const wordStarts = (text: string): number[] => [
   0,
   ...[...text.matchAll(/ (?=\S)/g)].map(({ index }) => index + 1),
 ];

@@ -10,7 +10,7 @@ import { readPeer, writePeer } from "@skein/shared/crdt/engine/peer.ts";
 import type { TailUpdate } from "@skein/shared/device/tail-rows.ts";
 import { documentId } from "@skein/shared/id/id.ts";
 import { updateKind } from "../runtime/core/operation-kinds.ts";
-import { Idea } from "./idea.ts";
+import { EditInput } from "./idea.ts";
 import type { DocumentPorts, LabDocument, TextLine } from "./lab-document.ts";
 import type { OperationValue } from "./operations.ts";
 import { linesOf } from "./shown-value.ts";
@@ -58,7 +58,7 @@ export class LabOperations implements LabDocument {
   }
 
   write(text: string | undefined): void {
-    const idea = new Idea(this.#ports.dice, text);
+    const idea = new EditInput(this.#ports.dice, text);
     this.#last = this.#last.then(() => this.#write(idea)).catch(this.#ports.onBug);
   }
 
@@ -75,7 +75,7 @@ export class LabOperations implements LabDocument {
     }
   }
 
-  async #write(idea: Idea): Promise<void> {
+  async #write(idea: EditInput): Promise<void> {
     const { suite, tab } = this.#ports;
     const value = this.#value;
     const bytes = value.draft(idea);

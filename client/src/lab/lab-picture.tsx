@@ -55,7 +55,7 @@ export function LabPicture({ run, chosen, line: marked, onChoose }: LabPicturePr
               role="switch"
               aria-checked={!line.isCut}
               aria-label={`Line between ${name}`}
-              tabIndex={isNear(line, chosen, lines.length) ? 0 : -1}
+              tabIndex={isFocusable(line, chosen, lines.length) ? 0 : -1}
               className={line.isCut ? "lab-line lab-line-cut" : "lab-line"}
               data-marked={line.name === marked || undefined}
               onClick={() => toggle(line)}
@@ -222,5 +222,5 @@ const between = (one: Point, two: Point): Point => ({
 });
 
 /** Whether a connection is focusable. With many connections, only those of the selection are. */
-const isNear = ({ parties }: LineState, chosen: ReadonlySet<number>, count: number): boolean =>
+const isFocusable = ({ parties }: LineState, chosen: ReadonlySet<number>, count: number): boolean =>
   count <= 16 || parties.some((party) => chosen.has(party));

@@ -15,7 +15,7 @@ import { isRefusal } from "@skein/shared/log/refusal.ts";
 import { verifyWhisper, WhisperWindow } from "@skein/shared/protocol/whisper.ts";
 import { Gossiper, type Outgoing } from "@skein/shared/presence/gossiper.ts";
 import type { Tab } from "@skein/shared/simulated/party.ts";
-import { PassingOn } from "@skein/shared/sync/passing-on.ts";
+import { MessageForwarder } from "@skein/shared/sync/passing-on.ts";
 import { openWhisper, sealWhisper } from "@skein/shared/sync/sealed-whisper.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import { replicasMax } from "./scenario.ts";
@@ -34,21 +34,21 @@ export interface LabPresencePorts {
 export class LabPresence {
   readonly #ports: LabPresencePorts;
   readonly #gossiper: Gossiper;
-  readonly #passingOn: PassingOn;
+  readonly #passingOn: MessageForwarder;
   readonly #window = new WhisperWindow();
   #whispers = 0;
 
   constructor(ports: LabPresencePorts) {
     const { env, tab } = ports;
     this.#ports = ports;
-    this.#passingOn = new PassingOn(env, tab.replicaId);
+    this.#passingOn = new MessageForwarder(env, tab.replicaId);
     this.#gossiper = new Gossiper({
       self: tab.replicaId,
       incarnation: env.clock.now(),
       replicasMax: 2 * replicasMax,
       random: env.random,
     });
-    tab.onWhispered = (publicKey, whisper, session) => this.#hear(session, publicKey, whisper);
+    tab.onWhispered = (publicKey, whisper, session) => this.#receive(session, publicKey, whisper);
   }
 
   believesIn(replica: ReplicaId): boolean {
@@ -77,14 +77,14 @@ export class LabPresence {
     if (due !== undefined) {
       signRumour(suite, tab.sealer.secret, tab.sealer.space, due).then((rumour) => {
         this.#gossiper.said(rumour);
-        this.#whisper();
+        this.#sendPending();
       }, onBug);
     }
     this.#gossiper.tick(now);
-    this.#whisper();
+    this.#sendPending();
   }
 
-  async #hear(session: Session, publicKey: Uint8Array, bytes: Uint8Array): Promise<void> {
+  async #receive(session: Session, publicKey: Uint8Array, bytes: Uint8Array): Promise<void> {
     const { suite, tab } = this.#ports;
     if (this.#passingOn.take(this.#sessions, session, publicKey, bytes)) return;
     const whisper = await verifyWhisper(suite, tab.sealer.space, publicKey, bytes);
@@ -99,31 +99,31 @@ export class LabPresence {
     const plain = await openWhisper(tab.keyring, whisper);
     const content = typeof plain === "string" ? undefined : decodeWhisperContent(plain);
     if (content === undefined || isMalformed(content) || !isGossip(content)) return;
-    const genuine: Rumour[] = [];
+    const verified: Rumour[] = [];
     for (const rumour of this.#gossiper.toCheck(from, content)) {
       const key = this.#ports.keyOf(rumour.replica);
       if (key === undefined) continue;
-      if (await verifyRumour(suite, key, tab.sealer.space, rumour)) genuine.push(rumour);
+      if (await verifyRumour(suite, key, tab.sealer.space, rumour)) verified.push(rumour);
     }
-    this.#gossiper.hear(from, content, genuine, isForAll, this.#now());
-    this.#whisper();
+    this.#gossiper.hear(from, content, verified, isForAll, this.#now());
+    this.#sendPending();
     this.#ports.onChanged();
   }
 
-  #whisper(): void {
+  #sendPending(): void {
     for (const { to, content } of this.#gossiper.take()) {
       const { tab, onBug } = this.#ports;
       const plain = encodeWhisperContent(content);
       const draft = { to, nonce: tab.writer.nonce, counter: ++this.#whispers, plain };
       sealWhisper(tab.sealer, draft).then((sealed) => {
-        for (const session of this.#towards(to)) {
+        for (const session of this.#sessionsFor(to)) {
           session.sendWhisper(tab.sealer.publicKey, sealed);
         }
       }, onBug);
     }
   }
 
-  #towards(to: ReplicaId | undefined): readonly Session[] {
+  #sessionsFor(to: ReplicaId | undefined): readonly Session[] {
     const direct = this.#sessions.filter(({ proven }) => to !== undefined && proven.has(to));
     return direct.length > 0 ? direct : this.#sessions;
   }

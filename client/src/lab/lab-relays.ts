@@ -11,14 +11,14 @@ import type { Connection, Wire as ConnectionWire } from "@skein/shared/sync/conn
 import type { Bus, Subscription } from "../../../server/src/bus/bus.ts";
 import { Relay } from "../../../server/src/sync/relay.ts";
 import { MemoryRelayStore } from "../../../server/src/store/memory.ts";
-import type { Ground, Line, Wire } from "./line.ts";
+import type { NetworkContext, Line, Wire } from "./line.ts";
 
 export const relayName = "https://relay.lab";
 const tickMs = 1_000;
 const onBusMs = 5;
 
 export interface RelaysPorts {
-  readonly ground: Ground;
+  readonly ground: NetworkContext;
   readonly env: Env;
   readonly suite: Suite;
   /** The connection that carries bus messages between two relays. */
@@ -29,16 +29,16 @@ export interface RelaysPorts {
 export class LabRelay {
   readonly party: number;
   readonly #ports: RelaysPorts;
-  readonly #house: LabRelays;
+  readonly #cluster: LabRelays;
   readonly #wires = new Set<Wire>();
   readonly #connections = new Set<Connection>();
   #relay: Relay | undefined;
   #bus: LabBus | undefined;
   actor: Actor;
 
-  constructor(ports: RelaysPorts, house: LabRelays, party: number) {
+  constructor(ports: RelaysPorts, cluster: LabRelays, party: number) {
     this.#ports = ports;
-    this.#house = house;
+    this.#cluster = cluster;
     this.party = party;
     this.actor = new Actor(ports.ground.schedule);
     this.start();
@@ -62,11 +62,11 @@ export class LabRelay {
     const { ground, env, suite, onBug } = this.#ports;
     const actor = new Actor(ground.schedule);
     this.actor = actor;
-    this.#bus = new LabBus(this.#house, actor, this.party);
+    this.#bus = new LabBus(this.#cluster, actor, this.party);
     const relay = new Relay({
       env,
       suite,
-      store: this.#house.store,
+      store: this.#cluster.store,
       bus: this.#bus,
       explain: (error) => {
         onBug(error);
@@ -78,7 +78,7 @@ export class LabRelay {
     this.#relay = relay;
     const tick = (): void => {
       for (const connection of this.#connections) connection.tick();
-      if (this.#house.all.length > 1) relay.lookAround(1);
+      if (this.#cluster.all.length > 1) relay.lookAround(1);
       actor.after(tickMs, tick);
     };
     actor.after(tickMs, tick);
@@ -107,7 +107,7 @@ export class LabRelay {
 export class LabRelays {
   readonly all: readonly LabRelay[];
   readonly ports: RelaysPorts;
-  #kept = new KeptStore();
+  #recording = new RecordingStore();
   #backup: number | undefined;
 
   constructor(ports: RelaysPorts, parties: readonly number[]) {
@@ -118,7 +118,7 @@ export class LabRelays {
   }
 
   get store(): MemoryRelayStore {
-    return this.#kept.store;
+    return this.#recording.store;
   }
 
   at(party: number): LabRelay | undefined {
@@ -131,13 +131,13 @@ export class LabRelays {
 
   /** Marks the current state as the one that `restore` returns to. */
   backUp(): void {
-    this.#backup = this.#kept.changes;
+    this.#backup = this.#recording.changes;
   }
 
   /** Restarts all relays from the backup, since they share one store. */
   async restore(): Promise<void> {
     for (const relay of this.all) relay.stop();
-    this.#kept = await this.#kept.before(this.#backup ?? 0);
+    this.#recording = await this.#recording.before(this.#backup ?? 0);
     for (const relay of this.all) relay.start();
   }
 }
@@ -147,7 +147,7 @@ interface Change {
   readonly given: readonly unknown[];
 }
 
-const changing: ReadonlySet<PropertyKey> = new Set([
+const mutatingMethods: ReadonlySet<PropertyKey> = new Set([
   "append",
   "begin",
   "split",
@@ -158,7 +158,7 @@ const changing: ReadonlySet<PropertyKey> = new Set([
 ] satisfies (keyof MemoryRelayStore)[]);
 
 /** An in-memory store that records its mutations, so that an earlier state can be replayed. */
-class KeptStore {
+class RecordingStore {
   readonly store: MemoryRelayStore;
   readonly #changes: Change[] = [];
 
@@ -166,11 +166,11 @@ class KeptStore {
     const store = new MemoryRelayStore();
     this.store = new Proxy(store, {
       get: (_, name) => {
-        const verb: unknown = Reflect.get(store, name);
-        if (typeof verb !== "function") return verb;
-        return (...given: readonly unknown[]): unknown => {
-          if (changing.has(name)) this.#changes.push({ name, given });
-          return Reflect.apply(verb, store, given);
+        const method: unknown = Reflect.get(store, name);
+        if (typeof method !== "function") return method;
+        return (...args: readonly unknown[]): unknown => {
+          if (mutatingMethods.has(name)) this.#changes.push({ name, given: args });
+          return Reflect.apply(method, store, args);
         };
       },
     });
@@ -180,11 +180,11 @@ class KeptStore {
     return this.#changes.length;
   }
 
-  async before(change: number): Promise<KeptStore> {
-    const earlier = new KeptStore();
-    for (const { name, given } of this.#changes.slice(0, change)) {
-      const verb = Reflect.get(earlier.store, name) as (...given: readonly unknown[]) => unknown;
-      await verb(...given);
+  async before(change: number): Promise<RecordingStore> {
+    const earlier = new RecordingStore();
+    for (const { name, given: args } of this.#changes.slice(0, change)) {
+      const method = Reflect.get(earlier.store, name) as (...args: readonly unknown[]) => unknown;
+      await method(...args);
     }
     return earlier;
   }
@@ -200,21 +200,21 @@ interface Listener {
  */
 class LabBus implements Bus {
   readonly health = { state: "up", sinceMs: 0 } as const;
-  readonly #house: LabRelays;
+  readonly #cluster: LabRelays;
   readonly #actor: Actor;
   readonly #party: number;
   readonly #listeners = new Map<SpaceTag, Set<Listener>>();
 
-  constructor(house: LabRelays, actor: Actor, party: number) {
-    this.#house = house;
+  constructor(cluster: LabRelays, actor: Actor, party: number) {
+    this.#cluster = cluster;
     this.#actor = actor;
     this.#party = party;
   }
 
   publish(space: SpaceTag, message: Uint8Array): void {
-    for (const other of this.#house.all) {
+    for (const other of this.#cluster.all) {
       if (other.party === this.#party) continue;
-      const line = this.#house.ports.lineBetween(this.#party, other.party);
+      const line = this.#cluster.ports.lineBetween(this.#party, other.party);
       line?.carry(this.#party, onBusMs, true, () => other.hear(space, message));
     }
   }

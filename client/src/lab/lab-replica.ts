@@ -20,7 +20,7 @@ import { LabPresence } from "./lab-presence.ts";
 /** The resolution of browser timers. */
 const alarmMsMin = 1;
 const alarmMsMax = 30_000;
-const nothing: VersionVector = new Map();
+const emptyVector: VersionVector = new Map();
 
 /** A connection whose timers the device drives. */
 export interface Link {
@@ -69,7 +69,7 @@ export class LabReplica {
   readonly #ports: ReplicaPorts;
   #pulling = false;
   #pullAgain: "pull" | "reopen" | undefined;
-  #looking = false;
+  #isRearmScheduled = false;
   /** The sequence number up to which another party has stored this device's log. */
   #storedTo = 0;
   /** The state at the moment the device was switched off. */
@@ -134,7 +134,7 @@ export class LabReplica {
   /** The applied position of each log, or the version of each device's register. */
   get applied(): VersionVector {
     const { versions } = this.document;
-    return this.#last?.vector ?? versions ?? this.tab.replica?.applied.vector ?? nothing;
+    return this.#last?.vector ?? versions ?? this.tab.replica?.applied.vector ?? emptyVector;
   }
 
   /** The number of this device's entries that no other party has stored. */
@@ -173,10 +173,10 @@ export class LabReplica {
 
   /** Schedules a recomputation of the next wake-up time. */
   look(): void {
-    if (this.#looking) return;
-    this.#looking = true;
+    if (this.#isRearmScheduled) return;
+    this.#isRearmScheduled = true;
     this.actor.after(0, () => {
-      this.#looking = false;
+      this.#isRearmScheduled = false;
       this.#arm();
     });
   }

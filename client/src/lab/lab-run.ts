@@ -16,7 +16,7 @@ const workMs = 10;
 const lateMs = 50;
 const workMsMax = 100;
 /** The most lag that is caught up, so that a long-hidden tab does not fast-forward. */
-const owedMsMax = 120;
+const lagMsMax = 120;
 /**
  * How often texts and numbers are redrawn. The interval grows if drawing takes more than
  * `showShare` of the time.
@@ -24,7 +24,7 @@ const owedMsMax = 120;
 const showEveryMs = 120;
 const showShare = 0.2;
 /** Time advances in slices of this length, with a convergence check after each. */
-const pieceMs = 16;
+const sliceMs = 16;
 /** How long a single step waits in simulated time for a frame to arrive. */
 const stepMsMax = 5_000;
 
@@ -40,8 +40,8 @@ export class LabRun {
   #view: LabView | undefined;
   #isBusy = false;
   #isClosed = false;
-  #turnedAtMs: number | undefined;
-  #owedMs = 0;
+  #lastFrameAtMs: number | undefined;
+  #lagMs = 0;
   #workMs = workMs;
   #shownAtMs = 0;
   #showTakesMs = 0;
@@ -81,23 +81,23 @@ export class LabRun {
     if (world === undefined) return;
     world.do(action);
     // While paused, advance just enough to perform the action.
-    if (!this.isPlaying.get()) this.#pass(2);
+    if (!this.isPlaying.get()) this.#advance(2);
   }
 
   /** Pauses, and advances until the next network frame arrives. */
   step(): void {
     this.isPlaying.set(false);
-    this.#pass(stepMsMax, true);
+    this.#advance(stepMsMax, true);
   }
 
   /** Called on every animation frame. */
   turn(nowMs: number): void {
-    const elapsedMs = nowMs - (this.#turnedAtMs ?? nowMs);
-    this.#turnedAtMs = nowMs;
+    const elapsedMs = nowMs - (this.#lastFrameAtMs ?? nowMs);
+    this.#lastFrameAtMs = nowMs;
     this.#workMs = elapsedMs > lateMs ? Math.min(workMsMax, elapsedMs / 2) : workMs;
     if (this.isPlaying.get()) {
-      this.#owedMs = Math.min(owedMsMax, this.#owedMs + elapsedMs);
-      this.#pass(this.#owedMs * this.speed.get());
+      this.#lagMs = Math.min(lagMsMax, this.#lagMs + elapsedMs);
+      this.#advance(this.#lagMs * this.speed.get());
     }
     if (nowMs - this.#shownAtMs < Math.max(showEveryMs, this.#showTakesMs / showShare)) return;
     this.#shownAtMs = nowMs;
@@ -109,10 +109,10 @@ export class LabRun {
     this.#world?.close();
   }
 
-  #pass(forMs: number, untilArrival = false): void {
+  #advance(forMs: number, untilArrival = false): void {
     if (this.#isBusy) return;
     this.#isBusy = true;
-    this.#go(forMs, untilArrival).then(
+    this.#simulate(forMs, untilArrival).then(
       () => {
         this.#isBusy = false;
         if (!this.isPlaying.get()) this.#show();
@@ -121,23 +121,23 @@ export class LabRun {
     );
   }
 
-  async #go(forMs: number, untilArrival: boolean): Promise<void> {
+  async #simulate(forMs: number, untilArrival: boolean): Promise<void> {
     const [world, view] = [this.#world, this.#view];
     if (world === undefined || view === undefined) return;
     const beganMs = world.nowMs;
     const untilMs = beganMs + forMs;
     const { arrived } = world.ground;
-    const piece = untilArrival ? 1 : pieceMs * this.speed.get();
+    const slice = untilArrival ? 1 : sliceMs * this.speed.get();
     const beganAt = performance.now();
-    const isEnough = untilArrival
+    const shouldStop = untilArrival
       ? () => world.ground.arrived > arrived
       : () => performance.now() - beganAt > this.#workMs;
     while (world.nowMs < untilMs && !this.#isClosed) {
-      await world.schedule.runUntil(Math.min(untilMs, world.nowMs + piece), isEnough);
+      await world.schedule.runUntil(Math.min(untilMs, world.nowMs + slice), shouldStop);
       view.watch();
-      if (isEnough()) break;
+      if (shouldStop()) break;
     }
-    this.#owedMs = Math.max(0, this.#owedMs - (world.nowMs - beganMs) / this.speed.get());
+    this.#lagMs = Math.max(0, this.#lagMs - (world.nowMs - beganMs) / this.speed.get());
   }
 
   #show(): void {

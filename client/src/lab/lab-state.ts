@@ -4,7 +4,7 @@
  */
 import { seqOf, type VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
-import { kept } from "./kept.ts";
+import { shareUnchanged } from "./kept.ts";
 import type { TextLine } from "./lab-document.ts";
 import type { LabReplica } from "./lab-replica.ts";
 import type { LabWorld } from "./lab-world.ts";
@@ -92,7 +92,7 @@ interface Read {
   readonly hash: string;
 }
 
-const hashLetters = 6;
+const hashLength = 6;
 
 /** Takes successive snapshots of one simulation. */
 export class LabView {
@@ -109,7 +109,7 @@ export class LabView {
   get isEqual(): boolean {
     const [first, ...others] = this.#world.replicas.map(({ applied }) => applied);
     if (first !== undefined && !others.every((each) => sameVector(first, each))) return false;
-    const hashes = this.#world.replicas.map((replica) => this.#lookAt(replica).hash);
+    const hashes = this.#world.replicas.map((replica) => this.#readReplica(replica).hash);
     return new Set(hashes).size === 1;
   }
 
@@ -125,14 +125,14 @@ export class LabView {
   }
 
   state(): LabState {
-    this.#shown = kept(this.#shown, this.#fresh());
+    this.#shown = shareUnchanged(this.#shown, this.#compute());
     return this.#shown;
   }
 
-  #fresh(): LabState {
+  #compute(): LabState {
     const world = this.#world;
     const { replicas, ground } = world;
-    const reads = replicas.map((replica) => this.#lookAt(replica));
+    const reads = replicas.map((replica) => this.#readReplica(replica));
     const holders = holdersOf(reads);
     const names = logNames(replicas);
     const logs = [...names].map(([log, name]) => ({
@@ -164,7 +164,7 @@ export class LabView {
               isCommon: holders.get(unit) === replicas.length,
             })),
           })),
-          hash: hash.slice(0, hashLetters),
+          hash: hash.slice(0, hashLength),
           lacks: logs.reduce((sum, { most }, log) => sum + most - (has[log] ?? 0), 0),
           waiting: replica.waiting,
           believesIn:
@@ -187,7 +187,7 @@ export class LabView {
       frames: ground.sent.frames,
       bytes: ground.sent.bytes,
       edits: world.edits,
-      least: leastOf(world),
+      least: idealCost(world),
       relays: world.relays.all.map(({ party, isOn, actor }, at) => ({
         party,
         name: world.relays.all.length === 1 ? "Relay" : `Relay ${at + 1}`,
@@ -201,7 +201,7 @@ export class LabView {
     };
   }
 
-  #lookAt(replica: LabReplica): Read {
+  #readReplica(replica: LabReplica): Read {
     const known = this.#read.get(replica);
     if (known?.version === replica.version) return known;
     const { document, version } = replica;
@@ -238,7 +238,7 @@ function logNames(replicas: readonly LabReplica[]): Map<string, string> {
 }
 
 /** An entry must reach every device except its author, plus a relay if there is one. */
-function leastOf({ replicas, relays, written }: LabWorld): LabState["least"] {
+function idealCost({ replicas, relays, written }: LabWorld): LabState["least"] {
   const lines = replicas.length - 1 + Math.min(1, relays.all.length);
   return { frames: lines * written.entries, bytes: lines * written.bytes };
 }

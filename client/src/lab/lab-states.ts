@@ -14,7 +14,7 @@ import {
 } from "@skein/shared/crypto/sealed-register.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import type { StoredRegister } from "@skein/shared/log/store.ts";
-import { Idea } from "./idea.ts";
+import { EditInput } from "./idea.ts";
 import type { DocumentPorts, LabDocument, TextLine } from "./lab-document.ts";
 import { linesOf } from "./shown-value.ts";
 import type { StateValue } from "./states.ts";
@@ -32,7 +32,7 @@ export class LabStates implements LabDocument {
   readonly #merged = new Map<ReplicaId, Uint8Array>();
   #changes = 0;
   /** Whether there are unpublished changes. */
-  #isDue = false;
+  #hasUnpublished = false;
   #isPublishing = false;
 
   constructor(ports: DocumentPorts, value: StateValue) {
@@ -52,7 +52,7 @@ export class LabStates implements LabDocument {
     const { space, tab } = this.#ports;
     const name = await tab.keyring.registerName(topic);
     for (const register of await tab.store.registers(space.tag)) {
-      if (register.name === name) await this.#take(register);
+      if (register.name === name) await this.#mergeRegister(register);
     }
     this.#publish();
   }
@@ -67,14 +67,14 @@ export class LabStates implements LabDocument {
     if (this.#value.bytes.length > stateBytesMax) return;
     const replica = writerId(suite, tab.replicaId, tab.writer.nonce);
     const by = { replica, seq: ++this.#changes, index: 0 };
-    onChanged(this.#value.change(by, new Idea(dice, text)));
-    this.#isDue = true;
+    onChanged(this.#value.change(by, new EditInput(dice, text)));
+    this.#hasUnpublished = true;
     this.#publish();
   }
 
   close(): void {}
 
-  async #take({ replica, number, bodyHash, bytes }: StoredRegister): Promise<void> {
+  async #mergeRegister({ replica, number, bodyHash, bytes }: StoredRegister): Promise<void> {
     const { tab } = this.#ports;
     const before = this.#merged.get(replica);
     if (before !== undefined && equalBytes(before, bodyHash)) return;
@@ -91,11 +91,12 @@ export class LabStates implements LabDocument {
     this.versions.set(replica, Math.max(number, this.versions.get(replica) ?? 0));
     // This device's own register, from before a restore or from a copy. Republish the merged state,
     // so that neither is lost.
-    if (replica === tab.replicaId && !equalBytes(state, this.#value.bytes)) this.#isDue = true;
+    if (replica === tab.replicaId && !equalBytes(state, this.#value.bytes))
+      this.#hasUnpublished = true;
   }
 
   #publish(): void {
-    if (this.#isPublishing || !this.#isDue) return;
+    if (this.#isPublishing || !this.#hasUnpublished) return;
     this.#isPublishing = true;
     this.#seal().then((register) => {
       this.#isPublishing = false;
@@ -106,7 +107,7 @@ export class LabStates implements LabDocument {
 
   async #seal(): Promise<StoredRegister> {
     const { tab, env } = this.#ports;
-    this.#isDue = false;
+    this.#hasUnpublished = false;
     const number = (this.versions.get(tab.replicaId) ?? 0) + 1;
     this.versions.set(tab.replicaId, number);
     const plain = new Writer().bytes(this.#value.bytes).finish();

@@ -42,7 +42,7 @@ const Card = memo(function Card({ run, device, at }: CardProps) {
           ))}
         </div>
       </div>
-      <p className="text-caption">{stateWords(device, replica)}</p>
+      <p className="text-caption">{statusLabel(device, replica)}</p>
       <WriteHere run={run} device={device} />
     </li>
   );
@@ -84,7 +84,7 @@ export function StateHash({ hash }: { readonly hash: string }) {
   );
 }
 
-function stateWords(
+function statusLabel(
   { isFrozen, isOn, aheadMs }: DeviceState,
   { lacks, waiting }: ReplicaState,
 ): string {

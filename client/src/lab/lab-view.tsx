@@ -22,7 +22,7 @@ import { RealTabs } from "./real-tabs.tsx";
 import { SideBySideView } from "./side-by-side-view.tsx";
 import { LabBeliefs, LabTexts, LabVectors } from "./lab-texts.tsx";
 import { type Preset, presets } from "./presets.ts";
-import { labPath, pathOfScenario, type Scenario, scenarioIn } from "./scenario.ts";
+import { labPath, pathOfScenario, type Scenario, parseScenario } from "./scenario.ts";
 import { newSettled } from "./settled.ts";
 import { useShown } from "./shown.ts";
 import "../ui/graph.css";
@@ -36,7 +36,7 @@ export interface LabViewProps {
 
 export function LabView({ path, go }: LabViewProps) {
   const preset = path === labPath ? presets[0] : presets.find((each) => pathOf(each) === path);
-  const scenario = scenarioIn(path) ?? presets[0].scenario;
+  const scenario = parseScenario(path) ?? presets[0].scenario;
   const [turn, setTurn] = useState(0);
   return (
     <div className="lab">
@@ -97,11 +97,11 @@ function Running({ scenario, preset, onBegin, onRestart }: RunningProps) {
 
 function World({ run, scenario, preset, onBegin, onRestart }: RunningProps & { run: LabRun }) {
   const hasBegun = useObservable(run.hasBegun);
-  const trouble = useObservable(run.trouble);
+  const error = useObservable(run.trouble);
   const [chosen, setChosen] = useState<ReadonlySet<number>>(new Set());
   /** The one connection of the selection that the network settings apply to, if any. */
   const [line, setLine] = useState<string>();
-  if (trouble !== undefined) throw trouble;
+  if (error !== undefined) throw error;
   if (!hasBegun) return null;
   const choose = (party: number) => {
     setLine(undefined);
@@ -180,7 +180,7 @@ function Verdict({ run }: { readonly run: LabRun }) {
       <Shape of={isEqual ? "equal" : "syncing"} />
       <p>
         <strong>{isEqual ? "All are equal" : `${states} different states`}</strong>
-        {isEqual && tookMs !== undefined && `, after ${secondsWords(tookMs)}`}
+        {isEqual && tookMs !== undefined && `, after ${formatDuration(tookMs)}`}
       </p>
       <p className="lab-costs">
         {edits > 0 &&
@@ -195,5 +195,5 @@ function Verdict({ run }: { readonly run: LabRun }) {
   );
 }
 
-const secondsWords = (ms: number): string =>
+const formatDuration = (ms: number): string =>
   ms < 1_000 ? `${Math.round(ms)} ms` : `${(ms / 1_000).toFixed(1)} s`;

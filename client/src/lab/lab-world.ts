@@ -23,8 +23,8 @@ import { type LabRelay, LabRelays, relayName } from "./lab-relays.ts";
 import { copyOf, LabReplica, newDisk, type Profile } from "./lab-replica.ts";
 import { LabStates } from "./lab-states.ts";
 import { newOperations } from "./operations.ts";
-import { hands } from "./recording.ts";
-import { type Ground, isRelay, Line, relayParty } from "./line.ts";
+import { recordedTypists } from "./recording.ts";
+import { type NetworkContext, isRelay, Line, relayParty } from "./line.ts";
 import {
   type Action,
   type DocumentKind,
@@ -38,9 +38,9 @@ import { Trace } from "./trace.ts";
 
 const epochMs = 1_700_000_000_000;
 const hourMs = 3_600_000;
-const relaysOfFleet = 3;
+const clusterSize = 3;
 /** The delay before disconnected peers reconnect. */
-const callAgainMs = 500;
+const reconnectMs = 500;
 /** The delay before a connection to a stopped relay fails. */
 const refusedAfterMs = 50;
 const names =
@@ -80,7 +80,7 @@ export class LabWorld {
   readonly lines: Line[] = [];
   /** Unexpected errors. The view asks the user to report them. */
   readonly bugs: unknown[] = [];
-  readonly ground: Ground;
+  readonly ground: NetworkContext;
   /** The scenario's steps plus the user's actions, as a replay link stores them. */
   readonly steps: Step[];
   edits = 0;
@@ -88,9 +88,9 @@ export class LabWorld {
   stirredAtMs = 0;
   writes: number;
   readonly #env: Env;
-  readonly #dice: Prng;
+  readonly #random: Prng;
   /** The random source for edits and their timing, independent of the network's. */
-  readonly #people: Prng;
+  readonly #editRandom: Prng;
   readonly #suite: ReturnType<typeof toySuite>;
   readonly #retries = new Map<Line, Retry>();
   /** Has no relays in peer-to-peer topologies. */
@@ -102,7 +102,7 @@ export class LabWorld {
   #space!: NewSpace;
   #writeKey!: SigningKey;
   /** Incremented when the edit rate changes, which cancels the previous edit loop. */
-  #pace = 0;
+  #editLoop = 0;
 
   static async begin(scenario: Scenario, platform: LabPlatform): Promise<LabWorld> {
     if (scenario.document === "catalog") await platform.loadAutomerge();
@@ -116,16 +116,16 @@ export class LabWorld {
     this.writes = scenario.writes;
     this.steps = [...scenario.steps];
     this.schedule = new Schedule(settled, this.#onBug);
-    this.#dice = new Prng(scenario.seed);
-    this.#people = new Prng(scenario.seed + 1);
-    this.#suite = toySuite(this.#dice);
+    this.#random = new Prng(scenario.seed);
+    this.#editRandom = new Prng(scenario.seed + 1);
+    this.#suite = toySuite(this.#random);
     this.#env = {
       clock: { now: () => epochMs + Math.floor(this.schedule.nowMs) },
-      random: this.#dice,
+      random: this.#random,
     };
     this.ground = {
       schedule: this.schedule,
-      random: this.#dice,
+      random: this.#random,
       trace: new Trace(),
       network: scenario.network,
       changing: new Set(isStateKind(scenario.document) ? ["register"] : ["entry", "entries"]),
@@ -133,7 +133,7 @@ export class LabWorld {
       arrived: 0,
     };
     const { topology } = scenario;
-    const count = topology === "relay" ? 1 : topology === "relays" ? relaysOfFleet : 0;
+    const count = topology === "relay" ? 1 : topology === "relays" ? clusterSize : 0;
     const parties = Array.from({ length: count }, (_, index) => relayParty - index);
     for (const [at, party] of parties.entries()) {
       for (const other of parties.slice(0, at))
@@ -170,7 +170,7 @@ export class LabWorld {
 
   async #begin(): Promise<void> {
     const { replicas, topology, steps } = this.scenario;
-    this.#space = await newSpace(this.#suite, this.#dice);
+    this.#space = await newSpace(this.#suite, this.#random);
     const { secret } = await this.#suite.signingPairFromSeed(this.#space.seeds.write);
     this.#writeKey = secret;
     for (let index = 0; index < replicas; index++) {
@@ -202,7 +202,7 @@ export class LabWorld {
       env: this.#env,
       suite: this.#suite,
       space: this.#space,
-      dice: this.#people,
+      dice: this.#editRandom,
       newDocument: (own: DocumentPorts) => newDocument(kind, own),
       keyOf: this.scenario.isTalkative
         ? (id: ReplicaId) =>
@@ -246,16 +246,16 @@ export class LabWorld {
         for (const line of this.#between(action.of, action.from)) {
           if (!line.isCut) continue;
           line.heal();
-          this.#callAnew(line);
+          this.#reconnect(line);
         }
-        return this.#stir();
+        return this.#markDisturbed();
       case "freeze":
         for (const party of action.of) this.#party(party)?.actor.freeze();
         return;
       case "wake":
         for (const party of action.of) this.#party(party)?.actor.thaw();
         for (const line of this.lines) this.#connect(line);
-        return this.#stir();
+        return this.#markDisturbed();
       case "stop":
         for (const party of action.of) this.#stop(party);
         return;
@@ -295,7 +295,7 @@ export class LabWorld {
     }
   }
 
-  #stir(): void {
+  #markDisturbed(): void {
     this.stirredAtMs = this.nowMs;
   }
 
@@ -324,7 +324,7 @@ export class LabWorld {
       replica.document.close();
       await this.#add(party, replica.name, { ...replica.profile, aheadMs: replica.aheadMs });
     }
-    this.#isBack(party);
+    this.#onRestarted(party);
   }
 
   async #backUp(party: number): Promise<void> {
@@ -346,15 +346,15 @@ export class LabWorld {
       const profile = { ...backup, disk: await copyOf(backup.disk) };
       await this.#add(party, replica.name, profile);
     }
-    this.#isBack(party);
+    this.#onRestarted(party);
   }
 
-  #isBack(party: number): void {
+  #onRestarted(party: number): void {
     for (const line of this.#around([party])) {
       if (!isRelay(party)) this.#retries.delete(line);
-      this.#callAnew(line);
+      this.#reconnect(line);
     }
-    this.#stir();
+    this.#markDisturbed();
   }
 
   #between(of: readonly number[], from?: readonly number[]): Line[] {
@@ -376,7 +376,7 @@ export class LabWorld {
       this.lines.push(line);
       this.#connect(line);
     }
-    this.#stir();
+    this.#markDisturbed();
   }
 
   #write(of: number, text: string | undefined): void {
@@ -385,18 +385,19 @@ export class LabWorld {
     replica.write(text);
     this.edits++;
     this.ground.trace.add({ atMs: this.nowMs, what: "edit", of });
-    this.#stir();
+    this.#markDisturbed();
   }
 
   #keepWriting(): void {
-    const pace = ++this.#pace;
+    const pace = ++this.#editLoop;
     const next = (): void => {
-      if (pace !== this.#pace || this.writes === 0) return;
-      const inMs = Math.ceil((60_000 / this.writes) * (0.5 + this.#people.fraction()));
+      if (pace !== this.#editLoop || this.writes === 0) return;
+      const inMs = Math.ceil((60_000 / this.writes) * (0.5 + this.#editRandom.fraction()));
       this.schedule.after(inMs, () => {
-        if (pace !== this.#pace) return;
-        const writing = this.scenario.document === "recorded" ? hands.length : this.replicas.length;
-        this.#write(this.#people.between(0, writing - 1), undefined);
+        if (pace !== this.#editLoop) return;
+        const writing =
+          this.scenario.document === "recorded" ? recordedTypists.length : this.replicas.length;
+        this.#write(this.#editRandom.between(0, writing - 1), undefined);
         next();
       });
     };
@@ -406,7 +407,7 @@ export class LabWorld {
   // Connections
 
   /** Reconnects immediately, without backoff. */
-  #callAnew(line: Line): void {
+  #reconnect(line: Line): void {
     if (line.parties.every(isRelay)) {
       for (const party of line.parties) this.relays.at(party)?.missed();
       return;
@@ -426,7 +427,7 @@ export class LabWorld {
   }
 
   /** Like a load balancer, reroutes the connection to a running relay. */
-  #leadToRelay(line: Line): void {
+  #routeToRelay(line: Line): void {
     const [device, party] = line.parties;
     if (this.relays.at(party)?.isOn === true) return;
     const other = this.relays.all.find(({ isOn }) => isOn);
@@ -436,7 +437,7 @@ export class LabWorld {
   #callRelay(line: Line, replica: LabReplica): void {
     const retry = this.#retries.get(line) ?? new Retry(replica.env);
     this.#retries.set(line, retry);
-    this.#leadToRelay(line);
+    this.#routeToRelay(line);
     const relay = this.relays.at(line.parties[1]);
     const wire = line.connect();
     const link = new RelayLink({
@@ -508,7 +509,7 @@ export class LabWorld {
           },
           onEnded: () => {
             self.links.delete(link);
-            this.schedule.after(callAgainMs, () => this.#connect(line));
+            this.schedule.after(reconnectMs, () => this.#connect(line));
           },
         },
       });

@@ -41,7 +41,7 @@ export interface End {
   closed(): void;
 }
 
-export interface Ground {
+export interface NetworkContext {
   readonly schedule: Schedule;
   readonly random: Random;
   readonly trace: Trace;
@@ -61,7 +61,7 @@ const frameNames: ReadonlyMap<number, string> = new Map(
 );
 const packetBytes = 1_200;
 /** The minimum retransmission timeout. RFC 6298 recommends a second, but real systems use less. */
-const againMsMin = 200;
+const retransmitMsMin = 200;
 /** The most retransmissions of one packet. The timeout doubles each time. */
 const lossesMax = 6;
 
@@ -73,11 +73,11 @@ export class Line {
   /** Overrides the default network settings, if set. */
   network: Network | undefined;
   readonly flights = new Set<Flight>();
-  readonly #ground: Ground;
+  readonly #context: NetworkContext;
   #wire: Wire | undefined;
 
-  constructor(ground: Ground, parties: readonly [number, number]) {
-    this.#ground = ground;
+  constructor(ground: NetworkContext, parties: readonly [number, number]) {
+    this.#context = ground;
     this.parties = parties;
   }
 
@@ -92,7 +92,7 @@ export class Line {
   /** Opens a new connection. The caller fills in its `ends`. */
   connect(): Wire {
     this.#wire?.cut();
-    this.#wire = new Wire(this, this.#ground);
+    this.#wire = new Wire(this, this.#context);
     return this.#wire;
   }
 
@@ -114,7 +114,7 @@ export class Line {
   /** Delivers a frame after `forMs`. It is lost if the connection is cut before it arrives. */
   carry(from: number, forMs: number, hasChanges: boolean, arrive: () => void): void {
     if (this.isCut) return;
-    const { schedule } = this.#ground;
+    const { schedule } = this.#context;
     const { nowMs } = schedule;
     const [one, two] = this.parties;
     const to = from === one ? two : one;
@@ -122,7 +122,7 @@ export class Line {
     this.flights.add(flight);
     schedule.after(forMs, () => {
       if (!this.flights.delete(flight)) return;
-      this.#ground.arrived++;
+      this.#context.arrived++;
       arrive();
     });
   }
@@ -132,17 +132,17 @@ export class Wire {
   readonly ends: [End | undefined, End | undefined] = [undefined, undefined];
   isOpen = true;
   readonly #line: Line;
-  readonly #ground: Ground;
+  readonly #context: NetworkContext;
   readonly #arrivesAtMs: [number, number] = [0, 0];
 
-  constructor(line: Line, ground: Ground) {
+  constructor(line: Line, ground: NetworkContext) {
     this.#line = line;
-    this.#ground = ground;
+    this.#context = ground;
   }
 
   send(from: Side, frame: Uint8Array): void {
     if (!this.isOpen) return;
-    const { random, changing } = this.#ground;
+    const { random, changing } = this.#context;
     const name = frameNames.get(frame[0] ?? 0) ?? "frame";
     const hasChanges = changing.has(name);
     this.#send(from, frame, name, hasChanges);
@@ -153,11 +153,11 @@ export class Wire {
   }
 
   get #network(): Network {
-    return this.#line.network ?? this.#ground.network;
+    return this.#line.network ?? this.#context.network;
   }
 
   #send(from: Side, frame: Uint8Array, name: string, hasChanges: boolean): void {
-    const { schedule, sent, trace } = this.#ground;
+    const { schedule, sent, trace } = this.#context;
     const { nowMs } = schedule;
     sent.frames++;
     sent.bytes += frame.length;
@@ -192,22 +192,25 @@ export class Wire {
 
   /** Closes gracefully, after the frames in transit have arrived. */
   close(): void {
-    const { schedule } = this.#ground;
+    const { schedule } = this.#context;
     schedule.after(Math.max(...this.#arrivesAtMs) - schedule.nowMs + 1, () => this.cut());
   }
 
   #delayMs(frame: Uint8Array): number {
-    const { random } = this.#ground;
+    const { random } = this.#context;
     const { latencyMs, jitterMs, lossPercent } = this.#network;
     let delayMs = latencyMs + random.fraction() * jitterMs;
     for (let rest = frame.length; rest > 0; rest -= packetBytes) {
-      let againMs = Math.max(againMsMin, 2 * (latencyMs + jitterMs));
+      let retransmitMs = Math.max(retransmitMsMin, 2 * (latencyMs + jitterMs));
       for (let lost = 0; lost < lossesMax; lost++) {
         if (random.fraction() * 100 >= lossPercent) break;
-        delayMs += againMs;
-        againMs *= 2;
+        delayMs += retransmitMs;
+        retransmitMs *= 2;
       }
     }
     return Math.round(delayMs);
   }
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export type { NetworkContext as Ground };

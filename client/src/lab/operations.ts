@@ -11,7 +11,7 @@ import { List, type ListOperation } from "@skein/shared/crdt/op/list.ts";
 import { LwwMap, type SetOperation } from "@skein/shared/crdt/op/lww-map.ts";
 import { OrSet, type OrSetOperation } from "@skein/shared/crdt/op/or-set.ts";
 import { bytesOfId, idBytes, replicaId } from "@skein/shared/id/id.ts";
-import type { Idea } from "./idea.ts";
+import type { EditInput } from "./idea.ts";
 import type { OperationKind } from "./scenario.ts";
 import { inRows, inWords, type Shown } from "./shown-value.ts";
 
@@ -19,7 +19,7 @@ import { inRows, inWords, type Shown } from "./shown-value.ts";
 export interface OperationValue {
   readonly shown: Shown;
   /** Encodes an edit without applying it. Returns undefined if there is nothing to do. */
-  draft(idea: Idea): Uint8Array<ArrayBuffer> | undefined;
+  draft(input: EditInput): Uint8Array<ArrayBuffer> | undefined;
   /** Malformed operations are ignored. */
   apply(stamp: Stamp, bytes: Uint8Array): void;
 }
@@ -95,58 +95,58 @@ export const listCodec: OperationCodec<ListOperation<string>> = {
 
 export const newOperations: Readonly<Record<OperationKind, () => OperationValue>> = {
   "counter-operations": () =>
-    new Applied(
+    new OperationAdapter(
       new Counter(),
       counterCodec,
-      (_, idea) => ({ by: idea.number ?? (idea.isLikely(0.3) ? -1 : 1) }),
+      (_, input) => ({ by: input.number ?? (input.isLikely(0.3) ? -1 : 1) }),
       (value) => inWords([String(value)]),
     ),
   "set-operations": () =>
-    new Applied(
+    new OperationAdapter(
       new OrSet(),
       setCodec,
-      (set, idea) => {
-        const old = idea.tired(set.value);
-        return old === undefined ? set.add(idea.word) : set.remove(old);
+      (set, input) => {
+        const old = input.tired(set.value);
+        return old === undefined ? set.add(input.word) : set.remove(old);
       },
       (value) => inWords([...value].sort()),
     ),
   "map-operations": () =>
-    new Applied(
+    new OperationAdapter(
       new LwwMap<string>(),
       mapCodec,
-      (map, idea) => {
-        const old = idea.tired(map.value.keys());
-        const [key, value] = old === undefined ? idea.pair : [old, undefined];
+      (map, input) => {
+        const old = input.tired(map.value.keys());
+        const [key, value] = old === undefined ? input.pair : [old, undefined];
         return { key, value };
       },
       (value) => inRows(Array.from(value, (entry) => entry.join(": ")).sort()),
     ),
   "list-operations": () =>
-    new Applied(
+    new OperationAdapter(
       new List<string>(),
       listCodec,
-      (list, idea) => {
+      (list, input) => {
         const { length } = list.value;
-        const old = idea.tired(list.value.keys());
+        const old = input.tired(list.value.keys());
         return old === undefined
-          ? list.insert(idea.between(0, length), idea.word)
+          ? list.insert(input.between(0, length), input.word)
           : list.delete(old);
       },
       inRows,
     ),
 };
 
-class Applied<Op, Value, Type extends OpBased<Op, Value>> implements OperationValue {
+class OperationAdapter<Op, Value, Type extends OpBased<Op, Value>> implements OperationValue {
   readonly #value: Type;
   readonly #codec: OperationCodec<Op>;
-  readonly #draft: (value: Type, idea: Idea) => Op | undefined;
+  readonly #draft: (value: Type, input: EditInput) => Op | undefined;
   readonly #show: (value: Value) => Shown;
 
   constructor(
     value: Type & OpBased<Op, Value>,
     codec: OperationCodec<Op>,
-    draft: (value: Type, idea: Idea) => Op | undefined,
+    draft: (value: Type, input: EditInput) => Op | undefined,
     show: (value: Value) => Shown,
   ) {
     this.#value = value;
@@ -159,8 +159,8 @@ class Applied<Op, Value, Type extends OpBased<Op, Value>> implements OperationVa
     return this.#show(this.#value.value);
   }
 
-  draft(idea: Idea): Uint8Array<ArrayBuffer> | undefined {
-    const op = this.#draft(this.#value, idea);
+  draft(input: EditInput): Uint8Array<ArrayBuffer> | undefined {
+    const op = this.#draft(this.#value, input);
     if (op === undefined) return undefined;
     return bytesOf(this.#codec, op);
   }

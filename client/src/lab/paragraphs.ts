@@ -27,12 +27,12 @@ export const textOf = (text: Y.XmlText): string =>
 
 /** Splits the text into words. A word is bold if its first character is. */
 export function boldnessOf(text: Y.XmlText): { readonly text: string; readonly isBold: boolean }[] {
-  const letters = partsOf(text).flatMap(({ insert, attributes }) =>
+  const characters = partsOf(text).flatMap(({ insert, attributes }) =>
     Array.from(insert, (letter) => ({ letter, isBold: attributes?.bold === true })),
   );
   const words: { text: string; isBold: boolean }[] = [];
   let isInWord = false;
-  for (const { letter, isBold } of letters) {
+  for (const { letter, isBold } of characters) {
     const word = words.at(-1);
     if (letter === " ") isInWord = false;
     else if (isInWord && word !== undefined) word.text += letter;

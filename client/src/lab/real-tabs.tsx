@@ -35,7 +35,7 @@ export function RealTabs() {
       {opened > 0 && (
         <output className="lab-verdict" data-equal={areEqual(state)}>
           <Shape of={areEqual(state) ? "equal" : "syncing"} />
-          {verdictWords(state)}
+          {verdictLabel(state)}
         </output>
       )}
       {opened > 0 && opened < crewTabs && (
@@ -53,7 +53,7 @@ export function RealTabs() {
                 <StateHash hash={tab.hash.slice(0, 6)} />
               </header>
               <p className="text-caption">{tab.text || "Nothing is written yet."}</p>
-              <p className="text-caption">{tabWords(tab)}</p>
+              <p className="text-caption">{tabLabel(tab)}</p>
             </li>
           ))}
         </ul>
@@ -83,14 +83,14 @@ function openWindow(address: string, name: string): boolean {
   const at = Number(name.at(-1)) - 1;
   const left = (at % 2) * size.width;
   const top = Math.floor(at / 2) * size.height;
-  const how = `popup,width=${size.width},height=${size.height},left=${left},top=${top}`;
-  return open(address, name, how) !== null;
+  const features = `popup,width=${size.width},height=${size.height},left=${left},top=${top}`;
+  return open(address, name, features) !== null;
 }
 
 const areEqual = ({ tabs }: CrewState): boolean =>
   tabs.length > 1 && new Set(tabs.map(({ hash }) => hash)).size === 1;
 
-function verdictWords(state: CrewState): string {
+function verdictLabel(state: CrewState): string {
   const { tabs, isWorking, closed } = state;
   if (tabs.length < 2) return "The tabs are opening.";
   const since = closed === undefined ? "" : ` Leader tab ${closed} was closed.`;
@@ -99,7 +99,7 @@ function verdictWords(state: CrewState): string {
   return `${tabs.length} tabs show ${states} different states${isWorking ? "" : ", and writing has stopped"}.${since}`;
 }
 
-function tabWords({ leads, isOffline, isSilent }: CrewTab): string {
+function tabLabel({ leads, isOffline, isSilent }: CrewTab): string {
   const words = [isSilent && "loading or closed", leads && "leads", isOffline && "offline"];
   return words.filter((word) => word !== false).join(", ") || "follows";
 }

@@ -5,7 +5,7 @@
  */
 import recording from "./two-people.json" with { type: "json" };
 
-export interface Hand {
+export interface RecordedTypist {
   /** The line of the initial text at whose end this typist starts. */
   readonly line: number;
   /** ⌫ deletes a character, and ↓ moves to the end of the next line. */
@@ -13,7 +13,12 @@ export interface Hand {
 }
 
 export const recordedBefore: readonly string[] = recording.before;
-export const hands: readonly Hand[] = [recording.first, recording.second].map(({ line, keys }) => ({
-  line,
-  keys: Array.from(keys),
-}));
+export const recordedTypists: readonly RecordedTypist[] = [recording.first, recording.second].map(
+  ({ line, keys }) => ({
+    line,
+    keys: Array.from(keys),
+  }),
+);
+
+/** @public Former names, for programs written against earlier releases. */
+export { type RecordedTypist as Hand, recordedTypists as hands };

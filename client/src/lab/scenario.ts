@@ -103,49 +103,51 @@ export function pathOfScenario(scenario: Scenario): string {
     replicas: String(replicas),
     by: topology,
     document,
-    network: networkWords(network),
+    network: formatNetwork(network),
     writes: String(writes),
     ...(isTalkative && { here: "1" }),
-    ...(steps.length > 0 && { do: steps.map(stepWords).join("!") }),
+    ...(steps.length > 0 && { do: steps.map(formatStep).join("!") }),
   });
   return `${labPath}/${query.toString()}`;
 }
 
 /** Parses a URL fragment. Returns undefined if it is invalid or from a later version. */
-export function scenarioIn(path: string): Scenario | undefined {
+export function parseScenario(path: string): Scenario | undefined {
   const query = new URLSearchParams(path.slice(labPath.length + 1));
   if (query.get("v") !== "1") return undefined;
-  const number = (name: string, most: number) => wholeIn(query.get(name) ?? "", 0, most);
+  const number = (name: string, most: number) => parseInteger(query.get(name) ?? "", 0, most);
   const seed = number("seed", 0xffff_ffff);
-  const replicas = wholeIn(query.get("replicas") ?? "", 2, replicasMax);
+  const replicas = parseInteger(query.get("replicas") ?? "", 2, replicasMax);
   const topology = topologies.find((each) => each === query.get("by"));
   const document = documentKinds.find((each) => each === query.get("document"));
-  const network = networkIn((query.get("network") ?? "").split("-"));
+  const network = parseNetwork((query.get("network") ?? "").split("-"));
   const writes = number("writes", 6_000);
-  const words = query.get("do");
-  const steps = words === null ? [] : words.split("!").slice(0, stepsMax).map(stepIn);
-  const isWhole = steps.every((step) => step !== undefined);
+  const encoded = query.get("do");
+  const steps = encoded === null ? [] : encoded.split("!").slice(0, stepsMax).map(parseStep);
+  const areStepsValid = steps.every((step) => step !== undefined);
   if (seed === undefined || replicas === undefined || writes === undefined) return undefined;
-  if (!topology || !document || !network || !isWhole) return undefined;
+  if (!topology || !document || !network || !areStepsValid) return undefined;
   const isTalkative = query.get("here") === "1";
   return { seed, replicas, topology, document, network, writes, isTalkative, steps };
 }
 
-const networkWords = ({ latencyMs, jitterMs, lossPercent, twicePercent }: Network): string =>
+const formatNetwork = ({ latencyMs, jitterMs, lossPercent, twicePercent }: Network): string =>
   [latencyMs, jitterMs, lossPercent, ...(twicePercent > 0 ? [twicePercent] : [])].join("-");
 
-function networkIn([latency, jitter, loss, twice = "0"]: readonly string[]): Network | undefined {
-  const latencyMs = wholeIn(latency, 0, 10_000);
-  const jitterMs = wholeIn(jitter, 0, 10_000);
-  const lossPercent = wholeIn(loss, 0, 90);
-  const twicePercent = wholeIn(twice, 0, 100);
+function parseNetwork([latency, jitter, loss, twice = "0"]: readonly string[]):
+  | Network
+  | undefined {
+  const latencyMs = parseInteger(latency, 0, 10_000);
+  const jitterMs = parseInteger(jitter, 0, 10_000);
+  const lossPercent = parseInteger(loss, 0, 90);
+  const twicePercent = parseInteger(twice, 0, 100);
   if (latencyMs === undefined || jitterMs === undefined) return undefined;
   if (lossPercent === undefined || twicePercent === undefined) return undefined;
   return { latencyMs, jitterMs, lossPercent, twicePercent };
 }
 
 /** Encodes a step as `time.kind.details…`. */
-function stepWords(step: Step): string {
+function formatStep(step: Step): string {
   return [String(step.atMs), step.kind, ...detailsOf(step)].join(".");
 }
 
@@ -153,16 +155,16 @@ function detailsOf(step: Step): string[] {
   switch (step.kind) {
     case "cut":
     case "heal":
-      return [partyWords(step.of), ...(step.from ? [partyWords(step.from)] : [])];
+      return [formatParties(step.of), ...(step.from ? [formatParties(step.from)] : [])];
     case "freeze":
     case "wake":
     case "stop":
     case "start":
     case "backup":
     case "restore":
-      return [partyWords(step.of)];
+      return [formatParties(step.of)];
     case "clock":
-      return [partyWords(step.of), String(step.aheadHours)];
+      return [formatParties(step.of), String(step.aheadHours)];
     case "copy":
       return [String(step.of)];
     case "write":
@@ -173,23 +175,23 @@ function detailsOf(step: Step): string[] {
       ];
     case "network":
       return [
-        networkWords(step.network),
-        ...(step.of ? [partyWords(step.of)] : []),
-        ...(step.of && step.from ? [partyWords(step.from)] : []),
+        formatNetwork(step.network),
+        ...(step.of ? [formatParties(step.of)] : []),
+        ...(step.of && step.from ? [formatParties(step.from)] : []),
       ];
     case "pace":
       return [String(step.writes)];
   }
 }
 
-function stepIn(words: string): Step | undefined {
-  const [time, kind, first = "", second, third] = words.split(".");
-  const atMs = wholeIn(time, 0, dayMs);
-  const action = atMs === undefined ? undefined : actionIn(kind, first, second, third);
+function parseStep(encoded: string): Step | undefined {
+  const [time, kind, first = "", second, third] = encoded.split(".");
+  const atMs = parseInteger(time, 0, dayMs);
+  const action = atMs === undefined ? undefined : parseAction(kind, first, second, third);
   return action === undefined || atMs === undefined ? undefined : { ...action, atMs };
 }
 
-function actionIn(
+function parseAction(
   kind: string | undefined,
   first: string,
   second: string | undefined,
@@ -198,8 +200,8 @@ function actionIn(
   switch (kind) {
     case "cut":
     case "heal": {
-      const of = partiesIn(first);
-      const from = second === undefined ? undefined : partiesIn(second);
+      const of = parseParties(first);
+      const from = second === undefined ? undefined : parseParties(second);
       if (of === undefined || (second !== undefined && from === undefined)) return undefined;
       return from === undefined ? { kind, of } : { kind, of, from };
     }
@@ -209,35 +211,35 @@ function actionIn(
     case "start":
     case "backup":
     case "restore": {
-      const of = partiesIn(first);
+      const of = parseParties(first);
       return of && { kind, of };
     }
     case "clock": {
-      const of = partiesIn(first);
-      const hours = wholeIn(second?.replace("-", ""), 0, aheadHoursMax);
+      const of = parseParties(first);
+      const hours = parseInteger(second?.replace("-", ""), 0, aheadHoursMax);
       if (of === undefined || hours === undefined) return undefined;
       return { kind, of, aheadHours: second?.startsWith("-") ? -hours : hours };
     }
     case "copy": {
-      const of = wholeIn(first, 0, 99);
+      const of = parseInteger(first, 0, 99);
       return of === undefined ? undefined : { kind, of };
     }
     case "write": {
-      const of = wholeIn(first, 0, 99);
-      const text = textIn(second ?? "");
+      const of = parseInteger(first, 0, 99);
+      const text = parseText(second ?? "");
       return of === undefined || text === undefined ? undefined : { kind, of, text };
     }
     case "network": {
-      const network = networkIn(first.split("-"));
-      const of = second === undefined ? undefined : partiesIn(second);
-      const from = third === undefined ? undefined : partiesIn(third);
+      const network = parseNetwork(first.split("-"));
+      const of = second === undefined ? undefined : parseParties(second);
+      const from = third === undefined ? undefined : parseParties(third);
       if (network === undefined || (second !== undefined && of === undefined)) return undefined;
       if (third !== undefined && from === undefined) return undefined;
       if (of === undefined) return { kind, network };
       return from === undefined ? { kind, network, of } : { kind, network, of, from };
     }
     case "pace": {
-      const writes = wholeIn(first, 0, 6_000);
+      const writes = parseInteger(first, 0, 6_000);
       return writes === undefined ? undefined : { kind, writes };
     }
     default:
@@ -246,30 +248,33 @@ function actionIn(
 }
 
 /** Relays are written as `r`, `r2` and so on. */
-const partyWords = (parties: Parties): string =>
+const formatParties = (parties: Parties): string =>
   parties
     .map((party) => (party >= 0 ? String(party) : party === -1 ? "r" : `r${-party}`))
     .join("_");
 
-function partiesIn(words: string): Parties | undefined {
-  const parties = words.split("_").map((word) => {
+function parseParties(encoded: string): Parties | undefined {
+  const parties = encoded.split("_").map((word) => {
     if (word === "r") return -1;
-    const relay = word.startsWith("r") ? wholeIn(word.slice(1), 2, 9) : undefined;
-    return relay === undefined ? wholeIn(word, 0, 99) : -relay;
+    const relay = word.startsWith("r") ? parseInteger(word.slice(1), 2, 9) : undefined;
+    return relay === undefined ? parseInteger(word, 0, 99) : -relay;
   });
   return parties.every((party) => party !== undefined) ? parties : undefined;
 }
 
-function textIn(words: string): string | undefined {
+function parseText(encoded: string): string | undefined {
   try {
-    return decodeURIComponent(words).slice(0, textMax);
+    return decodeURIComponent(encoded).slice(0, textMax);
   } catch {
     return undefined;
   }
 }
 
-function wholeIn(word: string | undefined, least: number, most: number): number | undefined {
+function parseInteger(word: string | undefined, least: number, most: number): number | undefined {
   if (word === undefined || !/^\d{1,10}$/.test(word)) return undefined;
   const value = Number(word);
   return value >= least && value <= most ? value : undefined;
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { parseScenario as scenarioIn };

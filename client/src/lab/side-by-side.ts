@@ -24,10 +24,10 @@ import {
   type OperationCodec,
   setCodec,
 } from "./operations.ts";
-import { hands, recordedBefore } from "./recording.ts";
+import { recordedTypists, recordedBefore } from "./recording.ts";
 import { editList, listType } from "./states.ts";
 
-export interface Way {
+export interface BenchmarkResult {
   readonly name: string;
   /** The mean bytes per change. */
   readonly bytesEach: number;
@@ -37,7 +37,7 @@ export interface Way {
 
 export interface SideBySide {
   readonly what: string;
-  readonly ways: readonly Way[];
+  readonly ways: readonly BenchmarkResult[];
   /** Whether all methods produced the same value. Anything else is a bug. */
   readonly isEqual: boolean;
 }
@@ -50,53 +50,53 @@ const authors = Array.from({ length: 3 }, (_, at) =>
 /** The benchmarks as separate functions, so that the page can repaint between them. */
 export const comparisons: readonly (() => SideBySide)[] = [
   () => {
-    const words = (value: number) => String(value);
-    return besides("A counter", {
-      ops: inOperations(new Counter(), new Counter(), () => ({ by: 1 }), counterCodec, words),
-      states: inStates(pnCounter, (state, { replica }) => pnCounter.add(state, replica, 1), words),
+    const format = (value: number) => String(value);
+    return compare("A counter", {
+      ops: inOperations(new Counter(), new Counter(), () => ({ by: 1 }), counterCodec, format),
+      states: inStates(pnCounter, (state, { replica }) => pnCounter.add(state, replica, 1), format),
     });
   },
   () => {
-    const words = (value: ReadonlySet<string>) => [...value].sort().join();
+    const format = (value: ReadonlySet<string>) => [...value].sort().join();
     const writer = new OrSet();
     const write = (_: OpId, at: number) =>
       (at % 3 === 2 ? writer.remove(elementAt(at - 1)) : undefined) ?? writer.add(elementAt(at));
-    return besides("A set", {
-      ops: inOperations(writer, new OrSet(), write, setCodec, words),
+    return compare("A set", {
+      ops: inOperations(writer, new OrSet(), write, setCodec, format),
       states: inStates(
         orSet,
         (state, { replica }, at) =>
           at % 3 === 2
             ? orSet.remove(state, elementAt(at - 1))
             : orSet.add(state, replica, elementAt(at)),
-        words,
+        format,
       ),
     });
   },
   () => {
-    const words = (value: ReadonlyMap<string, string>) =>
+    const format = (value: ReadonlyMap<string, string>) =>
       [...value]
         .map((entry) => entry.join(": "))
         .sort()
         .join();
     const texts = lwwMap(textValue);
-    return besides("A map", {
+    return compare("A map", {
       ops: inOperations(
         new LwwMap<string>(),
         new LwwMap<string>(),
         (_, at) => ({ key: elementAt(at), value: `value ${at}` }),
         mapCodec,
-        words,
+        format,
       ),
       states: inStates(
         texts,
         (_, id, at) => texts.set({ id, lamport: at + 1 }, elementAt(at), `value ${at}`),
-        words,
+        format,
       ),
     });
   },
   () => {
-    const words = (value: readonly string[]) => value.join();
+    const format = (value: readonly string[]) => value.join();
     const writer = new List<string>();
     const edit = (list: List<string>, at: number) => {
       const { length } = list.value;
@@ -104,12 +104,12 @@ export const comparisons: readonly (() => SideBySide)[] = [
         ? list.delete((at * 5) % length)
         : list.insert((at * 7) % (length + 1), elementAt(at));
     };
-    return besides("A list", {
-      ops: inOperations(writer, new List<string>(), (_, at) => edit(writer, at), listCodec, words),
+    return compare("A list", {
+      ops: inOperations(writer, new List<string>(), (_, at) => edit(writer, at), listCodec, format),
       states: inStates(
         listType,
         (state, id, at) => editList(state, id, (list) => edit(list, at)),
-        words,
+        format,
         // A `List` merges in place, without copying the state.
         () => new List<string>(),
       ),
@@ -127,11 +127,11 @@ const idAt = (at: number): OpId => ({
 const each = Array.from({ length: changes }, (_, at) => at);
 
 interface Outcome {
-  readonly ways: readonly Way[];
+  readonly ways: readonly BenchmarkResult[];
   readonly shown: readonly string[];
 }
 
-const besides = (what: string, { ops, states }: { ops: Outcome; states: Outcome }): SideBySide => ({
+const compare = (what: string, { ops, states }: { ops: Outcome; states: Outcome }): SideBySide => ({
   what,
   ways: [...ops.ways, ...states.ways],
   isEqual: new Set([...ops.shown, ...states.shown]).size === 1,
@@ -142,7 +142,7 @@ function inOperations<Op, Value>(
   reader: OpBased<Op, Value>,
   write: (id: OpId, at: number) => Op,
   codec: OperationCodec<Op>,
-  words: (value: Value) => string,
+  format: (value: Value) => string,
 ): Outcome {
   const written = each.map((at): Delivered<Op> => {
     const delivered = { id: idAt(at), lamport: at + 1, op: write(idAt(at), at) };
@@ -153,14 +153,14 @@ function inOperations<Op, Value>(
   const ms = timed(() => written.forEach((delivered) => reader.apply(delivered)));
   return {
     ways: [{ name: "operations", bytesEach: bytes / changes, ms }],
-    shown: [words(writer.value), words(reader.value)],
+    shown: [format(writer.value), format(reader.value)],
   };
 }
 
 function inStates<State, Value>(
   type: StateType<State, Value>,
   mutate: (state: State, id: OpId, at: number) => State,
-  words: (value: Value) => string,
+  format: (value: Value) => string,
   newReader: () => StateBased<State, Value> = () => new Replicated(type),
 ): Outcome {
   const writer = new Replicated(type);
@@ -170,13 +170,13 @@ function inStates<State, Value>(
     deltas.push(writer.change((state) => mutate(state, idAt(at), at)));
     states.push(writer.state);
   }
-  const taking = (name: string, all: readonly State[]) => {
+  const measure = (name: string, all: readonly State[]) => {
     const reader = newReader();
     const ms = timed(() => all.forEach((state) => reader.merge(state)));
     const bytes = all.reduce((sum, state) => sum + type.encode(state).length, 0);
-    return { way: { name, bytesEach: bytes / changes, ms }, shown: words(reader.value) };
+    return { way: { name, bytesEach: bytes / changes, ms }, shown: format(reader.value) };
   };
-  const both = [taking("deltas", deltas), taking("whole states", states)];
+  const both = [measure("deltas", deltas), measure("whole states", states)];
   return { ways: both.map(({ way }) => way), shown: both.map(({ shown }) => shown) };
 }
 
@@ -190,8 +190,10 @@ interface Edit {
 /** Interleaves the two typists' keystrokes, as if each key reached both before the next. */
 function recordedEdits(): { readonly edits: readonly Edit[]; readonly before: string } {
   const before = recordedBefore.join("\n");
-  const carets = hands.map(({ line }) => recordedBefore.slice(0, line + 1).join("\n").length);
-  const keys = hands.map((hand) => hand.keys);
+  const carets = recordedTypists.map(
+    ({ line }) => recordedBefore.slice(0, line + 1).join("\n").length,
+  );
+  const keys = recordedTypists.map((hand) => hand.keys);
   const edits: Edit[] = [];
   const longest = Math.max(...keys.map(({ length }) => length));
   for (let turn = 0; turn < longest; turn++) {
@@ -246,7 +248,9 @@ function inYjs(edits: readonly Edit[], before: string) {
 
 function inAutomerge(edits: readonly Edit[], before: string) {
   const base = A.from({ text: before }, { actor: "ff".repeat(16) });
-  const docs = hands.map((_, author) => A.clone(base, { actor: `0${author}`.repeat(16) }));
+  const docs = recordedTypists.map((_, author) =>
+    A.clone(base, { actor: `0${author}`.repeat(16) }),
+  );
   let reader = A.clone(base);
   const made: Uint8Array[] = [];
   for (const { author, at, removes, inserts } of edits) {
@@ -276,3 +280,6 @@ function timed(run: () => void): number {
   run();
   return performance.now() - beganAt;
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export type { BenchmarkResult as Way };

@@ -18,7 +18,7 @@ import { pnCounter } from "@skein/shared/crdt/lattice/pn-counter.ts";
 import { textValue } from "@skein/shared/crdt/lattice/state-codec.ts";
 import { listCodec } from "@skein/shared/crdt/op/list-codec.ts";
 import { List, type ListOperation, type ListState } from "@skein/shared/crdt/op/list.ts";
-import type { Idea } from "./idea.ts";
+import type { EditInput } from "./idea.ts";
 import type { StateKind } from "./scenario.ts";
 import { inRows, inWords, type Shown } from "./shown-value.ts";
 
@@ -28,7 +28,7 @@ export interface StateValue {
   /** The canonical encoding of the whole state. */
   readonly bytes: Uint8Array<ArrayBuffer>;
   /** Applies an edit. Returns the size of its delta in bytes. */
-  change(by: OpId, idea: Idea): number;
+  change(by: OpId, input: EditInput): number;
   /** Merges a remote state. Returns false if it is malformed. */
   merge(bytes: Uint8Array): boolean;
 }
@@ -54,81 +54,82 @@ function listOf(...states: readonly ListState<string>[]): List<string> {
 
 export const newState: Readonly<Record<StateKind, () => StateValue>> = {
   maximum: () =>
-    new Changed(
+    new StateAdapter(
       maxRegister,
-      (state, _, idea) => idea.number ?? state + idea.between(1, 5),
+      (state, _, input) => input.number ?? state + input.between(1, 5),
       (value) => inWords([String(value)]),
     ),
   latest: () =>
-    new Changed(
+    new StateAdapter(
       latest,
-      (state, id, idea) => latest.write({ id, lamport: (state?.lamport ?? 0) + 1 }, idea.words),
+      (state, id, input) => latest.write({ id, lamport: (state?.lamport ?? 0) + 1 }, input.words),
       (value) => inWords(value === undefined ? [] : [value]),
     ),
   "at-once": () =>
-    new Changed(
+    new StateAdapter(
       atOnce,
-      (state, { replica }, idea) => atOnce.write(state, replica, idea.words),
+      (state, { replica }, input) => atOnce.write(state, replica, input.words),
       (values) => inRows([...values].sort()),
     ),
   upwards: () =>
-    new Changed(
+    new StateAdapter(
       gCounter,
-      (state, { replica }, idea) => gCounter.increment(state, replica, Math.abs(idea.number ?? 1)),
+      (state, { replica }, input) =>
+        gCounter.increment(state, replica, Math.abs(input.number ?? 1)),
       (value) => inWords([String(value)]),
     ),
   counter: () =>
-    new Changed(
+    new StateAdapter(
       pnCounter,
-      (state, { replica }, idea) =>
-        pnCounter.add(state, replica, idea.number ?? (idea.isLikely(0.3) ? -1 : 1)),
+      (state, { replica }, input) =>
+        pnCounter.add(state, replica, input.number ?? (input.isLikely(0.3) ? -1 : 1)),
       (value) => inWords([String(value)]),
     ),
   growing: () =>
-    new Changed(
+    new StateAdapter(
       gSet,
-      (state, _, idea) => gSet.add(state, idea.words),
+      (state, _, input) => gSet.add(state, input.words),
       (value) => inRows([...value].sort()),
     ),
   set: () =>
-    new Changed(
+    new StateAdapter(
       orSet,
-      (state, { replica }, idea) => {
-        const old = idea.tired(orSet.valueOf(state));
-        return old === undefined ? orSet.add(state, replica, idea.word) : orSet.remove(state, old);
+      (state, { replica }, input) => {
+        const old = input.tired(orSet.valueOf(state));
+        return old === undefined ? orSet.add(state, replica, input.word) : orSet.remove(state, old);
       },
       (value) => inWords([...value].sort()),
     ),
   map: () =>
-    new Changed(
+    new StateAdapter(
       settings,
-      (state, id, idea) => {
+      (state, id, input) => {
         const lamport = Math.max(0, ...Array.from(state.values(), (each) => each.lamport)) + 1;
-        const old = idea.tired(settings.valueOf(state).keys());
-        const [key, value] = old === undefined ? idea.pair : [old, undefined];
+        const old = input.tired(settings.valueOf(state).keys());
+        const [key, value] = old === undefined ? input.pair : [old, undefined];
         return settings.set({ id, lamport }, key, value);
       },
       (value) => inRows(Array.from(value, (entry) => entry.join(": ")).sort()),
     ),
   tallies: () =>
-    new Changed(
+    new StateAdapter(
       tallies,
-      (state, { replica }, idea) => {
-        const old = idea.tired(tallies.valueOf(state).keys());
+      (state, { replica }, input) => {
+        const old = input.tired(tallies.valueOf(state).keys());
         if (old !== undefined) return tallies.remove(state, old);
-        return tallies.update(state, idea.word, (inner) => embeddedCounter.add(inner, replica, 1));
+        return tallies.update(state, input.word, (inner) => embeddedCounter.add(inner, replica, 1));
       },
       (value) => inRows(Array.from(value, (entry) => entry.join(": ")).sort()),
     ),
   list: () =>
-    new Changed(
+    new StateAdapter(
       listType,
-      (state, id, idea) =>
+      (state, id, input) =>
         editList(state, id, (list) => {
           const { length } = list.value;
-          const old = idea.tired(list.value.keys());
+          const old = input.tired(list.value.keys());
           return old === undefined
-            ? list.insert(idea.between(0, length), idea.word)
+            ? list.insert(input.between(0, length), input.word)
             : list.delete(old);
         }),
       inRows,
@@ -149,15 +150,15 @@ export function editList(
   return { ...listType.bottom, elements };
 }
 
-class Changed<State, Value> implements StateValue {
+class StateAdapter<State, Value> implements StateValue {
   readonly #type: StateType<State, Value>;
   readonly #replicated: Replicated<State, Value>;
-  readonly #mutate: (state: State, by: OpId, idea: Idea) => State;
+  readonly #mutate: (state: State, by: OpId, input: EditInput) => State;
   readonly #show: (value: Value) => Shown;
 
   constructor(
     type: StateType<State, Value>,
-    mutate: (state: State, by: OpId, idea: Idea) => State,
+    mutate: (state: State, by: OpId, input: EditInput) => State,
     show: (value: Value) => Shown,
   ) {
     this.#type = type;
@@ -174,8 +175,8 @@ class Changed<State, Value> implements StateValue {
     return this.#type.encode(this.#replicated.state);
   }
 
-  change(by: OpId, idea: Idea): number {
-    const delta = this.#replicated.change((state) => this.#mutate(state, by, idea));
+  change(by: OpId, input: EditInput): number {
+    const delta = this.#replicated.change((state) => this.#mutate(state, by, input));
     return this.#type.encode(delta).length;
   }
 

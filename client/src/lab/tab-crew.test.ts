@@ -1,17 +1,17 @@
 import { expect, it, onTestFinished, vi } from "vitest";
 import { Prng } from "@skein/shared/simulated/prng.ts";
 import { crewTabs, TabCrew } from "./tab-crew.ts";
-import { type TabTalk, talkName } from "./tab-talk.ts";
+import { type LabTabMessage, labChannelName } from "./tab-talk.ts";
 
 it("a tab that was loading when all were closed is closed when it is back", async () => {
   const crew = new TabCrew({ dice: new Prng(1), now: () => 0, open: () => true });
-  const tab = new BroadcastChannel(talkName);
+  const tab = new BroadcastChannel(labChannelName);
   onTestFinished(() => {
     crew.close();
     tab.close();
   });
-  const heard: TabTalk[] = [];
-  const listen = ({ data }: MessageEvent<TabTalk>) => heard.push(data);
+  const heard: LabTabMessage[] = [];
+  const listen = ({ data }: MessageEvent<LabTabMessage>) => heard.push(data);
   tab.addEventListener("message", listen);
   crew.begin();
   crew.end();
@@ -19,7 +19,7 @@ it("a tab that was loading when all were closed is closed when it is back", asyn
   // Of these it has heard nothing.
   heard.length = 0;
   const shows = { tab: 2, hash: "", text: "", leads: false, isOffline: false };
-  tab.postMessage({ kind: "shows", ...shows } satisfies TabTalk);
+  tab.postMessage({ kind: "shows", ...shows } satisfies LabTabMessage);
   await vi.waitFor(() => expect(heard).toMatchObject([{ tab: 2, deed: "close" }]), 5_000);
   expect(crew.state.get().tabs).toEqual([]);
 });

@@ -5,11 +5,17 @@
  */
 import type { Random } from "@skein/shared/env.ts";
 import { Cell } from "../platform/observable.ts";
-import { aWord, between } from "./idea.ts";
-import { labDevice, type TabDeed, type TabTalk, type TabWord, talkName } from "./tab-talk.ts";
+import { randomWord, between } from "./idea.ts";
+import {
+  labDevice,
+  type LabTabCommand,
+  type LabTabMessage,
+  type LabTabReport,
+  labChannelName,
+} from "./tab-talk.ts";
 
 export const crewTabs = 4;
-const deedEveryMs = 700;
+const commandEveryMs = 700;
 const offlineMs = 3_000;
 /** The run starts when all tabs are open, or after this timeout. */
 const openWithinMs = 90_000;
@@ -19,7 +25,7 @@ const workMs = 30_000;
 const silentMs = 3_000;
 const goneMs = 15_000;
 
-export interface CrewTab extends TabWord {
+export interface CrewTab extends LabTabReport {
   readonly isSilent: boolean;
 }
 
@@ -41,14 +47,14 @@ export interface CrewPorts {
   readonly open: (address: string, name: string) => boolean;
 }
 
-const deedsShown = 6;
+const commandsShown = 6;
 const idle: CrewState = { tabs: [], isWorking: false, deeds: [], opened: 0, closed: undefined };
 
 export class TabCrew {
   readonly state = new Cell<CrewState>(idle);
   readonly #ports: CrewPorts;
-  readonly #channel = new BroadcastChannel(talkName);
-  readonly #heard = new Map<number, { readonly word: TabWord; readonly atMs: number }>();
+  readonly #channel = new BroadcastChannel(labChannelName);
+  readonly #reports = new Map<number, { readonly word: LabTabReport; readonly atMs: number }>();
   /**
    * Until when to repeat "close" to a tab. It expires, because a lab in another page uses the same
    * tab numbers.
@@ -61,12 +67,12 @@ export class TabCrew {
 
   constructor(ports: CrewPorts) {
     this.#ports = ports;
-    this.#channel.addEventListener("message", ({ data }: MessageEvent<TabTalk>) => {
+    this.#channel.addEventListener("message", ({ data }: MessageEvent<LabTabMessage>) => {
       if (data.kind !== "shows") return;
       // The tab was loading and missed the command to close.
       if (ports.now() < (this.#closingUntilMs.get(data.tab) ?? 0))
-        return this.#tell(data.tab, "close", "");
-      this.#heard.set(data.tab, { word: data, atMs: ports.now() });
+        return this.#send(data.tab, "close", "");
+      this.#reports.set(data.tab, { word: data, atMs: ports.now() });
       this.#show({});
     });
   }
@@ -79,10 +85,10 @@ export class TabCrew {
     }
     this.#openedAtMs = this.#ports.now();
     this.#beganAtMs = undefined;
-    this.#heard.clear();
+    this.#reports.clear();
     this.#closingUntilMs.clear();
     clearInterval(this.#timer);
-    this.#timer = setInterval(() => this.#turn(), deedEveryMs);
+    this.#timer = setInterval(() => this.#tick(), commandEveryMs);
     this.#show({ opened, isWorking: opened > 0, deeds: [], closed: undefined });
   }
 
@@ -97,62 +103,63 @@ export class TabCrew {
     this.#closingUntilMs.clear();
   }
 
-  #turn(): void {
+  #tick(): void {
     const { dice, now } = this.#ports;
-    const here = this.state.get().tabs.filter(({ isSilent }) => !isSilent);
-    const one = here[between(dice, 0, here.length - 1)];
+    const responsive = this.state.get().tabs.filter(({ isSilent }) => !isSilent);
+    const one = responsive[between(dice, 0, responsive.length - 1)];
     this.#show({});
     if (one === undefined) return;
     const { opened, closed } = this.state.get();
     const isLate = now() - this.#openedAtMs > openWithinMs;
-    if (this.#beganAtMs === undefined && here.length < opened && !isLate) return;
+    if (this.#beganAtMs === undefined && responsive.length < opened && !isLate) return;
     this.#beganAtMs ??= now();
     const workedMs = now() - this.#beganAtMs;
     if (workedMs > workMs) {
       // Bring back any tab that is still offline at the end.
-      for (const { tab, isOffline } of here) if (isOffline) this.#tell(tab, "come online", "");
+      for (const { tab, isOffline } of responsive)
+        if (isOffline) this.#send(tab, "come online", "");
       this.#show({ isWorking: false });
       return;
     }
     if (closed === undefined && workedMs > workMs / 2) {
-      const leader = here.find(({ leads }) => leads);
-      if (leader !== undefined && here.length > 2) {
+      const leader = responsive.find(({ leads }) => leads);
+      if (leader !== undefined && responsive.length > 2) {
         this.#show({ closed: leader.tab });
         return this.#do(leader.tab, "close", "(the leader) closes");
       }
     }
-    const luck = dice.fraction();
-    if (luck < 0.08) return this.#do(one.tab, "reload", "reloads");
-    if (luck < 0.16 && !one.isOffline) {
-      setTimeout(() => this.#tell(one.tab, "come online", ""), offlineMs);
+    const roll = dice.fraction();
+    if (roll < 0.08) return this.#do(one.tab, "reload", "reloads");
+    if (roll < 0.16 && !one.isOffline) {
+      setTimeout(() => this.#send(one.tab, "come online", ""), offlineMs);
       return this.#do(one.tab, "go offline", "takes the device offline for 3 s");
     }
-    const word = aWord(dice);
-    if (luck < 0.4) return this.#do(one.tab, "say", `says “${word}”`, word);
+    const word = randomWord(dice);
+    if (roll < 0.4) return this.#do(one.tab, "say", `says “${word}”`, word);
     this.#do(one.tab, "write", `writes “${word}”`, word);
   }
 
-  #do(tab: number, deed: TabDeed, words: string, word = ""): void {
+  #do(tab: number, deed: LabTabCommand, words: string, word = ""): void {
     if (deed === "close") this.#closeTab(tab);
-    else this.#tell(tab, deed, word);
-    const deeds = [`Tab ${tab} ${words}`, ...this.state.get().deeds].slice(0, deedsShown);
+    else this.#send(tab, deed, word);
+    const deeds = [`Tab ${tab} ${words}`, ...this.state.get().deeds].slice(0, commandsShown);
     this.#show({ deeds });
   }
 
   #closeTab(tab: number): void {
-    this.#tell(tab, "close", "");
-    this.#heard.delete(tab);
+    this.#send(tab, "close", "");
+    this.#reports.delete(tab);
     this.#closingUntilMs.set(tab, this.#ports.now() + 2 * goneMs);
   }
 
-  #tell(tab: number, deed: TabDeed, word: string): void {
-    this.#channel.postMessage({ kind: "do", tab, deed, word } satisfies TabTalk);
+  #send(tab: number, deed: LabTabCommand, word: string): void {
+    this.#channel.postMessage({ kind: "do", tab, deed, word } satisfies LabTabMessage);
   }
 
   #show(part: Partial<CrewState>): void {
     const now = this.#ports.now();
-    for (const [tab, { atMs }] of this.#heard) if (now - atMs > goneMs) this.#heard.delete(tab);
-    const tabs = [...this.#heard]
+    for (const [tab, { atMs }] of this.#reports) if (now - atMs > goneMs) this.#reports.delete(tab);
+    const tabs = [...this.#reports]
       .sort(([one], [two]) => one - two)
       .map(([, { word, atMs }]) => ({ ...word, isSilent: now - atMs > silentMs }));
     this.state.set({ ...this.state.get(), ...part, tabs });

@@ -2,12 +2,12 @@
 
 /** The tabs' device, which has its own database and identity in this browser (`?replica=lab`). */
 export const labDevice = "lab";
-export const talkName = "skein-lab-tabs";
+export const labChannelName = "skein-lab-tabs";
 
-export type TabDeed = "write" | "say" | "reload" | "go offline" | "come online" | "close";
+export type LabTabCommand = "write" | "say" | "reload" | "go offline" | "come online" | "close";
 
 /** A tab's report of its current state. */
-export interface TabWord {
+export interface LabTabReport {
   readonly kind: "shows";
   readonly tab: number;
   readonly hash: string;
@@ -17,6 +17,19 @@ export interface TabWord {
   readonly isOffline: boolean;
 }
 
-export type TabTalk =
-  | TabWord
-  | { readonly kind: "do"; readonly tab: number; readonly deed: TabDeed; readonly word: string };
+export type LabTabMessage =
+  | LabTabReport
+  | {
+      readonly kind: "do";
+      readonly tab: number;
+      readonly deed: LabTabCommand;
+      readonly word: string;
+    };
+
+/** @public Former names, for programs written against earlier releases. */
+export {
+  labChannelName as talkName,
+  type LabTabCommand as TabDeed,
+  type LabTabReport as TabWord,
+  type LabTabMessage as TabTalk,
+};

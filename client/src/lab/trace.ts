@@ -15,22 +15,22 @@ export type Traced =
   | { readonly atMs: number; readonly what: "equal" | "different" };
 
 /** The number of recent events kept: a few minutes of sixteen active devices. */
-const keptMax = 100_000;
+const eventsMax = 100_000;
 
 export class Trace {
-  #kept: Traced[] = [];
-  #left = 0;
+  #events: Traced[] = [];
+  #droppedCount = 0;
 
   add(event: Traced): void {
-    this.#kept.push(event);
-    if (this.#kept.length < 2 * keptMax) return;
-    this.#left += this.#kept.length - keptMax;
-    this.#kept = this.#kept.slice(-keptMax);
+    this.#events.push(event);
+    if (this.#events.length < 2 * eventsMax) return;
+    this.#droppedCount += this.#events.length - eventsMax;
+    this.#events = this.#events.slice(-eventsMax);
   }
 
   /** `heading` is the first line. */
   lines(heading: object): string {
-    const all = [{ ...heading, leftOut: this.#left }, ...this.#kept];
+    const all = [{ ...heading, leftOut: this.#droppedCount }, ...this.#events];
     return `${all.map((each) => JSON.stringify(each)).join("\n")}\n`;
   }
 }

@@ -30,7 +30,7 @@ const unconfirmedMsMax = 10_000;
 const stepMs = 20;
 /** A longer gap between steps means that this process stalled and could not receive messages. */
 const stepMsMax = 250;
-const unopenedMax = 4_096;
+const pendingDecryptionsMax = 4_096;
 
 const running = new WeakMap<SpaceCore, CopyTurns>();
 
@@ -45,7 +45,7 @@ export class CopyTurns implements CopyCoordinator {
   #writtenTo: number;
   #evidence: keyof typeof listenMs = "none";
   #listeningSinceMs: number | undefined;
-  #told: { readonly state: TurnState; readonly atMs: number } | undefined;
+  #lastAnnounced: { readonly state: TurnState; readonly atMs: number } | undefined;
   #finishedAtMs: number | undefined;
   #timer: NodeJS.Timeout | undefined;
   /** Cryptography is asynchronous, and the queue relies on the order of frames. */
@@ -54,7 +54,7 @@ export class CopyTurns implements CopyCoordinator {
   #sent: Promise<void> = Promise.resolve();
   #steppedAtMs: number | undefined;
   #stalledMs = 0;
-  #unopened = 0;
+  #pendingDecryptions = 0;
 
   /** Undefined until the space has started syncing. */
   static of(core: SpaceCore): CopyTurns | undefined {
@@ -119,25 +119,29 @@ export class CopyTurns implements CopyCoordinator {
 
   onWhisper(publicKey: Uint8Array, whisper: Uint8Array): void {
     const { sealer, nonce, replica, device } = this.#core;
-    if (!equalBytes(publicKey, sealer.publicKey) || this.#unopened >= unopenedMax) return;
+    if (
+      !equalBytes(publicKey, sealer.publicKey) ||
+      this.#pendingDecryptions >= pendingDecryptionsMax
+    )
+      return;
     this.#suspectCopy();
     const parts = parseWhisper(whisper);
     if (isMalformed(parts) || parts.to !== replica || equalBytes(parts.nonce, nonce)) return;
     const id = toHex(parts.nonce);
-    const opening = this.#open(Uint8Array.from(whisper)).catch(device.onBug);
-    this.#unopened++;
+    const opening = this.#decrypt(Uint8Array.from(whisper)).catch(device.onBug);
+    this.#pendingDecryptions++;
     this.#afterReceived(async () => {
       const state = await opening;
-      this.#unopened--;
+      this.#pendingDecryptions--;
       if (state === undefined) return;
       if (state.phase === "idle") this.advancedAtMs = this.#now;
       const isNew = this.#queue.hear(id, state, this.#awakeMs);
       // One reply at the next step serves all who have joined by then.
-      if (isNew && this.#queue.state.phase !== "waiting") this.#told = undefined;
+      if (isNew && this.#queue.state.phase !== "waiting") this.#lastAnnounced = undefined;
     });
   }
 
-  async #open(whisper: Uint8Array): Promise<TurnState | undefined> {
+  async #decrypt(whisper: Uint8Array): Promise<TurnState | undefined> {
     const { sealer, device, tag, keyring } = this.#core;
     const verified = await verifyWhisper(device.suite, tag, sealer.publicKey, whisper);
     const plain = isRefusal(verified) ? undefined : await openWhisper(keyring, verified);
@@ -166,8 +170,12 @@ export class CopyTurns implements CopyCoordinator {
     }
     this.#listeningSinceMs ??= now;
     const hasListened = now >= this.#listeningSinceMs + listenMs[this.#evidence];
-    const claims = hasListened && this.#unopened === 0 && queue.claim(now);
-    if (this.#told?.state !== queue.state || now >= queue.repeatAtMs(this.#told.atMs)) this.#tell();
+    const claims = hasListened && this.#pendingDecryptions === 0 && queue.claim(now);
+    if (
+      this.#lastAnnounced?.state !== queue.state ||
+      now >= queue.repeatAtMs(this.#lastAnnounced.atMs)
+    )
+      this.#announce();
     if (!claims) return;
     const confirm = (): void => this.#afterReceived(() => queue.confirm());
     this.#afterSent(() => void relay.connection.whenRead(confirm));
@@ -179,13 +187,13 @@ export class CopyTurns implements CopyCoordinator {
     this.#finishedAtMs = undefined;
     this.#queue.leave(this.#awakeMs);
     this.#steppedAtMs = undefined;
-    if (this.#evidence !== "none") this.#tell();
+    if (this.#evidence !== "none") this.#announce();
   }
 
-  #tell(): void {
+  #announce(): void {
     const core = this.#core;
     const { state } = this.#queue;
-    this.#told = { state, atMs: this.#awakeMs };
+    this.#lastAnnounced = { state, atMs: this.#awakeMs };
     this.#afterSent(async () => {
       const sealed = await core.sealWhisper(encodeTurn(state), core.replica);
       this.#relay?.sendWhisper(core.sealer.publicKey, sealed);

@@ -84,7 +84,7 @@ export interface JoiningOptions {
 /** Returns the message of a permanent failure, or undefined once joined or aborted. */
 export async function join(options: JoiningOptions): Promise<string | undefined> {
   const { app, link, name, say, signal } = options;
-  let said = "";
+  let lastMessage = "";
   for (let waitMs = tryAgainMsMin; !signal.aborted; waitMs = Math.min(2 * waitMs, tryAgainMsMax)) {
     const found = await app.readInvite(link);
     if (found.kind === "invite" && app.me.get() === undefined) await app.introduce(name);
@@ -95,16 +95,16 @@ export async function join(options: JoiningOptions): Promise<string | undefined>
       return undefined;
     }
     const { title, advice } = refusalWords(joined);
-    if (!isPassing(joined)) return `${title}. ${advice}`;
-    const words = `${title}${joined.detail === "" ? "" : ` (${joined.detail})`}`;
-    if (words !== said) say(`${words}: retrying`);
-    said = words;
+    if (!isTransientRefusal(joined)) return `${title}. ${advice}`;
+    const message = `${title}${joined.detail === "" ? "" : ` (${joined.detail})`}`;
+    if (message !== lastMessage) say(`${message}: retrying`);
+    lastMessage = message;
     await pause(waitMs, signal);
   }
   return undefined;
 }
 
-export const isPassing = ({ reason }: InviteRefusal): boolean =>
+export const isTransientRefusal = ({ reason }: InviteRefusal): boolean =>
   reason === "relay unreachable" || reason === "other host unreachable" || reason === "too fast";
 
 function pause(ms: number, signal: AbortSignal): Promise<void> {
@@ -118,3 +118,6 @@ function pause(ms: number, signal: AbortSignal): Promise<void> {
     signal.addEventListener("abort", finish);
   });
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { isTransientRefusal as isPassing };

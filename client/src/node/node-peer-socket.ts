@@ -23,7 +23,7 @@ const lowWaterBytes = 65_536;
 const gatherMs = 300;
 const gatherAllMs = 5_000;
 /** The time allowed for notifying the peer that the channel closes. */
-const partWithinMs = 1_000;
+const closeWithinMs = 1_000;
 const earlyMax = 32;
 
 type NewConnection = (servers: readonly string[]) => PeerConnection;
@@ -52,50 +52,50 @@ function openPeerSocket(
   const channel = connection.createDataChannel("skein", { negotiated: true, id: 0 });
   channel.setBufferedAmountLowThreshold(lowWaterBytes);
   /** Once set, events from the library are ignored. */
-  let isOver = false;
+  let isClosed = false;
   let isDescribed = false;
-  let hasTheirs = false;
+  let hasRemoteDescription = false;
   /** Remote candidates that arrived before the remote description. */
   let early: Candidate[] = [];
   let onGathered = (): void => {};
 
-  const over = (reason: string): void => {
-    if (isOver) return;
-    isOver = true;
+  const finish = (reason: string): void => {
+    if (isClosed) return;
+    isClosed = true;
     connection.close();
     events.onClosed(reason);
   };
-  const heard =
+  const unlessClosed =
     <Args extends readonly unknown[]>(listener: (...args: Args) => void) =>
     (...args: Args): void => {
-      if (!isOver) listener(...args);
+      if (!isClosed) listener(...args);
     };
-  channel.onOpen(heard(() => events.onOpen()));
-  channel.onClosed(heard(() => over("the other device closed the channel")));
-  channel.onError(heard(() => over("the channel failed")));
-  channel.onBufferedAmountLow(heard(() => events.onDrained()));
+  channel.onOpen(unlessClosed(() => events.onOpen()));
+  channel.onClosed(unlessClosed(() => finish("the other device closed the channel")));
+  channel.onError(unlessClosed(() => finish("the channel failed")));
+  channel.onBufferedAmountLow(unlessClosed(() => events.onDrained()));
   channel.onMessage(
-    heard((message) => {
+    unlessClosed((message) => {
       // Text is not part of the protocol. Pass on a single zero byte, which the receiver rejects.
       events.onMessage(typeof message === "string" ? new Uint8Array(1) : new Uint8Array(message));
     }),
   );
   connection.onStateChange(
-    heard((state) => {
+    unlessClosed((state) => {
       if (state === "connected") events.onWay("found");
-      if (state === "failed") over("no direct way was found, or it was lost");
+      if (state === "failed") finish("no direct way was found, or it was lost");
     }),
   );
   connection.onGatheringStateChange(() => onGathered());
   connection.onLocalCandidate(
-    heard((line) => {
+    unlessClosed((line) => {
       const found = isDescribed ? readCandidate(line.replace(/^a=/, "")) : undefined;
       if (found !== undefined) events.onCandidates([found]);
     }),
   );
 
   /** The local description after a short wait for candidates. */
-  const described = async (type: "offer" | "answer"): Promise<Description> => {
+  const createLocalDescription = async (type: "offer" | "answer"): Promise<Description> => {
     connection.setLocalDescription(type);
     await new Promise<void>((done) => {
       const deadline = setTimeout(done, isWhole ? gatherAllMs : gatherMs);
@@ -109,14 +109,14 @@ function openPeerSocket(
     isDescribed = true;
     return readDescription(connection.localDescription()?.sdp ?? "");
   };
-  const setTheirs = (type: "offer" | "answer", theirs: Description): void => {
+  const setRemote = (type: "offer" | "answer", theirs: Description): void => {
     connection.setRemoteDescription(writeDescription(type, theirs), type);
-    hasTheirs = true;
+    hasRemoteDescription = true;
     add(early.splice(0));
   };
   const add = (candidates: readonly Candidate[]): void => {
-    if (isOver) return;
-    if (!hasTheirs) {
+    if (isClosed) return;
+    if (!hasRemoteDescription) {
       early = [...early, ...candidates].slice(-earlyMax);
       return;
     }
@@ -135,33 +135,33 @@ function openPeerSocket(
   return {
     async offer() {
       assertFirst();
-      return described("offer");
+      return createLocalDescription("offer");
     },
     async answer(offer) {
       assertFirst();
-      setTheirs("offer", offer);
-      return described("answer");
+      setRemote("offer", offer);
+      return createLocalDescription("answer");
     },
     async accept(answer) {
-      setTheirs("answer", answer);
+      setRemote("answer", answer);
     },
     add,
     // The library closes a channel that loses its path, so there is nothing to retry. The peer
     // makes a new offer.
     knock: () => {},
     get waitingBytes() {
-      return isOver ? 0 : channel.bufferedAmount();
+      return isClosed ? 0 : channel.bufferedAmount();
     },
     send(message) {
-      if (!isOver && channel.isOpen()) channel.sendMessageBinary(message);
+      if (!isClosed && channel.isOpen()) channel.sendMessageBinary(message);
     },
     close() {
-      if (isOver) return;
-      isOver = true;
+      if (isClosed) return;
+      isClosed = true;
       if (!channel.isOpen()) return connection.close();
       channel.onClosed(() => connection.close());
       channel.close();
-      setTimeout(() => connection.close(), partWithinMs);
+      setTimeout(() => connection.close(), closeWithinMs);
     },
   };
 }

@@ -79,8 +79,8 @@ function explain(error: unknown): never {
   const cause = error instanceof Error ? error.cause : undefined;
   // If all addresses of a host fail, the cause has a code but no message.
   const code = cause instanceof Error && "code" in cause ? String(cause.code) : "";
-  const words = cause instanceof Error ? cause.message || code : "";
-  throw words === "" ? error : new TypeError(words, { cause });
+  const message = cause instanceof Error ? cause.message || code : "";
+  throw message === "" ? error : new TypeError(message, { cause });
 }
 
 let automerge: Promise<void> | undefined;

@@ -41,12 +41,12 @@ const readableVersionMin = 13;
 const databaseIn = (folder: string): string => join(folder, "peer.db");
 
 export function openFolder(folder: string): PeerFolder {
-  const lock = explained(folder, () => {
+  const lock = withFolderErrors(folder, () => {
     mkdirSync(folder, { recursive: true, mode: 0o700 });
     return lockFolder(folder);
   });
   try {
-    return explained(folder, () => {
+    return withFolderErrors(folder, () => {
       const database = new DatabaseSync(databaseIn(folder));
       // SQLite's journal files inherit these permissions.
       chmodSync(databaseIn(folder), 0o600);
@@ -78,7 +78,7 @@ export function readFolder(folder: string): PeerFolder {
       `There is no peer in ${folder}. Name its folder with --data, or join a space first with --link.`,
     );
   }
-  return explained(folder, () => {
+  return withFolderErrors(folder, () => {
     const database = new DatabaseSync(databaseIn(folder), { readOnly: true, timeout: 10_000 });
     assertKnown(database, folder);
     // A reader cannot add tables or apply the entries that were parked for this version.
@@ -110,7 +110,7 @@ function lockFolder(folder: string): DatabaseSync {
     return lock;
   } catch (error) {
     lock.close();
-    if (codeOf(error) !== busy) throw error;
+    if (codeOf(error) !== sqliteBusy) throw error;
     throw new FolderInUse(
       `Another peer is running in ${folder}. Stop it first, or choose another folder with --data.`,
     );
@@ -132,14 +132,14 @@ function assertKnown(database: DatabaseSync, folder: string): void {
   );
 }
 
-const busy = 5;
+const sqliteBusy = 5;
 
 const codeOf = (error: unknown): number | undefined =>
   error instanceof Error && "errcode" in error && typeof error.errcode === "number"
     ? error.errcode & 0xff
     : undefined;
 
-function explained<T>(folder: string, step: () => T): T {
+function withFolderErrors<T>(folder: string, step: () => T): T {
   try {
     return step();
   } catch (error) {

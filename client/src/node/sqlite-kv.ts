@@ -233,13 +233,13 @@ class Table {
   }
 }
 
-const full = 13;
+const sqliteFull = 13;
 
 /** Converts SQLite errors to `KvFailure`. Other errors are the caller's and pass through. */
 function failureOf(error: unknown): unknown {
   if (!(error instanceof Error) || !("code" in error) || error.code !== "ERR_SQLITE_ERROR")
     return error;
   // The library for Node 20 gives some errors no number.
-  const isFull = "errcode" in error && (Number(error.errcode) & 0xff) === full;
+  const isFull = "errcode" in error && (Number(error.errcode) & 0xff) === sqliteFull;
   return new KvFailure(isFull ? "quota" : "failed", error.message);
 }

@@ -9,7 +9,7 @@ import type { Page } from "./ports.ts";
 /** The user counts as away after this long without input. */
 const idleAfterMs = 3 * 60_000;
 /** Includes `click` and `input`, because screen readers and dictation use no pointer or keys. */
-const touches = ["pointerdown", "pointermove", "keydown", "wheel", "focus", "click", "input"];
+const inputEvents = ["pointerdown", "pointermove", "keydown", "wheel", "focus", "click", "input"];
 
 export interface BrowserPage extends Required<Page> {
   /** Aborted when the page enters the back/forward cache, after `suspended` has changed. */
@@ -36,20 +36,20 @@ export function browserPage(): BrowserPage {
   const left = new AbortController();
   let idle: ReturnType<typeof setTimeout> | undefined;
 
-  const touched = (): void => {
+  const onInput = (): void => {
     clearTimeout(idle);
     active.set(visible.get() && document.hasFocus());
     idle = setTimeout(() => active.set(false), idleAfterMs);
   };
-  for (const touch of touches) addEventListener(touch, touched, { passive: true, capture: true });
+  for (const type of inputEvents) addEventListener(type, onInput, { passive: true, capture: true });
   addEventListener("blur", () => active.set(false));
-  touched();
+  onInput();
 
   state.subscribe(() => {
     const now = state.get();
     if (hasLeft(now)) conceal();
     visible.set(now === "visible");
-    touched();
+    onInput();
     // A hidden page can be discarded without another event.
     if (now === "hidden") hiding.emit();
     suspended.set(isSuspended(now));
@@ -63,10 +63,10 @@ export function browserPage(): BrowserPage {
     onHide: (listener) => hiding.on(listener),
     onLeave: (listener) => leaving.on(listener),
     onNetwork(listener) {
-      const quit = new AbortController();
-      addEventListener("online", () => listener(true), { signal: quit.signal });
-      addEventListener("offline", () => listener(false), { signal: quit.signal });
-      return () => quit.abort();
+      const listeners = new AbortController();
+      addEventListener("online", () => listener(true), { signal: listeners.signal });
+      addEventListener("offline", () => listener(false), { signal: listeners.signal });
+      return () => listeners.abort();
     },
   };
 }

@@ -5,8 +5,8 @@ import type { StoragePort } from "./ports.ts";
 export function browserStorage(storage: StorageManager | undefined): StoragePort {
   return {
     async estimate() {
-      const room = await storage?.estimate();
-      return { usedBytes: room?.usage, quotaBytes: room?.quota };
+      const estimate = await storage?.estimate();
+      return { usedBytes: estimate?.usage, quotaBytes: estimate?.quota };
     },
     persisted: async () => storage?.persisted() ?? false,
     persist: async () => storage?.persist() ?? false,

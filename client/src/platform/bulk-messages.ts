@@ -64,8 +64,8 @@ export function packCheck(id: number, placed: PlacedRun, publicKey: Uint8Array):
   const { first, entries, signature } = run;
   const replica = signerOf(run);
   const numbers = varintLength(publicKey.length) + varintLength(signature.length);
-  const besideBytes = hashBytes + numbers + publicKey.length + signature.length;
-  const writer = writerFor(entries, besideBytes);
+  const extraBytes = hashBytes + numbers + publicKey.length + signature.length;
+  const writer = writerFor(entries, extraBytes);
   writer.fixed(previous, hashBytes).bytes(publicKey).bytes(signature);
   writeEntries(writer, first, entries, undefined);
   return { kind: "check", id, space, replica, first, bytes: writer.finish() };
@@ -90,8 +90,8 @@ export function packChecked(id: number, { hashes, isSigned }: CheckedRun): FromB
   return { kind: "checked", id, hashes: writer.finish(), isSigned };
 }
 
-export function unpackChecked(answer: FromBulk & { readonly kind: "checked" }): CheckedRun {
-  const { hashes: bytes, isSigned } = answer;
+export function unpackChecked(reply: FromBulk & { readonly kind: "checked" }): CheckedRun {
+  const { hashes: bytes, isSigned } = reply;
   const hashes = hashesIn(bytes);
   const last = hashes.pop();
   // Copy the head's hash. It is long-lived, and a view would retain the whole buffer.
@@ -109,13 +109,13 @@ export function packOpen(
   writer.fixed(previous, hashBytes);
   for (const hash of hashes) writer.fixed(hash, hashBytes);
   writeEntries(writer, first, entries, undefined);
-  const places = new Map<SealingKey, number>();
+  const keyIndexes = new Map<SealingKey, number>();
   const keyOf = Int16Array.from(keys, (key) => {
     if (key === undefined) return -1;
-    return getOrInsert(places, key, () => places.size);
+    return getOrInsert(keyIndexes, key, () => keyIndexes.size);
   });
   const bytes = writer.finish();
-  return { kind: "open", id, space, replica, first, bytes, keys: [...places.keys()], keyOf };
+  return { kind: "open", id, space, replica, first, bytes, keys: [...keyIndexes.keys()], keyOf };
 }
 
 export function unpackOpen(message: ToBulk & { readonly kind: "open" }): {
@@ -140,13 +140,13 @@ export function packOpened(id: number, opened: readonly OpenedBody[]): FromBulk 
   return { kind: "opened", id, bodies: writer.finish(), lengths };
 }
 
-export function unpackOpened(answer: FromBulk & { readonly kind: "opened" }): OpenedBody[] {
-  const reader = new Reader(answer.bodies);
-  return Array.from(answer.lengths, (length) => (length < 0 ? undefined : reader.raw(length)));
+export function unpackOpened(reply: FromBulk & { readonly kind: "opened" }): OpenedBody[] {
+  const reader = new Reader(reply.bodies);
+  return Array.from(reply.lengths, (length) => (length < 0 ? undefined : reader.raw(length)));
 }
 
-function writerFor(entries: readonly Entry[], besideBytes: number): Writer {
-  return new Writer(entriesLength(entries, undefined) + besideBytes);
+function writerFor(entries: readonly Entry[], extraBytes: number): Writer {
+  return new Writer(entriesLength(entries, undefined) + extraBytes);
 }
 
 function entriesFrom(reader: Reader, first: number): readonly Entry[] {

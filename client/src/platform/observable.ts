@@ -33,9 +33,9 @@ export class Cell<T> implements Observable<T> {
 
   subscribe(listener: () => void): () => void {
     // Wrap the listener, so that subscribing the same function twice gives two subscriptions.
-    const own = () => listener();
-    this.#listeners.add(own);
-    return () => this.#listeners.delete(own);
+    const wrapper = () => listener();
+    this.#listeners.add(wrapper);
+    return () => this.#listeners.delete(wrapper);
   }
 }
 
@@ -62,10 +62,10 @@ export function derived<const Sources extends readonly Observable<unknown>[], T>
    * The value that listeners were last notified of. A `get` may recompute `value` before a source
    * notifies.
    */
-  let told: typeof value;
+  let notified: typeof value;
   const changes = new Events<void>();
   let listeners = 0;
-  let undo: readonly (() => void)[] = [];
+  let unsubscribe: readonly (() => void)[] = [];
 
   const get = (): T => {
     const known = value;
@@ -79,30 +79,30 @@ export function derived<const Sources extends readonly Observable<unknown>[], T>
     value = { of: computed };
     return computed;
   };
-  const look = (): void => {
+  const check = (): void => {
     try {
       get();
-      if (value === told) return;
+      if (value === notified) return;
     } catch {
       // The error is thrown to callers of `get`, not to the code that set a cell.
     }
-    told = value;
+    notified = value;
     changes.emit();
   };
   return {
     get,
     subscribe(listener) {
       if (listeners++ === 0) {
-        told = value;
-        undo = sources.map((source) => source.subscribe(look));
+        notified = value;
+        unsubscribe = sources.map((source) => source.subscribe(check));
       }
       const stop = changes.on(listener);
-      let isOver = false;
+      let isUnsubscribed = false;
       return () => {
-        if (isOver) return;
-        isOver = true;
+        if (isUnsubscribed) return;
+        isUnsubscribed = true;
         stop();
-        if (--listeners === 0) for (const one of undo) one();
+        if (--listeners === 0) for (const one of unsubscribe) one();
       };
     },
   };
@@ -138,7 +138,7 @@ export function nested<Outer, T>(
     get: () => pick(outer.get())?.get(),
     subscribe(listener) {
       let inner = pick(outer.get())?.subscribe(listener);
-      const undo = outer.subscribe(() => {
+      const unsubscribe = outer.subscribe(() => {
         const before = inner;
         // Subscribe before unsubscribing, so that shared sources stay subscribed.
         inner = pick(outer.get())?.subscribe(listener);
@@ -146,7 +146,7 @@ export function nested<Outer, T>(
         listener();
       });
       return () => {
-        undo();
+        unsubscribe();
         inner?.();
       };
     },
@@ -154,15 +154,15 @@ export function nested<Outer, T>(
 }
 
 /** Resolves as soon as the condition holds. It is checked now and after each change. */
-export function until(changing: Observable<unknown>, isSo: () => boolean): Promise<void> {
+export function until(changing: Observable<unknown>, condition: () => boolean): Promise<void> {
   return new Promise((done) => {
-    const look = () => {
-      if (!isSo()) return;
+    const check = () => {
+      if (!condition()) return;
       stop();
       done();
     };
-    const stop = changing.subscribe(look);
-    look();
+    const stop = changing.subscribe(check);
+    check();
   });
 }
 
@@ -191,9 +191,9 @@ export class Events<T> {
   readonly #listeners = new Set<(event: T) => void>();
 
   on(listener: (event: T) => void): () => void {
-    const own = (event: T) => listener(event);
-    this.#listeners.add(own);
-    return () => this.#listeners.delete(own);
+    const wrapper = (event: T) => listener(event);
+    this.#listeners.add(wrapper);
+    return () => this.#listeners.delete(wrapper);
   }
 
   emit(event: T): void {

@@ -110,7 +110,9 @@ export function changes(
     });
     const onMissed = (): void => {
       const [from, to] = [mergeVectors(latest.before, searched), core.vector.get()];
-      const told = new Set(latest.entries.map(({ replica, seq }) => `${replica}:${seq}`));
+      const reportedEntries = new Set(
+        latest.entries.map(({ replica, seq }) => `${replica}:${seq}`),
+      );
       searched = mergeVectors(searched, to);
       if (dominates(from, to)) return;
       add(() =>
@@ -119,7 +121,7 @@ export function changes(
           ({ replica, seq }) =>
             covers(to, replica, seq) &&
             !covers(from, replica, seq) &&
-            !told.has(`${replica}:${seq}`),
+            !reportedEntries.has(`${replica}:${seq}`),
         ),
       );
     };

@@ -8,7 +8,7 @@ import {
   namesOf,
 } from "@skein/shared/chat/file.ts";
 import { draftPost } from "@skein/shared/chat/post.ts";
-import { pieceBytes } from "@skein/shared/crypto/sealed-object.ts";
+import { objectChunkBytes } from "@skein/shared/crypto/sealed-object.ts";
 import type { OpenChannel } from "../runtime/api/chat.ts";
 import type { LiveApp } from "../runtime/compose/app.ts";
 import type { LiveSpace } from "../runtime/compose/space.ts";
@@ -146,7 +146,7 @@ function checkMessage(text: string, files: readonly File[]): void {
     throw textError(draft);
   }
   const pieces = files.reduce(
-    (sum, { size }) => sum + Math.max(1, Math.ceil(size / pieceBytes)),
+    (sum, { size }) => sum + Math.max(1, Math.ceil(size / objectChunkBytes)),
     0,
   );
   if (
@@ -154,7 +154,7 @@ function checkMessage(text: string, files: readonly File[]): void {
     pieces > filePiecesMax ||
     files.some(({ size }) => size > fileBytesMax)
   ) {
-    const totalMb = Math.floor((filePiecesMax * pieceBytes) / 1e6);
+    const totalMb = Math.floor((filePiecesMax * objectChunkBytes) / 1e6);
     throw new SkeinError(
       "invalid-input",
       `A message can have ${filesMax} files of ${fileBytesMax / 1e6} MB each, and ${totalMb} MB in total.`,

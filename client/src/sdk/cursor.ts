@@ -8,7 +8,7 @@ import type { Stamp } from "@skein/shared/crdt/crdt.ts";
 import type { Reading } from "@skein/shared/device/kv.ts";
 import {
   channelCounts,
-  type KeptMessage,
+  type MessageRecord,
   messagesBefore,
 } from "@skein/shared/device/message-rows.ts";
 import type { DocumentId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
@@ -17,7 +17,7 @@ import type { SpaceCore } from "../runtime/core/space-core.ts";
 import { pageSize } from "./stored-messages.ts";
 
 /** A message without its text, so that a long backlog stays small. */
-export type Arrival = Omit<KeptMessage, "text">;
+export type Arrival = Omit<MessageRecord, "text">;
 
 /** A handled message, or the seq of a wholly handled entry. */
 type Position = Arrival | number;
@@ -90,7 +90,7 @@ export async function readArrival(
   { device, tag }: SpaceCore,
   channel: DocumentId,
   arrival: Arrival,
-): Promise<KeptMessage | undefined> {
+): Promise<MessageRecord | undefined> {
   const stored = await device.models.message(tag, channel, orderKey(arrival));
   return stored?.timeMs === arrival.timeMs ? stored : undefined;
 }

@@ -4,7 +4,7 @@ import {
   type Content,
   Element,
   isSame,
-  lettersIn,
+  textOfRuns,
   type Piece,
   plainText,
   sliced,
@@ -64,7 +64,7 @@ function withoutEndSpace(piece: Piece): Piece {
   const last = children.at(-1);
   if (!(last instanceof Text) || Object.keys(last.runs.at(-1)?.marks ?? {}).length > 0)
     return piece;
-  const text = lettersIn(last.runs);
+  const text = textOfRuns(last.runs);
   if (!/\S $/u.test(text)) return piece;
   return new Element(
     name,

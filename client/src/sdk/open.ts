@@ -1,7 +1,7 @@
 /** Opens a device folder, and creates and joins its spaces. */
 import { parseInviteLink } from "@skein/shared/space/invite-link.ts";
 import { FolderInUse, FolderRefused, openFolder, type PeerFolder } from "../node/peer-folder.ts";
-import { isPassing, joinedBy, UsedLinks } from "../node/joining.ts";
+import { isTransientRefusal, joinedBy, UsedLinks } from "../node/joining.ts";
 import { retryWhileBusy } from "../runtime/api/invite-retry.ts";
 import { refusalWords } from "../runtime/api/refusal-words.ts";
 import type { LiveApp } from "../runtime/compose/app.ts";
@@ -106,9 +106,10 @@ export async function openDevice(unchecked: SkeinOptions, isBrief = false): Prom
           found.kind === "invite" ? await retryWhileBusy(() => live.join(link), patience) : found;
         if (typeof joined !== "string") {
           const { title, advice } = refusalWords(joined);
-          const cause = isPassing(joined) && joined.detail !== "" ? ` (${joined.detail})` : "";
+          const cause =
+            isTransientRefusal(joined) && joined.detail !== "" ? ` (${joined.detail})` : "";
           throw new SkeinError(
-            isPassing(joined) ? "unreachable" : "invite-refused",
+            isTransientRefusal(joined) ? "unreachable" : "invite-refused",
             `${title}${cause}. ${advice}`,
           );
         }

@@ -3,7 +3,7 @@ import { namesAfterAt } from "../model/chat/inlines.ts";
 import {
   type Content,
   Element,
-  lettersIn,
+  textOfRuns,
   plainText,
   type Run,
   sliced,
@@ -85,7 +85,7 @@ function* textsIn(content: Content, row: Content = []): Generator<[Text, Content
 }
 
 function occurrencesIn(piece: Text, row: Content, names: readonly string[]): Occurrence[] {
-  const line = lettersIn(piece.runs);
+  const line = textOfRuns(piece.runs);
   const words = (text: string): string[] =>
     wordsOf(text).flatMap(({ key, isBlank }) => (isBlank ? [] : key));
   let end = 0;

@@ -8,13 +8,18 @@
 import { fromHex, toHex } from "@skein/shared/bytes/bytes.ts";
 import { orderKey } from "@skein/shared/chat/order-key.ts";
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
-import { amendmentStores, keepAmendment } from "@skein/shared/device/amendment-rows.ts";
-import { indexAnswers } from "@skein/shared/device/answer-rows.ts";
+import { amendmentStores, putAmendment } from "@skein/shared/device/amendment-rows.ts";
+import { indexReplies } from "@skein/shared/device/answer-rows.ts";
 import { KvDeviceStore } from "@skein/shared/device/device-store.ts";
-import { dueEntries, keepExpiry, keepLeft, leftEntries } from "@skein/shared/device/expiry-rows.ts";
-import { keepFile } from "@skein/shared/device/file-rows.ts";
+import {
+  dueEntries,
+  putExpiry,
+  putRelayErasure,
+  dueRelayErasures,
+} from "@skein/shared/device/expiry-rows.ts";
+import { putFileRow } from "@skein/shared/device/file-rows.ts";
 import { DraftFiles } from "@skein/shared/device/draft-files.ts";
-import { FileShelf } from "@skein/shared/device/file-shelf.ts";
+import { DeviceFileStore } from "@skein/shared/device/file-shelf.ts";
 import type { Key, Kv } from "@skein/shared/device/kv.ts";
 import { MemoryDisk } from "@skein/shared/device/memory-kv.ts";
 import {
@@ -36,11 +41,15 @@ import { dump, story, testSuite } from "@skein/shared/device/store.contract.ts";
 import { encodeSessions } from "@skein/shared/device/snapshot/contents.ts";
 import { type Manifest, partDigest, type Stored } from "@skein/shared/device/snapshot/manifest.ts";
 import type { PendingPart } from "@skein/shared/device/snapshot/pending-rows.ts";
-import { SnapshotShelf } from "@skein/shared/device/snapshot/shelf.ts";
+import { SnapshotStore } from "@skein/shared/device/snapshot/shelf.ts";
 import { deviceStores, stores } from "@skein/shared/device/stores.ts";
 import { blobId, epochId, registerName, type SpaceTag, spaceTag } from "@skein/shared/id/id.ts";
-import { changeVersions, keptVersions, versionText } from "@skein/shared/device/version-rows.ts";
-import { KeptWords } from "@skein/shared/device/word-rows.ts";
+import {
+  changeVersions,
+  readStoredVersions,
+  versionText,
+} from "@skein/shared/device/version-rows.ts";
+import { SearchIndexStore } from "@skein/shared/device/word-rows.ts";
 import { type Branch, branchIdOf } from "@skein/shared/log/branch.ts";
 import type { Entry } from "@skein/shared/log/entry.ts";
 import { replicaIdOf } from "@skein/shared/log/replica-key.ts";
@@ -84,7 +93,7 @@ export async function fillDevice(kv: Kv): Promise<void> {
   const branch = forkedBranch();
   await store.split(forkedSpace, { replica: cleo, branch, into: branchIdOf(testSuite, branch) });
   await beginWithSnapshot(store, epoch);
-  const shelf = new SnapshotShelf(kv, snapshotSpace);
+  const shelf = new SnapshotStore(kv, snapshotSpace);
   const [held] = object.chunks;
   if (held === undefined) throw new Error("an object has a piece");
   await shelf.put([{ id: held, bytes: new Uint8Array(60).fill(0x61) }]);
@@ -95,33 +104,33 @@ export async function fillDevice(kv: Kv): Promise<void> {
   await store.apply(space, epoch, nothingApplied, entries, after);
   await kv.write(amendmentStores, "relaxed", async (tx) => {
     for (const kind of ["delete", "pin"] as const) {
-      keepAmendment(tx, space, documents.channel, { ...amended, op: { kind, message: amended } });
+      putAmendment(tx, space, documents.channel, { ...amended, op: { kind, message: amended } });
     }
     const answering = { id: { replica: ben, seq: 3, index: 1 }, lamport: 7 };
     const op = { kind: "answer", message: amended } as const;
-    keepAmendment(tx, space, documents.channel, { ...answering, op });
+    putAmendment(tx, space, documents.channel, { ...answering, op });
   });
-  await indexAnswers(kv, space);
+  await indexReplies(kv, space);
   await kv.write([stores.files], "relaxed", async (tx) => {
-    keepFile(tx, space, documents.channel, { ...amended, file: attached });
+    putFileRow(tx, space, documents.channel, { ...amended, file: attached });
   });
   await kv.write([stores.expiries], "relaxed", async (tx) => {
     const operation = { ...amended, kind: 0x39, payload: filled(2, 1), hash: filled(32, 1) };
     const kept = { ...operation, deps: [], timeMs: undefined, appliedAtMs: 5_000 };
-    keepExpiry(tx, space, documents.channel, kept, { writtenMs: 4_000, days: 7 });
-    keepLeft(tx, space, { replica: ana, seq: 3, hash: filled(32, 3), dueMs: 6_000 });
+    putExpiry(tx, space, documents.channel, kept, { writtenMs: 4_000, days: 7 });
+    putRelayErasure(tx, space, { replica: ana, seq: 3, hash: filled(32, 3), dueMs: 6_000 });
   });
   await changeVersions(kv, space, documents.note, {
     ...{ after: 0, gone: [], told: new Map(), moved: [movedLetters] },
     added: [{ ...keptVersion, text: { content: "[]", authors: [ana], letters: [[3, 0]] } }],
   });
-  const files = new FileShelf(kv, space);
+  const files = new DeviceFileStore(kv, space);
   await files.put([{ id: fileObject.chunks[0], bytes: filled(60, 0x82).slice() }]);
   await files.keep({ object: fileObject, as: "chosen", atMs: 5_000 });
   await files.say([fileObject], 6_000);
   await store.replaceTail(space, epoch, documents.note, utf8("one, two"), 2);
   await store.putCatalog(space, epoch, 1, { notes: [{ title: "Welcome" }] });
-  const words = new KeptWords(kv, space);
+  const words = new SearchIndexStore(kv, space);
   const said = { ...amended, atMs: 4_000, text: "Größe: https://a.test #plums", files: "a.png" };
   await words.lease(documents.channel, "one");
   await words.keep(documents.channel, "one", { from: 0, to: 5, words: wordsOf([said]) });
@@ -228,9 +237,9 @@ export async function readDevice(kv: Kv, version: number): Promise<unknown> {
       ),
       page: await models.messagesBefore(snapshotSpace, documents.channel, undefined, 9),
       note: await models.document(snapshotSpace, documents.note),
-      piece: await new SnapshotShelf(kv, snapshotSpace).get(blobId(filled(32, 0x72))),
-      checkpoint: await new SnapshotShelf(kv, snapshotSpace).checkpoint(),
-      held: await new SnapshotShelf(kv, snapshotSpace).held(),
+      piece: await new SnapshotStore(kv, snapshotSpace).get(blobId(filled(32, 0x72))),
+      checkpoint: await new SnapshotStore(kv, snapshotSpace).checkpoint(),
+      held: await new SnapshotStore(kv, snapshotSpace).held(),
     },
     begun: version >= 2 && {
       heads: await store.heads(otherSpace),
@@ -244,22 +253,22 @@ export async function readDevice(kv: Kv, version: number): Promise<unknown> {
     answers: version >= 13 && (await models.answersAfter(space, documents.channel, 5, 9)),
     files: version >= 6 && {
       messages: await models.files(space, documents.channel, 5, 5),
-      outgoing: await new FileShelf(kv, space).outgoing(),
-      kept: await new FileShelf(kv, space).all(),
-      piece: await new FileShelf(kv, space).piece(fileObject.chunks[0]),
+      outgoing: await new DeviceFileStore(kv, space).outgoing(),
+      kept: await new DeviceFileStore(kv, space).all(),
+      piece: await new DeviceFileStore(kv, space).piece(fileObject.chunks[0]),
     },
     expiries:
       version >= 7 &&
       (await kv.read([stores.expiries], (tx) => dueEntries(tx, space, 7 * dayMs + 4_000, 9))),
-    leftEntries: version >= 8 && (await leftEntries(kv, space, 6_000, 9)),
+    leftEntries: version >= 8 && (await dueRelayErasures(kv, space, 6_000, 9)),
     draftFiles: version >= 8 && (await new DraftFiles(kv, space).of(documents.channel)),
     versions: version >= 9 && {
-      kept: await keptVersions(kv, space, documents.note),
+      kept: await readStoredVersions(kv, space, documents.note),
       text: await versionText(kv, space, documents.note, 1),
     },
     words: version >= 14 && {
-      messages: await new KeptWords(kv, space).stretches(documents.channel, 9, 9),
-      notes: await new KeptWords(kv, space).notes([documents.note]),
+      messages: await new SearchIndexStore(kv, space).stretches(documents.channel, 9, 9),
+      notes: await new SearchIndexStore(kv, space).notes([documents.note]),
     },
     spares: version >= 4 && (await store.readSpares(space, ana, 4, 9)),
     forked: version >= 3 && {

@@ -8,7 +8,7 @@
  * callbacks are delayed, as in Firefox during `window.open`: see `Access.#read`.
  */
 import { type IDBPDatabase, type IDBPTransaction, openDB, unwrap } from "idb";
-import { tightened } from "@skein/shared/device/copy.ts";
+import { withCompactBuffers } from "@skein/shared/device/copy.ts";
 import { compareKeys } from "@skein/shared/device/key.ts";
 import {
   type Durability,
@@ -89,7 +89,7 @@ export async function openIdbKv(options: OpeningOptions): Promise<Opening> {
       terminated: () => end(database, "lost"),
     });
   } catch (error) {
-    return refused(migrationFailure ?? error);
+    return openingFailure(migrationFailure ?? error);
   }
   return { kind: "open", kv: new IdbKv(database, options.transactions) };
 }
@@ -108,7 +108,7 @@ async function migrate(
   }
 }
 
-function refused(error: unknown): Opening {
+function openingFailure(error: unknown): Opening {
   const detail = String(error);
   switch (nameOf(error)) {
     case "VersionError":
@@ -135,9 +135,9 @@ interface NewerObjects {
   }): Promise<readonly { readonly key: Key; readonly value: unknown }[]>;
 }
 
-const heldUp = "the browser delayed a transaction until it expired";
+const delayedMessage = "the browser delayed a transaction until it expired";
 /** Retries of a read whose callbacks the browser delayed. One is enough unless it happens again. */
-const readsAgainMax = 3;
+const readRetriesMax = 3;
 
 class IdbKv implements Kv {
   readonly #database: IDBPDatabase;
@@ -152,7 +152,7 @@ class IdbKv implements Kv {
     const { value } = await run(
       () => this.#track(this.#database.transaction([...stores], "readonly")),
       body,
-      readsAgainMax,
+      readRetriesMax,
     );
     return value;
   }
@@ -184,12 +184,12 @@ class IdbKv implements Kv {
 /**
  * Runs `body` in a transaction. `begin` is called synchronously, so transactions take effect in
  * call order. Reads are valid immediately, and only writers need to await `settled`.
- * @param againMax how often to retry if the browser delayed the body's callbacks.
+ * @param retriesMax how often to retry if the browser delayed the body's callbacks.
  */
 async function run<T>(
   begin: () => Transaction,
   body: (tx: Writing) => Promise<T>,
-  againMax = 0,
+  retriesMax = 0,
 ): Promise<{ readonly value: T; readonly settled: Promise<KvFailure | undefined> }> {
   let transaction: Transaction;
   try {
@@ -214,7 +214,7 @@ async function run<T>(
     const cause: unknown = access.failure ?? transaction.error;
     abort(transaction);
     await settled;
-    if (cause === heldUp && againMax > 0) return run(begin, body, againMax - 1);
+    if (cause === delayedMessage && retriesMax > 0) return run(begin, body, retriesMax - 1);
     throw cause === null ? error : failureOf(cause);
   }
 }
@@ -266,7 +266,7 @@ class Access implements Writing {
   }
 
   put(store: string, key: Key, value: unknown): void {
-    this.#request(store, (objects) => objects.put?.(tightened(value), key as IDBValidKey));
+    this.#request(store, (objects) => objects.put?.(withCompactBuffers(value), key as IDBValidKey));
   }
 
   delete(store: string, key: Key): void {
@@ -292,9 +292,9 @@ class Access implements Writing {
    * Issues a write without awaiting it. An invalid store, key or value is a bug and throws
    * synchronously.
    */
-  #request(store: string, ask: (objects: Objects) => Promise<unknown> | undefined): void {
-    const request = ask(this.#transaction.objectStore(store));
-    if (request !== undefined) void this.#noting(request).catch(() => undefined);
+  #request(store: string, issue: (objects: Objects) => Promise<unknown> | undefined): void {
+    const request = issue(this.#transaction.objectStore(store));
+    if (request !== undefined) void this.#recordFailure(request).catch(() => undefined);
   }
 
   /**
@@ -303,20 +303,20 @@ class Access implements Writing {
    * time, and a partial write would commit.
    */
   async #read<T>(request: Promise<T>): Promise<T> {
-    let isHeard = false;
-    const look = () => {
-      if (isHeard) return;
-      this.failure ??= heldUp;
+    let hasResumed = false;
+    const checkResumed = () => {
+      if (hasResumed) return;
+      this.failure ??= delayedMessage;
       // A read-only transaction may already have issued all its requests.
       if (this.#transaction.mode === "readwrite") abort(this.#transaction);
     };
-    unwrap(request).addEventListener("success", look, { once: true });
-    const value = await this.#noting(request);
-    isHeard = true;
+    unwrap(request).addEventListener("success", checkResumed, { once: true });
+    const value = await this.#recordFailure(request);
+    hasResumed = true;
     return value;
   }
 
-  async #noting<T>(request: Promise<T>): Promise<T> {
+  async #recordFailure<T>(request: Promise<T>): Promise<T> {
     try {
       return await request;
     } catch (error) {

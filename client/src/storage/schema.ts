@@ -102,15 +102,15 @@ export const migrations: readonly Migration[] = [
     // Tokenization changed, so the search index is rebuilt. A channel's newest pending segment now
     // records where it ends, which older rows omit.
     version: 11,
-    migrate: forgetWords,
+    migrate: clearSearchIndex,
   },
   {
     // Search now keeps vowel signs, and also indexes multi-part words as a whole.
     version: 12,
-    migrate: forgetWords,
+    migrate: clearSearchIndex,
   },
   {
-    // Replies indexed by parent message. The leader tab indexes existing ones (`indexAnswers`).
+    // Replies indexed by parent message. The leader tab indexes existing ones (`indexReplies`).
     version: 13,
     migrate(database) {
       database.createObjectStore("answers");
@@ -119,12 +119,12 @@ export const migrations: readonly Migration[] = [
   {
     // Search folds digits and letter variants, so its cache is rebuilt.
     version: 14,
-    migrate: forgetWords,
+    migrate: clearSearchIndex,
   },
 ];
 
 /** Clears the search index. If that fails, the whole upgrade fails. */
-function forgetWords(...[, transaction]: Parameters<Migration["migrate"]>): void {
+function clearSearchIndex(...[, transaction]: Parameters<Migration["migrate"]>): void {
   transaction
     .objectStore("words")
     .clear()

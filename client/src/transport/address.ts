@@ -46,7 +46,7 @@ export function socketAddress(origin: RelayOrigin, shared: readonly SpaceTag[]):
  * the balancer to give up quickly on an unresponsive relay. It has no `near` hint, which would
  * select the same relay again.
  */
-export const besideAddress = (origin: RelayOrigin): string => `ws${origin.slice(4)}/sync?beside`;
+export const failoverAddress = (origin: RelayOrigin): string => `ws${origin.slice(4)}/sync?beside`;
 
 /**
  * The base URL of the relay's rooms for plain Yjs editors. Over HTTP it reports whether they are
@@ -65,3 +65,6 @@ export const spacesAddress = (origin: RelayOrigin): string => `${origin}/spaces`
 
 /** The display name: the origin without its scheme. */
 export const relayName = (origin: RelayOrigin): string => origin.replace(/^https?:\/\//, "");
+
+/** @public Former names, for programs written against earlier releases. */
+export { failoverAddress as besideAddress };

@@ -21,7 +21,7 @@ export interface Sleeper {
  * The minimum interval between rounds run by `look`, so that an always-due sleeper cannot starve
  * the page.
  */
-const looksEveryMs = 200;
+const minRoundIntervalMs = 200;
 /** The longest timer, so that a clock jump cannot delay a tick for years. */
 const sleepMsMax = 30_000;
 
@@ -29,8 +29,8 @@ export class Alarm {
   readonly #clock: Clock;
   readonly #sleepers = new Set<Sleeper>();
   #timer: ReturnType<typeof setTimeout> | undefined;
-  #looking = false;
-  #rangAtMs = Number.NEGATIVE_INFINITY;
+  #isCheckScheduled = false;
+  #ranAtMs = Number.NEGATIVE_INFINITY;
   #closed = false;
 
   constructor(clock: Clock) {
@@ -45,14 +45,14 @@ export class Alarm {
 
   /** Rechecks all deadlines. Call it after anything that may have changed one. */
   look(): void {
-    if (this.#looking || this.#closed) return;
-    this.#looking = true;
+    if (this.#isCheckScheduled || this.#closed) return;
+    this.#isCheckScheduled = true;
     // Wait for the current step to finish, since it may still change a deadline.
     queueMicrotask(() => {
-      this.#looking = false;
-      const isPause = Math.abs(this.#clock.now() - this.#rangAtMs) < looksEveryMs;
-      if (isPause || this.#wakeAtMs() > this.#clock.now()) this.#arm();
-      else this.#ring();
+      this.#isCheckScheduled = false;
+      const isThrottled = Math.abs(this.#clock.now() - this.#ranAtMs) < minRoundIntervalMs;
+      if (isThrottled || this.#wakeAtMs() > this.#clock.now()) this.#arm();
+      else this.#runDue();
     });
   }
 
@@ -68,7 +68,7 @@ export class Alarm {
     const wakeAtMs = this.#wakeAtMs();
     if (wakeAtMs === Number.POSITIVE_INFINITY) return;
     const delayMs = Math.min(Math.max(0, wakeAtMs - this.#clock.now()), sleepMsMax);
-    this.#timer = setTimeout(() => this.#ring(), Math.ceil(delayMs));
+    this.#timer = setTimeout(() => this.#runDue(), Math.ceil(delayMs));
   }
 
   #wakeAtMs(): number {
@@ -77,10 +77,10 @@ export class Alarm {
     return wakeAtMs;
   }
 
-  #ring(): void {
+  #runDue(): void {
     if (this.#closed) return;
     const now = this.#clock.now();
-    this.#rangAtMs = now;
+    this.#ranAtMs = now;
     for (const sleeper of [...this.#sleepers]) if (sleeper.wakeAtMs() <= now) sleeper.tick();
     this.#arm();
   }

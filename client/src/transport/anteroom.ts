@@ -18,7 +18,7 @@ import { noShelf } from "@skein/shared/sync/blob-line.ts";
 import { Effects } from "@skein/shared/sync/effects.ts";
 import { Exchange } from "@skein/shared/sync/exchange.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
-import { silentHost, storeOfNothing } from "./silent-host.ts";
+import { silentHost, nullStore } from "./silent-host.ts";
 
 export interface AnteroomOptions {
   readonly env: Env;
@@ -65,7 +65,7 @@ export class Anteroom {
     this.#sealer = sealer;
     this.#effects = new Effects(onBug);
     this.#exchange = new Exchange({
-      ...{ env, suite, tag: space.tag, heads: [], registers: [], store: storeOfNothing(true) },
+      ...{ env, suite, tag: space.tag, heads: [], registers: [], store: nullStore(true) },
       ...{ effects: this.#effects, forwards: "held", shelf: noShelf },
       host: {
         ...silentHost,
@@ -82,7 +82,7 @@ export class Anteroom {
               ? listed.isComplete
               : kind === "equal" && listed.what === "versions";
           // The registers that the relay lacks are being sent in this same step.
-          if (kind !== "heads") queueMicrotask(() => this.#askWhetherRead(session));
+          if (kind !== "heads") queueMicrotask(() => this.#requestAck(session));
           if (this.#isListed) onChanged();
         },
       },
@@ -106,10 +106,11 @@ export class Anteroom {
   /** Whether `read` would return every register that the relay listed under this topic. */
   async hasAll(topic: string): Promise<boolean> {
     const name = await this.#sealer.keyring.registerName(topic);
-    const isHere = (row: VersionRow) =>
+    const isReceived = (row: VersionRow) =>
       (this.#registers.get(keyOf(row))?.number ?? -1) >= row.number;
     return (
-      this.#isListed && [...this.#listed.values()].every((row) => row.name !== name || isHere(row))
+      this.#isListed &&
+      [...this.#listed.values()].every((row) => row.name !== name || isReceived(row))
     );
   }
 
@@ -119,7 +120,7 @@ export class Anteroom {
     this.#isListed = false;
   }
 
-  #askWhetherRead(session: Session): void {
+  #requestAck(session: Session): void {
     if (this.#effects.closed) return;
     session.connection.whenRead(() => {
       if (this.#isRead || this.#effects.closed) return;
@@ -160,7 +161,7 @@ export class Anteroom {
     this.#isRead = false;
     this.#exchange.ownRegister(register);
     for (const session of this.#exchange.sessions) {
-      if (session.hearsRegisters) this.#askWhetherRead(session);
+      if (session.hearsRegisters) this.#requestAck(session);
     }
   }
 

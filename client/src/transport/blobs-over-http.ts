@@ -14,7 +14,7 @@ import type { Env } from "@skein/shared/env.ts";
 import {
   blobBytesMax,
   blobListBytesMax,
-  pieceIdOf,
+  fileChunkIdOf,
   readBlobIds,
   writeBlobIds,
 } from "@skein/shared/log/blob.ts";
@@ -38,20 +38,20 @@ export interface BlobsOverHttpOptions {
 }
 
 /** The same as the relay's request timeout. */
-const answerWithinMs = 60_000;
-const restMs = 60_000;
+const requestTimeoutMs = 60_000;
+const fallbackMs = 60_000;
 /** An access token ("pass") lasts half the maximum. The other half allows for clock skew. */
 const passLifeMs = passLifeMsMax / 2;
 /** A token is renewed when this much of its lifetime remains. */
-const passRestMs = passLifeMs / 6;
+const renewBeforeMs = passLifeMs / 6;
 
 export function blobsOverHttp(options: BlobsOverHttpOptions): BlobsAside {
   const { env, fetch, origin, access } = options;
   const passes = new Passes(options);
-  let restsUntilMs = 0;
+  let fallbackUntilMs = 0;
 
-  async function send({ path, ...init }: Sent): Promise<Response> {
-    const asked = async () =>
+  async function send({ path, ...init }: HttpRequest): Promise<Response> {
+    const attempt = async () =>
       fetch(`${origin}/blobs/${access.tag}/${path}`, {
         ...init,
         headers: { authorization: await passes.current() },
@@ -59,33 +59,33 @@ export function blobsOverHttp(options: BlobsOverHttpOptions): BlobsAside {
         credentials: "omit",
         referrerPolicy: "no-referrer",
         cache: "no-store",
-        signal: AbortSignal.timeout(answerWithinMs),
+        signal: AbortSignal.timeout(requestTimeoutMs),
       });
-    const response = await asked();
-    return response.status === 401 && passes.correct(response) ? asked() : response;
+    const response = await attempt();
+    return response.status === 401 && passes.correct(response) ? attempt() : response;
   }
 
   return async (request) => {
-    if (env.clock.now() < restsUntilMs) return undefined;
+    if (env.clock.now() < fallbackUntilMs) return undefined;
     try {
-      const response = await send(await sentFor(options.suite, request));
-      const answer = await answerIn(response, request);
+      const response = await send(await toHttpRequest(options.suite, request));
+      const answer = await parseResponse(response, request);
       if (answer !== undefined) return answer;
       // A file's blob may not be uploaded yet. Confirm that over the session, without pausing HTTP.
       if (request.type === "get" && response.status === 404) return undefined;
     } catch {
       // The network, address or content security policy failed. Fall back to the session.
     }
-    restsUntilMs = env.clock.now() + restMs;
+    fallbackUntilMs = env.clock.now() + fallbackMs;
     return undefined;
   };
 }
 
-interface Sent extends Pick<RequestInit, "method" | "body"> {
+interface HttpRequest extends Pick<RequestInit, "method" | "body"> {
   readonly path: string;
 }
 
-async function sentFor(suite: Suite, request: BlobRequest): Promise<Sent> {
+async function toHttpRequest(suite: Suite, request: BlobRequest): Promise<HttpRequest> {
   switch (request.type) {
     case "keep":
       return {
@@ -97,7 +97,7 @@ async function sentFor(suite: Suite, request: BlobRequest): Promise<Sent> {
       return { path: request.blob, method: "GET" };
     case "blob":
       return {
-        path: await pieceIdOf(suite, request.bytes),
+        path: await fileChunkIdOf(suite, request.bytes),
         method: "PUT",
         body: request.bytes.slice(),
       };
@@ -105,7 +105,10 @@ async function sentFor(suite: Suite, request: BlobRequest): Promise<Sent> {
 }
 
 /** Parses a response. Returns undefined unless it is the expected kind of success. */
-async function answerIn(response: Response, request: BlobRequest): Promise<BlobAnswer | undefined> {
+async function parseResponse(
+  response: Response,
+  request: BlobRequest,
+): Promise<BlobAnswer | undefined> {
   if (request.type === "blob") {
     return response.status === 204 ? { type: "kept", code: 0 } : undefined;
   }
@@ -150,7 +153,7 @@ export class Passes {
   async current(): Promise<string> {
     const { env, suite, origin, access } = this.#options;
     const nowMs = env.clock.now() + this.#aheadMs;
-    if (nowMs < this.#untilMs - passRestMs) return this.#pass;
+    if (nowMs < this.#untilMs - renewBeforeMs) return this.#pass;
     const untilMs = nowMs + passLifeMs;
     const statement = { suite: suite.id, mode: access.mode, untilMs };
     const message = blobPassMessage({ origin, space: access.tag }, statement);
@@ -164,9 +167,9 @@ export class Passes {
    * Adopts the relay's time from a refusal. Returns true if the clock skew changed enough to retry.
    */
   correct(response: Response): boolean {
-    const theirsMs = Date.parse(response.headers.get("date") ?? "");
-    const aheadMs = theirsMs - this.#options.env.clock.now();
-    if (!(Math.abs(aheadMs - this.#aheadMs) >= passRestMs)) return false;
+    const relayNowMs = Date.parse(response.headers.get("date") ?? "");
+    const aheadMs = relayNowMs - this.#options.env.clock.now();
+    if (!(Math.abs(aheadMs - this.#aheadMs) >= renewBeforeMs)) return false;
     this.#aheadMs = aheadMs;
     this.#untilMs = 0;
     return true;

@@ -19,7 +19,7 @@ import type { RelayOrigin } from "./address.ts";
 import { Alarm } from "./alarm.ts";
 import type { Fetch } from "./blobs-over-http.ts";
 import { type RelayState, RelayTransport } from "./relay-transport.ts";
-import { silentHost, storeOfNothing } from "./silent-host.ts";
+import { silentHost, nullStore } from "./silent-host.ts";
 
 export interface MeetingOptions {
   readonly env: Env;
@@ -115,7 +115,7 @@ export class Meeting {
     this.#alarm.close();
   }
 
-  async #hear(publicKey: Uint8Array, bytes: Uint8Array): Promise<void> {
+  async #receive(publicKey: Uint8Array, bytes: Uint8Array): Promise<void> {
     const { suite, space, onHeard } = this.#options;
     const whisper = await verifyWhisper(suite, space.tag, publicKey, bytes);
     if (isRefusal(whisper) || whisper.from === this.#sealer.replica) return;
@@ -129,7 +129,7 @@ export class Meeting {
     const host: ExchangeHost = {
       ...silentHost,
       onWhisper: (_session, publicKey, whisper) =>
-        this.#effects.start(this.#hear(publicKey.slice(), whisper.slice()), () => {}),
+        this.#effects.start(this.#receive(publicKey.slice(), whisper.slice()), () => {}),
     };
     return new Exchange({
       ...{
@@ -139,7 +139,7 @@ export class Meeting {
         tag: space.tag,
         heads: [],
         registers: [],
-        store: storeOfNothing(false),
+        store: nullStore(false),
       },
       ...{ effects: this.#effects, forwards: "held", shelf: noShelf },
     });

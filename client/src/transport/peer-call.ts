@@ -63,15 +63,15 @@ export interface PeerCallOptions {
  */
 const setUpWithinMs = 20_000;
 const answerWithinMs = 8_000;
-const byHandWithinMs = 15 * 60_000;
+const manualSetUpWithinMs = 15 * 60_000;
 /** How long to look for a new path after one is lost. Sync continues through other connections. */
 const findWithinMs = 20_000;
 const findAgainMs = 6_000;
 /** How long to keep retrying the old path when no signal can reach the peer. */
 const waitWithinMs = 60_000;
-const lookAgainMs = 2_000;
+const retryPathMs = 2_000;
 /** An offer of a new path counts as lost after this long without an answer. */
-const offerStandsMs = 3_000;
+const offerTimeoutMs = 3_000;
 /** The data channel's buffer is filled up to this size. */
 const highWaterBytes = 262_144;
 /**
@@ -89,16 +89,16 @@ export class PeerCall {
   #peer: ReplicaId | undefined;
   #round = -1;
   #answered = -1;
-  #ours: Uint8Array | undefined;
-  #theirs: Uint8Array | undefined;
+  #localFingerprint: Uint8Array | undefined;
+  #remoteFingerprint: Uint8Array | undefined;
   #link: PeerLink | undefined;
   #lostAtMs: number | undefined;
   /** Since when signals have been able to reach the peer, while the path is lost. */
-  #canTellSinceMs: number | undefined;
+  #canSignalSinceMs: number | undefined;
   #offeredAtMs = Number.NEGATIVE_INFINITY;
-  #lookAtMs = Number.POSITIVE_INFINITY;
+  #retryAtMs = Number.POSITIVE_INFINITY;
   #flushing = false;
-  #over = false;
+  #isEnded = false;
 
   constructor(options: PeerCallOptions) {
     const { env, peer, attempt, newSocket, servers } = options;
@@ -110,11 +110,11 @@ export class PeerCall {
       { servers, isWhole: options.isByHand },
       {
         onOpen: () => this.#opened(),
-        onMessage: (message) => this.#heard(message),
+        onMessage: (message) => this.#receive(message),
         onDrained: () => this.#flush(),
         onCandidates: (candidates) => this.#signal({ kind: "candidates", attempt, candidates }),
-        onWay: (way) => this.#wayIs(way),
-        onClosed: (reason) => this.#broke(reason),
+        onWay: (way) => this.#onPathChange(way),
+        onClosed: (reason) => this.#onSocketClosed(reason),
       },
     );
     if (options.hasOffered) this.#offer();
@@ -126,7 +126,7 @@ export class PeerCall {
 
   /** Whether the peer's session description has arrived. */
   get isAnswered(): boolean {
-    return this.#theirs !== undefined;
+    return this.#remoteFingerprint !== undefined;
   }
 
   get session(): Session | undefined {
@@ -142,16 +142,16 @@ export class PeerCall {
     if (session === undefined) return false;
     const { access } = this.#options;
     // The peer may not know this device's member, and then judges it by its outdated access keys.
-    const isUnheard =
+    const hasStaleKeys =
       certificates.length > access.certificates.length &&
       mode === "write" &&
       session.storedTo(replica) === 0;
-    return mode !== access.mode || isUnheard || (session.hasPassedOver && session.isSource);
+    return mode !== access.mode || hasStaleKeys || (session.hasPassedOver && session.isSource);
   }
 
   /** Handles a signal of this connection attempt. */
   hear(from: ReplicaId, signal: Signal): void {
-    if (this.#over) return;
+    if (this.#isEnded) return;
     this.#peer ??= from;
     if (this.#peer !== from) return;
     const { hasOffered, effects } = this.#options;
@@ -161,20 +161,21 @@ export class PeerCall {
       return this.end(codes.unavailable, "it has enough neighbours", busyForMs);
     }
     if (signal.kind === "offer" && !hasOffered && signal.round > this.#round) {
-      if (!this.#knows(signal.description)) return;
+      if (!this.#checkFingerprint(signal.description)) return;
       this.#round = signal.round;
       const { round, attempt } = signal;
       effects.start(
         this.#socket.answer(signal.description),
         (own) => {
-          this.#ours = own.fingerprint;
+          this.#localFingerprint = own.fingerprint;
           this.#signal({ kind: "answer", attempt, round, description: own });
         },
         (error) => this.#failed(error),
       );
     }
     const isAnswer = signal.kind === "answer" && hasOffered && signal.round === this.#round;
-    if (!isAnswer || this.#answered === signal.round || !this.#knows(signal.description)) return;
+    if (!isAnswer || this.#answered === signal.round || !this.#checkFingerprint(signal.description))
+      return;
     this.#answered = signal.round;
     effects.start(
       this.#socket.accept(signal.description),
@@ -185,15 +186,15 @@ export class PeerCall {
 
   /** Negotiates a new path for the channel, after the old one was lost or the network changed. */
   renew(): void {
-    if (this.#over || this.#link === undefined || !this.#options.host.hasOtherWay(this)) return;
+    if (this.#isEnded || this.#link === undefined || !this.#options.host.hasOtherWay(this)) return;
     if (!this.#options.hasOffered) return this.#signal({ kind: "call", attempt: this.attempt });
-    const isStanding = this.#options.env.clock.now() < this.#offeredAtMs + offerStandsMs;
-    if (this.#answered === this.#round || !isStanding) this.#offer();
+    const isOfferPending = this.#options.env.clock.now() < this.#offeredAtMs + offerTimeoutMs;
+    if (this.#answered === this.#round || !isOfferPending) this.#offer();
   }
 
   wakeAtMs(): number {
-    if (this.#over) return Number.POSITIVE_INFINITY;
-    const lostUntilMs = Math.min(this.#lostUntilMs, this.#lookAtMs);
+    if (this.#isEnded) return Number.POSITIVE_INFINITY;
+    const lostUntilMs = Math.min(this.#lostUntilMs, this.#retryAtMs);
     if (this.session === undefined) return Math.min(lostUntilMs, this.#setUpByMs);
     return Math.min(lostUntilMs, this.#link?.wakeAtMs() ?? Number.POSITIVE_INFINITY);
   }
@@ -201,27 +202,27 @@ export class PeerCall {
   tick(): void {
     const now = this.#options.env.clock.now();
     this.#link?.tick();
-    if (this.#over) return;
+    if (this.#isEnded) return;
     if (this.session === undefined && now >= this.#setUpByMs) {
       this.end(codes.deadline, "no direct way was found in time");
     } else if (now >= this.#lostUntilMs) this.end(codes.goingAway, "the direct way was lost");
-    else if (now >= this.#lookAtMs) this.#look();
+    else if (now >= this.#retryAtMs) this.#retryPath();
   }
 
   end(code: Code, detail: string, retryAfterMs = 0): void {
-    if (this.#over) return;
+    if (this.#isEnded) return;
     if (this.#link === undefined) this.#finish({ by: "us", code, detail, retryAfterMs });
     else this.#link.connection.end(code, detail, retryAfterMs);
   }
 
   get #setUpByMs(): number {
-    if (this.#options.isByHand) return this.#beganAtMs + byHandWithinMs;
+    if (this.#options.isByHand) return this.#beganAtMs + manualSetUpWithinMs;
     return this.#beganAtMs + (this.isAnswered ? setUpWithinMs : answerWithinMs);
   }
 
   get #lostUntilMs(): number {
     if (this.#lostAtMs === undefined) return Number.POSITIVE_INFINITY;
-    const sinceMs = this.#canTellSinceMs;
+    const sinceMs = this.#canSignalSinceMs;
     return sinceMs === undefined ? this.#lostAtMs + waitWithinMs : sinceMs + findWithinMs;
   }
 
@@ -229,14 +230,14 @@ export class PeerCall {
    * Runs periodically while the path is lost. It retries the old path, and renegotiates if signals
    * can reach the peer.
    */
-  #look(): void {
+  #retryPath(): void {
     const { env, host } = this.#options;
     const now = env.clock.now();
-    const canTell = host.hasOtherWay(this);
-    this.#canTellSinceMs = canTell ? (this.#canTellSinceMs ?? now) : undefined;
-    this.#lookAtMs = now + (canTell ? findAgainMs : lookAgainMs);
+    const canSignal = host.hasOtherWay(this);
+    this.#canSignalSinceMs = canSignal ? (this.#canSignalSinceMs ?? now) : undefined;
+    this.#retryAtMs = now + (canSignal ? findAgainMs : retryPathMs);
     this.#socket.knock();
-    if (canTell) this.renew();
+    if (canSignal) this.renew();
   }
 
   #offer(): void {
@@ -245,7 +246,7 @@ export class PeerCall {
     this.#options.effects.start(
       this.#socket.offer(),
       (own) => {
-        this.#ours = own.fingerprint;
+        this.#localFingerprint = own.fingerprint;
         this.#signal({ kind: "offer", attempt: this.attempt, round, description: own });
       },
       (error) => this.#failed(error),
@@ -253,20 +254,20 @@ export class PeerCall {
   }
 
   /** Pins the peer's certificate fingerprint. Ends the call if it changes within an attempt. */
-  #knows({ fingerprint }: Description): boolean {
-    this.#theirs ??= fingerprint;
-    if (equalBytes(this.#theirs, fingerprint)) return true;
+  #checkFingerprint({ fingerprint }: Description): boolean {
+    this.#remoteFingerprint ??= fingerprint;
+    if (equalBytes(this.#remoteFingerprint, fingerprint)) return true;
     this.end(codes.unproven, "another certificate than before");
     return false;
   }
 
   #signal(signal: Signal): void {
-    if (!this.#over) this.#options.host.onSignal(this, signal);
+    if (!this.#isEnded) this.#options.host.onSignal(this, signal);
   }
 
   #opened(): void {
     const { env, suite, effects, access, standing, hasOffered, durable, host } = this.#options;
-    const [ours, theirs, peer] = [this.#ours, this.#theirs, this.#peer];
+    const [ours, theirs, peer] = [this.#localFingerprint, this.#remoteFingerprint, this.#peer];
     if (ours === undefined || theirs === undefined || peer === undefined) {
       return this.end(codes.outOfTurn, "a channel without a description");
     }
@@ -282,7 +283,7 @@ export class PeerCall {
       durable,
       frames: host.framesOf(peer),
       channel: `peer:${ends.map((each) => toHex(each)).join(":")}`,
-      wire: { send: (frame) => this.#send(frame), close: () => this.#part() },
+      wire: { send: (frame) => this.#send(frame), close: () => this.#flushAndClose() },
       host: {
         onOpen: (_link, session) => host.onOpen(this, session),
         onEnded: (_link, end) => this.#finish(end),
@@ -291,9 +292,9 @@ export class PeerCall {
     host.onChanged();
   }
 
-  #heard(message: Uint8Array): void {
+  #receive(message: Uint8Array): void {
     const link = this.#link;
-    if (link === undefined || this.#over) return;
+    if (link === undefined || this.#isEnded) return;
     const frames = this.#joiner.push(message);
     if (isMalformed(frames)) {
       return link.connection.end(codeOfFault(frames.fault), frames.message);
@@ -318,7 +319,7 @@ export class PeerCall {
   }
 
   #flush(): void {
-    while (!this.#over && this.#socket.waitingBytes < highWaterBytes) {
+    while (!this.#isEnded && this.#socket.waitingBytes < highWaterBytes) {
       const message = this.#cutter.take();
       if (message === undefined) return;
       this.#socket.send(message);
@@ -326,21 +327,21 @@ export class PeerCall {
   }
 
   /** Sends the closing frame if the buffer has room, then closes the socket. */
-  #part(): void {
+  #flushAndClose(): void {
     this.#flush();
     this.#socket.close();
   }
 
-  #wayIs(way: "found" | "lost"): void {
+  #onPathChange(way: "found" | "lost"): void {
     if (way === "found") {
       this.#lostAtMs = undefined;
-      this.#canTellSinceMs = undefined;
-      this.#lookAtMs = Number.POSITIVE_INFINITY;
+      this.#canSignalSinceMs = undefined;
+      this.#retryAtMs = Number.POSITIVE_INFINITY;
     }
     // In a manual exchange, connectivity checks fail until the answer has been entered.
     else if (this.#link !== undefined || !this.#options.isByHand) {
       this.#lostAtMs ??= this.#options.env.clock.now();
-      this.#look();
+      this.#retryPath();
     }
     this.#options.host.onChanged();
   }
@@ -349,7 +350,7 @@ export class PeerCall {
     this.end(codes.unavailable, `the browser refused: ${String(error)}`);
   }
 
-  #broke(reason: string): void {
+  #onSocketClosed(reason: string): void {
     if (this.#link !== undefined) this.#link.connection.wireClosed(codes.goingAway, reason);
     else {
       this.#finish({ by: "wire", code: codes.goingAway, detail: reason, retryAfterMs: 0 });
@@ -357,8 +358,8 @@ export class PeerCall {
   }
 
   #finish(end: Ending): void {
-    if (this.#over) return;
-    this.#over = true;
+    if (this.#isEnded) return;
+    this.#isEnded = true;
     this.#socket.close();
     this.#options.host.onEnded(this, end);
   }

@@ -71,7 +71,7 @@ export interface DroppedPeer {
 }
 
 /** With up to this many other devices, the mesh is fully connected. */
-const allMax = 7;
+const fullMeshMax = 7;
 const neighboursWanted = 5;
 /** Further connection requests are refused. */
 const neighboursMax = 12;
@@ -79,9 +79,9 @@ const neighboursMax = 12;
  * At most this many of one member's devices count as neighbours, so that nobody can isolate a peer
  * with many devices.
  */
-const countedOfMember = 2;
+const countedPerMember = 2;
 /** The remaining slots are reserved for neighbours that count. */
-const uncountedMax = neighboursMax - (neighboursWanted - countedOfMember);
+const uncountedMax = neighboursMax - (neighboursWanted - countedPerMember);
 /**
  * Wait this long for the smaller id's offer. It sends none if it does not know of this device or
  * has enough peers.
@@ -99,9 +99,9 @@ const betweenRenewalsMs = 2_000;
 const addresses = { atOnce: 64, perSecond: 1 };
 const droppedMax = 16;
 /** A neighbour that has been silent for longer may be unreachable too. */
-const heardWithinMs = 5_000;
+const activeWithinMs = 5_000;
 /** How long a misbehaving peer is blocked, whatever it sends. */
-const keptOutMs = 60_000;
+const blockedMs = 60_000;
 
 interface Neighbour {
   readonly replica: ReplicaId;
@@ -134,7 +134,7 @@ export class PeerMesh {
   readonly #self: ReplicaId;
   readonly #neighbours = new Map<ReplicaId, Neighbour>();
   /** The connection that is being set up with manually exchanged codes. There is at most one. */
-  #byHand: PeerCall | undefined;
+  #manualCall: PeerCall | undefined;
   #dropped: readonly DroppedPeer[] = [];
   #closed = false;
 
@@ -164,10 +164,10 @@ export class PeerMesh {
     return count;
   }
 
-  hear(from: ReplicaId, said: Signal): void {
+  hear(from: ReplicaId, received: Signal): void {
     if (this.#closed || from === this.#self) return;
     const neighbour = this.#neighbour(from);
-    const signal = withinAllowance(said, neighbour.addresses);
+    const signal = withinAllowance(received, neighbour.addresses);
     const known = [neighbour.call, neighbour.link].find(
       (each) => each !== undefined && equalBytes(each.attempt, signal.attempt),
     );
@@ -180,28 +180,28 @@ export class PeerMesh {
 
   /** Creates an offer for the user to pass to any device. It is valid until the next one. */
   offerByHand(): Promise<Signal> {
-    return this.#carry(undefined, this.#newAttempt());
+    return this.#startManualCall(undefined, this.#newAttempt());
   }
 
   /** Answers an offer that the user entered. */
   answerByHand(from: ReplicaId, offer: Signal): Promise<Signal> {
-    const answer = this.#carry(from, offer.attempt);
-    this.#byHand?.hear(from, offer);
+    const answer = this.#startManualCall(from, offer.attempt);
+    this.#manualCall?.hear(from, offer);
     return answer;
   }
 
   /** Accepts an answer that the user entered. Returns false if it matches no pending offer. */
   acceptByHand(from: ReplicaId, answer: Signal): boolean {
-    const call = this.#byHand;
+    const call = this.#manualCall;
     if (call === undefined || !equalBytes(call.attempt, answer.attempt)) return false;
     call.hear(from, answer);
     return true;
   }
 
-  #carry(peer: ReplicaId | undefined, attempt: Uint8Array): Promise<Signal> {
-    this.#byHand?.end(codes.closed, "another code was made");
+  #startManualCall(peer: ReplicaId | undefined, attempt: Uint8Array): Promise<Signal> {
+    this.#manualCall?.end(codes.closed, "another code was made");
     return new Promise((done, failed) => {
-      this.#byHand = this.#newCall({
+      this.#manualCall = this.#newCall({
         peer,
         attempt,
         hasOffered: peer === undefined,
@@ -230,7 +230,7 @@ export class PeerMesh {
 
   wakeAtMs(): number {
     if (this.#closed) return Number.POSITIVE_INFINITY;
-    let wakeAtMs = this.#byHand?.wakeAtMs() ?? Number.POSITIVE_INFINITY;
+    let wakeAtMs = this.#manualCall?.wakeAtMs() ?? Number.POSITIVE_INFINITY;
     for (const neighbour of this.#neighbours.values()) {
       const { call, link, retry, wantedAtMs, calledAtMs } = neighbour;
       wakeAtMs = Math.min(wakeAtMs, this.#replaceAtMs(neighbour));
@@ -247,7 +247,7 @@ export class PeerMesh {
   }
 
   tick(): void {
-    this.#byHand?.tick();
+    this.#manualCall?.tick();
     for (const { call, link } of [...this.#neighbours.values()]) {
       call?.tick();
       link?.tick();
@@ -271,7 +271,7 @@ export class PeerMesh {
     for (const neighbour of this.#neighbours.values()) {
       if (now >= this.#replaceAtMs(neighbour)) this.#replace(neighbour, now);
     }
-    const wanted = new Set(present.length <= allMax ? present : this.#someOf(present));
+    const wanted = new Set(present.length <= fullMeshMax ? present : this.#pickNeighbours(present));
     for (const [replica, neighbour] of [...this.#neighbours]) {
       if (wanted.has(replica)) continue;
       neighbour.wantedAtMs = undefined;
@@ -287,7 +287,7 @@ export class PeerMesh {
   close(code: Code, detail: string): void {
     if (this.#closed) return;
     this.#closed = true;
-    this.#byHand?.end(code, detail);
+    this.#manualCall?.end(code, detail);
     for (const { call, link } of [...this.#neighbours.values()]) {
       call?.end(code, detail);
       link?.end(code, detail);
@@ -299,7 +299,7 @@ export class PeerMesh {
    * Picks the neighbours for a partial mesh: the current and pending ones, plus random
    * replacements.
    */
-  #someOf(present: readonly ReplicaId[]): ReplicaId[] {
+  #pickNeighbours(present: readonly ReplicaId[]): ReplicaId[] {
     const { random } = this.#options.env;
     const wanted = present.filter((replica) => {
       const neighbour = this.#neighbours.get(replica);
@@ -325,15 +325,15 @@ export class PeerMesh {
   }
 
   /**
-   * Whether `replica` counts as a neighbour, given how many devices in `beside` have the same
+   * Whether `replica` counts as a neighbour, given how many devices in `chosen` have the same
    * member.
    */
-  #counts(replica: ReplicaId, beside: readonly ReplicaId[]): boolean {
+  #counts(replica: ReplicaId, chosen: readonly ReplicaId[]): boolean {
     const { space } = this.#options;
     const member = space.memberOf?.(replica);
     if (member === undefined) return true;
-    const itsOthers = beside.filter((other) => space.memberOf?.(other) === member);
-    return itsOthers.length < countedOfMember;
+    const sameMember = chosen.filter((other) => space.memberOf?.(other) === member);
+    return sameMember.length < countedPerMember;
   }
 
   #counted(replicas: readonly ReplicaId[]): number {
@@ -449,7 +449,7 @@ export class PeerMesh {
       ...{ peer, attempt, hasOffered, isByHand },
       host: {
         framesOf: (other) => this.#neighbour(other).frames,
-        hasOtherWay: ({ peer: other }) => other !== undefined && this.#canTell(other),
+        hasOtherWay: ({ peer: other }) => other !== undefined && this.#canSignal(other),
         onSignal,
         onOpen: (call, session) => this.#linked(call, session),
         onEnded: (call, end) => {
@@ -465,12 +465,12 @@ export class PeerMesh {
    * Whether a relay or a recently active neighbour can forward signals. An outage usually cuts all
    * paths at once.
    */
-  #canTell(peer: ReplicaId): boolean {
+  #canSignal(peer: ReplicaId): boolean {
     const { space, env } = this.#options;
-    const sinceMs = env.clock.now() - heardWithinMs;
-    const isHeard = ([replica, { connection }]: readonly [ReplicaId, Session]): boolean =>
+    const sinceMs = env.clock.now() - activeWithinMs;
+    const isActive = ([replica, { connection }]: readonly [ReplicaId, Session]): boolean =>
       replica !== peer && connection.heardAtMs > sinceMs;
-    return space.hasRelay() || [...this.links()].some(isHeard);
+    return space.hasRelay() || [...this.links()].some(isActive);
   }
 
   #refused({ retry, replica, calledAtMs }: Neighbour): void {
@@ -486,7 +486,7 @@ export class PeerMesh {
     const before = neighbour.link;
     neighbour.link = call;
     neighbour.renewals = 0;
-    if (this.#byHand === call) this.#byHand = undefined;
+    if (this.#manualCall === call) this.#manualCall = undefined;
     const other = neighbour.call === call ? undefined : neighbour.call;
     neighbour.call = undefined;
     other?.end(codes.closed, "connected by another way");
@@ -498,12 +498,12 @@ export class PeerMesh {
 
   #ended(call: PeerCall, end: Ending): void {
     const { code, detail } = end;
-    if (this.#byHand === call) this.#byHand = undefined;
+    if (this.#manualCall === call) this.#manualCall = undefined;
     if (call.peer === undefined) return;
     const neighbour = this.#neighbour(call.peer);
     const atMs = this.#options.env.clock.now();
     if (end.by === "us" && returnAfter[code] !== "soon") {
-      neighbour.keptOutUntilMs = atMs + keptOutMs;
+      neighbour.keptOutUntilMs = atMs + blockedMs;
     }
     if (code !== codes.closed) {
       const dropped = { replica: neighbour.replica, atMs, code, detail };
@@ -539,9 +539,9 @@ export class PeerMesh {
 }
 
 function withinAllowance(signal: Signal, allowance: Allowance): Signal {
-  const few = (all: readonly Candidate[]) => all.slice(0, allowance.take(all.length));
-  if (signal.kind === "candidates") return { ...signal, candidates: few(signal.candidates) };
+  const limit = (all: readonly Candidate[]) => all.slice(0, allowance.take(all.length));
+  if (signal.kind === "candidates") return { ...signal, candidates: limit(signal.candidates) };
   if (signal.kind !== "offer" && signal.kind !== "answer") return signal;
   const { description } = signal;
-  return { ...signal, description: { ...description, candidates: few(description.candidates) } };
+  return { ...signal, description: { ...description, candidates: limit(description.candidates) } };
 }

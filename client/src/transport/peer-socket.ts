@@ -53,7 +53,7 @@ const lowWaterBytes = 65_536;
 const gatherMs = 300;
 const gatherAllMs = 5_000;
 /** The time allowed for notifying the peer that the channel closes. */
-const partWithinMs = 1_000;
+const closeWithinMs = 1_000;
 
 /** Returns undefined if the browser lacks WebRTC or a policy disables it. */
 export const peerSockets = (): NewPeerSocket | undefined =>
@@ -70,8 +70,8 @@ function openPeerSocket(
   const channel = connection.createDataChannel("skein", { negotiated: true, id: 0 });
   channel.binaryType = "arraybuffer";
   channel.bufferedAmountLowThreshold = lowWaterBytes;
-  const quit = new AbortController();
-  const { signal } = quit;
+  const listeners = new AbortController();
+  const { signal } = listeners;
   /** Local candidates found after the last description, which have yet to be reported. */
   let found: Candidate[] | undefined;
   /** Remote candidates that arrived before the remote description. */
@@ -80,15 +80,17 @@ function openPeerSocket(
   let known: Candidate[] = [];
   let generation = 0;
 
-  const over = (reason: string): void => {
+  const finish = (reason: string): void => {
     if (signal.aborted) return;
-    quit.abort();
+    listeners.abort();
     connection.close();
     events.onClosed(reason);
   };
   channel.addEventListener("open", () => events.onOpen(), { signal });
-  channel.addEventListener("close", () => over("the other device closed the channel"), { signal });
-  channel.addEventListener("error", () => over("the channel failed"), { signal });
+  channel.addEventListener("close", () => finish("the other device closed the channel"), {
+    signal,
+  });
+  channel.addEventListener("error", () => finish("the channel failed"), { signal });
   channel.addEventListener("bufferedamountlow", () => events.onDrained(), { signal });
   channel.addEventListener(
     "message",
@@ -123,7 +125,7 @@ function openPeerSocket(
   );
 
   /** The local description after a short wait for candidates. */
-  const described = async (): Promise<Description> => {
+  const createLocalDescription = async (): Promise<Description> => {
     found = undefined;
     await connection.setLocalDescription();
     await gathered(connection, isWhole ? gatherAllMs : gatherMs);
@@ -141,9 +143,9 @@ function openPeerSocket(
       return;
     }
     known = [...known, ...candidates].slice(-earlyMax);
-    offerWays(candidates, "");
+    addRemoteCandidates(candidates, "");
   };
-  const offerWays = (candidates: readonly Candidate[], more: string): void => {
+  const addRemoteCandidates = (candidates: readonly Candidate[], more: string): void => {
     for (const each of candidates) {
       const init = { candidate: writeCandidate(each) + more, sdpMid: "0" };
       // This fails if the description was replaced meanwhile, or the browser rejects the address.
@@ -154,11 +156,11 @@ function openPeerSocket(
   return {
     async offer() {
       if (connection.remoteDescription !== null) connection.restartIce();
-      return described();
+      return createLocalDescription();
     },
     async answer(offer) {
       await setRemote("offer", offer);
-      return described();
+      return createLocalDescription();
     },
     accept: (answer) => setRemote("answer", answer),
     add,
@@ -166,7 +168,7 @@ function openPeerSocket(
       // Chromium stops probing a silent address unless it is added as a new candidate, which it
       // detects by `generation` (P2PTransportChannel::CreateConnection).
       generation++;
-      offerWays(known, ` generation ${generation}`);
+      addRemoteCandidates(known, ` generation ${generation}`);
     },
     get waitingBytes() {
       return channel.bufferedAmount;
@@ -176,11 +178,11 @@ function openPeerSocket(
     },
     close() {
       if (signal.aborted) return;
-      quit.abort();
+      listeners.abort();
       if (channel.readyState !== "open") return connection.close();
       channel.addEventListener("close", () => connection.close());
       channel.close();
-      setTimeout(() => connection.close(), partWithinMs);
+      setTimeout(() => connection.close(), closeWithinMs);
     },
   };
 }
@@ -190,16 +192,16 @@ const earlyMax = 32;
 function gathered(connection: RTCPeerConnection, withinMs: number): Promise<void> {
   if (connection.iceGatheringState === "complete") return Promise.resolve();
   return new Promise((done) => {
-    const quit = new AbortController();
+    const listeners = new AbortController();
     const finish = (): void => {
       clearTimeout(deadline);
-      quit.abort();
+      listeners.abort();
       done();
     };
     const deadline = setTimeout(finish, withinMs);
-    const look = (): void => {
+    const check = (): void => {
       if (connection.iceGatheringState === "complete") finish();
     };
-    connection.addEventListener("icegatheringstatechange", look, { signal: quit.signal });
+    connection.addEventListener("icegatheringstatechange", check, { signal: listeners.signal });
   });
 }

@@ -72,7 +72,7 @@ export class PeerTransport implements Sleeper {
     if (this.#on === on || this.#closed) return;
     this.#on = on;
     if (on) for (const space of this.#spaces.values()) this.#open(space);
-    else this.#part("direct connections are switched off");
+    else this.#closeMeshes("direct connections are switched off");
     this.#options.onChanged();
   }
 
@@ -104,13 +104,13 @@ export class PeerTransport implements Sleeper {
 
   close(): void {
     if (this.#closed) return;
-    this.#part("");
+    this.#closeMeshes("");
     this.#closed = true;
     this.#effects.close();
     this.#spaces.clear();
   }
 
-  #part(detail: string): void {
+  #closeMeshes(detail: string): void {
     for (const mesh of this.#meshes.values()) mesh.close(codes.closed, detail);
     this.#meshes.clear();
   }

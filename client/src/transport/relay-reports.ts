@@ -13,7 +13,7 @@ interface Http {
   readonly fetch: Fetch;
 }
 
-const answerWithinMs = 10_000;
+const requestTimeoutMs = 10_000;
 
 /** `unreachable` includes addresses that the page's content security policy forbids. */
 export async function fetchConnectionReport(
@@ -64,7 +64,7 @@ async function fetchJson(
       referrerPolicy: "no-referrer",
       cache: "no-store",
       redirect: "error",
-      signal: AbortSignal.timeout(answerWithinMs),
+      signal: AbortSignal.timeout(requestTimeoutMs),
     });
     return { json: await response.json().catch(() => undefined) };
   } catch {

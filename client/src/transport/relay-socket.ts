@@ -36,21 +36,21 @@ export function openRelaySocket(
     return () => {};
   }
   socket.binaryType = "arraybuffer";
-  const quit = new AbortController();
-  const { signal } = quit;
+  const listeners = new AbortController();
+  const { signal } = listeners;
   const deadline = setTimeout(() => {
-    over(abnormal, "no answer");
+    finish(abnormal, "no answer");
     socket.close();
   }, openWithinMs);
 
-  function over(code: number, reason: string): void {
+  function finish(code: number, reason: string): void {
     if (signal.aborted) return;
-    letGo();
+    detach();
     events.onClosed(code, reason);
   }
-  function letGo(): void {
+  function detach(): void {
     clearTimeout(deadline);
-    quit.abort();
+    listeners.abort();
   }
 
   const wire: Wire = {
@@ -59,7 +59,7 @@ export function openRelaySocket(
       if (socket.readyState === socket.OPEN) socket.send(frame as Uint8Array<ArrayBuffer>);
     },
     close(code) {
-      letGo();
+      detach();
       socket.close(...closeArguments(code));
     },
   };
@@ -83,9 +83,9 @@ export function openRelaySocket(
     },
     { signal },
   );
-  socket.addEventListener("close", ({ code, reason }) => over(code, reason), { signal });
+  socket.addEventListener("close", ({ code, reason }) => finish(code, reason), { signal });
   return (afterMs = 0) => {
-    letGo();
+    detach();
     if (afterMs === 0) socket.close();
     else setTimeout(() => socket.close(), afterMs);
   };

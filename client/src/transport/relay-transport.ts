@@ -30,10 +30,10 @@ import type { Ending, Wire } from "@skein/shared/sync/connection.ts";
 import { Effects } from "@skein/shared/sync/effects.ts";
 import { Retry, type RetryState } from "@skein/shared/sync/retry.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
-import { besideAddress, type RelayOrigin, relayName, socketAddress } from "./address.ts";
+import { failoverAddress, type RelayOrigin, relayName, socketAddress } from "./address.ts";
 import type { Sleeper } from "./alarm.ts";
 import { blobsOverHttp, type Fetch } from "./blobs-over-http.ts";
-import { isBeat, Pulse } from "./pulse.ts";
+import { isHeartbeat, Pulse } from "./pulse.ts";
 import { openRelaySocket } from "./relay-socket.ts";
 
 /** The state of a space's relay connection, as runtime/api/sync.ts exposes it. */
@@ -79,21 +79,21 @@ export interface RelayTransportOptions {
 
 type Phase =
   | { readonly kind: "idle" }
-  | { readonly kind: "opening"; readonly quit: Quit }
+  | { readonly kind: "opening"; readonly quit: Cancel }
   | {
       readonly kind: "linked";
       readonly link: RelayLink;
       /** Cancels the failover connections that are being opened in parallel. */
-      readonly beside: Quit[];
+      readonly beside: Cancel[];
     };
 
-type Quit = (afterMs?: number) => void;
+type Cancel = (afterMs?: number) => void;
 
 /**
  * How long losing failover connections stay open. If they closed at once, a least-connections
  * balancer would send the next clients to the unresponsive relay.
  */
-const hangsMs = 2_000;
+const failoverLingerMs = 2_000;
 
 /** How long `check` waits without any frame. The time that connecting took is added. */
 const checkMs = 3_000;
@@ -155,7 +155,7 @@ export class RelayTransport implements Sleeper {
     if (space === undefined) return;
     this.#spaces.delete(tag);
     linkOf(this.#relayOf(space))?.remove(tag);
-    this.#decide();
+    this.#reconcile();
   }
 
   /** Changes the relays of a space. No effect if they are the same. */
@@ -188,7 +188,7 @@ export class RelayTransport implements Sleeper {
       if (code === codes.unproven) space.refusedBy.delete(relay);
     }
     linkOf(this.#relayOf(space))?.renew(access);
-    this.#decide();
+    this.#reconcile();
     this.#options.host.onChanged();
   }
 
@@ -200,7 +200,7 @@ export class RelayTransport implements Sleeper {
       if (on) relay.retry.reset();
       else this.#drop(relay, codes.closed, "working offline");
     }
-    this.#decide();
+    this.#reconcile();
     this.#options.host.onChanged();
   }
 
@@ -217,7 +217,7 @@ export class RelayTransport implements Sleeper {
         link?.add(space.access);
       }
     }
-    this.#decide();
+    this.#reconcile();
     this.#options.host.onChanged();
   }
 
@@ -231,7 +231,7 @@ export class RelayTransport implements Sleeper {
       else if (retry.state.kind === "waiting") retry.reset();
       linkOf(relay)?.connection.whenRead(() => (relay.check = undefined));
     }
-    this.#decide();
+    this.#reconcile();
     this.#options.host.onChanged();
   }
 
@@ -241,7 +241,7 @@ export class RelayTransport implements Sleeper {
    */
   networkLost(): void {
     for (const relay of this.#relays.values()) this.#drop(relay, codes.goingAway, "network lost");
-    this.#decide();
+    this.#reconcile();
   }
 
   /** The relay that the space currently uses. */
@@ -312,9 +312,10 @@ export class RelayTransport implements Sleeper {
         relay.retry.reset();
       }
       linkOf(relay)?.tick();
-      if (relay.phase.kind === "linked" && relay.pulse.tick()) this.#openBeside(relay, relay.phase);
+      if (relay.phase.kind === "linked" && relay.pulse.tick())
+        this.#openFailover(relay, relay.phase);
     }
-    this.#decide();
+    this.#reconcile();
   }
 
   close(): void {
@@ -326,7 +327,7 @@ export class RelayTransport implements Sleeper {
   }
 
   /** Opens the sockets that are needed and closes the others. */
-  #decide(): void {
+  #reconcile(): void {
     for (const relay of [...this.#relays.values()]) {
       const wanted = this.#on && !this.#closed && this.#isUsed(relay);
       if (!wanted) this.#drop(relay, codes.closed, "");
@@ -344,15 +345,15 @@ export class RelayTransport implements Sleeper {
     this.#options.host.onChanged();
   }
 
-  #openBeside(relay: Relay, { link, beside }: Extract<Phase, { kind: "linked" }>): void {
+  #openFailover(relay: Relay, { link, beside }: Extract<Phase, { kind: "linked" }>): void {
     // Ping the current relay too. If its heartbeats merely ended early, it replies before another
     // relay can.
     if (beside.length === 0) link.connection.whenRead(() => {});
-    beside.push(this.#dial(relay, besideAddress(relay.origin), () => {}));
+    beside.push(this.#dial(relay, failoverAddress(relay.origin), () => {}));
   }
 
   /** Opens a socket. The first one to open becomes the relay's connection. */
-  #dial(relay: Relay, address: string, onFailed: (code: number) => void): Quit {
+  #dial(relay: Relay, address: string, onFailed: (code: number) => void): Cancel {
     const { newSocket, host, env } = this.#options;
     const dialledAtMs = env.clock.now();
     let link: RelayLink | undefined;
@@ -364,7 +365,7 @@ export class RelayTransport implements Sleeper {
         link = this.#link(relay, wire);
         relay.phase = { kind: "linked", link, beside: [] };
         if (phase.kind === "linked") {
-          for (const other of phase.beside) if (other !== quit) other(hangsMs);
+          for (const other of phase.beside) if (other !== quit) other(failoverLingerMs);
           phase.link.connection.end(codes.closed, "another relay was sooner");
         }
         for (const space of this.#spaces.values()) {
@@ -374,10 +375,10 @@ export class RelayTransport implements Sleeper {
       },
       onFrame: (frame) => {
         const wakeAtMs = relay.pulse.wakeAtMs();
-        if (link !== undefined && linkOf(relay) === link) this.#heard(relay, frame);
+        if (link !== undefined && linkOf(relay) === link) this.#onFrame(relay, frame);
         const quietFrames = link?.watches.quietFrames;
         link?.connection.receive(frame);
-        const isQuiet = isBeat(frame) || link?.watches.quietFrames !== quietFrames;
+        const isQuiet = isHeartbeat(frame) || link?.watches.quietFrames !== quietFrames;
         // Most heartbeats change nothing, but the first one starts the failure detector's timer.
         if (!isQuiet || relay.pulse.wakeAtMs() < wakeAtMs) host.onChanged();
       },
@@ -389,12 +390,12 @@ export class RelayTransport implements Sleeper {
     return quit;
   }
 
-  #heard(relay: Relay, frame: Uint8Array): void {
+  #onFrame(relay: Relay, frame: Uint8Array): void {
     // Extend the deadline: the reply may be queued behind this frame, but the frame may also
     // predate the cut.
     if (relay.check) relay.check.untilMs = this.#options.env.clock.now() + checkMs;
     relay.pulse.heard(frame);
-    endBeside(relay);
+    cancelFailovers(relay);
   }
 
   #link(relay: Relay, wire: Wire): RelayLink {
@@ -432,14 +433,14 @@ export class RelayTransport implements Sleeper {
   }
 
   #ended(relay: Relay, end: Pick<Ending, "code" | "retryAfterMs" | "detail">): void {
-    endBeside(relay);
+    cancelFailovers(relay);
     relay.phase = { kind: "idle" };
     if (this.#closed) return;
     relay.retry.ended(end);
     for (const space of this.#spaces.values()) {
-      if (this.#relayOf(space) === relay) this.#moveOn(space);
+      if (this.#relayOf(space) === relay) this.#moveToNextRelay(space);
     }
-    this.#decide();
+    this.#reconcile();
     this.#options.host.onChanged();
   }
 
@@ -450,8 +451,8 @@ export class RelayTransport implements Sleeper {
       const state = linkOf(relay)?.stateOf(tag);
       if (state?.kind === "refused") {
         space.refusedBy.set(relay.origin, state);
-        this.#moveOn(space);
-        this.#decide();
+        this.#moveToNextRelay(space);
+        this.#reconcile();
       } else if (state?.kind === "up") space.refusedBy.delete(relay.origin);
       else if (isSocketFull(state) && space.socket + 1 < socketsMax) {
         linkOf(relay)?.remove(tag);
@@ -463,7 +464,7 @@ export class RelayTransport implements Sleeper {
   }
 
   /** Moves the space to the next relay that has not refused it, if any. */
-  #moveOn(space: PlacedSpace): void {
+  #moveToNextRelay(space: PlacedSpace): void {
     const { relays, refusedBy, access } = space;
     for (let step = 1; step < relays.length; step++) {
       const at = (space.at + step) % relays.length;
@@ -480,14 +481,14 @@ export class RelayTransport implements Sleeper {
 
   #place(space: PlacedSpace): void {
     linkOf(this.#relayOf(space))?.add(space.access);
-    this.#decide();
+    this.#reconcile();
     this.#options.host.onChanged();
   }
 
   /** Closes the relay's socket or pending attempt, without reconnecting. */
   #drop(relay: Relay, code: Code, detail: string): void {
     const { phase } = relay;
-    endBeside(relay);
+    cancelFailovers(relay);
     relay.phase = { kind: "idle" };
     if (phase.kind === "opening") phase.quit();
     if (phase.kind === "linked") phase.link.connection.end(code, detail);
@@ -536,7 +537,7 @@ const linkOf = ({ phase }: Relay): RelayLink | undefined =>
   phase.kind === "linked" ? phase.link : undefined;
 
 /** Cancels the failover attempts, because the relay responded or its connection ended. */
-function endBeside({ phase }: Relay): void {
+function cancelFailovers({ phase }: Relay): void {
   if (phase.kind === "linked") for (const quit of phase.beside.splice(0)) quit();
 }
 

@@ -11,7 +11,7 @@ import {
 } from "@skein/shared/protocol/signal.ts";
 
 const typeOf = { host: "host", srflx: "reflexive", relay: "relayed" } as const;
-const wordOf = { host: "host", reflexive: "srflx", relayed: "relay" } as const;
+const sdpTypeOf = { host: "host", reflexive: "srflx", relayed: "relay" } as const;
 
 /**
  * Parses a local description. Throws unless it has ICE credentials and a SHA-256 DTLS fingerprint.
@@ -40,18 +40,18 @@ export function readCandidate(line: string): Candidate | undefined {
   const match =
     /^candidate:\S+ 1 (\S+) (\d+) (\S+) (\d+) typ (host|srflx|relay)\b/.exec(line) ?? undefined;
   if (match === undefined) return undefined;
-  const [, protocol = "", priority, address = "", port, word] = match;
+  const [, protocol = "", priority, address = "", port, sdpType] = match;
   const where = address.toLowerCase();
   if (protocol.toLowerCase() !== "udp" || !isAddress(where) || Number(port) === 0) return undefined;
-  const type = typeOf[word as keyof typeof typeOf];
+  const type = typeOf[sdpType as keyof typeof typeOf];
   return { type, priority: Number(priority), address: where, port: Number(port) };
 }
 
 export function writeCandidate({ type, priority, address, port }: Candidate): string {
   // Browsers require a related address. The real one is private, so use a placeholder.
   const related = type === "host" ? "" : " raddr 0.0.0.0 rport 9";
-  const foundation = `${wordOf[type].length}${address.length}`;
-  return `candidate:${foundation} 1 udp ${priority} ${address} ${port} typ ${wordOf[type]}${related}`;
+  const foundation = `${sdpTypeOf[type].length}${address.length}`;
+  return `candidate:${foundation} 1 udp ${priority} ${address} ${port} typ ${sdpTypeOf[type]}${related}`;
 }
 
 export function writeDescription(kind: "offer" | "answer", description: Description): string {

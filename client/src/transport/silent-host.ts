@@ -17,9 +17,12 @@ export const silentHost: ExchangeHost = {
  * A store that stores nothing. @param keepsRegisters accept registers, which the exchange then
  * holds in memory.
  */
-export const storeOfNothing = (keepsRegisters: boolean): SpaceStore => ({
+export const nullStore = (keepsRegisters: boolean): SpaceStore => ({
   append: async (runs) => runs.map(() => ({ kind: "gap", to: 0 })),
   read: async () => undefined,
   hashes: async () => [],
   putRegisters: async (registers) => registers.map(() => keepsRegisters),
 });
+
+/** @public Former names, for programs written against earlier releases. */
+export { nullStore as storeOfNothing };

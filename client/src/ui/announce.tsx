@@ -6,24 +6,24 @@ import { useEffect } from "react";
 import { Cell } from "../platform/observable.ts";
 import { useObservable } from "./observable.ts";
 
-const heardAfterMs = 2_000;
-const said = new Cell<string>("");
+const clearAfterMs = 2_000;
+const announcement = new Cell<string>("");
 
-export function announce(words: string): void {
-  said.set(words);
+export function announce(text: string): void {
+  announcement.set(text);
 }
 
 export function Announcer() {
-  const words = useObservable(said);
+  const text = useObservable(announcement);
   useEffect(() => {
-    if (words === "") return;
-    const timer = setTimeout(() => said.set(""), heardAfterMs);
+    if (text === "") return;
+    const timer = setTimeout(() => announcement.set(""), clearAfterMs);
     return () => clearTimeout(timer);
-  }, [words]);
+  }, [text]);
   return (
     // React Aria skips elements with `data-live-announcer` when a dialog makes the page inert.
     <p className="visually-hidden" aria-live="polite" data-announcer data-live-announcer="true">
-      {words}
+      {text}
     </p>
   );
 }

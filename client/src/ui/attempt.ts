@@ -1,8 +1,8 @@
 /**
  * For work that a view starts without awaiting. If it fails, the user sees the message `failed`.
  */
-import { tell } from "./notices.tsx";
+import { showNotice } from "./notices.tsx";
 
 export function attempt(work: Promise<unknown>, failed: string): void {
-  work.catch(() => tell(failed));
+  work.catch(() => showNotice(failed));
 }

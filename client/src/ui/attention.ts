@@ -34,14 +34,14 @@ export const isElsewhere = (): boolean => !isActive;
  * notifications also use.
  */
 export function watchAttention(active: Observable<boolean>): void {
-  const look = () => {
+  const onActiveChange = () => {
     isActive = active.get();
     update();
   };
-  active.subscribe(look);
+  active.subscribe(onActiveChange);
   addEventListener("blur", update);
   document.addEventListener("visibilitychange", update);
-  look();
+  onActiveChange();
 }
 
 /** Registers an overlay (a dialog, sheet or menu) while the component is mounted. */

@@ -1,4 +1,4 @@
-import { tell } from "./notices.tsx";
+import { showNotice } from "./notices.tsx";
 
 /**
  * Copies text to the clipboard. Returns false if the browser refuses (no permission, or the page is
@@ -8,13 +8,14 @@ import { tell } from "./notices.tsx";
 export async function copyText(text: string | Promise<string>): Promise<boolean> {
   const type = "text/plain";
   // Before version 133, Chromium accepts only blobs.
-  const made = typeof text === "string" ? text : text.then((words) => new Blob([words], { type }));
+  const content =
+    typeof text === "string" ? text : text.then((value) => new Blob([value], { type }));
   try {
-    if (typeof made === "string") await navigator.clipboard.writeText(made);
-    else await navigator.clipboard.write([new ClipboardItem({ [type]: made })]);
+    if (typeof content === "string") await navigator.clipboard.writeText(content);
+    else await navigator.clipboard.write([new ClipboardItem({ [type]: content })]);
     return true;
   } catch {
-    await made;
+    await content;
     return false;
   }
 }
@@ -22,5 +23,5 @@ export async function copyText(text: string | Promise<string>): Promise<boolean>
 /** Copies text that is also on the screen, and says whether that worked. */
 export function copyShown(text: string, success: string): void {
   const failure = "Copying failed. Select the text and copy it manually.";
-  void copyText(text).then((isCopied) => tell(isCopied ? success : failure));
+  void copyText(text).then((isCopied) => showNotice(isCopied ? success : failure));
 }

@@ -5,7 +5,7 @@ import { createRoot } from "react-dom/client";
 import { expect, it, onTestFinished } from "vitest";
 import { page, userEvent } from "vitest/browser";
 import { Fleeting } from "./fleeting.tsx";
-import { Notices, tell } from "./notices.tsx";
+import { Notices, showNotice } from "./notices.tsx";
 
 /** Behind a field that has the focus. */
 async function drawn(first: ReactNode) {
@@ -55,9 +55,9 @@ it("stays where somebody has taken it meanwhile", async () => {
 
 it("goes back from a notice, also where another has taken its button away", async () => {
   await drawn(<Notices />);
-  flushSync(() => tell("Message deleted.", { label: "Undo", run() {} }));
+  flushSync(() => showNotice("Message deleted.", { label: "Undo", run() {} }));
   await userEvent.keyboard("{Tab}");
-  flushSync(() => tell("Copied."));
+  flushSync(() => showNotice("Copied."));
   expect(page.getByRole("textbox").element()).toHaveFocus();
   await userEvent.keyboard("{Tab}{Enter}");
   await expect.element(page.getByText("Copied.")).not.toBeInTheDocument();

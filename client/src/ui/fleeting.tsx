@@ -14,10 +14,10 @@ export interface FleetingProps {
 }
 
 export function Fleeting({ children, heir }: FleetingProps) {
-  const around = useRef<HTMLSpanElement>(null);
+  const wrapper = useRef<HTMLSpanElement>(null);
   const before = useRef<HTMLElement>(undefined);
   useLayoutEffect(() => {
-    const [element, named] = [around.current, heir?.current];
+    const [element, named] = [wrapper.current, heir?.current];
     // This cleanup runs before the element is removed, while its focus can still be detected.
     return () => {
       if (element?.contains(document.activeElement) !== true) return;
@@ -27,7 +27,7 @@ export function Fleeting({ children, heir }: FleetingProps) {
   }, [heir]);
   return (
     <span
-      ref={around}
+      ref={wrapper}
       style={{ display: "contents" }}
       onFocusCapture={({ currentTarget, relatedTarget: from }) => {
         if (from instanceof HTMLElement && !currentTarget.contains(from)) before.current = from;

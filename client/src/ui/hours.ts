@@ -4,16 +4,16 @@
  */
 
 const key = "skein.hours";
-const lookAgainAfterMs = 10_000;
+const refreshAfterMs = 10_000;
 
 let known: boolean | undefined;
 
-export function hoursRunTo12(): boolean {
-  known ??= kept() ?? look();
+export function uses12HourClock(): boolean {
+  known ??= readCached() ?? detect();
   return known;
 }
 
-function look(): boolean {
+function detect(): boolean {
   const { hour12 = false } = new Intl.DateTimeFormat(undefined, {
     hour: "numeric",
   }).resolvedOptions();
@@ -25,14 +25,17 @@ function look(): boolean {
   return hour12;
 }
 
-function kept(): boolean | undefined {
+function readCached(): boolean | undefined {
   try {
     const [language, hours] = localStorage.getItem(key)?.split(" ") ?? [];
     if (language !== navigator.language) return undefined;
     // Some browsers follow the system setting, which may have changed.
-    setTimeout(look, lookAgainAfterMs);
+    setTimeout(detect, refreshAfterMs);
     return hours === "12";
   } catch {
     return undefined;
   }
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { uses12HourClock as hoursRunTo12 };

@@ -14,6 +14,6 @@ export function hueClass(id: string): string {
 /** Stands in for the id of a space, which an invite's preview does not reveal. */
 export function hueSeed(name: string): string {
   let sum = 0;
-  for (const letter of name) sum = (sum * 31 + (letter.codePointAt(0) ?? 0)) % 0xffffff;
+  for (const character of name) sum = (sum * 31 + (character.codePointAt(0) ?? 0)) % 0xffffff;
   return sum.toString(16).padStart(6, "0");
 }

@@ -3,7 +3,7 @@ import { isComposing } from "./keys.ts";
 import { watchLostFocus } from "./lost-focus.ts";
 import { watchRegions } from "./regions.ts";
 
-export function watchKeyboardWays(): void {
+export function watchKeyboardNavigation(): void {
   watchRegions();
   watchLostFocus();
   addEventListener("keydown", leaveEscapeToInputMethod, { capture: true });
@@ -13,3 +13,6 @@ export function watchKeyboardWays(): void {
 function leaveEscapeToInputMethod(event: KeyboardEvent): void {
   if (event.key === "Escape" && isComposing(event)) event.stopImmediatePropagation();
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { watchKeyboardNavigation as watchKeyboardWays };

@@ -10,7 +10,7 @@ import {
 import { Cell } from "../platform/observable.ts";
 import { useObservable } from "./observable.ts";
 
-const arrivals = new Cell(0);
+const loadCount = new Cell(0);
 
 interface MeanwhileProps {
   readonly fallback?: ReactNode;
@@ -23,7 +23,7 @@ interface MeanwhileProps {
  * re-renders after each load, which bypasses the delay.
  */
 export function Meanwhile({ fallback, children }: MeanwhileProps) {
-  useObservable(arrivals);
+  useObservable(loadCount);
   return <Suspense fallback={fallback}>{children}</Suspense>;
 }
 
@@ -31,15 +31,15 @@ export function Meanwhile({ fallback, children }: MeanwhileProps) {
 let failed: (() => void)[] = [];
 
 /**
- * Re-renders every `Meanwhile` when the load finishes. @param forget resets a failed load on retry.
+ * Re-renders every `Meanwhile` when the load finishes. @param reset resets a failed load on retry.
  */
-function announced<T>(coming: Promise<T>, forget: () => void): Promise<T> {
-  coming.then(
+function trackLoad<T>(promise: Promise<T>, reset: () => void): Promise<T> {
+  promise.then(
     // Defer, so that React's own callback on the promise runs first.
-    () => queueMicrotask(() => arrivals.set(arrivals.get() + 1)),
-    () => failed.push(forget),
+    () => queueMicrotask(() => loadCount.set(loadCount.get() + 1)),
+    () => failed.push(reset),
   );
-  return coming;
+  return promise;
 }
 
 /** A lazily loaded component. Render it inside a `Meanwhile`. */
@@ -48,9 +48,9 @@ export function later<Props extends object>(
 ): ComponentType<Props> {
   let part: LazyExoticComponent<ComponentType<Props>> | undefined;
   const loaded = async () => ({ default: await load() });
-  const forget = () => (part = undefined);
+  const reset = () => (part = undefined);
   return function Later(props: Props) {
-    const Part = (part ??= lazy(() => announced(loaded(), forget)));
+    const Part = (part ??= lazy(() => trackLoad(loaded(), reset)));
     return <Part {...props} />;
   };
 }
@@ -62,11 +62,11 @@ export function later<Props extends object>(
 export function laterOf<Owner extends object, T>(
   load: (owner: Owner) => Promise<T>,
 ): (owner: Owner) => T {
-  const asked = new WeakMap<Owner, Promise<T>>();
+  const loads = new WeakMap<Owner, Promise<T>>();
   return function useLater(owner) {
-    const coming = asked.get(owner) ?? announced(load(owner), () => asked.delete(owner));
-    asked.set(owner, coming);
-    return use(coming);
+    const promise = loads.get(owner) ?? trackLoad(load(owner), () => loads.delete(owner));
+    loads.set(owner, promise);
+    return use(promise);
   };
 }
 

@@ -10,7 +10,7 @@
 import { afterFrames } from "./frames.ts";
 import { isInOverlay } from "./keys.ts";
 
-const parts = 'main, section, [role="dialog"], [role="log"], [data-region]';
+const regions = 'main, section, [role="dialog"], [role="log"], [data-region]';
 
 /** Starts watching. Returns a function that stops it. */
 export function watchLostFocus(): () => void {
@@ -18,13 +18,13 @@ export function watchLostFocus(): () => void {
    * Only keyboard users need this. For touch users, focusing a field would open the on-screen
    * keyboard.
    */
-  let isByKeys = false;
+  let isUsingKeyboard = false;
   /** The last focused element and its enclosing regions, recorded while it is still in the page. */
   let inOverlay: readonly HTMLElement[] = [];
   let inPage: readonly HTMLElement[] = [];
 
   const rescue = (): void => {
-    if (!isByKeys || document.activeElement !== document.body) return;
+    if (!isUsingKeyboard || document.activeElement !== document.body) return;
     // The element was only scrolled out of view. It lost the focus on purpose, and would capture
     // the scroll keys.
     if ((inOverlay[0] ?? inPage[0])?.getClientRects().length) return;
@@ -38,29 +38,29 @@ export function watchLostFocus(): () => void {
   const follow = (): void => {
     const focused = document.activeElement;
     if (!(focused instanceof HTMLElement) || focused === document.body) return;
-    if (isInOverlay(focused)) inOverlay = withParts(focused);
-    else [inOverlay, inPage] = [[], withParts(focused)];
+    if (isInOverlay(focused)) inOverlay = withRegions(focused);
+    else [inOverlay, inPage] = [[], withRegions(focused)];
     observer.disconnect();
     observer.observe(focused);
   };
 
   const watching = new AbortController();
   const options = { capture: true, signal: watching.signal };
-  addEventListener("keydown", () => (isByKeys = true), options);
-  addEventListener("pointerdown", () => (isByKeys = false), options);
+  addEventListener("keydown", () => (isUsingKeyboard = true), options);
+  addEventListener("pointerdown", () => (isUsingKeyboard = false), options);
   addEventListener("focusin", follow, options);
   follow();
   return () => {
-    isByKeys = false;
+    isUsingKeyboard = false;
     watching.abort();
     observer.disconnect();
   };
 }
 
 /** The element and its enclosing regions, innermost first. */
-function withParts(element: HTMLElement): readonly HTMLElement[] {
-  const around = element.parentElement?.closest<HTMLElement>(parts);
-  return around ? [element, ...withParts(around)] : [element];
+function withRegions(element: HTMLElement): readonly HTMLElement[] {
+  const around = element.parentElement?.closest<HTMLElement>(regions);
+  return around ? [element, ...withRegions(around)] : [element];
 }
 
 /**
@@ -68,15 +68,15 @@ function withParts(element: HTMLElement): readonly HTMLElement[] {
  * a temporary tabindex until it loses the focus.
  */
 export function takesFocus(element: HTMLElement): boolean {
-  const isLent = element.matches(parts) && !element.hasAttribute("tabindex");
-  if (isLent) element.tabIndex = -1;
+  const needsTabIndex = element.matches(regions) && !element.hasAttribute("tabindex");
+  if (needsTabIndex) element.tabIndex = -1;
   element.focus({ preventScroll: true });
-  const giveBack = (): void => {
+  const removeTabIndex = (): void => {
     // Blur also fires when the window loses the focus. Keep the tabindex in that case.
     if (document.activeElement === element)
-      element.addEventListener("blur", giveBack, { once: true });
+      element.addEventListener("blur", removeTabIndex, { once: true });
     else element.removeAttribute("tabindex");
   };
-  if (isLent) giveBack();
+  if (needsTabIndex) removeTabIndex();
   return document.activeElement === element;
 }

@@ -18,7 +18,7 @@ interface Notice {
 const noticeMs = 8_000;
 const current = new Cell<Notice | undefined>(undefined);
 
-export function tell(words: string, action?: Notice["action"]): void {
+export function showNotice(words: string, action?: Notice["action"]): void {
   current.set(action === undefined ? { words } : { words, action });
 }
 
@@ -59,3 +59,6 @@ export function Notices() {
     </output>
   );
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { showNotice as tell };

@@ -13,7 +13,7 @@ let isPointing = false;
  * Whether a pointer caused the last focus change. `:focus-visible` forgets that at the first key
  * press.
  */
-export const isLedByPointer = (): boolean => isPointing;
+export const wasFocusedByPointer = (): boolean => isPointing;
 
 /** Starts watching. Call it once at start-up. */
 export function watchPointer(): void {
@@ -48,3 +48,6 @@ export function watchPointer(): void {
     { capture: true },
   );
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { wasFocusedByPointer as isLedByPointer };

@@ -9,10 +9,10 @@ export function watchRareSheets(): void {
 
 function loadWhen(query: string, load: () => Promise<unknown>): void {
   const media = matchMedia(query);
-  const look = () => {
+  const check = () => {
     // The app works without it, and the next page load retries.
     if (media.matches) load().catch(() => {});
   };
-  media.addEventListener("change", look);
-  look();
+  media.addEventListener("change", check);
+  check();
 }

@@ -1,5 +1,12 @@
 import { describe, expect, it, onTestFinished, vi } from "vitest";
-import { agoWords, byWords, dayWords, expiryWords, sameDay, untilWords } from "./time-words.ts";
+import {
+  formatTimeAgo,
+  formatByTime,
+  formatDay,
+  formatInviteExpiry,
+  sameDay,
+  formatTimeUntil,
+} from "./time-words.ts";
 
 /** A Wednesday, at noon where the test runs. */
 const now = new Date(2026, 10, 18, 12, 0).getTime();
@@ -17,7 +24,7 @@ describe("a day", () => {
     [at(2026, 10, 20, 9), "Friday 20 November"],
     [at(2025, 2, 3, 9), "3 March 2025"],
   ])("%i is %s", (atMs, words) => {
-    expect(dayWords(atMs, now)).toBe(words);
+    expect(formatDay(atMs, now)).toBe(words);
   });
 
   it("ends at midnight, not after 24 hours", () => {
@@ -38,13 +45,13 @@ describe("how long ago", () => {
     [at(2026, 10, 13, 9), "5 days ago"],
     [at(2026, 9, 3, 9), "3 Oct"],
   ])("%i was %s", (atMs, words) => {
-    expect(agoWords(atMs, now)).toBe(words);
+    expect(formatTimeAgo(atMs, now)).toBe(words);
   });
 });
 
 it("what is long ago has its year, and what a clock says of the far future is not just now", () => {
   const [before, ahead] = [new Date(2019, 1, 1), new Date(2040, 2, 3)];
-  expect([before, ahead].map((at) => agoWords(at.getTime(), now))).toEqual([
+  expect([before, ahead].map((at) => formatTimeAgo(at.getTime(), now))).toEqual([
     "1 Feb 2019",
     "3 Mar 2040",
   ]);
@@ -57,14 +64,14 @@ describe("how long until", () => {
     [now + 300 * second, "5\u00A0min"],
     [now + 5 * hour, "5\u00A0h"],
   ])("%i is in %s", (atMs, words) => {
-    expect(untilWords(atMs, now)).toBe(words);
+    expect(formatTimeUntil(atMs, now)).toBe(words);
   });
 });
 
 describe("a checkpoint", () => {
   it("names the day only when it is another one", () => {
-    expect(byWords(at(2026, 10, 18, 9, 5), now)).toMatch(/^by 0?9:05/);
-    expect(byWords(at(2026, 10, 17, 9, 5), now)).toMatch(/^by yesterday, 0?9:05/);
+    expect(formatByTime(at(2026, 10, 18, 9, 5), now)).toMatch(/^by 0?9:05/);
+    expect(formatByTime(at(2026, 10, 17, 9, 5), now)).toMatch(/^by yesterday, 0?9:05/);
   });
 });
 
@@ -75,7 +82,7 @@ describe("the end of an invite", () => {
     [now + 7 * 24 * hour, "expires in 7 days"],
     [now + 30 * hour, "expires in 30\u00A0h"],
   ])("%s: %s", (atMs, words) => {
-    expect(expiryWords(atMs, now)).toBe(words);
+    expect(formatInviteExpiry(atMs, now)).toBe(words);
   });
 });
 
@@ -83,6 +90,6 @@ it("yesterday is the day before, also where that had 23 hours", () => {
   vi.stubEnv("TZ", "Europe/Berlin");
   onTestFinished(() => void vi.unstubAllEnvs());
   const monday = new Date(2026, 2, 30, 0, 30).getTime();
-  const days = [28, 29].map((day) => dayWords(new Date(2026, 2, day, 12).getTime(), monday));
+  const days = [28, 29].map((day) => formatDay(new Date(2026, 2, day, 12).getTime(), monday));
   expect(days).toEqual(["Saturday", "Yesterday"]);
 });

@@ -5,7 +5,7 @@
  * `Intl` is avoided, because its first call takes 20 ms: longer than rendering a screen of
  * messages.
  */
-import { hoursRunTo12 } from "./hours.ts";
+import { uses12HourClock } from "./hours.ts";
 
 const weekdays = ["Sunday", "Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Saturday"];
 const months = [
@@ -52,12 +52,12 @@ export function beginningOfDay(isoDate: string): number | undefined {
 export function clockTime(atMs: number): string {
   const at = new Date(atMs);
   const [hours, minutes] = [at.getHours(), twoDigits(at.getMinutes())];
-  if (!hoursRunTo12()) return `${twoDigits(hours)}:${minutes}`;
+  if (!uses12HourClock()) return `${twoDigits(hours)}:${minutes}`;
   return `${hours % 12 || 12}:${minutes} ${hours < 12 ? "AM" : "PM"}`;
 }
 
 /** "Today", "Yesterday", "Monday", "Monday 3 March", "3 March 2024". */
-export function dayWords(atMs: number, nowMs: number): string {
+export function formatDay(atMs: number, nowMs: number): string {
   if (sameDay(atMs, nowMs)) return "Today";
   if (isYesterday(atMs, nowMs)) return "Yesterday";
   const agoMs = nowMs - atMs;
@@ -70,22 +70,22 @@ export function dayWords(atMs: number, nowMs: number): string {
 }
 
 /** The day and time, for tooltips and lists: "Today, 14:05". */
-export function momentWords(atMs: number, nowMs: number): string {
-  return `${dayWords(atMs, nowMs)}, ${clockTime(atMs)}`;
+export function formatDateTime(atMs: number, nowMs: number): string {
+  return `${formatDay(atMs, nowMs)}, ${clockTime(atMs)}`;
 }
 
 /** An upper bound for when something happened: "by 14:05", "by Monday, 14:05". */
-export function byWords(atMs: number, nowMs: number): string {
+export function formatByTime(atMs: number, nowMs: number): string {
   return sameDay(atMs, nowMs)
     ? `by ${clockTime(atMs)}`
-    : `by ${momentWords(atMs, nowMs).replace(/^Y/, "y")}`;
+    : `by ${formatDateTime(atMs, nowMs).replace(/^Y/, "y")}`;
 }
 
 /** How long ago: "just now", "2 min ago", "3 h ago", "yesterday", "4 days ago", "3 Mar", "3 Mar 2024". */
-export function agoWords(atMs: number, nowMs: number): string {
+export function formatTimeAgo(atMs: number, nowMs: number): string {
   const agoMs = nowMs - atMs;
   // The time came from a clock that is far ahead.
-  if (agoMs < -dayMs) return dateWords(atMs, nowMs);
+  if (agoMs < -dayMs) return formatShortDate(atMs, nowMs);
   if (agoMs < minuteMs) return "just now";
   if (agoMs < hourMs) return `${Math.floor(agoMs / minuteMs)} min ago`;
   if (agoMs < dayMs) return `${Math.floor(agoMs / hourMs)} h ago`;
@@ -93,19 +93,19 @@ export function agoWords(atMs: number, nowMs: number): string {
   // Count calendar days, some of which have 23 or 25 hours.
   const days = Math.round((midnightMs(nowMs) - midnightMs(atMs)) / dayMs);
   if (days < 7) return `${Math.max(2, days)} days ago`;
-  return dateWords(atMs, nowMs);
+  return formatShortDate(atMs, nowMs);
 }
 
 const midnightMs = (atMs: number): number => new Date(atMs).setHours(0, 0, 0, 0);
 
-function dateWords(atMs: number, nowMs: number): string {
+function formatShortDate(atMs: number, nowMs: number): string {
   const at = new Date(atMs);
   const year = at.getFullYear() === new Date(nowMs).getFullYear() ? "" : ` ${at.getFullYear()}`;
   return `${at.getDate()} ${months[at.getMonth()]?.slice(0, 3)}${year}`;
 }
 
 /** How long until: "8 s", "3 min", "2 h". Never less than one second. */
-export function untilWords(atMs: number, nowMs: number): string {
+export function formatTimeUntil(atMs: number, nowMs: number): string {
   const leftMs = Math.max(secondMs, atMs - nowMs);
   if (leftMs < 90 * secondMs) return `${Math.ceil(leftMs / secondMs)}\u00A0s`;
   if (leftMs < 90 * minuteMs) return `${Math.round(leftMs / minuteMs)}\u00A0min`;
@@ -113,12 +113,22 @@ export function untilWords(atMs: number, nowMs: number): string {
 }
 
 /** An invite's expiry: "expires in 6 days", "expires in 3 h", "expired" or "never expires". */
-export function expiryWords(atMs: number | undefined, nowMs: number): string {
+export function formatInviteExpiry(atMs: number | undefined, nowMs: number): string {
   if (atMs === undefined) return "never expires";
   if (atMs <= nowMs) return "expired";
   const leftMs = atMs - nowMs;
   if (leftMs >= 2 * dayMs) return `expires in ${Math.round(leftMs / dayMs)} days`;
-  return `expires in ${untilWords(atMs, nowMs)}`;
+  return `expires in ${formatTimeUntil(atMs, nowMs)}`;
 }
 
 const twoDigits = (value: number): string => String(value).padStart(2, "0");
+
+/** @public Former names, for programs written against earlier releases. */
+export {
+  formatDay as dayWords,
+  formatDateTime as momentWords,
+  formatByTime as byWords,
+  formatTimeAgo as agoWords,
+  formatTimeUntil as untilWords,
+  formatInviteExpiry as expiryWords,
+};

@@ -41,19 +41,19 @@ export function Tips() {
  * Calls `show` with the button whose tooltip should be visible. Returns a function that stops it.
  */
 function followTips(show: (button: HTMLElement | undefined) => void): () => void {
-  const over = new AbortController();
-  const options = { signal: over.signal, capture: true };
-  let near: HTMLElement | undefined;
+  const listeners = new AbortController();
+  const options = { signal: listeners.signal, capture: true };
+  let candidate: HTMLElement | undefined;
   let shown: HTMLElement | undefined;
-  let isLedByKeys = false;
+  let isUsingKeyboard = false;
   let timer: ReturnType<typeof setTimeout> | undefined;
   const set = (button: HTMLElement | undefined) => {
     shown = button;
     show(button);
   };
-  const lead = (to: HTMLElement | undefined, afterMs: number) => {
-    if (to === near) return;
-    near = to;
+  const moveTo = (to: HTMLElement | undefined, afterMs: number) => {
+    if (to === candidate) return;
+    candidate = to;
     clearTimeout(timer);
     timer = setTimeout(set, shown === undefined ? afterMs : closesAfterMs, to);
   };
@@ -70,24 +70,24 @@ function followTips(show: (button: HTMLElement | undefined) => void): () => void
   document.addEventListener(
     "pointerover",
     ({ target, pointerType }) => {
-      if (pointerType === "mouse") lead(at(target), opensAfterMs);
+      if (pointerType === "mouse") moveTo(at(target), opensAfterMs);
     },
     options,
   );
-  document.documentElement.addEventListener("pointerleave", () => lead(undefined, 0), {
-    signal: over.signal,
+  document.documentElement.addEventListener("pointerleave", () => moveTo(undefined, 0), {
+    signal: listeners.signal,
   });
   document.addEventListener(
     "focusin",
     ({ target }) => {
-      if (isLedByKeys) lead(at(target), 0);
+      if (isUsingKeyboard) moveTo(at(target), 0);
     },
     options,
   );
   document.addEventListener(
     "keydown",
     (event) => {
-      isLedByKeys = /^(?:Tab|F6|Arrow.*)$/.test(event.key);
+      isUsingKeyboard = /^(?:Tab|F6|Arrow.*)$/.test(event.key);
       // Escape closes only the tooltip, not the dialog around it.
       if (event.key === "Escape" && shown !== undefined) event.stopPropagation();
       close();
@@ -97,14 +97,14 @@ function followTips(show: (button: HTMLElement | undefined) => void): () => void
   document.addEventListener(
     "pointerdown",
     () => {
-      isLedByKeys = false;
+      isUsingKeyboard = false;
       close();
     },
     options,
   );
   document.addEventListener("scroll", close, options);
   return () => {
-    over.abort();
+    listeners.abort();
     clearTimeout(timer);
   };
 }

@@ -11,7 +11,7 @@ export interface ToolbarProps {
 }
 
 export function Toolbar({ label, className, children }: ToolbarProps) {
-  const left = useRef<HTMLElement>(null);
+  const lastFocused = useRef<HTMLElement>(null);
   return (
     <div
       role="toolbar"
@@ -26,7 +26,7 @@ export function Toolbar({ label, className, children }: ToolbarProps) {
         const buttons = [...currentTarget.querySelectorAll<HTMLElement>("button:enabled")];
         if (key === "Tab") {
           // Focus the outermost button, so that the browser's Tab leaves the toolbar.
-          left.current = target;
+          lastFocused.current = target;
           return buttons.at(event.shiftKey ? 0 : -1)?.focus();
         }
         const step = { ArrowLeft: -1, ArrowRight: 1 }[key];
@@ -36,10 +36,10 @@ export function Toolbar({ label, className, children }: ToolbarProps) {
         buttons[buttons.indexOf(target) + step]?.focus();
       }}
       onFocusCapture={({ currentTarget, relatedTarget, target }) => {
-        const before = left.current;
+        const before = lastFocused.current;
         if (before === null || !currentTarget.contains(target)) return;
         if (relatedTarget instanceof Node && currentTarget.contains(relatedTarget)) return;
-        left.current = null;
+        lastFocused.current = null;
         before.focus();
       }}
     >

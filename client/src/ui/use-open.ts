@@ -26,15 +26,15 @@ export function useOpen<T>(
     const value = ahead?.();
     return value && { of: open, is: { kind: "open", value } };
   });
-  const given = useRef(state?.is.kind === "open" ? state.is.value : undefined);
+  const preopened = useRef(state?.is.kind === "open" ? state.is.value : undefined);
   useEffect(() => {
-    let left = false;
-    let opened = given.current;
-    given.current = undefined;
+    let isCancelled = false;
+    let opened = preopened.current;
+    preopened.current = undefined;
     if (opened === undefined) {
       open().then(
         (value) => {
-          if (left) {
+          if (isCancelled) {
             close(value);
             return;
           }
@@ -42,14 +42,14 @@ export function useOpen<T>(
           setState({ of: open, is: { kind: "open", value } });
         },
         (error: unknown) => {
-          if (left) return;
+          if (isCancelled) return;
           const failure = error instanceof Error ? error : new Error(String(error));
           setState({ of: open, is: { kind: "failed", error: failure } });
         },
       );
     }
     return () => {
-      left = true;
+      isCancelled = true;
       if (opened !== undefined) close(opened);
     };
   }, [open, close]);

@@ -19,7 +19,7 @@ declare const self: DedicatedWorkerGlobalScope;
 
 const suite = await webSuite();
 
-async function answerTo(message: ToBulk): Promise<FromBulk> {
+async function handle(message: ToBulk): Promise<FromBulk> {
   switch (message.kind) {
     case "check": {
       const { placed, publicKey } = unpackCheck(message);
@@ -32,11 +32,11 @@ async function answerTo(message: ToBulk): Promise<FromBulk> {
   }
 }
 
-function send(answer: FromBulk): void {
+function send(reply: FromBulk): void {
   const transfer: ArrayBuffer[] = [];
-  if (answer.kind === "checked") transfer.push(answer.hashes.buffer);
-  if (answer.kind === "opened") transfer.push(answer.bodies.buffer, answer.lengths.buffer);
-  self.postMessage(answer, transfer);
+  if (reply.kind === "checked") transfer.push(reply.hashes.buffer);
+  if (reply.kind === "opened") transfer.push(reply.bodies.buffer, reply.lengths.buffer);
+  self.postMessage(reply, transfer);
 }
 
 /**
@@ -45,6 +45,6 @@ function send(answer: FromBulk): void {
  */
 let last: Promise<void> = Promise.resolve();
 self.addEventListener("message", ({ data }: MessageEvent<ToBulk>) => {
-  last = last.then(() => answerTo(data)).then(send, () => send({ kind: "failed", id: data.id }));
+  last = last.then(() => handle(data)).then(send, () => send({ kind: "failed", id: data.id }));
 });
 send({ kind: "ready" });

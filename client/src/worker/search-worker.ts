@@ -2,7 +2,7 @@
  * A worker that holds the spaces' full-text indexes, so that indexing and queries do not block the
  * page.
  */
-import { carryOut, type FromIndex, type ToIndex } from "../model/search/index-messages.ts";
+import { invokeOnIndex, type FromIndex, type ToIndex } from "../model/search/index-messages.ts";
 import { TextIndex } from "../model/search/text-index.ts";
 
 declare const self: DedicatedWorkerGlobalScope;
@@ -16,6 +16,6 @@ self.addEventListener("message", ({ data }: MessageEvent<ToIndex>) => {
   }
   const index = indexes.get(data.index) ?? new TextIndex();
   indexes.set(data.index, index);
-  const answer = carryOut(index, data);
+  const answer = invokeOnIndex(index, data);
   if (data.ask !== undefined) self.postMessage({ ask: data.ask, answer } satisfies FromIndex);
 });

@@ -12,7 +12,7 @@ import { listenForNotificationClicks } from "./notification-clicks.ts";
 import { listenForPushes } from "./push.ts";
 import { routeShares } from "./share-target.ts";
 
-interface Kept {
+interface PrecacheEntry {
   readonly url: string;
   /** Null for files whose name contains their hash. */
   readonly revision: string | null;
@@ -20,16 +20,18 @@ interface Kept {
 
 declare const self: ServiceWorkerGlobalScope;
 
-const restCache = "skein-rest";
+const deferredCache = "skein-rest";
 /** The formula and diagram renderers are cached when a note first needs them. */
 const isOnDemand = (url: string) => /katex|mermaid/i.test(url);
-const isRest = ({ url }: Kept) => isOnDemand(url) || /automerge|\.wasm$/.test(url);
+const isDeferred = ({ url }: PrecacheEntry) => isOnDemand(url) || /automerge|\.wasm$/.test(url);
 
 // The build emits only objects, never the bare URL strings that Workbox also accepts.
-const files = self.__WB_MANIFEST as readonly Kept[];
-const restPaths = files.filter(isRest).map(({ url }) => new URL(url, self.location.href).pathname);
+const files = self.__WB_MANIFEST as readonly PrecacheEntry[];
+const deferredPaths = files
+  .filter(isDeferred)
+  .map(({ url }) => new URL(url, self.location.href).pathname);
 
-precacheAndRoute(files.filter((file) => !isRest(file)) as Kept[]);
+precacheAndRoute(files.filter((file) => !isDeferred(file)) as PrecacheEntry[]);
 
 listenForPushes();
 listenForNotificationClicks();
@@ -46,18 +48,18 @@ registerRoute(
  * The prefix of the per-version caches for files without a hash in their name, stored under the
  * URLs that are actually requested.
  */
-const pageCaches = "skein-page-";
-const pageCache = `${pageCaches}${files.find(({ url }) => url === "index.html")?.revision}`;
+const pageCachePrefix = "skein-page-";
+const pageCache = `${pageCachePrefix}${files.find(({ url }) => url === "index.html")?.revision}`;
 
 self.addEventListener("install", (event) => {
-  event.waitUntil(routeAround(event));
+  event.waitUntil(addStaticRoutes(event));
 });
 
 /**
  * Registers static routes, with which a supporting browser serves the first load from the caches
  * without waking this worker. A cache miss falls back to the network.
  */
-async function routeAround(event: RoutingEvent): Promise<void> {
+async function addStaticRoutes(event: RoutingEvent): Promise<void> {
   if (event.addRoutes === undefined) return;
   const [page, theme] = await Promise.all([fetchNow("/index.html"), fetchNow("/theme.js")]);
   const text = await page.clone().text();
@@ -96,11 +98,11 @@ interface Rule {
 }
 
 registerRoute(
-  ({ url, sameOrigin }) => sameOrigin && restPaths.includes(url.pathname),
+  ({ url, sameOrigin }) => sameOrigin && deferredPaths.includes(url.pathname),
   async ({ request }) => {
-    const cache = await caches.open(restCache);
-    const kept = await cache.match(request);
-    if (kept !== undefined) return kept;
+    const cache = await caches.open(deferredCache);
+    const cached = await cache.match(request);
+    if (cached !== undefined) return cached;
     const response = await fetch(request);
     if (response.ok) await cache.put(request, response.clone());
     return response;
@@ -108,28 +110,28 @@ registerRoute(
 );
 
 self.addEventListener("activate", (event) => {
-  event.waitUntil(Promise.all([forgetOldRest(), self.clients.claim()]));
+  event.waitUntil(Promise.all([deleteOldCaches(), self.clients.claim()]));
 });
 
 self.addEventListener("message", (event) => {
   const message = event.data as ToWorker;
   if (message.kind === "take over") event.waitUntil(self.skipWaiting());
-  if (message.kind === "keep the rest") event.waitUntil(keepRest());
+  if (message.kind === "keep the rest") event.waitUntil(cacheDeferred());
 });
 
-async function keepRest(): Promise<void> {
-  const cache = await caches.open(restCache);
-  for (const path of restPaths.filter((each) => !isOnDemand(each))) {
+async function cacheDeferred(): Promise<void> {
+  const cache = await caches.open(deferredCache);
+  for (const path of deferredPaths.filter((each) => !isOnDemand(each))) {
     if ((await cache.match(path)) === undefined) await cache.add(path).catch(() => {});
   }
 }
 
-async function forgetOldRest(): Promise<void> {
+async function deleteOldCaches(): Promise<void> {
   for (const name of await caches.keys()) {
-    if (name.startsWith(pageCaches) && name !== pageCache) await caches.delete(name);
+    if (name.startsWith(pageCachePrefix) && name !== pageCache) await caches.delete(name);
   }
-  const cache = await caches.open(restCache);
+  const cache = await caches.open(deferredCache);
   for (const request of await cache.keys()) {
-    if (!restPaths.includes(new URL(request.url).pathname)) await cache.delete(request);
+    if (!deferredPaths.includes(new URL(request.url).pathname)) await cache.delete(request);
   }
 }

@@ -44,7 +44,7 @@ export async function diagnose(url: URL, extraCa: readonly string[]): Promise<Fi
   } catch (error) {
     return [explainConnectionError(url, error)];
   }
-  if (health.text !== "alive") return [{ check: "relay", ...explainStranger(health) }];
+  if (health.text !== "alive") return [{ check: "relay", ...explainUnexpectedReply(health) }];
   const findings: Finding[] = [{ check: "tls", ...checkTls(url, health) }];
   const checks = [
     ["relay", checkRelay],
@@ -94,7 +94,7 @@ function explainConnectionError({ hostname, host }: URL, error: unknown): Findin
   return { check, ...failed(`${message} (${code}).`, fix) };
 }
 
-function explainStranger({ status, headers }: Reply): Outcome {
+function explainUnexpectedReply({ status, headers }: Reply): Outcome {
   if (headers.location !== undefined) {
     const fix = `Check the address that people end up at. ${forwardAll}`;
     return failed(`The address redirects to ${printable(headers.location)}`, fix);

@@ -4,7 +4,7 @@
  */
 import { collectDefaultMetrics, Counter, Gauge, type Metric, Registry } from "prom-client";
 import type { Bus } from "../bus/bus.ts";
-import type { Fleet } from "../http/fleet.ts";
+import type { ClusterBalancer } from "../http/fleet.ts";
 import type { Meter, Tally } from "../base/meter.ts";
 import type { Relay } from "../sync/relay.ts";
 import type { Sockets } from "../http/socket.ts";
@@ -17,7 +17,7 @@ export interface MetricsOptions {
   readonly sockets: Pick<Sockets, "size" | "pausedCount" | "waitingBytes">;
   readonly sessionsMax: number;
   readonly bus: Pick<Bus, "health">;
-  readonly fleet: Pick<Fleet, "size">;
+  readonly fleet: Pick<ClusterBalancer, "size">;
   readonly storeTimes: StoreTimes;
   readonly yjs: Pick<YjsRooms, "roomCount" | "heldBytes" | "storedBytes"> | undefined;
   /** Metrics of optional components. */
@@ -48,11 +48,11 @@ export class Metrics {
         },
       });
     };
-    const tally = <Words extends readonly string[]>(
+    const tally = <Labels extends readonly string[]>(
       name: string,
       help: string,
-      labelNames: { readonly [Index in keyof Words]: string },
-      counted: Tally<Words>,
+      labelNames: { readonly [Index in keyof Labels]: string },
+      counted: Tally<Labels>,
     ): void => {
       new Counter({
         ...{ name, help, registers, labelNames: [...labelNames] },

@@ -8,7 +8,7 @@ import { isLoopback } from "./address.ts";
 import { unknownVariables, unusedProxy, unusedSettings } from "./ignored-settings.ts";
 import { readS3, type S3Config } from "./s3-settings.ts";
 import { type PushConfig, pushConfig, pushContactWarnings } from "./push-config.ts";
-import { readText, unquote, Wrong } from "./setting-values.ts";
+import { readText, unquote, InvalidSetting } from "./setting-values.ts";
 import { type Setting, settings, type YjsAccess } from "./settings.ts";
 import { checkTls, type Tls } from "./tls-files.ts";
 import { splitRedisUrls } from "./redis-urls.ts";
@@ -81,9 +81,9 @@ export function readConfig(environment: Environment): ConfigVerdict {
     const { name, example, unset, secret, parse } = row;
     const text = textOf(row, environment);
     if (text === "") return unset;
-    const value = text instanceof Wrong ? text : parse(text);
-    if (!(value instanceof Wrong)) return value;
-    const shown = secret || text instanceof Wrong ? name : `${name}=${text}`;
+    const value = text instanceof InvalidSetting ? text : parse(text);
+    if (!(value instanceof InvalidSetting)) return value;
+    const shown = secret || text instanceof InvalidSetting ? name : `${name}=${text}`;
     problems.push(`${shown} ${value.because}. For example ${name}=${example}`);
     return unset;
   };
@@ -232,14 +232,18 @@ function yjsAccess(
 }
 
 /** A setting's text, from its variable or its `_FILE` variant. Empty if unset. */
-function textOf({ name, secret }: Setting<unknown>, environment: Environment): string | Wrong {
+function textOf(
+  { name, secret }: Setting<unknown>,
+  environment: Environment,
+): string | InvalidSetting {
   const text = unquote(environment[name] ?? "");
   const path = secret ? unquote(environment[`${name}_FILE`] ?? "") : "";
   if (path === "") return text;
-  if (text !== "") return new Wrong(`is set twice, directly and by ${name}_FILE`);
+  if (text !== "") return new InvalidSetting(`is set twice, directly and by ${name}_FILE`);
   const content = readText(path);
-  if (content instanceof Wrong) return new Wrong(`could not be loaded: ${path} ${content.because}`);
+  if (content instanceof InvalidSetting)
+    return new InvalidSetting(`could not be loaded: ${path} ${content.because}`);
   return content.trim() === ""
-    ? new Wrong(`could not be loaded: ${path} is empty`)
+    ? new InvalidSetting(`could not be loaded: ${path} is empty`)
     : content.trim();
 }

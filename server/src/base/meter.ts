@@ -23,7 +23,7 @@ export type UpgradeRefusal =
 export type YjsRefusal = "room" | "store" | "memory" | "unsaved" | "too_fast";
 
 /** Why an ephemeral message was dropped. */
-export type WhisperLoss = "slow_reader" | "space_too_fast";
+export type EphemeralDropReason = "slow_reader" | "space_too_fast";
 
 export class Meter {
   // WebSocket messages of all connections.
@@ -39,7 +39,7 @@ export class Meter {
   pauses = 0;
 
   readonly upgradesRefused = new Tally<[reason: UpgradeRefusal]>();
-  readonly whispersLost = new Tally<[reason: WhisperLoss]>();
+  readonly whispersLost = new Tally<[reason: EphemeralDropReason]>();
   /** Ended sync sessions. `by` is the side that ended it; "wire" is the network. */
   readonly ended = new Tally<[by: "us" | "them" | "wire", code: `${Code}`]>();
   readonly yjsRefused = new Tally<[reason: YjsRefusal]>();
@@ -66,17 +66,20 @@ export class Meter {
 }
 
 /** A counter with labels, which must have few distinct values. `words` holds a row's labels. */
-export class Tally<Words extends readonly string[]> {
-  readonly #rows = new Map<string, { readonly words: Words; count: number }>();
+export class Tally<Labels extends readonly string[]> {
+  readonly #rows = new Map<string, { readonly words: Labels; count: number }>();
 
-  add(...words: Words): void {
+  add(...words: Labels): void {
     const key = words.join(" ");
     const row = this.#rows.get(key);
     if (row === undefined) this.#rows.set(key, { words, count: 1 });
     else row.count++;
   }
 
-  rows(): Iterable<{ readonly words: Words; readonly count: number }> {
+  rows(): Iterable<{ readonly words: Labels; readonly count: number }> {
     return this.#rows.values();
   }
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export type { EphemeralDropReason as WhisperLoss };

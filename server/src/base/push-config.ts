@@ -1,7 +1,7 @@
 /** The operator's Web Push settings. */
 import { isIP } from "node:net";
 import { isLoopback } from "./address.ts";
-import { parseOrigins, Wrong } from "./setting-values.ts";
+import { parseOrigins, InvalidSetting } from "./setting-values.ts";
 
 export interface PushConfig {
   /** The allowed origins of push services; `*.` stands for any subdomain. */
@@ -50,20 +50,24 @@ export function pushContactWarnings(
   ];
 }
 
-export function parsePushServices(text: string): readonly string[] | Wrong {
+export function parsePushServices(text: string): readonly string[] | InvalidSetting {
   const origins = parseOrigins(text);
-  if (origins instanceof Wrong) return origins;
+  if (origins instanceof InvalidSetting) return origins;
   for (const origin of origins) {
     const { protocol, hostname } = new URL(origin);
     if (protocol !== "https:" && !isLoopback(hostname))
-      return new Wrong(`names ${origin}, but push services on other machines need https://`);
+      return new InvalidSetting(
+        `names ${origin}, but push services on other machines need https://`,
+      );
     if (!/^(\*\.[a-z\d-]+\.)?[a-z\d][a-z\d.-]*$/.test(hostname))
-      return new Wrong(`names ${origin}, which is neither a host name nor *. followed by a domain`);
+      return new InvalidSetting(
+        `names ${origin}, which is neither a host name nor *. followed by a domain`,
+      );
   }
   return origins;
 }
 
-export const parsePushContact = (text: string): string | Wrong =>
+export const parsePushContact = (text: string): string | InvalidSetting =>
   /^(mailto:\S+@|https:\/\/)\S+$/.test(text) && URL.canParse(text)
     ? text
-    : new Wrong("is not a mailto: or https: URL");
+    : new InvalidSetting("is not a mailto: or https: URL");

@@ -1,17 +1,19 @@
-import { parseRedisUrl, Wrong } from "./setting-values.ts";
+import { parseRedisUrl, InvalidSetting } from "./setting-values.ts";
 
 /** Splits only before a scheme, because a password may contain a comma. */
 export const splitRedisUrls = (text: string): string[] => text.split(/\s*,\s*(?=rediss?:\/\/)/i);
 
 /** One URL, or several for the nodes of a Redis Cluster. */
-export function parseRedisUrls(text: string): string | Wrong {
+export function parseRedisUrls(text: string): string | InvalidSetting {
   const variants = new Set<string>();
   for (const url of splitRedisUrls(text)) {
     const parsed = parseRedisUrl(url);
-    if (parsed instanceof Wrong) return parsed;
+    if (parsed instanceof InvalidSetting) return parsed;
     const { protocol, username, password, hostname, pathname } = new URL(url);
-    if (hostname.includes(",")) return new Wrong("needs a whole URL for each node");
+    if (hostname.includes(",")) return new InvalidSetting("needs a whole URL for each node");
     variants.add([protocol, username, password, Number(pathname.slice(1))].join(" "));
   }
-  return variants.size > 1 ? new Wrong("lists URLs that differ in more than host and port") : text;
+  return variants.size > 1
+    ? new InvalidSetting("lists URLs that differ in more than host and port")
+    : text;
 }

@@ -1,5 +1,5 @@
 /** The settings for blobs in S3-compatible storage. */
-import { Wrong } from "./setting-values.ts";
+import { InvalidSetting } from "./setting-values.ts";
 
 export interface S3Config {
   readonly bucket: string;
@@ -13,14 +13,14 @@ export interface S3Config {
 
 const matching =
   (pattern: RegExp, otherwise: string) =>
-  (text: string): string | Wrong =>
-    pattern.test(text) ? text : new Wrong(otherwise);
+  (text: string): string | InvalidSetting =>
+    pattern.test(text) ? text : new InvalidSetting(otherwise);
 
-function parseEndpoint(text: string): string | Wrong {
+function parseEndpoint(text: string): string | InvalidSetting {
   const url = URL.parse(text);
   return url !== null && /^https?:$/.test(url.protocol) && url.href === url.origin + url.pathname
     ? url.href
-    : new Wrong("is not a plain http:// or https:// address");
+    : new InvalidSetting("is not a plain http:// or https:// address");
 }
 
 const parseKey = matching(/^[!-~]+$/, "contains spaces or characters outside ASCII");

@@ -16,7 +16,7 @@ import {
   parseSwitch,
   parseToken,
   readText,
-  Wrong,
+  InvalidSetting,
 } from "./setting-values.ts";
 import { parseRedisUrls } from "./redis-urls.ts";
 import { parsePushContact, parsePushServices } from "./push-config.ts";
@@ -33,7 +33,7 @@ export interface Setting<T> {
    */
   readonly secret?: true;
   /** Returns the value, or a reason that completes the sentence "SKEIN_X=… ". */
-  readonly parse: (text: string) => T | Wrong;
+  readonly parse: (text: string) => T | InvalidSetting;
 }
 
 const levels: readonly string[] = [
@@ -175,7 +175,7 @@ export const settings = {
         parseSwitch(text) === "off" ? "silent" : text.toLowerCase().replace(/^warning$/, "warn");
       return isLevel(level)
         ? level
-        : new Wrong(`is not a log level; use one of ${levels.join(", ")}`);
+        : new InvalidSetting(`is not a log level; use one of ${levels.join(", ")}`);
     },
   }),
   appFolder: setting({
@@ -265,7 +265,8 @@ export const settings = {
     what: "Web Push notifications for devices whose app is closed: on or off.",
     example: "off",
     unset: "on",
-    parse: (text) => (text === "on" || text === "off" ? text : new Wrong("is neither on nor off")),
+    parse: (text) =>
+      text === "on" || text === "off" ? text : new InvalidSetting("is neither on nor off"),
   }),
   pushServices: setting<readonly string[]>({
     name: "SKEIN_PUSH_SERVICES",
@@ -293,7 +294,9 @@ export const settings = {
       // "true" is refused: it could mean either of the other modes.
       if (parseSwitch(text) === "off") return "off";
       const mode = text.toLowerCase();
-      return mode === "token" || mode === "open" ? mode : new Wrong("must be off, token or open");
+      return mode === "token" || mode === "open"
+        ? mode
+        : new InvalidSetting("must be off, token or open");
     },
   }),
   yjsToken: setting<string | undefined>({

@@ -49,19 +49,19 @@ export class Sweeper {
   /** Stops scheduling slices and waits for the running ones. Idempotent. */
   async close(): Promise<void> {
     this.#closed = true;
-    for (const takeBack of this.#next.values()) takeBack();
+    for (const cancel of this.#next.values()) cancel();
     this.#next.clear();
     await Promise.all(this.#running);
   }
 
   #arm(job: Job, afterMs: number): void {
     if (this.#closed) return;
-    const takeBack = this.#options.wake(afterMs, () => {
+    const cancel = this.#options.wake(afterMs, () => {
       this.#next.delete(job);
       const running = this.#run(job).finally(() => this.#running.delete(running));
       this.#running.add(running);
     });
-    this.#next.set(job, takeBack);
+    this.#next.set(job, cancel);
   }
 
   async #run(job: Job): Promise<void> {

@@ -37,17 +37,19 @@ export type CopyName = string & { readonly [brand]: "CopyName" };
 
 const idLength = 2 * idBytes.blob;
 const timeLength = 12;
-const diceBytes = 4;
-const form = new RegExp(`^[0-9a-f]{${idLength}}-[0-9a-f]{${timeLength + 2 * diceBytes}}$`);
+const randomByteCount = 4;
+const copyNamePattern = new RegExp(
+  `^[0-9a-f]{${idLength}}-[0-9a-f]{${timeLength + 2 * randomByteCount}}$`,
+);
 
 export function newCopyName(id: BlobId, { clock, random }: Env): CopyName {
   const time = clock.now().toString(16).padStart(timeLength, "0");
-  return `${id}-${time}${toHex(random.bytes(diceBytes))}` as CopyName;
+  return `${id}-${time}${toHex(random.bytes(randomByteCount))}` as CopyName;
 }
 
 /** Returns undefined for other names, such as unrelated files in the same place. */
 export const copyName = (text: string): CopyName | undefined =>
-  form.test(text) ? (text as CopyName) : undefined;
+  copyNamePattern.test(text) ? (text as CopyName) : undefined;
 
 export const writtenAtMs = (name: CopyName): number =>
   Number.parseInt(name.slice(idLength + 1, idLength + 1 + timeLength), 16);

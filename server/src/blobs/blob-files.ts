@@ -6,7 +6,7 @@
 import { mkdirSync, rmSync } from "node:fs";
 import { mkdir, open, readdir, readFile, rename, unlink } from "node:fs/promises";
 import { join } from "node:path";
-import { Turns } from "../limits/turns.ts";
+import { TaskSemaphore } from "../limits/turns.ts";
 import { type BlobBytes, type CopyName, copyName } from "./blob-bytes.ts";
 import { StoreUnavailable } from "../base/store-errors.ts";
 
@@ -22,8 +22,8 @@ const isFolder = (name: string): boolean => /^[0-9a-f]{2}$/.test(name);
 
 export class BlobFiles implements BlobBytes {
   readonly #folder: string;
-  readonly #writes = new Turns(writesAtOnceMax);
-  readonly #reads = new Turns(readsAtOnceMax);
+  readonly #writes = new TaskSemaphore(writesAtOnceMax);
+  readonly #reads = new TaskSemaphore(readsAtOnceMax);
 
   /** Creates the folder if it is missing, or throws the system error. */
   constructor(folder: string, { isShared = false } = {}) {
@@ -36,17 +36,17 @@ export class BlobFiles implements BlobBytes {
 
   put(name: CopyName, bytes: Uint8Array): Promise<void> {
     return attempt(this.#writes, async () => {
-      const unnamed = join(this.#folder, "new", name);
+      const temporaryPath = join(this.#folder, "new", name);
       try {
-        await write(unnamed, bytes);
+        await write(temporaryPath, bytes);
         const folder = join(this.#folder, folderOf(name));
         const made = await mkdir(folder, { recursive: true, mode: 0o700 });
         if (made !== undefined) await syncFolder(this.#folder);
-        await rename(unnamed, this.#path(name));
+        await rename(temporaryPath, this.#path(name));
         await syncFolder(folder);
       } catch (error) {
         // Free the space of the partial file, since the disk may be full.
-        await unless(["ENOENT"], unlink(unnamed));
+        await ignoringCodes(["ENOENT"], unlink(temporaryPath));
         throw error;
       }
     });
@@ -54,14 +54,14 @@ export class BlobFiles implements BlobBytes {
 
   get(name: CopyName): Promise<Uint8Array | undefined> {
     // A file with a bad sector (EIO) counts as missing.
-    return attempt(this.#reads, () => unless(["ENOENT", "EIO"], readFile(this.#path(name))));
+    return attempt(this.#reads, () => ignoringCodes(["ENOENT", "EIO"], readFile(this.#path(name))));
   }
 
   delete(names: readonly CopyName[]): Promise<void> {
     return attempt(this.#writes, async () => {
       // Deletions are not flushed. `LeasedBlobs.takeStock` removes files that reappear after a
       // power cut.
-      for (const name of names) await unless(["ENOENT"], unlink(this.#path(name)));
+      for (const name of names) await ignoringCodes(["ENOENT"], unlink(this.#path(name)));
     });
   }
 
@@ -110,7 +110,10 @@ const codeOf = (error: unknown): unknown =>
   error instanceof Error && "code" in error ? error.code : undefined;
 
 /** Returns undefined if `work` fails with one of `codes`. */
-async function unless<T>(codes: readonly string[], work: Promise<T>): Promise<T | undefined> {
+async function ignoringCodes<T>(
+  codes: readonly string[],
+  work: Promise<T>,
+): Promise<T | undefined> {
   try {
     return await work;
   } catch (error) {
@@ -119,9 +122,9 @@ async function unless<T>(codes: readonly string[], work: Promise<T>): Promise<T 
   }
 }
 
-async function attempt<T>(turns: Turns, work: () => Promise<T>): Promise<T> {
+async function attempt<T>(semaphore: TaskSemaphore, work: () => Promise<T>): Promise<T> {
   try {
-    return await turns.run(work);
+    return await semaphore.run(work);
   } catch (error) {
     const why = codeOf(error) === "ENOSPC" ? "the disk is full" : "a disk operation failed";
     throw new StoreUnavailable("failed", `a blob file could not be accessed: ${why}`, {

@@ -80,15 +80,15 @@ export interface LeasedBlobsOptions {
 /** Enough to absorb a disk stall of a second or two. */
 const waitingBytesMax = 33_554_432;
 /** An unreferenced copy younger than this may be about to get its row. */
-const nameWithinMs = 86_400_000;
+const orphanAgeMs = 86_400_000;
 
 export class LeasedBlobs {
   readonly #options: LeasedBlobsOptions;
-  readonly #underway = new Set<Promise<unknown>>();
+  readonly #pendingPuts = new Set<Promise<unknown>>();
   #waitingBytes = 0;
   #closed = false;
   /** The last name that `takeStock` checked. Undefined starts from the beginning. */
-  #counted: CopyName | undefined;
+  #checkedUpTo: CopyName | undefined;
 
   constructor(options: LeasedBlobsOptions) {
     this.#options = options;
@@ -102,15 +102,15 @@ export class LeasedBlobs {
     if (this.#closed) return Promise.reject(new StoreUnavailable("closed", "the store is closed"));
     const { waitingBytesMax: bytesMax = waitingBytesMax } = this.#options;
     if (this.#waitingBytes + bytes.length > bytesMax) {
-      const words = `${this.#waitingBytes} bytes of blobs are waiting to be written`;
-      return Promise.reject(new StoreUnavailable("busy", words));
+      const message = `${this.#waitingBytes} bytes of blobs are waiting to be written`;
+      return Promise.reject(new StoreUnavailable("busy", message));
     }
     this.#waitingBytes += bytes.length;
     const put = this.#put(space, id, bytes, untilMs).finally(() => {
       this.#waitingBytes -= bytes.length;
-      this.#underway.delete(put);
+      this.#pendingPuts.delete(put);
     });
-    this.#underway.add(put);
+    this.#pendingPuts.add(put);
     return put;
   }
 
@@ -152,26 +152,26 @@ export class LeasedBlobs {
    */
   async takeStock(countMax: number): Promise<number> {
     const { table, bytes, env } = this.#options;
-    const lying = await bytes.list(countMax, this.#counted);
-    const named = await table.copies(countMax, this.#counted);
+    const stored = await bytes.list(countMax, this.#checkedUpTo);
+    const named = await table.copies(countMax, this.#checkedUpTo);
     // A full page may continue, so compare only up to the earlier end.
-    const ends = [lying, named].flatMap((list) => (list.length < countMax ? [] : list.slice(-1)));
+    const ends = [stored, named].flatMap((list) => (list.length < countMax ? [] : list.slice(-1)));
     const end = ends.toSorted()[0];
     const isCounted = (name: CopyName): boolean => end === undefined || name <= end;
-    const [isLying, isNamed] = [new Set(lying), new Set(named)];
+    const [storedSet, namedSet] = [new Set(stored), new Set(named)];
 
-    const oldMs = env.clock.now() - nameWithinMs;
+    const oldMs = env.clock.now() - orphanAgeMs;
     await bytes.delete(
-      lying.filter((name) => isCounted(name) && !isNamed.has(name) && writtenAtMs(name) < oldMs),
+      stored.filter((name) => isCounted(name) && !namedSet.has(name) && writtenAtMs(name) < oldMs),
     );
     const lost: CopyName[] = [];
     for (const name of named) {
       // Check again, since it may have been written between the two listings.
-      const isMissing = isCounted(name) && !isLying.has(name);
+      const isMissing = isCounted(name) && !storedSet.has(name);
       if (isMissing && (await bytes.get(name)) === undefined) lost.push(name);
     }
     await this.#lose(lost);
-    this.#counted = end;
+    this.#checkedUpTo = end;
     return end === undefined ? 0 : countMax;
   }
 
@@ -179,7 +179,7 @@ export class LeasedBlobs {
   get stocktaking(): Job {
     return {
       name: "unreferenced blob data",
-      everyMs: nameWithinMs,
+      everyMs: orphanAgeMs,
       countMax: 1_000,
       slice: (countMax) => this.takeStock(countMax),
     };
@@ -188,7 +188,7 @@ export class LeasedBlobs {
   /** Refuses new writes and waits for the pending ones to settle. */
   async close(): Promise<void> {
     this.#closed = true;
-    await Promise.allSettled(this.#underway);
+    await Promise.allSettled(this.#pendingPuts);
   }
 
   async #put(space: SpaceTag, id: BlobId, content: Uint8Array, untilMs: number): Promise<PutBlob> {

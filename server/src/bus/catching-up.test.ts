@@ -4,13 +4,13 @@ import { ana, ben, names, register, spaceA, TestLog } from "@skein/shared/log/te
 import type { LogHead, VerifiedRun } from "@skein/shared/log/store.ts";
 import { Effects } from "@skein/shared/sync/effects.ts";
 import { Exchange, type ExchangeHost } from "@skein/shared/sync/exchange.ts";
-import { CatchingUp } from "./catching-up.ts";
-import { Turns } from "../limits/turns.ts";
+import { StorePoller } from "./catching-up.ts";
+import { TaskSemaphore } from "../limits/turns.ts";
 import { MemoryRelayStore } from "../store/memory.ts";
 import { relaySuite } from "../base/suite.ts";
 import { systemEnv } from "../base/system-env.ts";
 
-const turns = () => new Turns(2);
+const turns = () => new TaskSemaphore(2);
 const settle = async () => {
   for (let turn = 0; turn < 5; turn++) await new Promise((resolve) => setImmediate(resolve));
 };
@@ -65,7 +65,7 @@ async function room(store: MemoryRelayStore, turn = turns(), lookedAt = store) {
     heard.push(run);
     heldElsewhere(run);
   };
-  const catchingUp = new CatchingUp({
+  const catchingUp = new StorePoller({
     ...{ tag: spaceA, store: lookedAt, exchange, turns: turn },
     onFailed: (error) => failures.push(error),
   });

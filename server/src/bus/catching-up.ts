@@ -15,13 +15,13 @@ import type { Exchange } from "@skein/shared/sync/exchange.ts";
 import type { Bus } from "./bus.ts";
 import type { RelayLimits } from "../limits/limits.ts";
 import type { RelayStore } from "../store/store.ts";
-import type { Turns } from "../limits/turns.ts";
+import type { TaskSemaphore } from "../limits/turns.ts";
 
 /** The most runs that one poll reads from a log (3 MB in total), one at a time. */
 const runsMax = 16;
 
 /** The delay until a room's next unprompted poll of the store. */
-export function lookAgainMs(
+export function nextPollMs(
   { lookEveryMs, lookRetryMs, lookAloneMs }: RelayLimits,
   bus: Pick<Bus, "health" | "reaches">,
   isBehind: boolean,
@@ -32,24 +32,24 @@ export function lookAgainMs(
   return bus.health.state === "down" ? lookAloneMs : lookEveryMs;
 }
 
-export interface CatchingUpOptions {
+export interface StorePollerOptions {
   readonly tag: SpaceTag;
   readonly store: Pick<RelayStore, "heads" | "registers" | "read" | "hashes">;
   readonly exchange: Exchange;
   /** Limits concurrent polls across all rooms, since they all poll after a bus outage. */
-  readonly turns: Turns;
+  readonly turns: TaskSemaphore;
   /** Called when a poll fails, so the room may still be out of date. */
   readonly onFailed: (error: unknown) => void;
 }
 
-export class CatchingUp {
-  readonly #options: CatchingUpOptions;
+export class StorePoller {
+  readonly #options: StorePollerOptions;
   #state: "idle" | "waiting" | "looking" = "idle";
   #isAskedAgain = false;
   #closed = false;
   #isBehind = false;
 
-  constructor(options: CatchingUpOptions) {
+  constructor(options: StorePollerOptions) {
     this.#options = options;
   }
 
@@ -65,25 +65,25 @@ export class CatchingUp {
     if (this.#state === "looking") this.#isAskedAgain = true;
     if (this.#state !== "idle") return;
     this.#state = "waiting";
-    this.#options.turns.take(() => this.#take());
+    this.#options.turns.take(() => this.#poll());
   }
 
   close(): void {
     this.#closed = true;
   }
 
-  async #take(): Promise<void> {
+  async #poll(): Promise<void> {
     if (this.#closed) return;
     this.#state = "looking";
     this.#isAskedAgain = false;
-    let isWhole = false;
+    let isComplete = false;
     try {
-      isWhole = await this.#takeIn();
+      isComplete = await this.#readStore();
     } catch (error) {
       if (!this.#closed) this.#options.onFailed(error);
     }
     this.#state = "idle";
-    this.#isBehind = !isWhole;
+    this.#isBehind = !isComplete;
     if (this.#isAskedAgain) this.look();
   }
 
@@ -91,37 +91,38 @@ export class CatchingUp {
    * Applies the store's heads and registers to the room. Returns false if a concurrent change left
    * it incomplete.
    */
-  async #takeIn(): Promise<boolean> {
+  async #readStore(): Promise<boolean> {
     const { exchange, store, tag } = this.#options;
     const before = new Map(exchange.holdings.logs);
     const [heads, registers] = await Promise.all([store.heads(tag), store.registers(tag)]);
     if (this.#closed) return true;
     for (const register of registers) exchange.ownRegister(register);
 
-    const apart = takenApart(before.values(), heads);
-    let isElsewhere = false;
-    let isWhole = true;
+    const apart = splitSigners(before.values(), heads);
+    let hasNewBase = false;
+    let isComplete = true;
     for (const head of heads) {
       if (apart.has(signerOf(head))) continue;
       const held = exchange.holdings.head(head.replica);
       // The log grew or was split during the read, so the stored head may be stale.
-      if (held !== before.get(head.replica)) isWhole &&= held !== undefined && held.to >= head.to;
+      if (held !== before.get(head.replica))
+        isComplete &&= held !== undefined && held.to >= head.to;
       else if (held === undefined && head.branch === undefined && head.from === 1) {
         exchange.ownHeld(head);
       } else if (held === undefined || held.from < head.from) {
         exchange.began(head);
-        isElsewhere = true;
+        hasNewBase = true;
       } else if (held.to < head.to) {
         const outcome = await this.#follow(head);
         if (this.#closed) return true;
         if (outcome === "apart") apart.add(signerOf(head));
-        isWhole &&= outcome !== "moved";
+        isComplete &&= outcome !== "moved";
       }
     }
     for (const signer of apart) exchange.splitElsewhere(signer);
     // Sessions must learn of a log's new base, and of a branch before its entries.
-    if (isElsewhere) exchange.compare();
-    return isWhole;
+    if (hasNewBase) exchange.compare();
+    return isComplete;
   }
 
   /**
@@ -162,7 +163,7 @@ export class CatchingUp {
  * The signers of logs that the room knew but the store no longer has in that form, because a fork
  * split them.
  */
-function takenApart(before: Iterable<LogHead>, heads: readonly LogHead[]): Set<ReplicaId> {
+function splitSigners(before: Iterable<LogHead>, heads: readonly LogHead[]): Set<ReplicaId> {
   const stored = new Map(heads.map((head) => [head.replica, head]));
   const apart = new Set<ReplicaId>();
   for (const held of before) {
@@ -172,3 +173,10 @@ function takenApart(before: Iterable<LogHead>, heads: readonly LogHead[]): Set<R
   }
   return apart;
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export {
+  StorePoller as CatchingUp,
+  type StorePollerOptions as CatchingUpOptions,
+  nextPollMs as lookAgainMs,
+};

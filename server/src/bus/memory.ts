@@ -23,18 +23,18 @@ export class MemoryBusHub {
 
 class MemoryBus implements Bus {
   readonly health: BusHealth = { state: "up", sinceMs: Date.now() };
-  readonly #tell: (space: SpaceTag, message: Uint8Array) => void;
+  readonly #broadcast: (space: SpaceTag, message: Uint8Array) => void;
   readonly #leave: () => void;
   readonly #isAlone: () => boolean;
   readonly #receivers = new Map<SpaceTag, Set<Receive>>();
   #closed = false;
 
   constructor(
-    tell: (space: SpaceTag, message: Uint8Array) => void,
+    broadcast: (space: SpaceTag, message: Uint8Array) => void,
     leave: () => void,
     isAlone: () => boolean,
   ) {
-    this.#tell = tell;
+    this.#broadcast = broadcast;
     this.#leave = leave;
     this.#isAlone = isAlone;
   }
@@ -44,7 +44,7 @@ class MemoryBus implements Bus {
   }
 
   publish(space: SpaceTag, message: Uint8Array): void {
-    if (!this.#closed) this.#tell(space, message);
+    if (!this.#closed) this.#broadcast(space, message);
   }
 
   subscribe(space: SpaceTag, receive: Receive): Subscription {

@@ -1,7 +1,13 @@
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { decodePacket, encodePacket, Hearing, type Packet, Telling } from "./numbering.ts";
+import {
+  decodePacket,
+  encodePacket,
+  GapDetector,
+  type Packet,
+  PacketCounter,
+} from "./numbering.ts";
 
 const message = Uint8Array.of(1);
 
@@ -31,11 +37,11 @@ describe("a packet", () => {
 });
 
 describe("who hears a relay's packets", () => {
-  const all = (packets: readonly Packet[], hearing = new Hearing(0), nowMs = 0) =>
+  const all = (packets: readonly Packet[], hearing = new GapDetector(0), nowMs = 0) =>
     packets.map((packet) => hearing.isAfterGap(packet, nowMs));
 
   test("misses none while all come", () => {
-    const telling = new Telling(1);
+    const telling = new PacketCounter(1);
     const packets = [[message], [message, message], [], [message], []].map((messages) =>
       telling.packet(messages, 0),
     );
@@ -43,7 +49,7 @@ describe("who hears a relay's packets", () => {
   });
 
   test("notices a missing one by the next, and a missing last one by the count, once", () => {
-    const telling = new Telling(1);
+    const telling = new PacketCounter(1);
     const next = (messages = [message]) => telling.packet(messages, 0);
     const [one, _lost, three, _last, ...repeated] = [
       ...[next(), next(), next(), next()],
@@ -56,30 +62,30 @@ describe("who hears a relay's packets", () => {
   });
 
   test("tells a relay that was never heard before from one that was not heard in time", () => {
-    const telling = new Telling(1);
+    const telling = new PacketCounter(1);
     telling.packet([message], 0);
     const repeated = telling.packet([], 10_000);
-    expect(all([repeated], new Hearing(-60_000), 10_000)).toEqual([true]);
+    expect(all([repeated], new GapDetector(-60_000), 10_000)).toEqual([true]);
     // It came after that message, and has read of it in the store.
-    expect(all([repeated], new Hearing(5_000), 10_000)).toEqual([false]);
+    expect(all([repeated], new GapDetector(5_000), 10_000)).toEqual([false]);
   });
 
   test("believes a relay that says it has lost something, unless that was long before it listened", () => {
-    const telling = new Telling(1);
+    const telling = new PacketCounter(1);
     telling.dropped(0);
     expect(telling.owes).toBe(true);
     const packet = telling.packet([], 10_000);
     expect(telling.owes).toBe(false);
-    expect(all([packet], new Hearing(0), 10_000)).toEqual([true]);
-    expect(all([packet], new Hearing(1_000), 10_000)).toEqual([true]);
-    expect(all([packet], new Hearing(9_000), 10_000)).toEqual([false]);
+    expect(all([packet], new GapDetector(0), 10_000)).toEqual([true]);
+    expect(all([packet], new GapDetector(1_000), 10_000)).toEqual([true]);
+    expect(all([packet], new GapDetector(9_000), 10_000)).toEqual([false]);
     telling.failed();
     expect(telling.packet([], 10_000).isAfterLoss).toBe(true);
   });
 
   test("is not alarmed by a relay that has forgotten its count", () => {
-    const hearing = new Hearing(0);
-    const [old, young] = [new Telling(1), new Telling(1)];
+    const hearing = new GapDetector(0);
+    const [old, young] = [new PacketCounter(1), new PacketCounter(1)];
     const packets = [old, old, young, young].map((telling) => telling.packet([message], 0));
     expect(all(packets, hearing)).toEqual([false, false, false, false]);
   });
@@ -92,8 +98,11 @@ describe("who hears a relay's packets", () => {
     });
     fc.assert(
       fc.property(fc.array(step, { maxLength: 60 }), (steps) => {
-        const relays = [0, 1, 2].map((relay) => ({ telling: new Telling(relay), misses: false }));
-        const hearing = new Hearing(0);
+        const relays = [0, 1, 2].map((relay) => ({
+          telling: new PacketCounter(relay),
+          misses: false,
+        }));
+        const hearing = new GapDetector(0);
         let nowMs = 3_000;
         const hear = (packet: Packet, relay: { misses: boolean }) => {
           expect(hearing.isAfterGap(packet, nowMs)).toBe(relay.misses);

@@ -54,11 +54,11 @@ export function decodePacket(bytes: Uint8Array): Packet | Malformed {
 }
 
 /** Numbers the packets that this relay sends in one space. */
-export class Telling {
+export class PacketCounter {
   readonly #relay: number;
   #count = 0;
   #lastMs = 0;
-  #owes = false;
+  #hasUnannouncedLoss = false;
 
   constructor(relay: number) {
     this.#relay = relay;
@@ -66,7 +66,7 @@ export class Telling {
 
   /** True if a loss has occurred and has not been announced yet. */
   get owes(): boolean {
-    return this.#owes;
+    return this.#hasUnannouncedLoss;
   }
 
   /** Builds the next packet. Without messages, it only repeats the count. */
@@ -75,10 +75,10 @@ export class Telling {
       relay: this.#relay,
       before: this.#count,
       beforeMs: Math.max(0, Math.ceil(nowMs - this.#lastMs)),
-      isAfterLoss: this.#owes,
+      isAfterLoss: this.#hasUnannouncedLoss,
       messages,
     };
-    this.#owes = false;
+    this.#hasUnannouncedLoss = false;
     if (messages.length > 0) this.#counted(nowMs);
     return packet;
   }
@@ -86,12 +86,12 @@ export class Telling {
   /** Records messages that were dropped without being sent. */
   dropped(nowMs: number): void {
     this.#counted(nowMs);
-    this.#owes = true;
+    this.#hasUnannouncedLoss = true;
   }
 
   /** Records that a sent packet may not have been delivered. */
   failed(): void {
-    this.#owes = true;
+    this.#hasUnannouncedLoss = true;
   }
 
   #counted(nowMs: number): void {
@@ -106,7 +106,7 @@ const relaysMax = 256;
 const toleranceMs = 2_000;
 
 /** Detects gaps in the packets received from other relays in one space. */
-export class Hearing {
+export class GapDetector {
   /** The `before` value expected in each sender's next packet. */
   #countByRelay = new RecentMap<number, number>(relaysMax);
   /** When the current uninterrupted subscription began. */
@@ -128,11 +128,14 @@ export class Hearing {
     this.#countByRelay.set(relay, before + (messages.length > 0 ? 1 : 0));
     // The sender has just begun counting. Any earlier count was repeated and settled long ago.
     if (before === 0) return false;
-    const heardForMs = nowMs - this.#sinceMs;
-    if (isAfterLoss) return beforeMs < heardForMs + toleranceMs;
+    const subscribedForMs = nowMs - this.#sinceMs;
+    if (isAfterLoss) return beforeMs < subscribedForMs + toleranceMs;
     // For an unknown sender, report a gap only if its previous packet was certainly sent after
     // `begin`.
-    if (expected === undefined) return beforeMs + toleranceMs < heardForMs;
+    if (expected === undefined) return beforeMs + toleranceMs < subscribedForMs;
     return before !== expected;
   }
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { PacketCounter as Telling, GapDetector as Hearing };

@@ -57,7 +57,7 @@ export class RedisChannels implements ScriptRunner {
   readonly times: Histogram;
   readonly #channels = new Map<string, Channel>();
   readonly #closing = new AbortController();
-  readonly #kept: Promise<void>;
+  readonly #connectionLoop: Promise<void>;
   #health: BusHealth = { state: "down", sinceMs: Date.now() };
   /** Set while the connection can take commands. */
   #client: Client | undefined;
@@ -72,7 +72,7 @@ export class RedisChannels implements ScriptRunner {
   constructor(options: ChannelsOptions) {
     this.#options = options;
     this.times = options.shard?.times ?? newPublishTimes();
-    this.#kept = this.#keepUp();
+    this.#connectionLoop = this.#stayConnected();
   }
 
   get health(): BusHealth {
@@ -132,7 +132,7 @@ export class RedisChannels implements ScriptRunner {
     if (this.#client === undefined) channel.waitNoLonger();
     else {
       setTimeout(() => channel.waitNoLonger(), this.#options.limits.busPatienceMs).unref();
-      void this.#ask(this.#client, [name]);
+      void this.#subscribeAll(this.#client, [name]);
     }
     const end = (): void => {
       if (this.#channels.get(name) !== channel) return;
@@ -147,10 +147,10 @@ export class RedisChannels implements ScriptRunner {
   /** Final and idempotent. Tries to send pending messages first. */
   async close(): Promise<void> {
     this.#closing.abort();
-    await this.#kept;
+    await this.#connectionLoop;
   }
 
-  async #keepUp(): Promise<void> {
+  async #stayConnected(): Promise<void> {
     const { limits, log, shard } = this.#options;
     const { signal } = this.#closing;
     let failures = 0;
@@ -166,7 +166,7 @@ export class RedisChannels implements ScriptRunner {
       if (signal.aborted) return;
       if (this.#health.state === "up") this.#health = { state: "down", sinceMs: Date.now() };
       shard?.onHealth();
-      const error = wordsOf(reason);
+      const error = describeError(reason);
       if (error !== loggedError) log.warn({ error }, "Redis is unreachable");
       loggedError = error;
       // A short-lived connection counts as a failure, so the backoff keeps growing.
@@ -197,7 +197,7 @@ export class RedisChannels implements ScriptRunner {
       this.#end = ended.resolve;
       const names = [...this.#channels.keys()];
       for (let at = 0; at < names.length; at += subscribedAtOnceMax) {
-        await this.#ask(client, names.slice(at, at + subscribedAtOnceMax));
+        await this.#subscribeAll(client, names.slice(at, at + subscribedAtOnceMax));
       }
       clearTimeout(deadline);
       if (this.#client === client) onUp();
@@ -223,10 +223,10 @@ export class RedisChannels implements ScriptRunner {
   }
 
   /** Subscribes to the channels and waits for Redis to confirm. */
-  async #ask(client: Client, names: string[]): Promise<void> {
+  async #subscribeAll(client: Client, names: string[]): Promise<void> {
     if (this.#options.shard) {
       // One command cannot name channels of different slots.
-      await Promise.all(names.map((name) => this.#askShard(client, name)));
+      await Promise.all(names.map((name) => this.#subscribeShard(client, name)));
       return;
     }
     const asked = names.map((name) => [name, this.#channels.get(name)] as const);
@@ -242,7 +242,7 @@ export class RedisChannels implements ScriptRunner {
     }
   }
 
-  async #askShard(client: Client, name: string): Promise<void> {
+  async #subscribeShard(client: Client, name: string): Promise<void> {
     const channel = this.#channels.get(name);
     if (channel === undefined) return;
     // The library sends nothing for a channel that it believes is still subscribed.
@@ -316,7 +316,7 @@ export class RedisChannels implements ScriptRunner {
       if (!(error instanceof ErrorReply)) throw error;
       if (client !== this.#unaudited) {
         const message = "Redis refuses CLIENT INFO, so a dropped subscription can go unnoticed";
-        this.#options.log.warn({ error: wordsOf(error) }, message);
+        this.#options.log.warn({ error: describeError(error) }, message);
       }
       this.#unaudited = client;
       return undefined;
@@ -413,6 +413,6 @@ const isMoved = (error: unknown): boolean =>
  * Formats an expected error without its stack. A host with several addresses yields one error for
  * each.
  */
-function wordsOf(error: unknown): string {
+function describeError(error: unknown): string {
   return error instanceof AggregateError ? error.errors.map(String).join(", ") : String(error);
 }

@@ -11,7 +11,7 @@ import type { ScriptRunner } from "../limits/fleet-rates.ts";
 import type { RelayLimits } from "../limits/limits.ts";
 import type { Log } from "../base/log.ts";
 import type { Bus, BusHealth, Subscription } from "./bus.ts";
-import { decodePacket, encodePacket, Hearing, Telling } from "./numbering.ts";
+import { decodePacket, encodePacket, GapDetector, PacketCounter } from "./numbering.ts";
 import { type Listener, RedisChannels } from "./redis-channels.ts";
 import { type ClusterOptions, RedisShards } from "./redis-shards.ts";
 
@@ -34,7 +34,7 @@ export class RedisBus implements Bus {
   /** Spaces that have a local subscriber, or whose last packet others may not have received. */
   readonly #spaces = new Map<SpaceTag, Space>();
   /** Spaces with messages waiting for the next flush. */
-  readonly #telling = new Set<Space>();
+  readonly #toFlush = new Set<Space>();
   /** Spaces that are still repeating their count, or have a loss to announce. */
   readonly #unsettled = new Set<Space>();
   readonly #prefix: string;
@@ -78,10 +78,10 @@ export class RedisBus implements Bus {
       return this.#unsettle(space);
     }
     // Send the waiting messages first if this one would make the packet too large.
-    if (space.waitingBytes + message.length > this.#limits.busPacketBytes) this.#tell(space);
+    if (space.waitingBytes + message.length > this.#limits.busPacketBytes) this.#sendPacket(space);
     space.waiting.push(message);
     space.waitingBytes += message.length;
-    this.#telling.add(space);
+    this.#toFlush.add(space);
     this.#flushing ??= setImmediate(() => this.#flush());
   }
 
@@ -95,7 +95,7 @@ export class RedisBus implements Bus {
       if (!space.receivers.delete(receiver) || space.receivers.size > 0) return;
       space.subscription?.end();
       space.subscription = undefined;
-      this.#forgetPerhaps(space);
+      this.#forgetIfIdle(space);
     };
     return { ready: space.subscription.ready, end };
   }
@@ -117,8 +117,8 @@ export class RedisBus implements Bus {
     return space;
   }
 
-  #forgetPerhaps(space: Space): void {
-    const isSettled = !this.#telling.has(space) && !this.#unsettled.has(space);
+  #forgetIfIdle(space: Space): void {
+    const isSettled = !this.#toFlush.has(space) && !this.#unsettled.has(space);
     if (isSettled && space.underway === 0 && space.receivers.size === 0) {
       this.#spaces.delete(space.tag);
     }
@@ -126,14 +126,14 @@ export class RedisBus implements Bus {
 
   #flush(): void {
     this.#flushing = undefined;
-    for (const space of this.#telling) {
-      this.#telling.delete(space);
-      this.#tell(space);
+    for (const space of this.#toFlush) {
+      this.#toFlush.delete(space);
+      this.#sendPacket(space);
     }
   }
 
   /** Sends the waiting messages, or just the count if there are none. */
-  #tell(space: Space): void {
+  #sendPacket(space: Space): void {
     const packet = encodePacket(space.telling.packet(space.waiting, performance.now()));
     if (space.waiting.length > 0) {
       space.quietTicks = 0;
@@ -142,9 +142,9 @@ export class RedisBus implements Bus {
     }
     this.#unsettle(space);
     space.underway++;
-    void this.#channels.publish(this.#prefix + space.tag, packet).then((isTold) => {
+    void this.#channels.publish(this.#prefix + space.tag, packet).then((isAcknowledged) => {
       space.underway--;
-      if (isTold) return this.#forgetPerhaps(space);
+      if (isAcknowledged) return this.#forgetIfIdle(space);
       space.telling.failed();
       return this.#unsettle(space);
     });
@@ -153,7 +153,7 @@ export class RedisBus implements Bus {
   #unsettle(space: Space): void {
     // Past the limit, stop tracking. Other relays will find the changes when they poll the store.
     const isTooMuch = this.#unsettled.size >= this.#limits.busOwedSpacesMax;
-    if (isTooMuch && space.receivers.size === 0) this.#forgetPerhaps(space);
+    if (isTooMuch && space.receivers.size === 0) this.#forgetIfIdle(space);
     else this.#unsettled.add(space);
   }
 
@@ -161,13 +161,13 @@ export class RedisBus implements Bus {
     for (const space of this.#unsettled) {
       if (!this.reaches(space.tag)) continue;
       const quietTicks = space.quietTicks++;
-      if (space.telling.owes) this.#tell(space);
+      if (space.telling.owes) this.#sendPacket(space);
       else if (quietTicks > this.#limits.busRepeatsMax) {
         this.#unsettled.delete(space);
-        this.#forgetPerhaps(space);
+        this.#forgetIfIdle(space);
       }
       // Skip the tick in which the packet was sent, since the packet carried the count.
-      else if (quietTicks > 0) this.#tell(space);
+      else if (quietTicks > 0) this.#sendPacket(space);
     }
   }
 
@@ -194,13 +194,13 @@ class Space {
   readonly tag: SpaceTag;
   readonly receivers = new Set<Receiver>();
   subscription: Subscription | undefined;
-  readonly hearing = new Hearing(performance.now());
+  readonly hearing = new GapDetector(performance.now());
   /**
    * A new sender id for each count, so that a restarted count is not confused with the previous
    * one.
    */
   readonly relay = randomInt(2 ** 48 - 1);
-  readonly telling = new Telling(this.relay);
+  readonly telling = new PacketCounter(this.relay);
   waiting: Uint8Array[] = [];
   waitingBytes = 0;
   /** Packets that Redis has not confirmed. */

@@ -18,11 +18,11 @@ export interface AppFiles {
 interface AppFile {
   readonly type: string;
   readonly caching: string;
-  readonly forms: ReadonlyMap<Coding, Form>;
+  readonly forms: ReadonlyMap<Coding, EncodedFile>;
 }
 
 /** One encoding of a file. */
-interface Form {
+interface EncodedFile {
   readonly bytes: Buffer;
   readonly etag: string;
 }
@@ -61,7 +61,7 @@ const bytesMax = 268_435_456;
  * no app. Rejects if it is too large or unreadable.
  */
 export async function readAppFiles(folder: string): Promise<AppFiles | undefined> {
-  const bytesByPath = await readSteadily(folder);
+  const bytesByPath = await readConsistently(folder);
   if (bytesByPath === undefined) return undefined;
   const files = new Map<string, AppFile>();
   for (const [path, bytes] of bytesByPath) {
@@ -86,7 +86,7 @@ export async function readAppFiles(folder: string): Promise<AppFiles | undefined
 }
 
 /** Retries if a build replaces the folder during the read, so that two builds are never mixed. */
-async function readSteadily(folder: string): Promise<Map<string, Buffer> | undefined> {
+async function readConsistently(folder: string): Promise<Map<string, Buffer> | undefined> {
   for (let attempt = 0; ; attempt++) {
     const before = folderId(folder);
     const isThere = before !== undefined && existsSync(join(folder, "index.html"));
@@ -146,7 +146,7 @@ async function readFolder(folder: string): Promise<Map<string, Buffer>> {
 }
 
 function appFile(path: string, bytes: Buffer, all: ReadonlyMap<string, Buffer>): AppFile {
-  const forms = new Map<Coding, Form>();
+  const forms = new Map<Coding, EncodedFile>();
   for (const coding of codings) {
     const encoded = coding === "identity" ? bytes : all.get(path + suffixes[coding]);
     if (encoded !== undefined) forms.set(coding, { bytes: encoded, etag: etagOf(encoded) });

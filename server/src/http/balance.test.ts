@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { type Balance, evenAtFirst, nextRound } from "./balance.ts";
+import { type Balance, initialBalance, nextRound } from "./balance.ts";
 
 /** Rounds in two minutes. */
 const twoMinutes = 24;
@@ -20,7 +20,7 @@ class Fleet {
 
   constructor(counts: readonly number[], choose: Choice = fewest) {
     this.counts = [...counts];
-    this.#balances = counts.map(() => evenAtFirst);
+    this.#balances = counts.map(() => initialBalance);
     this.#choose = choose;
   }
 

@@ -36,7 +36,7 @@ const shareMax = 0.05;
 const restRoundsMin = 4;
 const restRoundsMax = 128;
 
-export const evenAtFirst: Balance = { kind: "even", restRounds: restRoundsMin };
+export const initialBalance: Balance = { kind: "even", restRounds: restRoundsMin };
 
 /** @param others the connection count of each other relay. */
 export function nextRound(balance: Balance, own: number, others: readonly number[]): Balance {
@@ -50,7 +50,7 @@ export function nextRound(balance: Balance, own: number, others: readonly number
       return { kind: "moving", count, of: own, restRounds };
     }
     case "moving": {
-      if (own <= mean * (1 + nearShare)) return evenAtFirst;
+      if (own <= mean * (1 + nearShare)) return initialBalance;
       if (own > balance.of - balance.count / 2) {
         const longer = Math.min(2 * restRounds, restRoundsMax);
         return { kind: "resting", rounds: restRounds, restRounds: longer };
@@ -65,3 +65,6 @@ export function nextRound(balance: Balance, own: number, others: readonly number
     }
   }
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { initialBalance as evenAtFirst };

@@ -31,10 +31,10 @@ import type { NewRate } from "../limits/rate.ts";
 import type { RelayOptions } from "../sync/relay.ts";
 import type { RelayStore } from "../store/store.ts";
 import type { VisitorOf } from "../net/visitor.ts";
-import { Passes } from "./passes.ts";
+import { PassVerifier } from "./passes.ts";
 import type { SpaceStorage } from "./space-storage.ts";
 
-export interface BlobPagesOptions {
+export interface BlobRoutesOptions {
   readonly suite: VerifyingSuite;
   readonly store: Pick<RelayStore, "certificate" | "keepBlobs" | "putBlob" | "blob" | "dropBlobs">;
   /** Without it there is no `usage` or `reclaim` route. */
@@ -61,15 +61,15 @@ const methods: Readonly<Record<Target["kind"], readonly string[]>> = {
   reclaim: ["POST"],
 };
 
-export class BlobPages {
-  readonly #options: BlobPagesOptions;
-  readonly #passes: Passes;
+export class BlobRoutes {
+  readonly #options: BlobRoutesOptions;
+  readonly #passes: PassVerifier;
   readonly #requests: Attempts;
   readonly #slots: BlobSlots;
 
-  constructor(options: BlobPagesOptions) {
+  constructor(options: BlobRoutesOptions) {
     this.#options = options;
-    this.#passes = new Passes(options);
+    this.#passes = new PassVerifier(options);
     this.#requests = new Attempts(
       options,
       "blobs",
@@ -92,7 +92,7 @@ export class BlobPages {
     }
     const { address } = visitorOf(request);
     const retryAfterMs = await this.#requests.begin(address);
-    if (retryAfterMs > 0) return turnAway(response, 429, "Too many requests.", retryAfterMs);
+    if (retryAfterMs > 0) return refuseWithRetry(response, 429, "Too many requests.", retryAfterMs);
     // A pipelined request waits for its turn. Until then Node 20 reports no disconnection, and its slot would leak.
     if (response.socket === null) await new Promise((resolve) => response.once("socket", resolve));
     // The client has disconnected, so no later `close` event would release a slot.
@@ -100,9 +100,9 @@ export class BlobPages {
     if (request.method !== "GET") this.#requests.charge(address);
     const slot = await this.#slots.take(address, (listener) => response.once("close", listener));
     if (response.destroyed) return undefined;
-    if (slot === "relay busy") return turnAway(response, 503, "The relay is busy.", 1_000);
+    if (slot === "relay busy") return refuseWithRetry(response, 503, "The relay is busy.", 1_000);
     if (slot === "address busy")
-      return turnAway(response, 429, "Too many requests at a time.", 1_000);
+      return refuseWithRetry(response, 429, "Too many requests at a time.", 1_000);
     const slow = setTimeout(() => request.socket.destroy(), limits.blobWithinMs);
     response.once("close", () => clearTimeout(slow));
     // For `skein doctor`: the body is read and discarded, so it needs no pass.
@@ -139,7 +139,7 @@ export class BlobPages {
     } catch (error) {
       const { code, retryAfterMs, detail } = explain(error);
       const status = statusOfCode.get(code) ?? 500;
-      return turnAway(response, status, `${capitalised(detail)}.`, retryAfterMs);
+      return refuseWithRetry(response, status, `${capitalised(detail)}.`, retryAfterMs);
     }
   }
 
@@ -152,8 +152,8 @@ export class BlobPages {
       return this.#get(space, target.id, response);
     }
     if (target.kind === "blob" && request.method === "HEAD") {
-      const lacking = await this.#keep(space, [target.id]);
-      response.writeHead(lacking.length === 0 ? 200 : 404).end();
+      const missing = await this.#keep(space, [target.id]);
+      response.writeHead(missing.length === 0 ? 200 : 404).end();
       return undefined;
     }
     const body = await readBody(request, response, bodyBytesMax[target.kind]);
@@ -202,8 +202,8 @@ export class BlobPages {
     const ids = decode(body, readBlobIds);
     if (isMalformed(ids))
       return answerText(response, 400, `The body is not a valid list of blob ids: ${ids.message}.`);
-    const lacking = await this.#keep(space, ids);
-    return answerBytes(response, writeBlobIds(new Writer(), lacking).finish());
+    const missing = await this.#keep(space, ids);
+    return answerBytes(response, writeBlobIds(new Writer(), missing).finish());
   }
 
   async #drop(space: SpaceTag, order: Uint8Array, response: ServerResponse): Promise<void> {
@@ -295,7 +295,7 @@ function answerBytes(response: ServerResponse, bytes: Uint8Array): void {
   response.writeHead(200).end(bytes);
 }
 
-function turnAway(
+function refuseWithRetry(
   response: ServerResponse,
   status: number,
   words: string,
@@ -306,3 +306,6 @@ function turnAway(
 }
 
 const capitalised = (words: string): string => words.charAt(0).toUpperCase() + words.slice(1);
+
+/** @public Former names, for programs written against earlier releases. */
+export { BlobRoutes as BlobPages, type BlobRoutesOptions as BlobPagesOptions };

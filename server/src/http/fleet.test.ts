@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { idBytes, spaceTag } from "@skein/shared/id/id.ts";
 import { MemoryBusHub } from "../bus/memory.ts";
-import { Fleet, stepsPerRound } from "./fleet.ts";
+import { ClusterBalancer, stepsPerRound } from "./fleet.ts";
 import { relayLimits as limits } from "../limits/limits.ts";
 import { systemEnv } from "../base/system-env.ts";
 
@@ -20,7 +20,11 @@ function stage() {
         sockets.stayingCount -= count;
       },
     };
-    return { sockets, sentAway, fleet: new Fleet({ bus: hub.connect(), sockets, env, limits }) };
+    return {
+      sockets,
+      sentAway,
+      fleet: new ClusterBalancer({ bus: hub.connect(), sockets, env, limits }),
+    };
   };
   /** One round, in which each hears what the others have told. */
   const pass = async (...relays: readonly ReturnType<typeof relay>[]) => {

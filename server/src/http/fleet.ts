@@ -9,12 +9,12 @@ import { decode } from "@skein/shared/bytes/reader.ts";
 import { Writer } from "@skein/shared/bytes/writer.ts";
 import type { Env } from "@skein/shared/env.ts";
 import { idBytes, spaceTag } from "@skein/shared/id/id.ts";
-import { evenAtFirst, nextRound } from "./balance.ts";
+import { initialBalance, nextRound } from "./balance.ts";
 import type { Bus, Subscription } from "../bus/bus.ts";
 import type { RelayLimits } from "../limits/limits.ts";
 import type { Sockets } from "./socket.ts";
 
-export interface FleetOptions {
+export interface ClusterBalancerOptions {
   readonly bus: Bus;
   readonly sockets: Pick<Sockets, "stayingCount" | "sendAway">;
   readonly env: Env;
@@ -33,25 +33,25 @@ export const stepsPerRound = 5;
 /** A relay that is silent for this many rounds is considered gone. */
 const silentRoundsMax = 3;
 
-export class Fleet {
-  readonly #options: FleetOptions;
+export class ClusterBalancer {
+  readonly #options: ClusterBalancerOptions;
   readonly #id: Uint8Array;
   readonly #neighbours = new Map<string, Neighbour>();
   readonly #subscription: Subscription;
-  #balance = evenAtFirst;
+  #balance = initialBalance;
   #stepsLeft = 0;
   /** Connections still to shed in this round. */
   #surplus = 0;
   #hasLeft = false;
 
-  constructor(options: FleetOptions) {
+  constructor(options: ClusterBalancerOptions) {
     this.#options = options;
     this.#id = options.env.random.bytes(relayIdBytes);
     const { bus } = options;
     // A lost report is replaced in the next round.
     this.#subscription = bus.subscribe(
       channel,
-      (message) => this.#hear(message),
+      (message) => this.#onReport(message),
       () => {},
     );
   }
@@ -97,7 +97,7 @@ export class Fleet {
     this.#stepsLeft = stepsPerRound;
   }
 
-  #hear(message: Uint8Array): void {
+  #onReport(message: Uint8Array): void {
     const report = decodeReport(message);
     // It may come from a newer version. That relay is then not counted.
     if (isMalformed(report)) return;
@@ -127,3 +127,6 @@ function decodeReport(bytes: Uint8Array) {
     return { id, connections: kind === kinds.here ? reader.varint() : undefined };
   });
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { ClusterBalancer as Fleet, type ClusterBalancerOptions as FleetOptions };

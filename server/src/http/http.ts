@@ -16,7 +16,7 @@ import {
   setRetryAfter,
 } from "../net/answers.ts";
 import type { AppFiles } from "./app-files.ts";
-import type { BlobPages } from "./blob-pages.ts";
+import type { BlobRoutes } from "./blob-pages.ts";
 import type { Tls } from "../base/tls-files.ts";
 import { Attempts } from "../limits/attempts.ts";
 import { type RelayLimits, requestsFactors } from "../limits/limits.ts";
@@ -44,7 +44,7 @@ export interface HttpOptions {
   readonly store: Pick<RelayStore, "peekInvite" | "useInvite">;
   readonly readiness: Pick<Readiness, "look">;
   readonly newSpaces: NewSpaces;
-  readonly blobs: BlobPages;
+  readonly blobs: BlobRoutes;
   readonly push?: PushRoutes | undefined;
   readonly origins: Origins;
   /** Origins of other relays that the app may talk to. */
@@ -106,7 +106,7 @@ const statusByError: ReadonlyMap<unknown, number> = new Map([
 export function requestHandler(
   options: HttpOptions,
 ): (request: IncomingMessage, response: ServerResponse) => void {
-  const pages = new Pages(options);
+  const routes = new Routes(options);
   const { log, meter, visitorOf } = options;
   const warn = proxyWarnings(log, options.now);
   return (request, response) => {
@@ -116,11 +116,11 @@ export function requestHandler(
     // A user can quote this id to the operator, who can find it in the log.
     response.setHeader("X-Request-Id", id);
     response.once("finish", () => {
-      const [place, status] = [placeOf(request), response.statusCode];
+      const [place, status] = [routeNameOf(request), response.statusCode];
       meter.answers.add(place, `${status}`);
       log.debug({ request: id, place, status }, "answered");
     });
-    pages.answer(request, response).catch((error: unknown) => {
+    routes.answer(request, response).catch((error: unknown) => {
       log.error({ error, request: id }, "a request failed");
       if (response.headersSent) response.destroy();
       else answerText(response, 500, "The relay had an internal error.");
@@ -129,12 +129,12 @@ export function requestHandler(
 }
 
 /** The route name for logs and metrics. Never the whole path, which can identify an invite. */
-function placeOf({ url = "" }: IncomingMessage): string {
+function routeNameOf({ url = "" }: IncomingMessage): string {
   const first = /^\/(\w+)/.exec(url)?.[1] ?? "";
-  return places.has(first) ? first : "app";
+  return routeNames.has(first) ? first : "app";
 }
 
-const places: ReadonlySet<string> = new Set([
+const routeNames: ReadonlySet<string> = new Set([
   "blobs",
   "connection",
   "healthz",
@@ -147,7 +147,7 @@ const places: ReadonlySet<string> = new Set([
   "yjs",
 ]);
 
-class Pages {
+class Routes {
   readonly #options: HttpOptions;
   readonly #invites: Attempts;
   readonly #reports: Reports;
@@ -333,7 +333,7 @@ class Pages {
 }
 
 /** The first Chromium version that supports "noopener-allow-popups". */
-const chromiumKnowing = 131;
+const noopenerChromiumMin = 131;
 
 /**
  * Stops a page that opens the app from keeping a reference to its window. Under "same-origin",
@@ -343,7 +343,7 @@ const chromiumKnowing = 131;
  */
 function openerPolicy({ headers }: IncomingMessage): string {
   const version = /Chrome\/(\d+)/.exec(headers["user-agent"] ?? "")?.[1];
-  return Number(version) >= chromiumKnowing ? "noopener-allow-popups" : "same-origin";
+  return Number(version) >= noopenerChromiumMin ? "noopener-allow-popups" : "same-origin";
 }
 
 /** The frame that draws diagrams has no origin and loads nothing. Its own page narrows scripts to one hash. */

@@ -26,16 +26,16 @@ export type Admission =
   /** The pass is missing or invalid. `words` is the error message for the client. */
   | { readonly kind: "refused"; readonly words: string };
 
-export interface PassesOptions {
+export interface PassVerifierOptions {
   readonly suite: VerifyingSuite;
   readonly store: Pick<RelayStore, "certificate">;
 }
 
-export class Passes {
-  readonly #options: PassesOptions;
-  readonly #good = new RecentMap<string, Extract<Admission, { kind: "admitted" }>>(passesMax);
+export class PassVerifier {
+  readonly #options: PassVerifierOptions;
+  readonly #cache = new RecentMap<string, Extract<Admission, { kind: "admitted" }>>(passesMax);
 
-  constructor(options: PassesOptions) {
+  constructor(options: PassVerifierOptions) {
     this.#options = options;
   }
 
@@ -45,7 +45,7 @@ export class Passes {
     if (text === undefined)
       return refused("An access token is required: Authorization: Skein <token>");
     const name = `${place.space} ${place.origin} ${text}`;
-    const known = this.#good.get(name);
+    const known = this.#cache.get(name);
     if (known !== undefined && nowMs < known.untilMs) return known;
 
     const { suite, store } = this.#options;
@@ -57,19 +57,22 @@ export class Passes {
     if (isMalformed(newest))
       throw new Error(`the stored access certificate is corrupted: ${newest.message}`);
     const fault = await faultOfPass(suite, place, newest, pass, nowMs);
-    if (fault !== undefined) return refused(wordsOf[fault]);
+    if (fault !== undefined) return refused(faultMessages[fault]);
     const untilMs = Math.min(pass.untilMs, nowMs + rememberMs);
     const admitted = { kind: "admitted", mode: pass.mode, untilMs } as const;
-    this.#good.set(name, admitted);
+    this.#cache.set(name, admitted);
     return admitted;
   }
 }
 
 /** The messages do not reveal whether the space exists to a client without its keys. */
-const wordsOf: Readonly<Record<PassFault, string>> = {
+const faultMessages: Readonly<Record<PassFault, string>> = {
   suite: "The access token uses an unsupported cipher suite.",
   time: "The access token has expired or lasts over an hour. The Date header has the relay's time.",
   forged: "The access token is not valid. Connect to the space first, with its newest keys.",
 };
 
 const refused = (words: string): Admission => ({ kind: "refused", words });
+
+/** @public Former names, for programs written against earlier releases. */
+export { PassVerifier as Passes, type PassVerifierOptions as PassesOptions };

@@ -23,14 +23,14 @@ import { pushRequestIn, secretIn, subscriptionIn } from "../push/requests.ts";
 import { Vapid } from "../push/vapid.ts";
 import type { PushStore } from "../store/push-store.ts";
 import type { RelayStore } from "../store/store.ts";
-import { type BlobPagesOptions, readBody } from "./blob-pages.ts";
-import { Passes } from "./passes.ts";
+import { type BlobRoutesOptions, readBody } from "./blob-pages.ts";
+import { PassVerifier } from "./passes.ts";
 
 export interface PushOptions extends PushConfig {
   readonly store: PushStore;
 }
 
-interface PushRoutesOptions extends Omit<BlobPagesOptions, "store"> {
+interface PushRoutesOptions extends Omit<BlobRoutesOptions, "store"> {
   readonly store: Pick<RelayStore, "certificate" | "hashes">;
   readonly push: PushOptions;
   readonly log: Log;
@@ -54,7 +54,7 @@ export class PushRoutes {
   readonly held: HeldPushes;
   readonly #options: PushRoutesOptions;
   readonly #vapid: Vapid;
-  readonly #passes: Passes;
+  readonly #passes: PassVerifier;
   readonly #rates: Readonly<Record<"address" | "space" | "device" | "message", Rate>>;
   #waitingRequests = 0;
 
@@ -62,7 +62,7 @@ export class PushRoutes {
     const { push, log, now, newRate, limits } = options;
     this.#options = options;
     this.#vapid = new Vapid(push.store, push.contact);
-    this.#passes = new Passes(options);
+    this.#passes = new PassVerifier(options);
     this.queue = new PushQueue({ ...push, vapid: this.#vapid, log, now });
     this.held = new HeldPushes(options.bus);
     this.#rates = {

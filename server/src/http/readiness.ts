@@ -32,7 +32,7 @@ export class Readiness {
   readonly #options: ReadinessOptions;
   #storeAnsweredAtMs = Number.NEGATIVE_INFINITY;
   /** The pending store ping, shared by concurrent probes. */
-  #asking: Promise<boolean | undefined> | undefined;
+  #pendingPing: Promise<boolean | undefined> | undefined;
 
   constructor(options: ReadinessOptions) {
     this.#options = options;
@@ -42,8 +42,8 @@ export class Readiness {
     const { bus, clock, limits, isUnlimited, isDraining } = this.#options;
     if (isDraining()) return { isReady: false, words: "draining" };
     // One deadline per ping: during a stall, only the first probe waits at all.
-    this.#asking ??= within(limits.readyWithinMs, this.#askStore());
-    const hasAnswered = (await this.#asking) === true;
+    this.#pendingPing ??= within(limits.readyWithinMs, this.#pingStore());
+    const hasAnswered = (await this.#pendingPing) === true;
     const silentMs = clock.now() - this.#storeAnsweredAtMs;
     if (silentMs > limits.storeSilentMs) {
       return { isReady: false, words: "the store does not answer" };
@@ -61,7 +61,7 @@ export class Readiness {
   }
 
   /** A reply that arrives after its probe timed out counts for the next probe. */
-  async #askStore(): Promise<boolean> {
+  async #pingStore(): Promise<boolean> {
     const { store, clock } = this.#options;
     try {
       await store.ping();
@@ -70,7 +70,7 @@ export class Readiness {
     } catch {
       return false;
     } finally {
-      this.#asking = undefined;
+      this.#pendingPing = undefined;
     }
   }
 }

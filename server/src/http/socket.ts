@@ -14,9 +14,9 @@ import { layouts } from "@skein/shared/protocol/frames.ts";
 import { limits as protocolLimits } from "@skein/shared/protocol/limits.ts";
 import { capabilities } from "@skein/shared/protocol/messages.ts";
 import type { Connection, Ending, Wire } from "@skein/shared/sync/connection.ts";
-import { Beats, type Listener } from "../net/beats.ts";
+import { HeartbeatSender, type HeartbeatTarget } from "../net/beats.ts";
 import type { RelayLimits } from "../limits/limits.ts";
-import { Line, type LineRates, lineRates, type Speaker } from "../net/line.ts";
+import { LimitedSocket, type SocketRates, socketRates, type ProtocolHandler } from "../net/line.ts";
 import type { Log } from "../base/log.ts";
 import type { Meter, UpgradeRefusal } from "../base/meter.ts";
 import { STATUS_CODES } from "../net/node-http.ts";
@@ -53,11 +53,11 @@ interface Refusal {
 }
 
 /** An accepted upgrade. */
-interface Opening {
+interface AcceptedUpgrade {
   readonly server: WebSocketServer;
   readonly outBytesMax: number;
   /** Creates the protocol handler for the new connection. */
-  readonly speak: (line: Line, id: string) => Speaker;
+  readonly speak: (line: LimitedSocket, id: string) => ProtocolHandler;
 }
 
 export class Sockets {
@@ -65,9 +65,9 @@ export class Sockets {
   readonly #server: WebSocketServer;
   readonly #yjsServer: WebSocketServer;
   readonly #outgoing = new Outgoing();
-  readonly #beats = new Beats();
-  readonly #rates: LineRates;
-  readonly #open = new Set<Line>();
+  readonly #heartbeats = new HeartbeatSender();
+  readonly #rates: SocketRates;
+  readonly #open = new Set<LimitedSocket>();
   /** Each connection's id in the log. */
   readonly #ids = new Map<Connection, string>();
   /** Pending handshakes count toward the limit, or many could pass the check at once. */
@@ -92,7 +92,7 @@ export class Sockets {
       closeTimeout: limits.closeMs,
     };
     this.#warn = proxyWarnings(options.log, () => options.env.clock.now());
-    this.#rates = lineRates(limits);
+    this.#rates = socketRates(limits);
     this.#server = new WebSocketServer(settings);
     this.#yjsServer = new WebSocketServer({
       ...settings,
@@ -186,10 +186,10 @@ export class Sockets {
    * Disconnects `count` clients, oldest first, and tells each when to reconnect (0 is immediately).
    */
   sendAway(count: number, retryAfterMs: () => number): void {
-    let told = 0;
+    let disconnected = 0;
     for (const line of this.#open) {
-      if (told >= count) return;
-      if (line.restart(retryAfterMs())) told++;
+      if (disconnected >= count) return;
+      if (line.restart(retryAfterMs())) disconnected++;
     }
   }
 
@@ -201,7 +201,7 @@ export class Sockets {
     this.#yjsServer.close();
   }
 
-  async #admit(request: IncomingMessage, visitor: Visitor): Promise<Opening | Refusal> {
+  async #admit(request: IncomingMessage, visitor: Visitor): Promise<AcceptedUpgrade | Refusal> {
     const { limits, env, isDraining, yjs } = this.#options;
     const { address } = visitor;
     const retryAfterMs = await this.#upgrades.take(address, 1);
@@ -253,7 +253,7 @@ export class Sockets {
     return { reason, status: 503, words, retryAfterMs: laterMs };
   }
 
-  #admitToSync(request: IncomingMessage, visitor: Visitor): Opening | Refusal {
+  #admitToSync(request: IncomingMessage, visitor: Visitor): AcceptedUpgrade | Refusal {
     const { origins, env, limits, meter, connect } = this.#options;
     const now = env.clock.now();
     const origin = origins.reachedAt(visitor, now);
@@ -267,11 +267,11 @@ export class Sockets {
       this.#warn("origin");
       return { reason: "foreign_origin", status: 403, words };
     }
-    const speak = (line: Line, id: string): Speaker => {
+    const speak = (line: LimitedSocket, id: string): ProtocolHandler => {
       const talk = (wire: Wire) => connect(wire, origin);
-      const speaker = new SyncSpeaker(line, meter, this.#beats, talk);
-      this.#ids.set(speaker.connection, id);
-      return speaker;
+      const handler = new SyncHandler(line, meter, this.#heartbeats, talk);
+      this.#ids.set(handler.connection, id);
+      return handler;
     };
     return { server: this.#server, outBytesMax: limits.outBytesMax, speak };
   }
@@ -279,12 +279,12 @@ export class Sockets {
   #opened(
     ws: WebSocket,
     socket: Duplex,
-    { speak, outBytesMax }: Opening,
+    { speak, outBytesMax }: AcceptedUpgrade,
     { id, address }: Visitor,
   ): void {
     this.#countByAddress.set(address, (this.#countByAddress.get(address) ?? 0) + 1);
     const { env, limits, meter, log, onBug } = this.#options;
-    const line = new Line({
+    const line = new LimitedSocket({
       ...{ id, ws, socket, outgoing: this.#outgoing, rates: this.#rates, outBytesMax },
       ...{ env, limits, meter, log, onBug },
       charge: (messages, bytes) => this.#charge(address, messages, bytes),
@@ -336,17 +336,22 @@ export class Sockets {
 const quietTicks = 8;
 
 /** Adapts a WebSocket connection to the sync protocol's `Wire`. */
-class SyncSpeaker implements Speaker, Wire, Listener {
+class SyncHandler implements ProtocolHandler, Wire, HeartbeatTarget {
   readonly connection: Connection;
   roundsLeft = 0;
-  readonly #line: Line;
+  readonly #line: LimitedSocket;
   readonly #meter: Meter;
-  readonly #beats: Beats;
+  readonly #heartbeats: HeartbeatSender;
 
-  constructor(line: Line, meter: Meter, beats: Beats, connect: (wire: Wire) => Connection) {
+  constructor(
+    line: LimitedSocket,
+    meter: Meter,
+    heartbeats: HeartbeatSender,
+    connect: (wire: Wire) => Connection,
+  ) {
     this.#line = line;
     this.#meter = meter;
-    this.#beats = beats;
+    this.#heartbeats = heartbeats;
     this.connection = connect(this);
   }
 
@@ -355,7 +360,7 @@ class SyncSpeaker implements Speaker, Wire, Listener {
   send(frame: Uint8Array): void {
     const type = frame[0] ?? 0;
     if (type === layouts.whisper.number) return this.#line.send(frame, paces.lossy);
-    if (isOfEntries(type)) this.#stir();
+    if (isOfEntries(type)) this.#extendHeartbeats();
     else if (mayRefuse.has(type)) this.#countRefusal(frame);
     this.#line.send(frame, isNews(type) ? paces.news : paces.answer);
   }
@@ -364,7 +369,7 @@ class SyncSpeaker implements Speaker, Wire, Listener {
     this.#line.close(code);
   }
 
-  // `Listener`
+  // `HeartbeatTarget`
 
   get spokenAtMs(): number {
     return this.#line.spokenAtMs;
@@ -374,14 +379,14 @@ class SyncSpeaker implements Speaker, Wire, Listener {
     return this.#line.hasSpoken();
   }
 
-  // `Speaker`
+  // `ProtocolHandler`
 
   get ended(): boolean {
     return this.connection.ended;
   }
 
   onMessage(bytes: Uint8Array, isBinary: boolean): void {
-    if (isOfEntries(bytes[0])) this.#stir();
+    if (isOfEntries(bytes[0])) this.#extendHeartbeats();
     if (isBinary) this.connection.receive(bytes);
     else this.connection.end(codes.malformed, "a text message; frames are binary");
   }
@@ -407,8 +412,8 @@ class SyncSpeaker implements Speaker, Wire, Listener {
     this.connection.wireClosed(code, "");
   }
 
-  #stir(): void {
-    if (this.connection.theyCan(capabilities.beats)) this.#beats.stir(this);
+  #extendHeartbeats(): void {
+    if (this.connection.theyCan(capabilities.beats)) this.#heartbeats.stir(this);
   }
 
   #countRefusal(bytes: Uint8Array): void {

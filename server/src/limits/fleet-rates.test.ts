@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { fleetRates, type ScriptRunner } from "./fleet-rates.ts";
+import { clusterRates, type ScriptRunner } from "./fleet-rates.ts";
 import type { Rate } from "./rate.ts";
 
 /** Counts as Redis does under the limiter's script. */
@@ -20,7 +20,7 @@ class CountingRedis implements ScriptRunner {
 }
 
 const relayOn = (redis: ScriptRunner, perMinute: number, now = () => 0) =>
-  fleetRates(redis, now)("upgrades", perMinute);
+  clusterRates(redis, now)("upgrades", perMinute);
 
 /** How many single points each gets in turns, until nobody gets any. */
 async function takeAll(...rates: readonly Rate[]): Promise<number> {

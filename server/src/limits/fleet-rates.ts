@@ -27,7 +27,7 @@ const windowMs = 60_000;
 /** Short, because a client is waiting for the result. */
 const answerWithinMs = 250;
 
-export const fleetRates =
+export const clusterRates =
   (redis: ScriptRunner, now: () => number): NewRate =>
   (name, perMinute) => {
     const counts = { points: perMinute, duration: windowMs / 1_000 };
@@ -42,7 +42,7 @@ export const fleetRates =
       timeoutMs: answerWithinMs,
       insuranceLimiter: new RateLimiterMemory(counts),
     });
-    return new FleetRate(shared, Math.ceil(perMinute / portionsPerMinute), now);
+    return new ClusterRate(shared, Math.ceil(perMinute / portionsPerMinute), now);
   };
 
 interface Account {
@@ -53,7 +53,7 @@ interface Account {
   emptyUntilMs: number;
 }
 
-class FleetRate implements Rate {
+class ClusterRate implements Rate {
   readonly #shared: RateLimiterAbstract;
   readonly #portion: number;
   readonly #now: () => number;
@@ -75,13 +75,13 @@ class FleetRate implements Rate {
       }
       const emptyMs = account.emptyUntilMs - this.#now();
       if (emptyMs > 0) return emptyMs;
-      account.asking ??= this.#ask(key, account, points);
+      account.asking ??= this.#reserve(key, account, points);
       const waitMs = await account.asking;
       if (waitMs > 0) return waitMs;
     }
   }
 
-  async #ask(key: string, account: Account, points: number): Promise<number> {
+  async #reserve(key: string, account: Account, points: number): Promise<number> {
     const portion = Math.max(this.#portion, points - account.left);
     try {
       const waitMs = await waitOf(this.#shared, key, portion);
@@ -109,3 +109,6 @@ class FleetRate implements Rate {
     return account;
   }
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { clusterRates as fleetRates };

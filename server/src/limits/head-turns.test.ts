@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from "vitest";
-import { HeadTurns } from "./head-turns.ts";
+import { SignatureCheckQueue } from "./head-turns.ts";
 import { relayLimits } from "./limits.ts";
 
 const limits = {
@@ -15,7 +15,7 @@ afterEach(() => void vi.useRealTimers());
 /** With whoever had their turn, by number. */
 function begin() {
   vi.useFakeTimers({ now: 0 });
-  const turns = new HeadTurns({ now: () => Date.now() }, limits);
+  const turns = new SignatureCheckQueue({ now: () => Date.now() }, limits);
   const come: number[] = [];
   const ask = (number: number): "now" | "later" => {
     const turn = turns.next();

@@ -13,14 +13,14 @@ interface Waiting {
   readonly come: () => void;
 }
 
-export class HeadTurns {
+export class SignatureCheckQueue {
   readonly #clock: Clock;
   readonly #limits: RelayLimits;
   readonly #checks: TokenBucket;
   /** In arrival order, which is also deadline order. */
   #waiting: Waiting[] = [];
   #timer: NodeJS.Timeout | undefined;
-  #isOver = false;
+  #isClosed = false;
 
   constructor(clock: Clock, limits: RelayLimits) {
     this.#clock = clock;
@@ -32,22 +32,22 @@ export class HeadTurns {
   /** Resolves when a log may verify its newest head. Undefined means immediately. */
   next(): Promise<void> | undefined {
     const sinceMs = this.#clock.now();
-    if (this.#isOver) return undefined;
+    if (this.#isClosed) return undefined;
     if (this.#waiting.length === 0 && this.#checks.tryTake(1, sinceMs)) return undefined;
     return new Promise((come) => {
       this.#waiting.push({ sinceMs, come });
-      this.#timer ??= setInterval(() => this.#go(), this.#limits.checkSliceMs);
+      this.#timer ??= setInterval(() => this.#release(), this.#limits.checkSliceMs);
     });
   }
 
   /** Releases all waiting logs, so that received entries are stored before shutdown. */
   close(): void {
-    this.#isOver = true;
+    this.#isClosed = true;
     for (const { come } of this.#waiting.splice(0)) come();
     clearInterval(this.#timer);
   }
 
-  #go(): void {
+  #release(): void {
     const now = this.#clock.now();
     const overdueMs = now - this.#limits.checkWaitMsMax;
     let count = 0;
@@ -62,3 +62,6 @@ export class HeadTurns {
     this.#timer = undefined;
   }
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { SignatureCheckQueue as HeadTurns };

@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
-import { Turns } from "./turns.ts";
+import { TaskSemaphore } from "./turns.ts";
 
 test("turns are taken in order, so many at a time", async () => {
   const begun: number[] = [];
   const ends: (() => void)[] = [];
-  const turns = new Turns(2);
+  const turns = new TaskSemaphore(2);
   for (let number = 0; number < 5; number++) {
     turns.take(() => {
       begun.push(number);
@@ -22,7 +22,7 @@ test("turns are taken in order, so many at a time", async () => {
 });
 
 test("who waits for a turn's outcome is told it, and a failure holds up nobody", async () => {
-  const turns = new Turns(1);
+  const turns = new TaskSemaphore(1);
   const failing = turns.run(() => Promise.reject(new Error("no")));
   const next = turns.run(() => Promise.resolve(7));
   await expect(failing).rejects.toThrow("no");

@@ -1,5 +1,5 @@
 /** A semaphore: runs a limited number of tasks at a time and queues the rest in arrival order. */
-export class Turns {
+export class TaskSemaphore {
   readonly #atOnceMax: number;
   readonly #waiting = new Set<() => Promise<void>>();
   #running = 0;
@@ -33,3 +33,6 @@ export class Turns {
     }
   }
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { TaskSemaphore as Turns };

@@ -30,13 +30,13 @@ export async function refuseBody(
   status: number,
   text: string,
 ): Promise<void> {
-  const words = `${text}\n`;
+  const body = `${text}\n`;
   response.writeHead(status, {
     "Content-Type": "text/plain; charset=utf-8",
-    "Content-Length": Buffer.byteLength(words),
+    "Content-Length": Buffer.byteLength(body),
     Connection: "close",
   });
-  response.write(words);
+  response.write(body);
   const signal = AbortSignal.timeout(lingerMs);
   await finished(request.resume(), { signal, cleanup: true }).catch(() => undefined);
   response.end();

@@ -1,13 +1,13 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { limits } from "@skein/shared/protocol/limits.ts";
-import { Beats, type Listener } from "./beats.ts";
+import { HeartbeatSender, type HeartbeatTarget } from "./beats.ts";
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
 function newListener() {
   const beatsAtMs: number[] = [];
-  const listener: Listener & { isSpokenTo: boolean } = {
+  const listener: HeartbeatTarget & { isSpokenTo: boolean } = {
     roundsLeft: 0,
     isSpokenTo: false,
     wasSpokenTo() {
@@ -25,7 +25,7 @@ function newListener() {
 
 describe("beats", () => {
   it("fill the silence after an entry, and end when there was none for a while", () => {
-    const beats = new Beats();
+    const beats = new HeartbeatSender();
     const { listener, beatsAtMs } = newListener();
     const startMs = performance.now();
     beats.stir(listener);
@@ -39,7 +39,7 @@ describe("beats", () => {
   });
 
   it("are given to so many that a busy relay has time for it, and to the others when these are quiet", () => {
-    const beats = new Beats();
+    const beats = new HeartbeatSender();
     const crowd = Array.from({ length: 1_001 }, newListener);
     const last = crowd.at(-1);
     for (let entry = 0; entry < 2; entry++) {
@@ -55,7 +55,7 @@ describe("beats", () => {
   });
 
   it("follow each connection's own last write, and after the first fill only full gaps", () => {
-    const beats = new Beats();
+    const beats = new HeartbeatSender();
     const startMs = performance.now();
     const lines = [10, 40, 70, 230].map((entryEveryMs) => {
       const line = {
@@ -90,7 +90,7 @@ describe("beats", () => {
   });
 
   it("are spared where there is something to say anyway", () => {
-    const beats = new Beats();
+    const beats = new HeartbeatSender();
     const [busy, quiet] = [newListener(), newListener()];
     for (let entry = 0; entry < 100; entry++) {
       for (const { listener } of [busy, quiet]) beats.stir(listener);

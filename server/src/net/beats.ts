@@ -15,11 +15,11 @@ const slackMs = 3;
 const listenersMax = 1_000;
 
 /** One shared buffer, so it is framed only once. */
-const beat = encodeFrame({ type: "pong", token: 0 });
+const heartbeatFrame = encodeFrame({ type: "pong", token: 0 });
 
 /** A connection that can receive heartbeats. */
-export interface Listener {
-  /** 1 while the connection gets heartbeats, otherwise 0. Only `Beats` writes it. */
+export interface HeartbeatTarget {
+  /** 1 while the connection gets heartbeats, otherwise 0. Only `HeartbeatSender` writes it. */
   roundsLeft: number;
   /**
    * `performance.now()` of the last write. Without it, `wasSpokenTo` is polled, which costs more
@@ -38,11 +38,11 @@ interface Period {
   dueMs: number;
 }
 
-export class Beats {
-  readonly #periods = new Map<Listener, Period>();
+export class HeartbeatSender {
+  readonly #periods = new Map<HeartbeatTarget, Period>();
 
   /** Starts or extends heartbeats. Call it when an entry is sent or received. */
-  stir(listener: Listener): void {
+  stir(listener: HeartbeatTarget): void {
     const nowMs = performance.now();
     const untilMs = nowMs + limits.beatsForMs;
     const period = this.#periods.get(listener);
@@ -70,11 +70,14 @@ export class Beats {
   }
 }
 
-function beatIfSilent(listener: Listener, period: Period, nowMs: number): void {
+function beatIfSilent(listener: HeartbeatTarget, period: Period, nowMs: number): void {
   const { spokenAtMs = listener.wasSpokenTo() ? nowMs : Number.NEGATIVE_INFINITY } = listener;
   period.dueMs = spokenAtMs + period.gapMs;
   if (period.dueMs > nowMs + slackMs) return;
-  listener.send(beat);
+  listener.send(heartbeatFrame);
   if (listener.spokenAtMs !== undefined) period.gapMs = limits.beatAfterMs;
   period.dueMs = nowMs + period.gapMs;
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { HeartbeatSender as Beats, type HeartbeatTarget as Listener };

@@ -6,14 +6,17 @@ import type { BlockList, Server } from "node:net";
 import { addressKey } from "../base/address.ts";
 import { isIn } from "./visitor.ts";
 
-export interface CrowdOptions {
+export interface ConnectionLimitOptions {
   readonly countMax: number;
   readonly proxies: BlockList | undefined;
   /** Called when a connection is refused. */
   readonly onCut: () => void;
 }
 
-export function keepFromCrowding(server: Server, { countMax, proxies, onCut }: CrowdOptions): void {
+export function limitConnectionsPerAddress(
+  server: Server,
+  { countMax, proxies, onCut }: ConnectionLimitOptions,
+): void {
   const counts = new Map<string, number>();
   server.on("connection", (socket) => {
     const { remoteAddress } = socket;
@@ -33,3 +36,9 @@ export function keepFromCrowding(server: Server, { countMax, proxies, onCut }: C
     });
   });
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export {
+  limitConnectionsPerAddress as keepFromCrowding,
+  type ConnectionLimitOptions as CrowdOptions,
+};

@@ -13,13 +13,13 @@ import { type Outgoing, type Outlet, type Pace, paces } from "./outgoing.ts";
 import { type Rate, TokenBucket } from "../limits/token-bucket.ts";
 
 /** The protocol handler of a connection. An exception from it closes only this connection. */
-export interface Speaker {
+export interface ProtocolHandler {
   /** True once the relay has closed its side. Nothing more is received or sent. */
   readonly ended: boolean;
   /** The transport owns the bytes, so copy anything that must outlive the call. */
   onMessage(bytes: Uint8Array, isBinary: boolean): void;
   /** The client exceeded a rate limit. Disconnect it and tell it to wait `waitMs`. */
-  onTooFast(waitMs: number, words: string): void;
+  onTooFast(waitMs: number, reason: string): void;
   /** The client is not reading fast enough. Disconnect it. It may reconnect immediately. */
   onTooSlow(): void;
   /**
@@ -28,24 +28,24 @@ export interface Speaker {
    */
   onRestart(retryAfterMs: number): void;
   onTick(): void;
-  /** The reply to `Line.ping`. */
+  /** The reply to `LimitedSocket.ping`. */
   onPong?(): void;
   /** The last call, whichever side closed the connection. */
   onClosed(code: number): void;
 }
 
 /** The incoming rate limits of each connection. */
-export interface LineRates {
+export interface SocketRates {
   readonly messages: Rate;
   readonly bytes: Rate;
 }
 
-export const lineRates = (limits: RelayLimits): LineRates => ({
+export const socketRates = (limits: RelayLimits): SocketRates => ({
   messages: { perSecond: limits.messagesPerSecond, burst: limits.messagesBurst },
   bytes: { perSecond: limits.bytesPerSecond, burst: limits.bytesBurst },
 });
 
-export interface LineOptions {
+export interface LimitedSocketOptions {
   /** The connection's id in the log. */
   readonly id: string;
   readonly ws: WebSocket;
@@ -54,7 +54,7 @@ export interface LineOptions {
   readonly outgoing: Outgoing;
   readonly env: Env;
   readonly limits: RelayLimits;
-  readonly rates: LineRates;
+  readonly rates: SocketRates;
   /**
    * The limit on unread bytes. Long messages raise it, up to `limits.outBytesMax` plus the longest
    * one.
@@ -71,15 +71,15 @@ export interface LineOptions {
 /** A message of this size, such as a document or image, takes a while on any link. */
 const longBytes = 262_144;
 
-export class Line {
-  readonly #options: LineOptions;
+export class LimitedSocket {
+  readonly #options: LimitedSocketOptions;
   readonly #ws: WebSocket;
   readonly #outlet: Outlet;
   // Copied from the options to avoid CPU cache misses on every send.
   readonly #meter: Meter;
   /** The current limit on unread bytes. */
   #allowedBytes: number;
-  #speaker: Speaker | undefined;
+  #handler: ProtocolHandler | undefined;
   readonly #messages: TokenBucket;
   readonly #bytes: TokenBucket;
   /** Received and not yet charged to the address. */
@@ -96,7 +96,7 @@ export class Line {
   #takenBytes = 0;
   #takenSinceMs: number;
 
-  constructor(options: LineOptions) {
+  constructor(options: LimitedSocketOptions) {
     this.#options = options;
     const { ws, socket, outgoing, rates, env } = options;
     this.#ws = ws;
@@ -116,7 +116,7 @@ export class Line {
 
   /** True once nothing more is received or sent. */
   get ended(): boolean {
-    return this.#speaker?.ended ?? true;
+    return this.#handler?.ended ?? true;
   }
 
   /** True while reading is paused by a rate limit. */
@@ -124,9 +124,9 @@ export class Line {
     return this.#ws.isPaused;
   }
 
-  open(speaker: Speaker): void {
+  open(handler: ProtocolHandler): void {
     const { id, log, meter, onClosed } = this.#options;
-    this.#speaker = speaker;
+    this.#handler = handler;
     this.#ws.on("message", (data, isBinary) => this.#received(data, isBinary));
     // `ws` handles control frames itself, but they count toward the rate limits.
     for (const event of ["ping", "pong"] as const) this.#ws.on(event, () => this.#count(0));
@@ -134,11 +134,11 @@ export class Line {
       meter.broken.add("code" in error ? String(error.code) : error.name);
       log.info({ connection: id, error }, "broken");
     });
-    if (speaker.onPong !== undefined) this.#ws.on("pong", () => speaker.onPong?.());
+    if (handler.onPong !== undefined) this.#ws.on("pong", () => handler.onPong?.());
     this.#ws.on("close", (code) => {
       clearTimeout(this.#resuming);
       onClosed();
-      speaker.onClosed(code);
+      handler.onClosed(code);
     });
     log.info({ connection: id }, "opened");
   }
@@ -182,11 +182,11 @@ export class Line {
   /**
    * Flushes pending messages and starts the closing handshake. The reason is for client developers.
    */
-  close(code: number, words = ""): void {
+  close(code: number, reason = ""): void {
     clearTimeout(this.#resuming);
     this.#meter.closed.add(`${code}`);
     this.#ws.resume();
-    this.#outlet.close(code, words);
+    this.#outlet.close(code, reason);
   }
 
   cut(): void {
@@ -195,8 +195,8 @@ export class Line {
 
   /** Tells the client to reconnect. Returns false if the connection was already closing. */
   restart(retryAfterMs: number): boolean {
-    if (this.#speaker === undefined || this.#speaker.ended) return false;
-    this.#guard((speaker) => speaker.onRestart(retryAfterMs));
+    if (this.#handler === undefined || this.#handler.ended) return false;
+    this.#guard((handler) => handler.onRestart(retryAfterMs));
     return true;
   }
 
@@ -205,12 +205,12 @@ export class Line {
     if (this.#isSlow) return;
     this.#isSlow = true;
     // Deferred, because the handler may be in the middle of sending and must not be re-entered.
-    queueMicrotask(() => this.#guard((speaker) => speaker.onTooSlow()));
+    queueMicrotask(() => this.#guard((handler) => handler.onTooSlow()));
   }
 
   tick(nowMs: number): void {
     const { limits } = this.#options;
-    this.#guard((speaker) => speaker.onTick());
+    this.#guard((handler) => handler.onTick());
     this.#settle();
     const waiting = this.waitingBytes;
     if (waiting === 0) {
@@ -241,13 +241,13 @@ export class Line {
 
   #received(data: RawData, isBinary: boolean): void {
     const bytes = bytesOf(data);
-    if (this.#count(bytes.length)) this.#guard((speaker) => speaker.onMessage(bytes, isBinary));
+    if (this.#count(bytes.length)) this.#guard((handler) => handler.onMessage(bytes, isBinary));
   }
 
   /** Counts an incoming message. Returns false if it must be discarded. */
   #count(bytes: number): boolean {
-    const speaker = this.#speaker;
-    if (speaker === undefined || speaker.ended) return false;
+    const handler = this.#handler;
+    if (handler === undefined || handler.ended) return false;
     const { limits, env, meter } = this.#options;
     const now = env.clock.now();
     this.isBusy = true;
@@ -259,7 +259,7 @@ export class Line {
 
     const messagesWaitMs = this.#messages.take(1, now);
     if (messagesWaitMs > limits.messagesDebtMs) {
-      speaker.onTooFast(messagesWaitMs, "too many frames at once");
+      handler.onTooFast(messagesWaitMs, "too many frames at once");
       return false;
     }
     this.#pause(Math.max(messagesWaitMs, this.#bytes.take(bytes, now)));
@@ -282,15 +282,15 @@ export class Line {
     this.#owedBytes = 0;
     this.#options.charge(messages, bytes).then((waitMs) => {
       if (waitMs === 0) return;
-      this.#guard((speaker) => speaker.onTooFast(waitMs, "too much from this address at once"));
+      this.#guard((handler) => handler.onTooFast(waitMs, "too much from this address at once"));
     }, this.#options.onBug);
   }
 
-  #guard(step: (speaker: Speaker) => void): void {
-    const speaker = this.#speaker;
-    if (speaker === undefined || speaker.ended) return;
+  #guard(step: (handler: ProtocolHandler) => void): void {
+    const handler = this.#handler;
+    if (handler === undefined || handler.ended) return;
     try {
-      step(speaker);
+      step(handler);
     } catch (error) {
       this.#options.onBug(error);
       this.cut();
@@ -307,3 +307,12 @@ function bytesOf(data: RawData): Uint8Array {
   const buffer = Array.isArray(data) ? Buffer.concat(data) : data;
   return new Uint8Array(buffer.buffer, buffer.byteOffset, buffer.byteLength);
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export {
+  LimitedSocket as Line,
+  type LimitedSocketOptions as LineOptions,
+  type SocketRates as LineRates,
+  socketRates as lineRates,
+  type ProtocolHandler as Speaker,
+};

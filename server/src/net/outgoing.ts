@@ -36,7 +36,7 @@ const lossyDelayFactor = 2.5;
 
 /** The write scheduler shared by all sockets of a server. */
 export class Outgoing {
-  #nothing = new Batch(undefined, new Uint8Array(0));
+  #emptyBatch = new Batch(undefined, new Uint8Array(0));
   readonly #delay: BatchDelay;
   readonly #roundsByPace: readonly [Rounds, Rounds, Rounds];
 
@@ -61,7 +61,7 @@ export class Outgoing {
   /** Returns the batch with one more message. */
   add(batch: Batch | undefined, payload: Uint8Array): Batch {
     this.#delay.count(1);
-    return (batch ?? this.#nothing).and(payload);
+    return (batch ?? this.#emptyBatch).and(payload);
   }
 
   /** Schedules a flush of the outlet. */
@@ -70,7 +70,7 @@ export class Outgoing {
   }
 
   #write(outlets: readonly Outlet[]): void {
-    this.#nothing = new Batch(undefined, this.#nothing.payload);
+    this.#emptyBatch = new Batch(undefined, this.#emptyBatch.payload);
     for (const outlet of outlets) outlet.flush();
     this.#delay.update();
   }
@@ -160,9 +160,9 @@ export class Outlet {
   }
 
   /** Flushes pending messages and starts the closing handshake. */
-  close(code: number, words = ""): void {
+  close(code: number, reason = ""): void {
     this.flush();
-    this.#ws.close(code, words);
+    this.#ws.close(code, reason);
   }
 
   /** Writes the queued messages to the socket. */

@@ -4,7 +4,7 @@ import { RecentMap } from "@skein/shared/bytes/recent-map.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { isAllowedEndpoint, type WebPushSubscription } from "@skein/shared/protocol/push.ts";
 import type { Log } from "../base/log.ts";
-import { Turns } from "../limits/turns.ts";
+import { TaskSemaphore } from "../limits/turns.ts";
 import type { PushStore } from "../store/push-store.ts";
 import type { Vapid } from "./vapid.ts";
 
@@ -36,7 +36,7 @@ interface Push {
 /** One entry of the allowed list, with all its subdomains. */
 interface Service {
   readonly origin: string;
-  readonly slots: Turns;
+  readonly slots: TaskSemaphore;
   /** Waiting and running pushes. */
   backlog: number;
   isUnreachable: boolean;
@@ -58,7 +58,7 @@ interface PushQueueOptions {
 export class PushQueue {
   readonly #options: PushQueueOptions;
   readonly #services: readonly Service[];
-  readonly #lookups = new Turns(concurrencyMax);
+  readonly #lookups = new TaskSemaphore(concurrencyMax);
   readonly #postponed = new Set<NodeJS.Timeout>();
   readonly #pausedUntilMs = new RecentMap<string, number>(pushesMax);
   readonly #closing = new AbortController();
@@ -68,7 +68,7 @@ export class PushQueue {
     this.#options = options;
     this.#services = options.services.map((origin) => ({
       origin,
-      slots: new Turns(concurrencyMax),
+      slots: new TaskSemaphore(concurrencyMax),
       backlog: 0,
       isUnreachable: false,
     }));

@@ -49,9 +49,9 @@ export class GroupCommit<Call, Answer> {
   }
 
   /** Waits until all matching calls made so far have succeeded or failed. */
-  async settled(isMeant: (call: Call) => boolean): Promise<void> {
-    const meant = [...this.#underWay, ...this.#waiting].filter(({ call }) => isMeant(call));
-    await Promise.allSettled(meant.map(({ answer }) => answer));
+  async settled(matches: (call: Call) => boolean): Promise<void> {
+    const matching = [...this.#underWay, ...this.#waiting].filter(({ call }) => matches(call));
+    await Promise.allSettled(matching.map(({ answer }) => answer));
   }
 
   async #run(): Promise<void> {

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { InOrder } from "./in-order.ts";
+import { KeyedQueue } from "./in-order.ts";
 
 test("work with one key is done in turn, though some of it fails, and other work meanwhile", async () => {
-  const queue = new InOrder<string>();
+  const queue = new KeyedQueue<string>();
   const done: string[] = [];
   const gates = { first: Promise.withResolvers<void>(), second: Promise.withResolvers<void>() };
   const first = queue.run("a", async () => {

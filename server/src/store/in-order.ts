@@ -1,5 +1,5 @@
 /** Runs tasks with the same key one at a time, in arrival order. */
-export class InOrder<Key> {
+export class KeyedQueue<Key> {
   readonly #lastByKey = new Map<Key, Promise<unknown>>();
 
   run<T>(key: Key, work: () => Promise<T>): Promise<T> {
@@ -23,3 +23,6 @@ export class InOrder<Key> {
     return this.#lastByKey.get(key);
   }
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { KeyedQueue as InOrder };

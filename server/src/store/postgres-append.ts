@@ -14,7 +14,7 @@ import type { Quotas } from "./postgres-usage.ts";
 import { bigints, byteas, uuids } from "./postgres-values.ts";
 import { entryCost } from "./store.ts";
 
-interface LogInHand {
+interface PendingLog {
   readonly id: ReplicaId;
   readonly space: Uint8Array;
   readonly replica: Uint8Array;
@@ -47,10 +47,10 @@ const updateLogs = statement(`
     AS longer (space, replica, last, hash, bytes)
   WHERE logs.space = longer.space AND logs.replica = longer.replica`);
 
-export class LogsInHand {
+export class LogAppendBatch {
   readonly #quotas: Quotas;
-  readonly #logs = new Map<string, LogInHand>();
-  readonly #expected: { readonly hand: LogInHand; readonly run: RunRow }[] = [];
+  readonly #logs = new Map<string, PendingLog>();
+  readonly #expected: { readonly hand: PendingLog; readonly run: RunRow }[] = [];
 
   constructor(quotas: Quotas) {
     this.#quotas = quotas;
@@ -58,10 +58,10 @@ export class LogsInHand {
 
   /** Registers a run. After `lock` and `readHashes`, call the returned function to append it. */
   expect({ space, replica, row }: GivenRun): () => Appended | undefined {
-    const hand = this.#hand(space, replica, row);
-    this.#expected.push({ hand, run: row });
+    const pending = this.#pendingLog(space, replica, row);
+    this.#expected.push({ hand: pending, run: row });
     this.#quotas.expect(space, costOf(row), 0);
-    return () => this.#append(space, hand, row);
+    return () => this.#append(space, pending, row);
   }
 
   async lock(session: Session): Promise<void> {
@@ -70,10 +70,10 @@ export class LogsInHand {
     const spaces = sorted.map(({ space }) => space);
     const replicas = sorted.map(({ replica }) => replica);
     for (const [index, log] of (await lockLogs(session, spaces, replicas)).entries()) {
-      const hand = sorted[index];
-      if (hand === undefined || log === undefined) continue;
-      hand.log = log;
-      hand.isStored = true;
+      const pending = sorted[index];
+      if (pending === undefined || log === undefined) continue;
+      pending.log = log;
+      pending.isStored = true;
     }
   }
 
@@ -85,8 +85,8 @@ export class LogsInHand {
     if (compared.length === 0) return;
     const found = await session.query(
       readHashes,
-      uuids(compared.map(({ hand }) => hand.space)),
-      uuids(compared.map(({ hand }) => hand.replica)),
+      uuids(compared.map(({ hand: pending }) => pending.space)),
+      uuids(compared.map(({ hand: pending }) => pending.replica)),
       bigints(compared.map(({ run }) => run.last)),
       bigints(compared.map((_, index) => index)),
     );
@@ -132,15 +132,15 @@ export class LogsInHand {
   }
 
   /** Returns undefined and writes nothing if the run would exceed the quota. */
-  #append(space: SpaceTag, hand: LogInHand, run: RunRow): Appended | undefined {
-    const judged = judgeRun(hand.log, run, (log, seq) => hashAt(hand, log, seq));
+  #append(space: SpaceTag, pending: PendingLog, run: RunRow): Appended | undefined {
+    const judged = judgeRun(pending.log, run, (log, seq) => hashAt(pending, log, seq));
     switch (judged.kind) {
       case "gap":
         return judged;
       case "fork":
-        return { kind: "fork", head: headIn(hand.id, judged.log) };
+        return { kind: "fork", head: headIn(pending.id, judged.log) };
       case "held":
-        return { kind: "held", head: headIn(hand.id, judged.log), news: false };
+        return { kind: "held", head: headIn(pending.id, judged.log), news: false };
       case "news":
         break;
     }
@@ -148,29 +148,29 @@ export class LogsInHand {
     const entries = fresh.last - fresh.first + 1;
     const bytes = costOf(fresh);
     if (!this.#quotas.grow(space, { bytes, entries, registerBytes: 0 })) return undefined;
-    const { replica, publicKey, branch } = hand.log ?? run;
+    const { replica, publicKey, branch } = pending.log ?? run;
     // Keep the previous head's hash, which `readHashes` did not fetch.
-    if (hand.log !== undefined) hand.hashes.set(hand.log.to, hand.log.hash);
-    hand.log = { replica, publicKey, ...judged.log, branch };
-    hand.added.push(fresh);
-    return { kind: "held", head: headIn(hand.id, hand.log), news: true };
+    if (pending.log !== undefined) pending.hashes.set(pending.log.to, pending.log.hash);
+    pending.log = { replica, publicKey, ...judged.log, branch };
+    pending.added.push(fresh);
+    return { kind: "held", head: headIn(pending.id, pending.log), news: true };
   }
 
   /** Lock order. Hexadecimal ids sort in the same order as their uuids. */
-  #sorted(): LogInHand[] {
-    return [...this.#logs].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, hand]) => hand);
+  #sorted(): PendingLog[] {
+    return [...this.#logs].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, pending]) => pending);
   }
 
-  #hand(space: SpaceTag, id: ReplicaId, { replica }: RunRow): LogInHand {
+  #pendingLog(space: SpaceTag, id: ReplicaId, { replica }: RunRow): PendingLog {
     const key = space + id;
     const known = this.#logs.get(key);
     if (known !== undefined) return known;
-    const hand = {
+    const pending = {
       ...{ id, space: bytesOfId(space), replica },
       ...{ log: undefined, isStored: false, added: [], hashes: new Map<number, Uint8Array>() },
     };
-    this.#logs.set(key, hand);
-    return hand;
+    this.#logs.set(key, pending);
+    return pending;
   }
 }
 
@@ -181,10 +181,13 @@ interface ChangedLog extends NewLog {
   readonly added: readonly RunRow[];
 }
 
-function hashAt({ hashes, added }: LogInHand, log: HeadRow, seq: number): Uint8Array {
+function hashAt({ hashes, added }: PendingLog, log: HeadRow, seq: number): Uint8Array {
   const known = hashAtEnd(log, seq) ?? hashes.get(seq);
   if (known !== undefined) return known;
   const run = added.find(({ first, last }) => first <= seq && seq <= last);
   if (run === undefined) throw new Error(`the hash at seq ${seq} was not read`);
   return hashIn(run.hashes, seq - run.first);
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { LogAppendBatch as LogsInHand };

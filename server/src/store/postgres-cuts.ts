@@ -10,7 +10,7 @@ import { hashBytes } from "@skein/shared/log/entry.ts";
 import type { Begun, LogBase, Split, SplitOff } from "@skein/shared/log/store.ts";
 import { afterSeq, hashAtEnd, hashIn, judgeBase, withoutBodies } from "./held-log.ts";
 import { branchRowOf, headOf, type HeadRow, viewRun } from "./packing.ts";
-import { LogsInHand } from "./postgres-append.ts";
+import { LogAppendBatch } from "./postgres-append.ts";
 import { type Database, type Session, statement } from "./postgres-database.ts";
 import { insertLogs, lockLogs } from "./postgres-log-rows.ts";
 import type { Quotas } from "./postgres-usage.ts";
@@ -75,13 +75,13 @@ const deleteLog = statement(`DELETE FROM logs WHERE space = $1::uuid AND replica
  */
 export async function begin(database: Database, space: SpaceTag, base: LogBase): Promise<Begun> {
   for (;;) {
-    const begun = await database.transact((session) => beginNearer(session, space, base));
+    const begun = await database.transact((session) => pruneStep(session, space, base));
     if (begun !== undefined) return begun;
   }
 }
 
 /** One pruning step. Returns undefined if more steps are needed. */
-async function beginNearer(
+async function pruneStep(
   session: Session,
   tag: SpaceTag,
   base: LogBase,
@@ -113,10 +113,10 @@ async function beginNearer(
   if (step !== undefined) {
     const [last, hashes] = step;
     const nearer = { ...log, from: last + 1, base: hashes.slice(-hashBytes) };
-    await beginAt(session, { space, log }, nearer);
+    await pruneTo(session, { space, log }, nearer);
     return undefined;
   }
-  await beginAt(session, { space, log }, begun);
+  await pruneTo(session, { space, log }, begun);
   return { kind: "begun", head: headOf(begun), news: true };
 }
 
@@ -124,7 +124,7 @@ async function beginNearer(
  * Deletes the entries before `begun.from`. A run that spans that point is trimmed and keeps its
  * signature.
  */
-async function beginAt(session: Session, place: Place, begun: HeadRow): Promise<void> {
+async function pruneTo(session: Session, place: Place, begun: HeadRow): Promise<void> {
   const { space, log } = place;
   const ids = [space, log.replica] as const;
   let bytes = await bytesOf(session.query(deleteRuns, ...ids, log.from, begun.from - 1));
@@ -176,7 +176,7 @@ export async function split(
   const space = bytesOfId(tag);
   const { log, held } = await lockBoth(session, space, replica, into);
   if (log === undefined || !(await isHeld(session, { space, log }, branch))) return moved;
-  if (held !== undefined && !(await isSameWhereBoth(session, space, log, held))) return moved;
+  if (held !== undefined && !(await overlapMatches(session, space, log, held))) return moved;
   const [first] = await runAt(session, { space, log }, branch.seq);
   const end = first - 1;
   const base = await hashAt(session, { space, log }, end);
@@ -200,7 +200,7 @@ export async function split(
   const rest = isGone ? undefined : headOf({ ...log, to: end, hash: base });
   const off = { kind: "split", rest, branch: headOf(split) } as const;
   if (proof === undefined) return off;
-  const logs = new LogsInHand(quotas);
+  const logs = new LogAppendBatch(quotas);
   const append = logs.expect({ space: tag, replica, row: viewRun(proof) });
   await Promise.all([logs.lock(session), quotas.read(session)]);
   await logs.readHashes(session);
@@ -235,7 +235,7 @@ async function isHeld(
  * Whether the two logs agree where they overlap. Entries are hash-chained, so only the last common
  * one is compared. There is no overlap if the log ends before the branch's base.
  */
-async function isSameWhereBoth(
+async function overlapMatches(
   session: Session,
   space: Uint8Array,
   log: HeadRow,

@@ -44,10 +44,10 @@ export interface DatabaseOptions {
 /** The group commit has its own connection, so it never waits for reads. */
 export type Lane = "commits" | "others";
 
-const deadlineMsStandard = 5_000;
+const defaultDeadlineMs = 5_000;
 /** The server ends a transaction whose relay is idle for this long between two statements. */
 const frozenAfterMs = 1_000;
-const connectionsMaxStandard = 4;
+const defaultConnectionsMax = 4;
 /** Consecutive failures that open the circuit. A single one may be just a dropped connection. */
 const failuresMax = 3;
 const pauseMs = 1_000;
@@ -62,12 +62,12 @@ export class Database {
   readonly metrics: readonly Metric[];
 
   constructor({ url, clock, deadlineMs, connectionsMax, name = "skein" }: DatabaseOptions) {
-    this.#deadlineMs = deadlineMs ?? deadlineMsStandard;
+    this.#deadlineMs = deadlineMs ?? defaultDeadlineMs;
     const breaker = new CircuitBreaker({ clock, failuresMax, pauseMs, isFailure: isOutage });
     this.#breaker = breaker;
     this.metrics = [breakerGauge(breaker)];
     const pool = (max: number) => newPool(url, name, max, this.#deadlineMs);
-    this.#pools = { commits: pool(1), others: pool(connectionsMax ?? connectionsMaxStandard) };
+    this.#pools = { commits: pool(1), others: pool(connectionsMax ?? defaultConnectionsMax) };
   }
 
   /** Runs one statement and resolves once it is committed. */
@@ -76,7 +76,7 @@ export class Database {
     ...values: readonly Value[]
   ): Promise<Row[]> {
     const work = (session: Session): Promise<Row[]> => session.query(sql, ...values);
-    return this.#again("others", (client) =>
+    return this.#withRetries("others", (client) =>
       pooledSettings.has(client) ? inOneRoundTrip(client, work) : work(new Session(client)),
     );
   }
@@ -86,7 +86,7 @@ export class Database {
    * conflict, so it must have no other side effects.
    */
   transact<T>(work: (session: Session) => Promise<T>, lane: Lane = "others"): Promise<T> {
-    return this.#again(lane, (client) =>
+    return this.#withRetries(lane, (client) =>
       inTransaction(client, async (session) => {
         const value = await work(session);
         await session.commit();
@@ -100,7 +100,7 @@ export class Database {
    * first await. A crashed or frozen relay therefore never holds a lock.
    */
   transactAtOnce<T>(work: (session: Session) => Promise<T>, lane: Lane = "others"): Promise<T> {
-    return this.#again(lane, (client) => inOneRoundTrip(client, work));
+    return this.#withRetries(lane, (client) => inOneRoundTrip(client, work));
   }
 
   /**
@@ -116,17 +116,17 @@ export class Database {
     await Promise.all(Object.values(this.#pools).map((pool) => pool.end()));
   }
 
-  async #again<T>(lane: Lane, work: (client: PoolClient) => Promise<T>): Promise<T> {
+  async #withRetries<T>(lane: Lane, work: (client: PoolClient) => Promise<T>): Promise<T> {
     for (let attempt = 1; ; attempt++) {
       try {
-        return await this.#with(lane, work);
+        return await this.#withClient(lane, work);
       } catch (error) {
         if (attempt === attemptsMax || !isConflict(error)) throw error;
       }
     }
   }
 
-  async #with<T>(lane: Lane, work: (client: PoolClient) => Promise<T>): Promise<T> {
+  async #withClient<T>(lane: Lane, work: (client: PoolClient) => Promise<T>): Promise<T> {
     try {
       return await this.#breaker.run(async () => {
         const client = await this.#pools[lane].connect().catch((error: unknown) => {
@@ -324,7 +324,7 @@ async function configure(client: BytesClient, deadlineMs: number): Promise<void>
 /** A pooler without a free server connection accepts the login and queues the first statement. */
 const fullPoolHint =
   ` after login. If this is PgBouncer, its pool may be full: in session mode, each relay needs ` +
-  `${connectionsMaxStandard + 1} server connections`;
+  `${defaultConnectionsMax + 1} server connections`;
 
 /**
  * All statements look up rows by key, so table scans are disabled. A frozen relay's transaction is
@@ -341,8 +341,8 @@ const sessionSettings = (deadlineMs: number): string =>
    SET idle_in_transaction_session_timeout = ${Math.min(frozenAfterMs, Math.ceil(0.8 * deadlineMs))}`;
 
 const failed = (error: unknown): StoreUnavailable => {
-  const words = error instanceof Error ? error.message : String(error);
-  return new StoreUnavailable("failed", `the database: ${words}`, { cause: error });
+  const message = error instanceof Error ? error.message : String(error);
+  return new StoreUnavailable("failed", `the database: ${message}`, { cause: error });
 };
 
 /** The SQLSTATE code, if the error came from the server. */

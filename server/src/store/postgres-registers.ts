@@ -1,6 +1,6 @@
 /**
  * Stores the newest value of each register in PostgreSQL. If all writes fit the quota, `keepNewer`
- * upserts them without reading. Otherwise `RegistersInHand` reads the stored sizes first.
+ * upserts them without reading. Otherwise `RegisterWriteBatch` reads the stored sizes first.
  */
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import {
@@ -121,7 +121,7 @@ const columnsOf = (given: readonly GivenRegister[]): Uint8Array[] => {
   ];
 };
 
-interface RegisterInHand {
+interface PendingRegister {
   readonly space: SpaceTag;
   readonly replica: ReplicaId;
   readonly name: RegisterName;
@@ -131,9 +131,9 @@ interface RegisterInHand {
   newest: StoredRegister | undefined;
 }
 
-export class RegistersInHand {
+export class RegisterWriteBatch {
   readonly #quotas: Quotas;
-  readonly #registers = new Map<string, RegisterInHand>();
+  readonly #registers = new Map<string, PendingRegister>();
 
   constructor(quotas: Quotas) {
     this.#quotas = quotas;
@@ -145,12 +145,12 @@ export class RegistersInHand {
     const cost = registerCost(bytes.length);
     this.#quotas.expect(space, cost, cappedCost(name, cost));
     const key = space + replica + name;
-    const hand = this.#registers.get(key) ?? {
+    const pending = this.#registers.get(key) ?? {
       ...{ space, replica, name },
       ...{ held: undefined, cost: 0, newest: undefined },
     };
-    this.#registers.set(key, hand);
-    return () => this.#put(hand, register);
+    this.#registers.set(key, pending);
+    return () => this.#put(pending, register);
   }
 
   async lock(session: Session): Promise<void> {
@@ -165,10 +165,10 @@ export class RegistersInHand {
       uuids(sorted.map(({ name }) => bytesOfId(name))),
     );
     for (const [index, number, bodyHash, size] of rows) {
-      const hand = sorted[index];
-      if (hand === undefined) continue;
-      hand.held = { number, bodyHash };
-      hand.cost = registerCost(size);
+      const pending = sorted[index];
+      if (pending === undefined) continue;
+      pending.held = { number, bodyHash };
+      pending.cost = registerCost(size);
     }
   }
 
@@ -184,15 +184,18 @@ export class RegistersInHand {
    * Returns whether the register is newer than the stored one, or undefined if it would exceed the
    * quota.
    */
-  #put(hand: RegisterInHand, register: StoredRegister): boolean | undefined {
-    if (!newerRegister(register, hand.held)) return false;
+  #put(pending: PendingRegister, register: StoredRegister): boolean | undefined {
+    if (!newerRegister(register, pending.held)) return false;
     const cost = registerCost(register.bytes.length);
-    const bytes = cost - hand.cost;
-    const registerBytes = cappedCost(hand.name, cost) - cappedCost(hand.name, hand.cost);
-    if (!this.#quotas.grow(hand.space, { bytes, entries: 0, registerBytes })) return undefined;
-    hand.held = register;
-    hand.newest = register;
-    hand.cost = cost;
+    const bytes = cost - pending.cost;
+    const registerBytes = cappedCost(pending.name, cost) - cappedCost(pending.name, pending.cost);
+    if (!this.#quotas.grow(pending.space, { bytes, entries: 0, registerBytes })) return undefined;
+    pending.held = register;
+    pending.newest = register;
+    pending.cost = cost;
     return true;
   }
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { RegisterWriteBatch as RegistersInHand };

@@ -4,7 +4,7 @@ import { type Database, type Session, statement } from "./postgres-database.ts";
 import { type KeyChange, rotationBytesPerSpaceMax } from "./store.ts";
 
 /** A compare-and-swap: of two concurrent rotations, the second waits and then matches no row. */
-const goOn = statement<readonly [n: number]>(`
+const swapCertificate = statement<readonly [n: number]>(`
   UPDATE certificates SET n = $3::bigint, bytes = $4::bytea, hash = $5::bytea
   WHERE space = $1::uuid AND hash = $2::bytea RETURNING n`);
 
@@ -33,7 +33,7 @@ export async function putRotation(
 ): Promise<boolean> {
   const space = bytesOfId(tag);
   const { n, bytes: newest, hash } = certificate;
-  const [kept] = await session.query(goOn, space, before, n, newest, hash);
+  const [kept] = await session.query(swapCertificate, space, before, n, newest, hash);
   if (kept === undefined) return false;
   for (const each of [clear, insert]) session.send(each, space, previous, next, bytes);
   session.send(trim, space, rotationBytesPerSpaceMax);

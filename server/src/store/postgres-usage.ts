@@ -175,8 +175,8 @@ export class KnownUsages {
   /** The oldest first. */
   readonly #bySpace = new Map<SpaceTag, { readonly usage: Written; readonly untilMs: number }>();
   /** Spaces whose cached usage was read after it went stale. */
-  readonly #old = new Set<SpaceTag>();
-  #isLooking = false;
+  readonly #stale = new Set<SpaceTag>();
+  #isRenewing = false;
 
   constructor(clock: Clock) {
     this.#clock = clock;
@@ -184,26 +184,26 @@ export class KnownUsages {
 
   get(space: SpaceTag): Written | undefined {
     const known = this.#bySpace.get(space);
-    if (known !== undefined && known.untilMs < this.#clock.now()) this.#old.add(space);
+    if (known !== undefined && known.untilMs < this.#clock.now()) this.#stale.add(space);
     return known?.usage;
   }
 
   /** Refreshes stale sums in the background. Writers do not wait for it. */
   async renew(database: Database): Promise<void> {
-    if (this.#isLooking || this.#old.size === 0) return;
-    this.#isLooking = true;
-    const spaces = [...this.#old].slice(0, renewedMax);
+    if (this.#isRenewing || this.#stale.size === 0) return;
+    this.#isRenewing = true;
+    const spaces = [...this.#stale].slice(0, renewedMax);
     try {
       const usages = await usagesOf(database, spaces.map(bytesOfId));
       for (const [index, space] of spaces.entries()) {
         const usage = usages[index];
-        this.#old.delete(space);
+        this.#stale.delete(space);
         if (usage !== undefined) this.set(space, usage);
       }
     } catch {
       // Writers will report the same failure, and the next write triggers another refresh.
     } finally {
-      this.#isLooking = false;
+      this.#isRenewing = false;
     }
   }
 

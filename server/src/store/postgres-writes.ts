@@ -6,10 +6,10 @@
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { Appended, StoredRegister, VerifiedRun } from "@skein/shared/log/store.ts";
 import { pooledRun } from "./packing.ts";
-import { costOf, LogsInHand } from "./postgres-append.ts";
+import { costOf, LogAppendBatch } from "./postgres-append.ts";
 import { chainsToContinue, continueChains, type GivenRun } from "./postgres-continue.ts";
 import type { Database } from "./postgres-database.ts";
-import { type GivenRegister, keepNewer, RegistersInHand } from "./postgres-registers.ts";
+import { type GivenRegister, keepNewer, RegisterWriteBatch } from "./postgres-registers.ts";
 import type { Quotas } from "./postgres-usage.ts";
 import { cappedCost, QuotaExceeded, registerCost } from "./store.ts";
 
@@ -40,9 +40,9 @@ export async function writeAll(
   newQuotas: () => Quotas,
 ): Promise<(Written | QuotaExceeded)[]> {
   const calls = writes.map(callOf);
-  await writeExpected(database, calls, newQuotas());
+  await writeFastPath(database, calls, newQuotas());
   const left = calls.filter(isUnfinished);
-  if (left.length > 0) await writeOthers(database, left, newQuotas);
+  if (left.length > 0) await writeGeneralPath(database, left, newQuotas);
   return calls.map((call) => {
     if (isUnfinished(call)) return new QuotaExceeded();
     return (call.runs.length > 0 ? call.runs : call.registers).map(
@@ -55,7 +55,7 @@ export async function writeAll(
  * The fast path: writes registers, and runs that continue their log, for spaces where everything
  * fits the quota.
  */
-async function writeExpected(
+async function writeFastPath(
   database: Database,
   calls: readonly Call[],
   quotas: Quotas,
@@ -104,7 +104,7 @@ async function writeExpected(
  * The general path, in two round trips: it locks and reads the stored rows, then writes the
  * changes.
  */
-async function writeOthers(
+async function writeGeneralPath(
   database: Database,
   calls: readonly Call[],
   newQuotas: () => Quotas,
@@ -117,7 +117,7 @@ async function writeOthers(
   try {
     await database.transact(async (session) => {
       quotas = newQuotas();
-      const [logs, registers] = [new LogsInHand(quotas), new RegistersInHand(quotas)];
+      const [logs, registers] = [new LogAppendBatch(quotas), new RegisterWriteBatch(quotas)];
       const judging = left.map((call) => [
         judgeInTurn(call.runs, (run) => logs.expect(run)),
         judgeInTurn(call.registers, (register) => registers.expect(register)),

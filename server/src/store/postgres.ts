@@ -30,7 +30,7 @@ import type { PushStore } from "./push-store.ts";
 import { PostgresYjsStore } from "./postgres-yjs-store.ts";
 import type { YjsStore } from "./yjs-store.ts";
 import { GroupCommit } from "./group-commit.ts";
-import { InOrder } from "./in-order.ts";
+import { KeyedQueue } from "./in-order.ts";
 import { postgresBlobBytes } from "./postgres-blob-bytes.ts";
 import { blobTable } from "./postgres-blobs.ts";
 import { putCertificate, readCertificate } from "./postgres-certificates.ts";
@@ -88,11 +88,11 @@ export interface PostgresOptions extends DatabaseOptions {
   readonly startingWithinMs?: number;
 }
 
-const startingWithinMsStandard = 30_000;
+const defaultStartingWithinMs = 30_000;
 
 /** About the backlog of a one-second database stall under full load. */
-const waitingCallsMaxStandard = 16_384;
-const waitingBytesMaxStandard = 33_554_432;
+const defaultWaitingCallsMax = 16_384;
+const defaultWaitingBytesMax = 33_554_432;
 
 /** Each transaction has a fixed cost, so they are limited to a few hundred per second. */
 const paceMs = 3;
@@ -115,7 +115,7 @@ export class PostgresStore implements RelayStore {
   readonly #callsMax: number;
   readonly #bytesMax: number;
   readonly #commits: GroupCommit<Write, Written>;
-  readonly #apart = new InOrder<string>();
+  readonly #unbatched = new KeyedQueue<string>();
   #waitingCalls = 0;
   #waitingBytes = 0;
   /** True after a failed write. `ping` then attempts a write. */
@@ -126,7 +126,7 @@ export class PostgresStore implements RelayStore {
   /** Opens the store at `url`, or returns the reason why it cannot. */
   static async open(options: PostgresOptions): Promise<PostgresStore | StoreRefused> {
     try {
-      await prepareDatabase(options.url, options.startingWithinMs ?? startingWithinMsStandard);
+      await prepareDatabase(options.url, options.startingWithinMs ?? defaultStartingWithinMs);
       const store = new PostgresStore(options);
       await store.#heartbeat.start();
       const refused = await checkStore(store.registry, options.bucket);
@@ -156,8 +156,8 @@ export class PostgresStore implements RelayStore {
     this.upkeep = [this.#blobs.stocktaking, ...upkeep];
     this.#bounds = bounds;
     this.#usages = new KnownUsages(clock);
-    this.#callsMax = options.waitingCallsMax ?? waitingCallsMaxStandard;
-    this.#bytesMax = options.waitingBytesMax ?? waitingBytesMaxStandard;
+    this.#callsMax = options.waitingCallsMax ?? defaultWaitingCallsMax;
+    this.#bytesMax = options.waitingBytesMax ?? defaultWaitingBytesMax;
     this.#commits = new GroupCommit<Write, Written>({
       commit: (writes) => this.#commit(writes),
       isCallAtFault: (error) => !isOutage(error),
@@ -376,8 +376,8 @@ export class PostgresStore implements RelayStore {
       return Promise.reject(new StoreUnavailable("closed", "the store is closed"));
     }
     if (this.#waitingCalls >= this.#callsMax || this.#waitingBytes + bytes > this.#bytesMax) {
-      const words = `${this.#waitingCalls} calls are waiting for the database`;
-      return Promise.reject(new StoreUnavailable("busy", words));
+      const message = `${this.#waitingCalls} calls are waiting for the database`;
+      return Promise.reject(new StoreUnavailable("busy", message));
     }
     this.#waitingCalls++;
     this.#waitingBytes += bytes;
@@ -399,7 +399,7 @@ export class PostgresStore implements RelayStore {
   }
 
   #inOrder<T>(key: string, bytes: number, work: () => Promise<T>): Promise<T> {
-    return this.#admit(bytes, () => this.#apart.run(key, work));
+    return this.#admit(bytes, () => this.#unbatched.run(key, work));
   }
 
   /** Runs a log change other than an append, after the space's pending appends. */
@@ -417,7 +417,7 @@ export class PostgresStore implements RelayStore {
 
   #write(write: Write, bytes: number): Promise<Written> {
     return this.#admit(bytes, () => {
-      const before = this.#apart.settled(write.space);
+      const before = this.#unbatched.settled(write.space);
       return before === undefined
         ? this.#commits.add(write)
         : before.then(() => this.#commits.add(write));
@@ -440,6 +440,6 @@ export class PostgresStore implements RelayStore {
 
 function asRejection(error: unknown): Error {
   if (error instanceof StoreUnavailable || error instanceof QuotaExceeded) return error;
-  const words = error instanceof Error ? error.message : String(error);
-  return new StoreUnavailable("failed", words, { cause: error });
+  const message = error instanceof Error ? error.message : String(error);
+  return new StoreUnavailable("failed", message, { cause: error });
 }

@@ -84,7 +84,7 @@ export function splitLog(
     return { kind: "moved" };
   }
   const held = findLog(rows, space, into);
-  if (held !== undefined && !isSameWhereBoth(rows, log, held)) return { kind: "moved" };
+  if (held !== undefined && !overlapMatches(rows, log, held)) return { kind: "moved" };
   const end = integer(runFrom(rows, log, seq), "first") - 1;
   const base = hashAt(rows, log, end);
   let split = { ...log, replica: into, from: end + 1, base, branch };
@@ -142,7 +142,7 @@ export function dropBodies(
  * Whether the two logs agree where they overlap. Entries are hash-chained, so only the last common
  * one is compared. There is no overlap if the log ends before the branch's base.
  */
-function isSameWhereBoth(rows: Rows, log: Log, branch: Log): boolean {
+function overlapMatches(rows: Rows, log: Log, branch: Log): boolean {
   const common = Math.min(log.to, branch.to);
   if (common < branch.from - 1) return true;
   if (common < log.from - 1) return false;

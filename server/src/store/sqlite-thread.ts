@@ -32,7 +32,7 @@ const waitingBytesMax = 33_554_432;
  * Calls that may be delayed to share a commit. Other calls, and the first write after a pause, are
  * not delayed.
  */
-const isWritten: ReadonlySet<Call["verb"]> = new Set(["append", "putRegisters"]);
+const pacedVerbs: ReadonlySet<Call["verb"]> = new Set(["append", "putRegisters"]);
 
 interface Waiting {
   readonly bytes: number;
@@ -144,7 +144,7 @@ export class StoreThread {
     return new Promise((resolve, reject) => {
       this.#waiting.set(id, { bytes, resolve, reject });
       this.#calls.push(call(id));
-      this.#postSoon(isWritten.has(verb));
+      this.#postSoon(pacedVerbs.has(verb));
     });
   }
 
@@ -166,7 +166,7 @@ export class StoreThread {
     const calls = this.#calls;
     if (calls.length === 0) return;
     this.#calls = [];
-    if (calls.some(({ verb }) => isWritten.has(verb))) this.#writtenAtMs = performance.now();
+    if (calls.some(({ verb }) => pacedVerbs.has(verb))) this.#writtenAtMs = performance.now();
     this.#worker.postMessage(calls);
   }
 

@@ -13,7 +13,7 @@ import { type Refusal, refused } from "@skein/shared/log/refusal.ts";
 import { parseAccessCertificate } from "@skein/shared/protocol/access.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 import type { DroppedBody } from "../store/store.ts";
-import type { OrderDesk } from "./truncation.ts";
+import type { OrderContext } from "./truncation.ts";
 
 /** The tolerated clock difference between a device and the relay. */
 const slackMs = 24 * 3_600_000;
@@ -23,7 +23,7 @@ const slackMs = 24 * 3_600_000;
  * with a fast clock cannot erase what others have not read.
  */
 export async function dropBodies(
-  { store, suite }: OrderDesk,
+  { store, suite }: OrderContext,
   space: SpaceTag,
   bytes: Uint8Array,
   nowMs: number,
@@ -57,7 +57,7 @@ export async function dropBodies(
 }
 
 function bodyOf(
-  suite: OrderDesk["suite"],
+  suite: OrderContext["suite"],
   run: Run,
   hashes: readonly Uint8Array[],
   { seq, hash }: NamedEntry,

@@ -17,7 +17,7 @@ import type { StoredRegister } from "@skein/shared/log/store.ts";
 import type { VerifyingSuite } from "@skein/shared/log/suite.ts";
 import { codeOfFault, codes } from "@skein/shared/protocol/codes.ts";
 import type { Effects } from "@skein/shared/sync/effects.ts";
-import type { InboxEnd, InboxFrame } from "@skein/shared/sync/inbox-end.ts";
+import type { InboxEnd, InboxFrame } from "@skein/shared/sync/inbox-handler.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import type { Bus } from "../bus/bus.ts";
 import { encodePublication } from "../bus/publication.ts";

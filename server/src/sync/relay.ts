@@ -29,7 +29,7 @@ import {
 import { Effects } from "@skein/shared/sync/effects.ts";
 import type { Bus } from "../bus/bus.ts";
 import { encodePublication } from "../bus/publication.ts";
-import { Turns } from "../limits/turns.ts";
+import { TaskSemaphore } from "../limits/turns.ts";
 import { relayLimits } from "../limits/limits.ts";
 import { Room, type RoomOptions } from "./room.ts";
 import { type Earlier, readEarlier } from "./rotations.ts";
@@ -66,7 +66,7 @@ export interface RelayOptions {
   readonly onBug: (error: unknown) => void;
 }
 
-interface Visit {
+interface ConnectionState {
   /** The origin that the client connected to. Access proofs are bound to it. */
   readonly origin: string;
   readonly helloSignatures: TokenBucket | undefined;
@@ -95,12 +95,12 @@ export class Relay implements ConnectionHost {
   readonly #effects: Effects;
   readonly #nextRoom = newCounter();
   readonly #nextLog = newCounter();
-  readonly #connections = new Map<Connection, Visit>();
+  readonly #connections = new Map<Connection, ConnectionState>();
   readonly #rooms = new Map<SpaceTag, Room>();
   /** Rooms that are being loaded from the store. */
   readonly #opening = new Map<SpaceTag, Promise<Room>>();
   readonly #orders: OrderSweep;
-  readonly #turns = new Turns(relayLimits.looksAtOnceMax);
+  readonly #pollSlots = new TaskSemaphore(relayLimits.looksAtOnceMax);
 
   constructor(options: RelayOptions) {
     this.#options = options;
@@ -109,7 +109,7 @@ export class Relay implements ConnectionHost {
     this.#orders = new OrderSweep({
       store,
       suite,
-      began: (space, heads) => this.#began(space, heads),
+      began: (space, heads) => this.#onPruned(space, heads),
       // `explain` also logs the error.
       onFailed: (error) => void explain(error),
     });
@@ -215,7 +215,7 @@ export class Relay implements ConnectionHost {
       const context = { origin, responderNonce, initiatorNonce, hello, known };
       const checked = await checkHello(suite, context);
       if (known !== undefined && checked.kind === "refused" && mayBeEarlier(checked)) {
-        await this.#tellChanges(connection, context);
+        await this.#sendRotations(connection, context);
       }
       // Only a client with the space's keys may learn that the space is unknown.
       const isNew = known === undefined && checked.kind === "accepted";
@@ -259,7 +259,7 @@ export class Relay implements ConnectionHost {
   }
 
   /** Sends the missed key rotations to a device with outdated keys, if it supports them. */
-  async #tellChanges(connection: Connection, context: HelloContext): Promise<void> {
+  async #sendRotations(connection: Connection, context: HelloContext): Promise<void> {
     const { hello } = context;
     if (!connection.theyCan(capabilities.rotations)) return;
     const earlier: Earlier | undefined = await readEarlier(this.#options, context);
@@ -371,7 +371,7 @@ export class Relay implements ConnectionHost {
         certificate,
         meanwhile,
         missed,
-        turns: this.#turns,
+        turns: this.#pollSlots,
         explain,
         retentionMs: retentionMs ?? relayLimits.retentionMs,
         leaseMs: leaseMs ?? relayLimits.leaseMs,
@@ -387,7 +387,7 @@ export class Relay implements ConnectionHost {
     }
   }
 
-  #began(space: SpaceTag, heads: readonly LogHead[]): void {
+  #onPruned(space: SpaceTag, heads: readonly LogHead[]): void {
     if (heads.length === 0) return;
     this.#rooms.get(space)?.began(heads);
     // A loading room may have read the store before the pruning. Telling it twice is harmless.

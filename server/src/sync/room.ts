@@ -29,7 +29,7 @@ import { Session } from "@skein/shared/sync/session.ts";
 import { dropBodies } from "./body-drops.ts";
 import type { Bus, Subscription } from "../bus/bus.ts";
 import { decodePublication, encodePublication, type Publication } from "../bus/publication.ts";
-import { CatchingUp, lookAgainMs } from "../bus/catching-up.ts";
+import { StorePoller, nextPollMs } from "../bus/catching-up.ts";
 import { relayLimits } from "../limits/limits.ts";
 import { takeRotation } from "./rotations.ts";
 import {
@@ -39,7 +39,7 @@ import {
   type StoredCertificate,
 } from "../store/store.ts";
 import { begin, takeOrder, unheldOf } from "./truncation.ts";
-import type { Turns } from "../limits/turns.ts";
+import type { TaskSemaphore } from "../limits/turns.ts";
 import { isAddressed } from "@skein/shared/log/addressed.ts";
 import { Inboxes } from "./inboxes.ts";
 
@@ -67,7 +67,7 @@ export interface RoomOptions {
   /** True if some of those messages were lost. */
   readonly missed: boolean;
   /** Limits concurrent store polls across rooms. */
-  readonly turns: Turns;
+  readonly turns: TaskSemaphore;
   /** Converts a store error to a code and message for the client. */
   readonly explain: (error: unknown) => {
     readonly code: Code;
@@ -95,25 +95,25 @@ export interface Entrant {
 }
 
 /** Identifies the certificate that a session joined with. */
-type Shown = Pick<StoredCertificate, "n" | "hash">;
+type CertificateId = Pick<StoredCertificate, "n" | "hash">;
 
 export class Room implements ExchangeHost {
   readonly #options: RoomOptions;
   readonly #exchange: Exchange;
   readonly #inboxes: Inboxes;
-  readonly #catchingUp: CatchingUp;
+  readonly #poller: StorePoller;
   readonly #subscription: Subscription;
   /**
    * Sessions with a command to erase bodies in progress. These are costly, so each may run only
    * one.
    */
   readonly #dropping = new WeakSet<Session>();
-  readonly #certificates = new WeakMap<Session, Shown>();
+  readonly #certificates = new WeakMap<Session, CertificateId>();
   /** Nearly all sessions join with the same certificate, so they share one object. */
-  #lastShown: Shown | undefined;
+  #lastCertificateId: CertificateId | undefined;
   #newest: StoredCertificate | undefined;
   /** When the last poll of the store was requested. */
-  #lookedAtMs: number;
+  #polledAtMs: number;
   /** True if the store failed since then, so the room may be out of date. */
   #storeFailed = false;
 
@@ -131,7 +131,7 @@ export class Room implements ExchangeHost {
       host: this,
       forwards: "verified",
       turnToCheck: options.turnToCheck,
-      shelf: shelfOf(options),
+      shelf: blobStoreOf(options),
       store: {
         append: (runs) => store.append(tag, runs),
         read: (replica, first, bytesMax) => store.read(tag, replica, first, bytesMax),
@@ -141,21 +141,21 @@ export class Room implements ExchangeHost {
         putRegisters: (each) => store.putRegisters(tag, each),
       },
     });
-    this.#inboxes = new Inboxes(options, () => this.#emptyPerhaps());
+    this.#inboxes = new Inboxes(options, () => this.#notifyIfEmpty());
     if (store.addressedRegisters !== undefined) this.#exchange.inbox = this.#inboxes;
-    this.#catchingUp = new CatchingUp({
+    this.#poller = new StorePoller({
       ...{ tag, store, exchange: this.#exchange, turns: options.turns },
       // `explain` also logs the error.
       onFailed: (error) => void options.explain(error),
     });
-    this.#lookedAtMs = env.clock.now();
+    this.#polledAtMs = env.clock.now();
     this.#subscription = bus.subscribe(
       tag,
       (message) => this.#onPublication(message),
-      () => this.#lost(),
+      () => this.#pollStore(),
     );
     for (const message of options.meanwhile) this.#onPublication(message);
-    if (options.missed) this.#lost();
+    if (options.missed) this.#pollStore();
     // Lets other relays detect writes by a relay that died between committing and publishing.
     const { holdings } = this.#exchange;
     const [logs, registers] = [holdings.logDigest(), holdings.registerDigest()];
@@ -188,10 +188,10 @@ export class Room implements ExchangeHost {
       logNumbers: this.#options.logNumbers,
     });
     const { n, hash } = certificate;
-    if (this.#lastShown === undefined || !equalBytes(this.#lastShown.hash, hash)) {
-      this.#lastShown = { n, hash };
+    if (this.#lastCertificateId === undefined || !equalBytes(this.#lastCertificateId.hash, hash)) {
+      this.#lastCertificateId = { n, hash };
     }
-    this.#certificates.set(session, this.#lastShown);
+    this.#certificates.set(session, this.#lastCertificateId);
     this.#exchange.join(session);
     connection.accept(hello, session, certificate.n, present);
   }
@@ -223,16 +223,16 @@ export class Room implements ExchangeHost {
    * it did.
    */
   lookIfDue(nowMs: number): boolean {
-    const isBehind = this.#catchingUp.isBehind || this.#storeFailed;
-    const afterMs = lookAgainMs(relayLimits, this.#options.bus, isBehind, this.#options.tag);
-    if (nowMs - this.#lookedAtMs < afterMs) return false;
-    this.#lost(this.#options.bus.health.state !== "down");
+    const isBehind = this.#poller.isBehind || this.#storeFailed;
+    const afterMs = nextPollMs(relayLimits, this.#options.bus, isBehind, this.#options.tag);
+    if (nowMs - this.#polledAtMs < afterMs) return false;
+    this.#pollStore(this.#options.bus.health.state !== "down");
     return true;
   }
 
   close(): void {
     this.#subscription.end();
-    this.#catchingUp.close();
+    this.#poller.close();
   }
 
   // ExchangeHost
@@ -317,7 +317,7 @@ export class Room implements ExchangeHost {
         answer(0, "");
         if (!outcome.news) return;
         this.#publish({ kind: "rekeyed" });
-        this.#lookAtKeys();
+        this.#refreshCertificate();
       };
       return effects.start(taken, done, failed);
     }
@@ -387,11 +387,11 @@ export class Room implements ExchangeHost {
 
   onSessionClosed(): void {
     this.#inboxes.onSessionClosed();
-    this.#emptyPerhaps();
+    this.#notifyIfEmpty();
   }
 
   onIdle(): void {
-    this.#emptyPerhaps();
+    this.#notifyIfEmpty();
   }
 
   onStoreFailed(error: unknown): void {
@@ -441,7 +441,7 @@ export class Room implements ExchangeHost {
         const { run } = publication;
         this.#exchange.heldElsewhere(run);
         // The run did not apply: an earlier one was lost, or the log has forked.
-        if (this.#exchange.holdings.to(run.replica) < lastSeq(run)) this.#lost();
+        if (this.#exchange.holdings.to(run.replica) < lastSeq(run)) this.#pollStore();
         return;
       }
       case "register":
@@ -454,11 +454,11 @@ export class Room implements ExchangeHost {
         const isSame =
           equalBytes(publication.logs, holdings.logDigest()) &&
           equalBytes(publication.registers, holdings.registerDigest());
-        if (!isSame) this.#lost();
+        if (!isSame) this.#pollStore();
         return;
       }
       case "rekeyed":
-        return this.#lookAtKeys();
+        return this.#refreshCertificate();
       case "split":
         return this.#exchange.splitElsewhere(publication.signer);
       case "whisper":
@@ -472,15 +472,15 @@ export class Room implements ExchangeHost {
   }
 
   /** Polls the store, because bus messages may have been lost. */
-  #lost(isRoutine = false): void {
+  #pollStore(isRoutine = false): void {
     this.#inboxes.askForLists(isRoutine);
-    this.#lookedAtMs = this.#options.env.clock.now();
+    this.#polledAtMs = this.#options.env.clock.now();
     this.#storeFailed = false;
-    this.#catchingUp.look();
-    this.#lookAtKeys();
+    this.#poller.look();
+    this.#refreshCertificate();
   }
 
-  #lookAtKeys(): void {
+  #refreshCertificate(): void {
     const { store, effects, tag, explain } = this.#options;
     effects.start(
       store.certificate(tag),
@@ -508,7 +508,7 @@ export class Room implements ExchangeHost {
     return all.slice(0, presentMax);
   }
 
-  #emptyPerhaps(): void {
+  #notifyIfEmpty(): void {
     if (this.isEmpty) this.#options.onEmpty(this);
   }
 }
@@ -519,14 +519,14 @@ const keysHaveChanged = "keys have changed";
  * Whether `newest` supersedes the certificate. A different certificate with the same number counts
  * as older.
  */
-const isOlder = (certificate: Shown, newest: Shown): boolean =>
+const isOlder = (certificate: CertificateId, newest: CertificateId): boolean =>
   certificate.n <= newest.n && !equalBytes(certificate.hash, newest.hash);
 
 /**
  * Adapts the relay's store to the blob interface of the sync protocol, renewing leases on upload
  * and on `keep`.
  */
-function shelfOf({ store, suite, tag, env, leaseMs }: RoomOptions): BlobShelf {
+function blobStoreOf({ store, suite, tag, env, leaseMs }: RoomOptions): BlobShelf {
   const untilMs = () => env.clock.now() + leaseMs;
   return {
     keep: (blobs) => store.keepBlobs(tag, blobs, untilMs()),

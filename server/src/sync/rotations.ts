@@ -17,11 +17,11 @@ import {
   parseAccessCertificate,
 } from "@skein/shared/protocol/access.ts";
 import { parseRotation, verifyRotation } from "@skein/shared/protocol/rotation.ts";
-import type { OrderDesk } from "./truncation.ts";
+import type { OrderContext } from "./truncation.ts";
 
 /** Verifies and stores a rotation. `news` is true if it changed the space's keys. */
 export async function takeRotation(
-  { store, suite }: OrderDesk,
+  { store, suite }: OrderContext,
   space: SpaceTag,
   bytes: Uint8Array,
 ): Promise<{ readonly news: boolean } | Refusal> {
@@ -56,7 +56,7 @@ export interface Earlier extends EarlierHello {
  * valid.
  */
 export async function readEarlier(
-  { store, suite }: OrderDesk,
+  { store, suite }: OrderContext,
   context: HelloContext,
 ): Promise<Earlier | undefined> {
   const { tag } = context.hello;

@@ -6,7 +6,7 @@
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
-import { leftSince, signerOf } from "@skein/shared/log/branch.ts";
+import { branchesForkedFrom, signerOf } from "@skein/shared/log/branch.ts";
 import { isRefusal, type Refusal, refused } from "@skein/shared/log/refusal.ts";
 import type { LogBase, LogHead } from "@skein/shared/log/store.ts";
 import type { VerifyingSuite } from "@skein/shared/log/suite.ts";
@@ -15,7 +15,7 @@ import { parseAccessCertificate } from "@skein/shared/protocol/access.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 import type { DueOrder, OrderPlace, RelayStore } from "../store/store.ts";
 
-export interface OrderDesk {
+export interface OrderContext {
   readonly store: RelayStore;
   readonly suite: VerifyingSuite;
 }
@@ -26,7 +26,7 @@ export interface OrderDesk {
  * stays in place, even one with the same number.
  */
 export async function takeOrder(
-  { store, suite }: OrderDesk,
+  { store, suite }: OrderContext,
   space: SpaceTag,
   bytes: Uint8Array,
   dueMs: number,
@@ -40,7 +40,7 @@ export async function takeOrder(
   const put = () => store.putOrder(space, { number: order.number, bytes, dueMs });
   let kept = await put();
   // A final order replaces a pending one: it covers everything, and no device remains to resend it.
-  if (kept.number < order.number && isLast(bytes) && !isLast(kept.bytes)) {
+  if (kept.number < order.number && isFinal(bytes) && !isFinal(kept.bytes)) {
     await store.orderDone(space, kept.number);
     kept = await put();
   }
@@ -51,7 +51,7 @@ export async function takeOrder(
  * Whether this is the final order, which deletes the space for everyone and names no snapshot
  * (docs/protocol/lifecycle.md).
  */
-function isLast(order: Uint8Array): boolean {
+function isFinal(order: Uint8Array): boolean {
   const parsed = parseTruncation(order);
   return !isMalformed(parsed) && parsed.snapshot.every((byte) => byte === 0);
 }
@@ -70,8 +70,9 @@ export async function unheldOf(
   const unheld: LogBase[] = [];
   for (const base of bases) {
     const { branch } = base;
-    const kin = branch ? heads.filter((head) => signerOf(head) === branch.signer) : [];
-    if (branch === undefined || !(await holdsAny(store, space, kin, branch))) unheld.push(base);
+    const signersLogs = branch ? heads.filter((head) => signerOf(head) === branch.signer) : [];
+    if (branch === undefined || !(await holdsAny(store, space, signersLogs, branch)))
+      unheld.push(base);
   }
   return unheld;
 }
@@ -106,14 +107,14 @@ export async function begin(
   let newMax = limits.logsMax - held.size;
   const fitting: LogBase[] = [];
   for (const base of bases) {
-    if (await holdsAny(store, space, leftSince(heads, base), base)) continue;
+    if (await holdsAny(store, space, branchesForkedFrom(heads, base), base)) continue;
     if (held.has(base.replica) || newMax-- > 0) fitting.push(base);
   }
   const begun = await store.begin(space, fitting);
   return begun.flatMap((each) => (each.kind === "begun" && each.news ? [each.head] : []));
 }
 
-export interface OrderSweepOptions extends OrderDesk {
+export interface OrderSweepOptions extends OrderContext {
   /** Called with each space's pruned logs. */
   readonly began: (space: SpaceTag, heads: readonly LogHead[]) => void;
   readonly onFailed: (error: unknown) => void;
@@ -140,7 +141,7 @@ export class OrderSweep {
     const due = await store.dueOrders(nowMs, countMax, this.#after);
     for (const each of due) {
       try {
-        await this.#carryOut(each);
+        await this.#execute(each);
       } catch (error) {
         onFailed(error);
       }
@@ -150,7 +151,7 @@ export class OrderSweep {
     return due.length;
   }
 
-  async #carryOut({ space, order }: DueOrder): Promise<void> {
+  async #execute({ space, order }: DueOrder): Promise<void> {
     const { store, suite, began } = this.#options;
     const parsed = parseTruncation(order.bytes);
     // Orders are validated before they are stored. One in a format that is no longer supported has
@@ -161,3 +162,6 @@ export class OrderSweep {
     await store.orderDone(space, order.number);
   }
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export type { OrderContext as OrderDesk };

@@ -30,7 +30,7 @@ const sourceBytesMax = 131_072;
 /** The limit per room. A new client receives all of it in one message. */
 const roomBytesMax = 2_097_152;
 
-const nobody = new TextEncoder().encode("null");
+const nullJson = new TextEncoder().encode("null");
 
 export class Awareness {
   readonly #rows = new Map<number, Row>();
@@ -87,8 +87,8 @@ export class Awareness {
    */
   askToRise(): void {
     for (const { client, clock, source, json } of this.#rows.values()) {
-      if (equalBytes(json, nobody)) continue;
-      source?.send(encodeAwareness([{ client, clock, json: nobody }]));
+      if (equalBytes(json, nullJson)) continue;
+      source?.send(encodeAwareness([{ client, clock, json: nullJson }]));
     }
   }
 
@@ -97,7 +97,7 @@ export class Awareness {
     const left: AwarenessState[] = [];
     for (const row of this.#rows.values()) {
       if (row.source !== source || !isPresent(row)) continue;
-      const gone = { client: row.client, clock: row.clock, json: nobody };
+      const gone = { client: row.client, clock: row.clock, json: nullJson };
       this.#put({ ...gone, atMs: nowMs, source: undefined });
       left.push(gone);
     }
@@ -129,7 +129,7 @@ export class Awareness {
 const bytesOf = (state: AwarenessState | undefined): number =>
   state === undefined ? 0 : 128 + state.json.length;
 
-const isPresent = ({ json }: AwarenessState): boolean => !equalBytes(json, nobody);
+const isPresent = ({ json }: AwarenessState): boolean => !equalBytes(json, nullJson);
 
 /** A client announces that it left without raising its clock. */
 const isNewer = (state: AwarenessState, held: AwarenessState): boolean =>

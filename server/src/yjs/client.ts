@@ -3,14 +3,14 @@
  * connection, with a code that says whether to reconnect.
  */
 import type { Env } from "@skein/shared/env.ts";
-import type { Line, Speaker } from "../net/line.ts";
+import type { LimitedSocket, ProtocolHandler } from "../net/line.ts";
 import type { RelayLimits } from "../limits/limits.ts";
 import { type Pace, paces } from "../net/outgoing.ts";
 import type { AwarenessSource } from "./awareness.ts";
 import { closeCodes, type CloseCode, encodeDenied, silence } from "./protocol.ts";
 
 /** The part of a connection that a client needs. */
-export type YjsLine = Pick<Line, "send" | "close" | "ping">;
+export type YjsSocket = Pick<LimitedSocket, "send" | "close" | "ping">;
 
 export interface ClientHost {
   receive(client: YjsClient, message: Uint8Array): void;
@@ -18,28 +18,28 @@ export interface ClientHost {
 }
 
 export interface ClientOptions {
-  readonly line: YjsLine;
+  readonly line: YjsSocket;
   readonly host: ClientHost;
   readonly env: Env;
   readonly limits: RelayLimits;
 }
 
-export class YjsClient implements Speaker, AwarenessSource {
+export class YjsClient implements ProtocolHandler, AwarenessSource {
   awarenessBytes = 0;
   readonly #options: ClientOptions;
   #ended = false;
   /** Activity since the last tick. Flags avoid reading the clock for each message. */
   #hasSent = false;
-  #hasHeard = false;
+  #hasReceived = false;
   #sentAtMs: number;
-  #heardAtMs: number;
+  #receivedAtMs: number;
   #pingedAtMs: number;
 
   constructor(options: ClientOptions) {
     this.#options = options;
     const now = options.env.clock.now();
     this.#sentAtMs = now;
-    this.#heardAtMs = now;
+    this.#receivedAtMs = now;
     this.#pingedAtMs = now;
   }
 
@@ -53,14 +53,14 @@ export class YjsClient implements Speaker, AwarenessSource {
     this.#options.line.send(message, pace);
   }
 
-  end(code: CloseCode, words: string): void {
+  end(code: CloseCode, reason: string): void {
     if (this.#ended) return;
     this.#ended = true;
-    this.#options.line.close(code, words);
+    this.#options.line.close(code, reason);
     this.#options.host.leave(this);
   }
 
-  // `Speaker`
+  // `ProtocolHandler`
 
   onMessage(bytes: Uint8Array, isBinary: boolean): void {
     this.onPong();
@@ -69,11 +69,11 @@ export class YjsClient implements Speaker, AwarenessSource {
   }
 
   onPong(): void {
-    this.#hasHeard = true;
+    this.#hasReceived = true;
   }
 
-  onTooFast(_waitMs: number, words: string): void {
-    this.end(closeCodes.tryAgainLater, words);
+  onTooFast(_waitMs: number, reason: string): void {
+    this.end(closeCodes.tryAgainLater, reason);
   }
 
   onTooSlow(): void {
@@ -88,14 +88,14 @@ export class YjsClient implements Speaker, AwarenessSource {
     const { env, limits, line } = this.#options;
     const now = env.clock.now();
     if (this.#hasSent) this.#sentAtMs = now;
-    if (this.#hasHeard) this.#heardAtMs = now;
+    if (this.#hasReceived) this.#receivedAtMs = now;
     this.#hasSent = false;
-    this.#hasHeard = false;
-    if (now - this.#heardAtMs >= limits.yjsDeadAfterMs) {
+    this.#hasReceived = false;
+    if (now - this.#receivedAtMs >= limits.yjsDeadAfterMs) {
       return this.end(closeCodes.tryAgainLater, "nothing was heard for too long");
     }
     if (now - this.#sentAtMs >= limits.yjsSilenceMs) this.send(silence);
-    if (now - Math.max(this.#heardAtMs, this.#pingedAtMs) >= limits.yjsPingAfterMs) {
+    if (now - Math.max(this.#receivedAtMs, this.#pingedAtMs) >= limits.yjsPingAfterMs) {
       this.#pingedAtMs = now;
       line.ping();
     }
@@ -113,12 +113,12 @@ export class YjsClient implements Speaker, AwarenessSource {
  * Sends a "permission denied" message, which clients display, and closes after a delay. The delay
  * is needed because y-websocket before 3.1 reconnects immediately after any close code.
  */
-export class DeniedClient implements Speaker {
+export class DeniedClient implements ProtocolHandler {
   readonly ended = true;
 
-  constructor(line: YjsLine, code: CloseCode, words: string, afterMs: number) {
-    line.send(encodeDenied(words));
-    setTimeout(() => line.close(code, words), afterMs).unref();
+  constructor(line: YjsSocket, code: CloseCode, reason: string, afterMs: number) {
+    line.send(encodeDenied(reason));
+    setTimeout(() => line.close(code, reason), afterMs).unref();
   }
 
   onMessage(): void {}
@@ -128,3 +128,6 @@ export class DeniedClient implements Speaker {
   onTick(): void {}
   onClosed(): void {}
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export type { YjsSocket as YjsLine };

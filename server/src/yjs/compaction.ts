@@ -34,7 +34,7 @@ export async function compact(input: CompactionInput): Promise<Compacted> {
   const parts = [base, ...updates.map(read)];
   const whole = merged(parts);
   if (!throughDocument) return { snapshot: encodeSnapshot(whole), leftOut: 0 };
-  const taken = takenIn(whole);
+  const taken = applyWithYjs(whole);
   if (taken !== undefined) return { snapshot: encodeSnapshot(taken), leftOut: 0 };
   return withoutBroken(parts.flatMap(piecesOf));
 }
@@ -60,7 +60,7 @@ function merged(updates: readonly Update[]): Update {
 }
 
 /** Applies the update to a new document and re-encodes it. Undefined if Yjs throws. */
-function takenIn(update: Update): Update | undefined {
+function applyWithYjs(update: Update): Update | undefined {
   const doc = new Y.Doc({ guid: "" });
   // Yjs's cleanup depends on what a document has seen, and would remove formatting marks that
   // clients still rely on.
@@ -78,7 +78,7 @@ function takenIn(update: Update): Update | undefined {
       keepLastUnderKeys(transaction);
     });
     if (deep.length > 0) {
-      fromTheBottom(doc, deep);
+      deleteDeepestFirst(doc, deep);
       remove();
     }
     return read(Y.encodeStateAsUpdate(doc));
@@ -135,7 +135,7 @@ function noteDepth(item: Y.Item, depths: Map<Y.Item, number>): void {
 }
 
 /** Deletes the items in batches, deepest first, to keep the recursion shallow. */
-function fromTheBottom(doc: Y.Doc, deepest: readonly Y.Item[]): void {
+function deleteDeepestFirst(doc: Y.Doc, deepest: readonly Y.Item[]): void {
   for (let at = 0; at < deepest.length; at += depthMax) {
     doc.transact((transaction) => {
       for (const item of deepest.slice(at, at + depthMax)) item.delete(transaction);
@@ -155,7 +155,7 @@ function withoutBroken(pieces: readonly Update[]): Compacted {
   let leftOut = 0;
   // Try all pieces together, and bisect on failure.
   const take = (some: readonly Update[]): void => {
-    const together = takenIn(merged([held, ...some]));
+    const together = applyWithYjs(merged([held, ...some]));
     if (together !== undefined) {
       held = together;
       return;
@@ -169,7 +169,7 @@ function withoutBroken(pieces: readonly Update[]): Compacted {
     }
     leftOut++;
     const places = some.map(({ structs }) => ({ structs: structs.map(emptied), deletions: [] }));
-    held = takenIn(merged([held, ...places])) ?? held;
+    held = applyWithYjs(merged([held, ...places])) ?? held;
   };
   take(pieces);
   return { snapshot: encodeSnapshot(held), leftOut };

@@ -5,7 +5,7 @@
  */
 import { Worker } from "node:worker_threads";
 import { RecentMap } from "@skein/shared/bytes/recent-map.ts";
-import { Turns } from "../limits/turns.ts";
+import { TaskSemaphore } from "../limits/turns.ts";
 import type { Compacted, CompactionInput } from "./compaction.ts";
 import type { CompactionMessage } from "./compaction-worker.ts";
 import type { StoredSnapshot, YjsStore } from "../store/yjs-store.ts";
@@ -23,7 +23,7 @@ const busyRoomsMax = 1_024;
 
 export class Compactor {
   readonly #options: CompactorOptions;
-  readonly #turns = new Turns(1);
+  readonly #queue = new TaskSemaphore(1);
   #worker: Worker | undefined;
   /** Rooms that exceeded the limits before. They skip Yjs from then on. */
   readonly #busy = new RecentMap<string, true>(busyRoomsMax);
@@ -38,7 +38,7 @@ export class Compactor {
    * Rejects if the store fails.
    */
   compact(room: string): Promise<StoredSnapshot | undefined> {
-    return this.#turns.run(async () => {
+    return this.#queue.run(async () => {
       if (this.#closed) return undefined;
       const { store, onTrouble } = this.#options;
       const { snapshot: base, updates, last } = await store.read(room, 0);
@@ -63,7 +63,7 @@ export class Compactor {
   ): Promise<Compacted | undefined> {
     for (const throughDocument of this.#busy.get(room) ? [false] : [true, false]) {
       try {
-        return await this.#ask({ ...input, throughDocument });
+        return await this.#runInWorker({ ...input, throughDocument });
       } catch (error) {
         if (this.#closed) return undefined;
         this.#busy.set(room, true);
@@ -73,21 +73,21 @@ export class Compactor {
     return undefined;
   }
 
-  #ask(input: CompactionInput): Promise<Compacted> {
+  #runInWorker(input: CompactionInput): Promise<Compacted> {
     const { withinMs } = this.#options;
     const worker = (this.#worker ??= this.#start());
     return new Promise((resolve, reject) => {
       let deadline: NodeJS.Timeout | undefined;
       const settle = (outcome: Compacted | Error): void => {
         clearTimeout(deadline);
-        worker.off("message", hear).off("error", settle).off("exit", onExit);
+        worker.off("message", onMessage).off("error", settle).off("exit", onExit);
         if (!(outcome instanceof Error)) return resolve(outcome);
         // Replace the worker, so that the next room does not wait for it.
         this.#worker = undefined;
         void worker.terminate();
         reject(outcome);
       };
-      const hear = (message: CompactionMessage): void => {
+      const onMessage = (message: CompactionMessage): void => {
         if (message !== "begun") return settle(message);
         // The deadline starts only now, to exclude the worker's startup time.
         const late = new Error(`a document was not compacted within ${withinMs} ms`);
@@ -95,7 +95,7 @@ export class Compactor {
         return undefined;
       };
       const onExit = (): void => settle(new Error("the compaction thread exited"));
-      worker.on("message", hear).once("error", settle).once("exit", onExit);
+      worker.on("message", onMessage).once("error", settle).once("exit", onExit);
       worker.postMessage(input);
     });
   }

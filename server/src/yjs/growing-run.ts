@@ -51,7 +51,7 @@ export class GrowingRun {
   /** Copies a run that begins where this one ends. */
   append(run: StructRun): void {
     const text = run.count === 1 ? readText(run) : undefined;
-    if (text === undefined || !this.#type(run, text)) this.#put(run, text);
+    if (text === undefined || !this.#mergeText(run, text)) this.#put(run, text);
     this.end = run.end;
   }
 
@@ -86,7 +86,7 @@ export class GrowingRun {
   }
 
   /** Merges the text into the last struct. Returns false if it cannot. */
-  #type({ bytes }: StructRun, text: TextStruct): boolean {
+  #mergeText({ bytes }: StructRun, text: TextStruct): boolean {
     const open = this.#openText;
     if (open === undefined || text.origin !== this.end - 1) return false;
     const held = this.#length - open.textAt;

@@ -4,21 +4,21 @@ import * as encoding from "lib0/encoding";
 import * as awarenessProtocol from "y-protocols/awareness";
 import * as syncProtocol from "y-protocols/sync";
 import * as Y from "yjs";
-import type { Speaker } from "../net/line.ts";
-import type { YjsLine } from "./client.ts";
+import type { ProtocolHandler } from "../net/line.ts";
+import type { YjsSocket } from "./client.ts";
 import type { YjsRooms } from "./rooms.ts";
 
 const sync = 0;
 const awareness = 1;
 
-export class Guest implements YjsLine {
+export class Guest implements YjsSocket {
   readonly doc: Y.Doc;
   readonly awareness: awarenessProtocol.Awareness;
   readonly received: Uint8Array[] = [];
   closedWith: number | undefined;
   pings = 0;
   isSynced = false;
-  #speaker: Speaker | undefined;
+  #speaker: ProtocolHandler | undefined;
   readonly #stopListening: () => void;
 
   /** Undefined if the relay does not let anybody in now. */
@@ -49,7 +49,7 @@ export class Guest implements YjsLine {
     return this.doc.getText("text").toJSON();
   }
 
-  get speaker(): Speaker {
+  get speaker(): ProtocolHandler {
     if (this.#speaker === undefined) throw new Error("nobody has entered");
     return this.#speaker;
   }

@@ -6,7 +6,7 @@ import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import type { Env } from "@skein/shared/env.ts";
 import type { RelayLimits } from "../limits/limits.ts";
 import { type Pace, paces } from "../net/outgoing.ts";
-import { type ClientHost, YjsClient, type YjsLine } from "./client.ts";
+import { type ClientHost, YjsClient, type YjsSocket } from "./client.ts";
 import {
   acknowledgement,
   authenticated,
@@ -24,7 +24,7 @@ import { isRoomName, roomNameRule } from "./room-name.ts";
 import type { YjsRoom } from "./room.ts";
 
 export interface HocuspocusOptions {
-  readonly line: YjsLine;
+  readonly line: YjsSocket;
   readonly env: Env;
   readonly limits: RelayLimits;
   readonly admits: (token: string) => boolean;
@@ -46,7 +46,7 @@ export class HocuspocusSocket implements ClientHost {
   constructor(options: HocuspocusOptions) {
     const { line, env, limits, admits } = options;
     this.#options = options;
-    const wholeSocket: YjsLine = {
+    const wholeSocket: YjsSocket = {
       // A provider counts a message for an unknown document as a sign of life, and drops it.
       send: (body) => line.send(withKey("", body)),
       close: (code, reason) => line.close(code, reason),
@@ -147,11 +147,11 @@ class OpenDocument {
   /** Held back until the provider has the document, because an acknowledgement sets `synced`. */
   #heldAcknowledgements: number | undefined = 0;
 
-  constructor(key: string, room: YjsRoom, options: HocuspocusOptions, close: YjsLine["close"]) {
+  constructor(key: string, room: YjsRoom, options: HocuspocusOptions, close: YjsSocket["close"]) {
     const { env, limits } = options;
     this.#room = room;
     this.#send = (body, pace) => options.line.send(withKey(key, body), pace);
-    const line: YjsLine = {
+    const line: YjsSocket = {
       send: (body, pace) => this.#forward(body, pace),
       close,
       ping: () => options.line.ping(),

@@ -3,24 +3,24 @@
  * rooms. A request during a poll schedules one more.
  */
 import type { Clock } from "@skein/shared/env.ts";
-import type { Turns } from "../limits/turns.ts";
+import type { TaskSemaphore } from "../limits/turns.ts";
 
-export interface LooksOptions {
-  readonly turns: Turns;
+export interface YjsStorePollerOptions {
+  readonly turns: TaskSemaphore;
   readonly clock: Clock;
   /** Rejects if the store fails. */
   readonly read: () => Promise<void>;
   readonly onFailed: (error: unknown) => void;
 }
 
-export class Looks {
-  readonly #options: LooksOptions;
-  #isLooking = false;
+export class YjsStorePoller {
+  readonly #options: YjsStorePollerOptions;
+  #isPolling = false;
   #isAskedAgain = false;
   #hasFailed = false;
   #lookedAtMs: number;
 
-  constructor(options: LooksOptions) {
+  constructor(options: YjsStorePollerOptions) {
     this.#options = options;
     this.#lookedAtMs = options.clock.now();
   }
@@ -36,13 +36,13 @@ export class Looks {
   }
 
   look(): void {
-    this.#isAskedAgain = this.#isLooking;
-    if (this.#isLooking) return;
-    this.#isLooking = true;
-    this.#options.turns.take(() => this.#look());
+    this.#isAskedAgain = this.#isPolling;
+    if (this.#isPolling) return;
+    this.#isPolling = true;
+    this.#options.turns.take(() => this.#poll());
   }
 
-  async #look(): Promise<void> {
+  async #poll(): Promise<void> {
     const { clock, read, onFailed } = this.#options;
     this.#isAskedAgain = false;
     this.#hasFailed = false;
@@ -53,7 +53,10 @@ export class Looks {
       this.#hasFailed = true;
     }
     this.#lookedAtMs = clock.now();
-    this.#isLooking = false;
+    this.#isPolling = false;
     if (this.#isAskedAgain) this.look();
   }
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { YjsStorePoller as Looks, type YjsStorePollerOptions as LooksOptions };

@@ -78,19 +78,19 @@ export function encodeAsOne(
   runs: readonly StructRun[],
   deletions: Deletions,
 ): Uint8Array<ArrayBuffer> {
-  const lines = new Map<number, Line>();
-  for (const run of withoutSpare(runs)) {
-    const end = lines.get(run.client)?.end ?? 0;
-    add(lines, run.start < end ? runFrom(run, end) : run);
+  const byClient = new Map<number, ClientStructs>();
+  for (const run of withoutRedundant(runs)) {
+    const end = byClient.get(run.client)?.end ?? 0;
+    add(byClient, run.start < end ? runFrom(run, end) : run);
   }
-  return encode(lines, deletions);
+  return encode(byClient, deletions);
 }
 
 /**
  * Sorts runs and drops those that others cover. Each remaining run overlaps at most its two
  * neighbours.
  */
-function withoutSpare(runs: readonly StructRun[]): StructRun[] {
+function withoutRedundant(runs: readonly StructRun[]): StructRun[] {
   const needed: StructRun[] = [];
   const fronts = new Map<number, Front>();
   for (const run of runs.toSorted((a, b) => a.start - b.start)) {
@@ -131,31 +131,40 @@ export function runSince(run: StructRun, clock: number): StructRun | undefined {
 }
 
 /** One client's structs in the update being built. */
-interface Line {
+interface ClientStructs {
   readonly start: number;
   end: number;
   count: number;
   readonly pieces: Uint8Array[];
 }
 
-function add(lines: Map<number, Line>, { client, start, end, count, bytes }: StructRun): void {
-  const line = lines.get(client);
-  if (line === undefined) return void lines.set(client, { start, end, count, pieces: [bytes] });
-  const gap = start - line.end;
+function add(
+  byClient: Map<number, ClientStructs>,
+  { client, start, end, count, bytes }: StructRun,
+): void {
+  const structsOfClient = byClient.get(client);
+  if (structsOfClient === undefined)
+    return void byClient.set(client, { start, end, count, pieces: [bytes] });
+  const gap = start - structsOfClient.end;
   if (gap > 0) {
-    line.pieces.push(new Writer(1 + varintLength(gap)).u8(gapStruct).varint(gap).finish());
-    line.count++;
+    structsOfClient.pieces.push(
+      new Writer(1 + varintLength(gap)).u8(gapStruct).varint(gap).finish(),
+    );
+    structsOfClient.count++;
   }
-  line.pieces.push(bytes);
-  line.count += count;
-  line.end = end;
+  structsOfClient.pieces.push(bytes);
+  structsOfClient.count += count;
+  structsOfClient.end = end;
 }
 
-function encode(lines: ReadonlyMap<number, Line>, deletions: Deletions): Uint8Array<ArrayBuffer> {
+function encode(
+  byClient: ReadonlyMap<number, ClientStructs>,
+  deletions: Deletions,
+): Uint8Array<ArrayBuffer> {
   let bytes = deletions.rangeCount * 12 + 32;
-  for (const { pieces } of lines.values()) for (const { length } of pieces) bytes += length + 32;
-  const writer = new Writer(bytes).varint(lines.size);
-  for (const [client, { start, count, pieces }] of lines) {
+  for (const { pieces } of byClient.values()) for (const { length } of pieces) bytes += length + 32;
+  const writer = new Writer(bytes).varint(byClient.size);
+  for (const [client, { start, count, pieces }] of byClient) {
     writer.varint(count).varint(client).varint(start);
     for (const piece of pieces) writer.raw(piece);
   }

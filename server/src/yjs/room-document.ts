@@ -111,11 +111,11 @@ export class RoomDocument implements CacheHolder {
     const compose = (snapshot: Snapshot | undefined): Answer => {
       const answer = this.#compose(snapshot, state);
       if (isRemembered) this.#remember(key, answer);
-      this.#weigh();
+      this.#reportCacheSize();
       return answer;
     };
-    const isAtHand = this.#snapshot !== undefined || this.#snapshotLast === 0;
-    if (isAtHand) return compose(this.#snapshot);
+    const isLoaded = this.#snapshot !== undefined || this.#snapshotLast === 0;
+    if (isLoaded) return compose(this.#snapshot);
     this.#loading ??= this.#load().finally(() => (this.#loading = undefined));
     return this.#loading.then(compose);
   }
@@ -203,7 +203,7 @@ export class RoomDocument implements CacheHolder {
     this.#snapshot = snapshot;
     for (const run of snapshot.runs) this.#note(run);
     this.#changed();
-    this.#weigh();
+    this.#reportCacheSize();
   }
 
   #changed(): void {
@@ -245,7 +245,7 @@ export class RoomDocument implements CacheHolder {
     return encodeStep2(encodeAsOne(missing, deletions));
   }
 
-  #weigh(): void {
+  #reportCacheSize(): void {
     this.#options.cache.use(this, (this.#snapshot?.bytes ?? 0) + this.#answersBytes);
   }
 }

@@ -10,11 +10,11 @@ import { isMalformed, type Malformed } from "@skein/shared/bytes/malformed.ts";
 import type { Env } from "@skein/shared/env.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { Bus, Subscription } from "../bus/bus.ts";
-import { lookAgainMs } from "../bus/catching-up.ts";
+import { nextPollMs } from "../bus/catching-up.ts";
 import type { RelayLimits } from "../limits/limits.ts";
 import type { Meter } from "../base/meter.ts";
 import { TokenBucket } from "../limits/token-bucket.ts";
-import type { Turns } from "../limits/turns.ts";
+import type { TaskSemaphore } from "../limits/turns.ts";
 import { Arrivals } from "./arrivals.ts";
 import { Audience } from "./audience.ts";
 import { Awareness } from "./awareness.ts";
@@ -22,7 +22,7 @@ import type { CacheBudget } from "./cache-budget.ts";
 import type { ClientHost, YjsClient } from "./client.ts";
 import type { Compactor } from "./compactor.ts";
 import { emptyRoomBytes, type HeldMemory, type MemoryHolder } from "./held-memory.ts";
-import { Looks } from "./looks.ts";
+import { YjsStorePoller } from "./looks.ts";
 import { encodeParts, MergedUpdates } from "./merged-updates.ts";
 import {
   type AwarenessState,
@@ -56,9 +56,9 @@ export interface YjsRoomOptions {
   readonly stored: StoredTotal;
   readonly meter: Pick<Meter, "yjsRefused">;
   /** Limits how many rooms load at the same time. */
-  readonly openings: Turns;
+  readonly openings: TaskSemaphore;
   /** Limits concurrent store polls across rooms. */
-  readonly turns: Turns;
+  readonly turns: TaskSemaphore;
   /** Called once, when the room closes with no clients and no pending writes. */
   readonly onEmpty: (room: YjsRoom) => void;
   readonly onFailed: (error: unknown) => void;
@@ -82,7 +82,7 @@ export class YjsRoom implements ClientHost, SavesUpdates, MemoryHolder {
   readonly #arrivals = new Arrivals();
   /** The last contiguous update number that was known when the current save began. */
   #seenBefore = 0;
-  readonly #looks: Looks;
+  readonly #poller: YjsStorePoller;
   #isCompacting = false;
   /** True if a client has reconnected since the last tick. */
   #hasReturned = false;
@@ -121,17 +121,17 @@ export class YjsRoom implements ClientHost, SavesUpdates, MemoryHolder {
     const perSecond = limits.spaceBytesPerMinute / 60;
     this.#written = new TokenBucket({ perSecond, burst: limits.spaceBytesPerMinute }, now);
     this.#changedAtMs = now;
-    this.#looks = new Looks({
+    this.#poller = new YjsStorePoller({
       ...{ turns: options.turns, clock: env.clock, onFailed: options.onFailed },
       read: async () => {
         const stored = await store.read(name, this.#arrivals.through);
-        if (!this.#closed) await this.#takeIn(stored);
+        if (!this.#closed) await this.#applyStored(stored);
       },
     });
     this.#subscription = bus.subscribe(
       address,
       (message) => this.#onPublication(message),
-      () => this.#look(),
+      () => this.#poll(),
     );
   }
 
@@ -176,20 +176,20 @@ export class YjsRoom implements ClientHost, SavesUpdates, MemoryHolder {
     }
     const { address, bus, limits } = this.#options;
     // Poll periodically, because the bus can lose messages silently.
-    const isBehind = this.#looks.hasFailed || this.#arrivals.hasGap;
-    if (nowMs - this.#looks.lookedAtMs >= lookAgainMs(limits, bus, isBehind, address)) this.#look();
+    const isBehind = this.#poller.hasFailed || this.#arrivals.hasGap;
+    if (nowMs - this.#poller.lookedAtMs >= nextPollMs(limits, bus, isBehind, address)) this.#poll();
     const { yjsCompactIdleMs, yjsCompactIdleBytes } = limits;
     const isIdle = nowMs - this.#changedAtMs >= yjsCompactIdleMs;
     if (isIdle && this.#document.tailBytes >= yjsCompactIdleBytes) this.#compact();
-    this.#weigh();
-    this.#emptyPerhaps();
+    this.#reportMemory();
+    this.#closeIfEmpty();
   }
 
   // MemoryHolder
 
   giveUp(): void {
     this.#audience.refuseAll("memory");
-    this.#emptyPerhaps();
+    this.#closeIfEmpty();
   }
 
   // ClientHost
@@ -218,7 +218,7 @@ export class YjsRoom implements ClientHost, SavesUpdates, MemoryHolder {
       const message = encodeAwareness(left);
       this.#spreadAwareness(client, message);
     }
-    this.#emptyPerhaps();
+    this.#closeIfEmpty();
   }
 
   // SavesUpdates
@@ -244,7 +244,7 @@ export class YjsRoom implements ClientHost, SavesUpdates, MemoryHolder {
     for (const callback of this.#afterSaving.splice(0)) callback();
     this.#arrivals.add(last - updates.length + 1, last);
     if (this.#document.tailBytes >= this.#options.limits.yjsCompactBytes) this.#compact();
-    this.#emptyPerhaps();
+    this.#closeIfEmpty();
   }
 
   onNotSaved(reason: "full" | "out of reach" | "too much"): void {
@@ -255,13 +255,13 @@ export class YjsRoom implements ClientHost, SavesUpdates, MemoryHolder {
     if (reason === "out of reach") {
       this.#audience.end(closeCodes.tryAgainLater, "the relay's store is out of reach");
     } else this.#audience.refuseAll(reason === "full" ? "room" : "unsaved");
-    this.#emptyPerhaps();
+    this.#closeIfEmpty();
   }
 
   // Messages from clients
 
   #answer(client: YjsClient, { vector, state }: Extract<YjsMessage, { type: "step 1" }>): void {
-    this.#provePerhaps();
+    this.#compactIfDue();
     // A client with a non-empty document is reconnecting.
     if (state.size > 0) this.#hasReturned = true;
     const answer = this.#document.answer(vector, state);
@@ -286,10 +286,10 @@ export class YjsRoom implements ClientHost, SavesUpdates, MemoryHolder {
     this.#changedAtMs = now;
     this.#unsaved.add(news);
     saver.add(this, bytes.length);
-    const told = news === update ? asUpdate(message) : encodeUpdate(encodeParts(news));
-    this.#audience.tell(told, client);
+    const broadcast = news === update ? asUpdate(message) : encodeUpdate(encodeParts(news));
+    this.#audience.tell(broadcast, client);
     if (this.#written.take(bytes.length, now) > 0) this.#audience.refuse(client, "too_fast");
-    this.#weigh();
+    this.#reportMemory();
   }
 
   /**
@@ -310,7 +310,7 @@ export class YjsRoom implements ClientHost, SavesUpdates, MemoryHolder {
     const isNews = this.#awareness.take(states, client, this.#options.env.clock.now());
     if (!isNews) return;
     this.#spreadAwareness(client, bytes.slice());
-    this.#weigh();
+    this.#reportMemory();
   }
 
   #askToRise(): void {
@@ -337,7 +337,7 @@ export class YjsRoom implements ClientHost, SavesUpdates, MemoryHolder {
     }
     const publication = decodeYjsPublication(bytes);
     // Whatever an unreadable message announced is in the store.
-    if (isMalformed(publication)) return this.#look();
+    if (isMalformed(publication)) return this.#poll();
     switch (publication.kind) {
       case "updates": {
         const { last, updates } = publication;
@@ -346,7 +346,7 @@ export class YjsRoom implements ClientHost, SavesUpdates, MemoryHolder {
         return this.#arrivals.add(last - updates.length + 1, last);
       }
       case "stored":
-        return this.#look();
+        return this.#poll();
       case "awareness": {
         const message = readMessage(publication.message);
         if (isMalformed(message) || message.type !== "awareness") return undefined;
@@ -368,17 +368,17 @@ export class YjsRoom implements ClientHost, SavesUpdates, MemoryHolder {
   }
 
   async #begin(stored: StoredRoom): Promise<void> {
-    await this.#takeIn(stored);
+    await this.#applyStored(stored);
     const early = this.#early ?? [];
     this.#early = undefined;
     for (const bytes of early) this.#onPublication(bytes);
-    if (early.length > this.#options.limits.meanwhileMax) this.#look();
+    if (early.length > this.#options.limits.meanwhileMax) this.#poll();
     this.#publish({ kind: "who" });
-    this.#weigh();
+    this.#reportMemory();
   }
 
   /** Applies and broadcasts stored data that the bus did not deliver. */
-  async #takeIn({ snapshot, updates, last }: StoredRoom): Promise<void> {
+  async #applyStored({ snapshot, updates, last }: StoredRoom): Promise<void> {
     if (last < this.#arrivals.through) return this.#restart();
     if (snapshot !== undefined) {
       const update = await this.#document.catchUp(snapshot);
@@ -404,8 +404,8 @@ export class YjsRoom implements ClientHost, SavesUpdates, MemoryHolder {
   }
 
   /** Polls the store, unless the room is still loading or closed. */
-  #look(): void {
-    if (this.#early === undefined && !this.#closed) this.#looks.look();
+  #poll(): void {
+    if (this.#early === undefined && !this.#closed) this.#poller.look();
   }
 
   // Compaction and closing
@@ -414,7 +414,7 @@ export class YjsRoom implements ClientHost, SavesUpdates, MemoryHolder {
    * A well-formed update can still break Yjs in every new client, until compaction removes it. So a
    * joining client triggers a compaction, which protects later ones.
    */
-  #provePerhaps(): void {
+  #compactIfDue(): void {
     const { env, limits } = this.#options;
     const isDue = env.clock.now() - this.#compactedAtMs >= limits.yjsProveEveryMs;
     if (isDue && this.#document.isBehind) this.#compact();
@@ -439,10 +439,10 @@ export class YjsRoom implements ClientHost, SavesUpdates, MemoryHolder {
   /** After a restore of the store, makes all clients reconnect and resend what it lost. */
   #restart(): void {
     this.#audience.end(closeCodes.restart, "the relay's store was restored");
-    this.#emptyPerhaps();
+    this.#closeIfEmpty();
   }
 
-  #weigh(): void {
+  #reportMemory(): void {
     if (this.#closed) return;
     this.#options.memory.use(
       this,
@@ -450,7 +450,7 @@ export class YjsRoom implements ClientHost, SavesUpdates, MemoryHolder {
     );
   }
 
-  #emptyPerhaps(): void {
+  #closeIfEmpty(): void {
     const isSaving = this.#saving !== undefined || !this.#unsaved.isEmpty;
     if (this.#closed || this.#audience.size > 0 || isSaving) return;
     this.#close();

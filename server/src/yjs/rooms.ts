@@ -5,15 +5,15 @@
  */
 import type { Env } from "@skein/shared/env.ts";
 import type { Bus } from "../bus/bus.ts";
-import type { Speaker } from "../net/line.ts";
+import type { ProtocolHandler } from "../net/line.ts";
 import type { RelayLimits } from "../limits/limits.ts";
 import type { Log } from "../base/log.ts";
 import type { Meter } from "../base/meter.ts";
 import { isSameToken } from "../base/token.ts";
-import { Turns } from "../limits/turns.ts";
+import { TaskSemaphore } from "../limits/turns.ts";
 import { addressOfRoom } from "../store/yjs-address.ts";
 import { CacheBudget } from "./cache-budget.ts";
-import { DeniedClient, YjsClient, type YjsLine } from "./client.ts";
+import { DeniedClient, YjsClient, type YjsSocket } from "./client.ts";
 import { Compactor } from "./compactor.ts";
 import { HeldMemory } from "./held-memory.ts";
 import { HocuspocusSocket } from "./hocuspocus.ts";
@@ -46,13 +46,13 @@ export interface YjsRoomsOptions {
 }
 
 /** Creates the protocol handler for a new connection. */
-export type Speak = (line: YjsLine) => Speaker;
+export type YjsHandlerFactory = (line: YjsSocket) => ProtocolHandler;
 
 /**
  * Why a room cannot be opened now: the store has failed, or open rooms have reached the memory
  * limit.
  */
-export type NotNow = "no_store" | "yjs_full";
+export type YjsUnavailableReason = "no_store" | "yjs_full";
 
 export class YjsRooms {
   readonly #options: YjsRoomsOptions;
@@ -63,8 +63,8 @@ export class YjsRooms {
   readonly #cache: CacheBudget;
   readonly #memory: HeldMemory;
   readonly #stored: StoredTotal;
-  readonly #openings: Turns;
-  readonly #turns: Turns;
+  readonly #openings: TaskSemaphore;
+  readonly #pollSlots: TaskSemaphore;
   readonly #ticking: NodeJS.Timeout;
 
   constructor(options: YjsRoomsOptions) {
@@ -77,8 +77,8 @@ export class YjsRooms {
       countEveryMs: limits.yjsCountEveryMs,
       onFailed: (error) => this.#failed(error),
     });
-    this.#openings = new Turns(limits.yjsOpeningsMax);
-    this.#turns = new Turns(limits.looksAtOnceMax);
+    this.#openings = new TaskSemaphore(limits.yjsOpeningsMax);
+    this.#pollSlots = new TaskSemaphore(limits.looksAtOnceMax);
     this.#saver = new Saver({
       ...{ store, roomBytesMax },
       gatherMs: limits.yjsGatherMs,
@@ -122,13 +122,13 @@ export class YjsRooms {
   }
 
   /** For a request to open a WebSocket at `/yjs/<room>?token=…`, or at `/yjs` for Hocuspocus. */
-  async admit(url: string): Promise<Speak | NotNow> {
+  async admit(url: string): Promise<YjsHandlerFactory | YjsUnavailableReason> {
     const { env, limits, access } = this.#options;
     const [path = "", query = ""] = splitOnce(url, "?");
     const denied =
-      (code: (typeof closeCodes)["denied" | "badRoomName"], words: string): Speak =>
+      (code: (typeof closeCodes)["denied" | "badRoomName"], reason: string): YjsHandlerFactory =>
       (line) =>
-        new DeniedClient(line, code, words, limits.yjsDeniedMs);
+        new DeniedClient(line, code, reason, limits.yjsDeniedMs);
     const isValid = (token: string): boolean =>
       access.mode !== "token" || isSameToken(token, access.token);
     const isAdmitted = isValid(new URLSearchParams(query).get("token") ?? "");
@@ -161,7 +161,7 @@ export class YjsRooms {
     await this.#compactor.close();
   }
 
-  async #openRoom(name: string): Promise<YjsRoom | NotNow> {
+  async #openRoom(name: string): Promise<YjsRoom | YjsUnavailableReason> {
     if (!this.#rooms.has(name) && !this.#memory.hasRoom) return "yjs_full";
     try {
       return await this.#enter(name);
@@ -177,7 +177,7 @@ export class YjsRooms {
     const opening = YjsRoom.open({
       ...{ name, address: addressOfRoom(name), saver: this.#saver, compactor: this.#compactor },
       ...{ cache: this.#cache, memory: this.#memory, stored: this.#stored },
-      ...{ openings: this.#openings, turns: this.#turns, ...this.#options },
+      ...{ openings: this.#openings, turns: this.#pollSlots, ...this.#options },
       onEmpty: (room) => this.#onEmpty(room),
       onFailed: (error) => this.#failed(error),
     });
@@ -218,3 +218,6 @@ function splitOnce(text: string, by: string): readonly string[] {
   const at = text.indexOf(by);
   return at < 0 ? [text] : [text.slice(0, at), text.slice(at + by.length)];
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export type { YjsHandlerFactory as Speak, YjsUnavailableReason as NotNow };

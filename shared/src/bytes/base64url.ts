@@ -5,7 +5,9 @@
 import { Malformed } from "./malformed.ts";
 
 const alphabet = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
-const valueByCode = new Map(Array.from(alphabet, (letter, value) => [letter.charCodeAt(0), value]));
+const valueByCode = new Map(
+  Array.from(alphabet, (character, value) => [character.charCodeAt(0), value]),
+);
 
 export function toBase64Url(bytes: Uint8Array): string {
   let text = "";

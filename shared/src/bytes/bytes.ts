@@ -31,15 +31,15 @@ export function concatBytes(...parts: readonly Uint8Array[]): Uint8Array<ArrayBu
 
 const codeOfDigit = Array.from("0123456789abcdef", (digit) => digit.charCodeAt(0));
 /** A number of bytes whose digits fit in one call's arguments on every engine. */
-const hexedMax = 4_096;
+const hexBatchBytes = 4_096;
 
 /**
  * Builds the string in one call. Engines store a string built by concatenation as a rope, which has
  * to be flattened for a lookup.
  */
 export function toHex(bytes: Uint8Array): string {
-  if (bytes.length > hexedMax) {
-    return toHex(bytes.subarray(0, hexedMax)) + toHex(bytes.subarray(hexedMax));
+  if (bytes.length > hexBatchBytes) {
+    return toHex(bytes.subarray(0, hexBatchBytes)) + toHex(bytes.subarray(hexBatchBytes));
   }
   const codes: number[] = [];
   for (const byte of bytes) codes.push(codeOfDigit[byte >> 4] ?? 0, codeOfDigit[byte & 15] ?? 0);

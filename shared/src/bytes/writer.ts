@@ -8,15 +8,15 @@ export class Writer {
   #length = 0;
 
   /**
-   * @param beginIn the initial capacity, or a buffer to write into. By default the writer borrows a
+   * @param capacityOrBuffer the initial capacity, or a buffer to write into. By default the writer borrows a
    * shared scratch buffer.
    */
-  constructor(beginIn?: number | Uint8Array<ArrayBuffer>) {
-    if (beginIn instanceof Uint8Array) this.#buffer = beginIn;
-    else if (beginIn === undefined && spare !== undefined) {
-      this.#buffer = spare;
-      spare = undefined;
-    } else this.#buffer = new Uint8Array(beginIn ?? spareBytes);
+  constructor(capacityOrBuffer?: number | Uint8Array<ArrayBuffer>) {
+    if (capacityOrBuffer instanceof Uint8Array) this.#buffer = capacityOrBuffer;
+    else if (capacityOrBuffer === undefined && scratch !== undefined) {
+      this.#buffer = scratch;
+      scratch = undefined;
+    } else this.#buffer = new Uint8Array(capacityOrBuffer ?? scratchBytes);
   }
 
   get length(): number {
@@ -108,8 +108,8 @@ export class Writer {
     const buffer = this.#buffer;
     if (this.#length === buffer.length) return buffer;
     const bytes = buffer.slice(0, this.#length);
-    if (buffer.length === spareBytes) {
-      spare = buffer;
+    if (buffer.length === scratchBytes) {
+      scratch = buffer;
       // This buffer is full, so a later write copies it and cannot change the returned bytes.
       this.#buffer = bytes;
     }
@@ -144,8 +144,8 @@ const utf8 = new TextEncoder();
  * The size of the shared scratch buffer. Most outputs are smaller, and allocating it costs as much
  * as filling it. A writer takes it exclusively, so an overlapping writer allocates its own.
  */
-const spareBytes = 1_024;
-let spare: Uint8Array<ArrayBuffer> | undefined;
+const scratchBytes = 1_024;
+let scratch: Uint8Array<ArrayBuffer> | undefined;
 
 /** The encoded length of a varint, in bytes. */
 export function varintLength(value: number): number {

@@ -154,7 +154,7 @@ const partRanges: readonly (readonly [number, number])[] = [
   [0xfe_0f, 0xfe_0f],
   [0xe_00_20, 0xe_00_7f],
 ];
-const signRanges: readonly (readonly [number, number])[] = [
+const symbolRanges: readonly (readonly [number, number])[] = [
   [0xa9, 0xa9],
   [0xae, 0xae],
   [0x20_3c, 0x20_3c],
@@ -174,12 +174,12 @@ const signRanges: readonly (readonly [number, number])[] = [
  */
 export function isEmoji(text: string): boolean {
   const points = Array.from(text, (character) => character.codePointAt(0) ?? 0);
-  const isIn = (ranges: typeof signRanges) => (point: number) =>
+  const isIn = (ranges: typeof symbolRanges) => (point: number) =>
     ranges.some(([first, last]) => point >= first && point <= last);
-  const [isPart, isSign] = [isIn(partRanges), isIn(signRanges)];
+  const [isPart, isSymbol] = [isIn(partRanges), isIn(symbolRanges)];
   return (
     new TextEncoder().encode(text).length <= emojiBytesMax &&
-    points.some(isSign) &&
-    points.every((point) => isPart(point) || isSign(point))
+    points.some(isSymbol) &&
+    points.every((point) => isPart(point) || isSymbol(point))
   );
 }

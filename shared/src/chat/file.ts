@@ -11,7 +11,7 @@ import { Writer } from "../bytes/writer.ts";
 import type { RawOperation, Stamp } from "../crdt/crdt.ts";
 import {
   type ObjectRef,
-  pieceBytes,
+  objectChunkBytes,
   readObjectRef,
   writeObjectRef,
 } from "../crypto/sealed-object.ts";
@@ -59,10 +59,10 @@ export interface PlacedFile extends Stamp {
 
 /** Fits a name to the size limit. It is cut in the middle, to preserve the extension. */
 export function fileNameOf(name: string): string {
-  const letters = Array.from(name.toWellFormed().trim() || "File");
-  const isLong = () => new TextEncoder().encode(letters.join("")).length > fileNameBytesMax;
-  while (isLong()) letters.splice(letters.length >> 1, 1);
-  return letters.join("");
+  const characters = Array.from(name.toWellFormed().trim() || "File");
+  const isLong = () => new TextEncoder().encode(characters.join("")).length > fileNameBytesMax;
+  while (isLong()) characters.splice(characters.length >> 1, 1);
+  return characters.join("");
 }
 
 const names = new WeakMap<readonly BlobId[], BlobId>();
@@ -117,7 +117,7 @@ function readFile(reader: Reader): FileOperation {
 function readPreview(reader: Reader): Preview {
   const [width, height] = [reader.u16(), reader.u16()];
   if (width === 0 || height === 0) throw new Malformed("a picture without an area");
-  return { width, height, object: readObjectRef(reader, pieceBytes) };
+  return { width, height, object: readObjectRef(reader, objectChunkBytes) };
 }
 
 /** The fallback text of a message that has only files. */
@@ -128,5 +128,12 @@ export const namesOf = (files: readonly AttachedFile[]): string =>
  * The text that the author wrote in a version of a message (0 is the post). Empty if it is only the
  * fallback text.
  */
-export const wordsSaid = (text: string, version: number, files: readonly FileOperation[]): string =>
+export const authoredText = (
+  text: string,
+  version: number,
+  files: readonly FileOperation[],
+): string =>
   (version === 0 ? files.some(({ standsIn }) => standsIn) : text === namesOf(files)) ? "" : text;
+
+/** @public Former names, for programs written against earlier releases. */
+export { authoredText as wordsSaid };

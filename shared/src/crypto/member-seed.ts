@@ -26,12 +26,12 @@ export const memberLabels = {
   personal: "skein/personal-space/1",
 } as const;
 
-const nothing = new Uint8Array(0);
+const noBytes = new Uint8Array(0);
 
 export async function memberOfSeed(suite: Suite, seed: Uint8Array): Promise<Identity> {
   if (seed.length !== memberSeedBytes)
     throw new RangeError(`a member seed cannot have ${seed.length} bytes`);
-  const derive = (label: string) => suite.deriveBytes(seed, label, nothing);
+  const derive = (label: string) => suite.deriveBytes(seed, label, noBytes);
   return {
     signing: await suite.signingPairFromSeed(await derive(memberLabels.signing)),
     agreement: await suite.agreementPairFromSeed(await derive(memberLabels.agreement)),

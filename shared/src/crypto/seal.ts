@@ -137,10 +137,10 @@ export async function openRun(
   let nonce: Uint8Array | undefined;
   let key: Promise<SealingKey> | undefined;
   const pending = entries.map((entry, index): Promise<SealingKey> | "void" | "unknown epoch" => {
-    const its = sessionNonceOf(checked, index, entry.writer, nonceAt);
-    if (its === undefined || entry.body.kind === "hollow") return "void";
-    if (its !== nonce || entry.epoch !== epoch) {
-      [epoch, nonce] = [entry.epoch, its];
+    const sessionNonce = sessionNonceOf(checked, index, entry.writer, nonceAt);
+    if (sessionNonce === undefined || entry.body.kind === "hollow") return "void";
+    if (sessionNonce !== nonce || entry.epoch !== epoch) {
+      [epoch, nonce] = [entry.epoch, sessionNonce];
       key = opener.logKey(epoch, replica, nonce);
     }
     return key ?? "unknown epoch";
@@ -149,7 +149,7 @@ export async function openRun(
     await Promise.all([...new Set(pending)].map(async (each) => [each, await each] as const)),
   );
   const keys = pending.map((each) => derived.get(each) ?? "void");
-  const bodies = await openLong(
+  const bodies = await decryptInBulk(
     opener.suite,
     { space: opener.space, run: { replica, first, entries }, previous, hashes },
     keys.map((each) => (typeof each === "string" ? undefined : each)),
@@ -159,7 +159,7 @@ export async function openRun(
   );
 }
 
-function openLong(
+function decryptInBulk(
   suite: Suite,
   entries: HashedEntries,
   keys: readonly (SealingKey | undefined)[],
@@ -169,7 +169,7 @@ function openLong(
 }
 
 /** Concurrent decryptions: enough to overlap, few enough that their garbage is collected young. */
-const openedAtOnce = 128;
+const decryptBatchSize = 128;
 
 /** Decrypts each body with the key at the same index in `keys`. */
 export async function openBodies(
@@ -182,19 +182,19 @@ export async function openBodies(
   const bodies: OpenedBody[] = [];
   while (bodies.length < entries.length) {
     const from = bodies.length;
-    const some = entries.slice(from, from + openedAtOnce).map((entry, offset) => {
+    const batch = entries.slice(from, from + decryptBatchSize).map((entry, offset) => {
       const index = from + offset;
       const key = keys[index];
       const before = hashes[index - 1] ?? previous;
       const place = { replica, seq: first + index, previous: before };
-      return key === undefined ? nothing : openWith(suite, space, key, place, entry, scratch);
+      return key === undefined ? noBody : openWith(suite, space, key, place, entry, scratch);
     });
-    bodies.push(...(await Promise.all(some)));
+    bodies.push(...(await Promise.all(batch)));
   }
   return bodies;
 }
 
-const nothing: Promise<undefined> = Promise.resolve(undefined);
+const noBody: Promise<undefined> = Promise.resolve(undefined);
 
 /**
  * Reusable buffers for the nonce and header. This is safe because `open` reads them synchronously.
@@ -217,7 +217,7 @@ function openWith(
   { epoch, writer, body }: Entry,
   { nonce, aad }: Scratch,
 ): Promise<OpenedBody> {
-  if (body.kind === "hollow") return nothing;
+  if (body.kind === "hollow") return noBody;
   const bodyLength = body.sealed.length;
   const fields = { suite: suite.id, space, replica, seq, previous, epoch, writer, bodyLength };
   return suite.open(key, countedNonce(seq, nonce), body.sealed, headerAad(fields, aad));

@@ -9,7 +9,7 @@ import {
   type ObjectRef,
   objectBytesMax,
   openObject,
-  pieceBytes,
+  objectChunkBytes,
   readObjectRef,
   sealObject,
   writeObjectRef,
@@ -31,22 +31,27 @@ async function kept(plain: Uint8Array) {
 }
 
 describe("a sealed object", () => {
-  it.each([0, 1, 1_000, pieceBytes - 1, pieceBytes, pieceBytes + 1, 2 * pieceBytes])(
-    "of %d bytes opens to what was sealed",
-    async (length) => {
-      const { ref, blobs, open } = await kept(text(length));
-      expect(await open(ref)).toEqual(text(length));
-      expect(ref.size).toBe(length);
-      expect(ref.chunks).toHaveLength(Math.max(1, Math.ceil(length / pieceBytes)));
-      for (const { id, bytes } of blobs) {
-        expect(blobIdOf(suite, bytes)).toBe(id);
-        expect(bytes.length).toBeLessThanOrEqual(framedBlobBytesMax);
-      }
-    },
-  );
+  it.each([
+    0,
+    1,
+    1_000,
+    objectChunkBytes - 1,
+    objectChunkBytes,
+    objectChunkBytes + 1,
+    2 * objectChunkBytes,
+  ])("of %d bytes opens to what was sealed", async (length) => {
+    const { ref, blobs, open } = await kept(text(length));
+    expect(await open(ref)).toEqual(text(length));
+    expect(ref.size).toBe(length);
+    expect(ref.chunks).toHaveLength(Math.max(1, Math.ceil(length / objectChunkBytes)));
+    for (const { id, bytes } of blobs) {
+      expect(blobIdOf(suite, bytes)).toBe(id);
+      expect(bytes.length).toBeLessThanOrEqual(framedBlobBytesMax);
+    }
+  });
 
   it("tells all pieces that are lacking, or are not what they were", async () => {
-    const { ref, held, open } = await kept(text(3 * pieceBytes));
+    const { ref, held, open } = await kept(text(3 * objectChunkBytes));
     const [first, second, third] = ref.chunks as [BlobId, BlobId, BlobId];
     held.delete(third);
     const flipped = Uint8Array.from(held.get(first) ?? []);
@@ -59,13 +64,13 @@ describe("a sealed object", () => {
   });
 
   it("is void when its pieces stand elsewhere, are left out, or are of another object", async () => {
-    const { ref, open } = await kept(text(2 * pieceBytes + 5));
+    const { ref, open } = await kept(text(2 * objectChunkBytes + 5));
     const [first, second, third] = ref.chunks as [BlobId, BlobId, BlobId];
     const void_ = async (change: Partial<ObjectRef>) =>
       expect(await open({ ...ref, ...change })).toBe("void");
     await void_({ chunks: [second, first, third] });
     await void_({ chunks: [first, first, third] });
-    await void_({ chunks: [first, second], size: 2 * pieceBytes });
+    await void_({ chunks: [first, second], size: 2 * objectChunkBytes });
     await void_({ chunks: [first, second] });
     await void_({ chunks: [] });
     await void_({ size: ref.size - 1 });
@@ -93,7 +98,7 @@ describe("a reference to an object", () => {
   const write = (ref: ObjectRef) => writeObjectRef(new Writer(), ref).finish();
 
   it("is read as it was written, and keeps nothing of the bytes", async () => {
-    const { ref } = await kept(text(pieceBytes + 1));
+    const { ref } = await kept(text(objectChunkBytes + 1));
     const bytes = write(ref);
     const read = decode(bytes, readObjectRef);
     bytes.fill(0);
@@ -101,11 +106,11 @@ describe("a reference to an object", () => {
   });
 
   it("with other pieces than its size asks for is malformed", async () => {
-    const { ref } = await kept(text(pieceBytes + 1));
+    const { ref } = await kept(text(objectChunkBytes + 1));
     const malformed = (bytes: Uint8Array) =>
       expect(isMalformed(decode(bytes, readObjectRef))).toBe(true);
     malformed(write({ ...ref, size: 5 }));
-    malformed(write({ ...ref, size: 3 * pieceBytes }));
+    malformed(write({ ...ref, size: 3 * objectChunkBytes }));
     malformed(write({ ...ref, size: 2 ** 50 }));
     malformed(write({ ...ref, chunks: [] }));
     const bytes = write(ref);

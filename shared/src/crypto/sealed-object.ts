@@ -10,7 +10,7 @@ import { Malformed } from "../bytes/malformed.ts";
 import type { Reader } from "../bytes/reader.ts";
 import { Writer } from "../bytes/writer.ts";
 import { blobId, type BlobId, bytesOfId, idBytes } from "../id/id.ts";
-import { blobIdOf, framedBlobBytesMax, pieceIdOf } from "../log/blob.ts";
+import { blobIdOf, framedBlobBytesMax, fileChunkIdOf } from "../log/blob.ts";
 import type { SealingKey, Suite } from "./suite.ts";
 
 /** An object's blob ids and key. It is as secret as the object's content. */
@@ -29,39 +29,40 @@ export interface Blob {
 }
 
 /** The object cannot be read yet, because these blobs are missing or corrupted. */
-export interface Lacking {
+export interface MissingBlobs {
   readonly kind: "lacking";
   readonly ids: readonly BlobId[];
 }
 
 export const objectKeyBytes = 32;
 /** Plaintext bytes per chunk. Encryption adds a tag (`framedBlobBytesMax`). */
-export const pieceBytes = 196_608;
+export const objectChunkBytes = 196_608;
 /** Limited because `openObject` holds the whole object in memory. */
 export const objectBytesMax = 64 * 1024 * 1024;
 
 const keyLabel = "skein/object/1";
 const tagBytes = 16;
-const nothing = new Uint8Array();
+const noBytes = new Uint8Array();
 
-export const piecesOf = (size: number): number => Math.max(1, Math.ceil(size / pieceBytes));
+export const objectChunkCount = (size: number): number =>
+  Math.max(1, Math.ceil(size / objectChunkBytes));
 
 /**
  * Returns a function that encrypts one chunk at a time, for streaming.
  * @param key32 32 fresh random bytes. The key must never encrypt anything else.
  */
-export async function pieceSealer(
+export async function chunkEncryptor(
   suite: Suite,
   key32: Uint8Array,
   size: number,
-): Promise<(index: number, piece: Uint8Array) => Promise<Blob>> {
+): Promise<(index: number, chunk: Uint8Array) => Promise<Blob>> {
   if (key32.length !== objectKeyBytes)
     throw new RangeError(`an object key cannot have ${key32.length} bytes`);
-  const key = await suite.deriveKey(key32, keyLabel, nothing);
-  const count = piecesOf(size);
-  return async (index, piece) => {
-    const bytes = await suite.seal(key, nonceOf(index, count), piece, nothing);
-    return { id: await pieceIdOf(suite, bytes), bytes };
+  const key = await suite.deriveKey(key32, keyLabel, noBytes);
+  const count = objectChunkCount(size);
+  return async (index, chunk) => {
+    const bytes = await suite.seal(key, nonceOf(index, count), chunk, noBytes);
+    return { id: await fileChunkIdOf(suite, bytes), bytes };
   };
 }
 
@@ -69,15 +70,15 @@ export async function pieceSealer(
  * Returns a function that decrypts one chunk, or returns undefined if it is not that chunk of the
  * object.
  */
-export async function pieceOpener(
+export async function chunkDecryptor(
   suite: Suite,
   { key: key32, size }: ObjectRef,
 ): Promise<(index: number, sealed: Uint8Array) => Promise<Uint8Array | undefined>> {
-  const key = await suite.deriveKey(key32, keyLabel, nothing);
-  return (index, sealed) => openPiece(suite, key, sealed, index, size);
+  const key = await suite.deriveKey(key32, keyLabel, noBytes);
+  return (index, sealed) => decryptChunk(suite, key, sealed, index, size);
 }
 
-/** @param key32 as for `pieceSealer`. */
+/** @param key32 as for `chunkEncryptor`. */
 export async function sealObject(
   suite: Suite,
   key32: Uint8Array,
@@ -85,10 +86,12 @@ export async function sealObject(
 ): Promise<{ readonly ref: ObjectRef; readonly blobs: readonly Blob[] }> {
   if (plain.length > objectBytesMax)
     throw new RangeError(`an object of ${plain.length} bytes is too large`);
-  const seal = await pieceSealer(suite, key32, plain.length);
+  const seal = await chunkEncryptor(suite, key32, plain.length);
   const blobs: Blob[] = [];
-  for (let index = 0; index < piecesOf(plain.length); index++) {
-    blobs.push(await seal(index, plain.subarray(index * pieceBytes, (index + 1) * pieceBytes)));
+  for (let index = 0; index < objectChunkCount(plain.length); index++) {
+    blobs.push(
+      await seal(index, plain.subarray(index * objectChunkBytes, (index + 1) * objectChunkBytes)),
+    );
   }
   const chunks = blobs.map(({ id }) => id);
   return { ref: { key: key32.slice(), size: plain.length, chunks }, blobs };
@@ -103,11 +106,15 @@ export async function openObject(
   suite: Suite,
   { key: key32, size, chunks }: ObjectRef,
   blobs: (id: BlobId) => Promise<Uint8Array | undefined>,
-): Promise<Uint8Array<ArrayBuffer> | Lacking | "void"> {
-  if (key32.length !== objectKeyBytes || !isSize(size) || chunks.length !== piecesOf(size)) {
+): Promise<Uint8Array<ArrayBuffer> | MissingBlobs | "void"> {
+  if (
+    key32.length !== objectKeyBytes ||
+    !isSize(size) ||
+    chunks.length !== objectChunkCount(size)
+  ) {
     return "void";
   }
-  const open = await pieceOpener(suite, { key: key32, size, chunks });
+  const open = await chunkDecryptor(suite, { key: key32, size, chunks });
   const ids: BlobId[] = [];
   let plain: Uint8Array<ArrayBuffer> | undefined;
   for (const [index, id] of chunks.entries()) {
@@ -118,10 +125,10 @@ export async function openObject(
     }
     // Once a blob is missing, only collect the ids of other missing ones.
     if (ids.length > 0) continue;
-    const piece = await open(index, sealed);
-    if (piece === undefined) return "void";
+    const chunk = await open(index, sealed);
+    if (chunk === undefined) return "void";
     plain ??= new Uint8Array(size);
-    plain.set(piece, index * pieceBytes);
+    plain.set(chunk, index * objectChunkBytes);
   }
   if (ids.length > 0) return { kind: "lacking", ids };
   return plain ?? "void";
@@ -130,16 +137,16 @@ export async function openObject(
 const isBlob = (suite: Suite, id: BlobId, bytes: Uint8Array): boolean =>
   bytes.length <= framedBlobBytesMax && blobIdOf(suite, bytes) === id;
 
-async function openPiece(
+async function decryptChunk(
   suite: Suite,
   key: SealingKey,
   sealed: Uint8Array,
   index: number,
   size: number,
 ): Promise<Uint8Array | undefined> {
-  const length = Math.min(pieceBytes, size - index * pieceBytes);
+  const length = Math.min(objectChunkBytes, size - index * objectChunkBytes);
   if (sealed.length !== length + tagBytes) return undefined;
-  return suite.open(key, nonceOf(index, piecesOf(size)), sealed, nothing);
+  return suite.open(key, nonceOf(index, objectChunkCount(size)), sealed, noBytes);
 }
 
 /** `u32 0 ‖ u32 last? 1 : 0 ‖ u32 index`. */
@@ -165,7 +172,16 @@ export function readObjectRef(reader: Reader, bytesMax = objectBytesMax): Object
   const key = reader.raw(objectKeyBytes).slice();
   const size = reader.varint();
   if (size > bytesMax) throw new Malformed(`an object of ${size} bytes`, "size");
-  const chunks = reader.list(piecesOf(size), (from) => blobId(from.raw(idBytes.blob)));
-  if (chunks.length !== piecesOf(size)) throw new Malformed("an object of other pieces");
+  const chunks = reader.list(objectChunkCount(size), (from) => blobId(from.raw(idBytes.blob)));
+  if (chunks.length !== objectChunkCount(size)) throw new Malformed("an object of other pieces");
   return { key, size, chunks };
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export {
+  type MissingBlobs as Lacking,
+  objectChunkBytes as pieceBytes,
+  objectChunkCount as piecesOf,
+  chunkEncryptor as pieceSealer,
+  chunkDecryptor as pieceOpener,
+};

@@ -8,15 +8,15 @@ import { orderKey } from "../chat/order-key.ts";
 import type { Delivered } from "../crdt/crdt.ts";
 import { type Amendment, amendedAt } from "../crdt/op/amendment.ts";
 import type { DocumentId, SpaceTag } from "../id/id.ts";
-import { answerIn, keyOfAnswer } from "./answer-rows.ts";
+import { replyRowOf, replyRowKey } from "./answer-rows.ts";
 import { beginningWith } from "./key.ts";
 import type { Reading, Writing } from "./kv.ts";
 import { stores } from "./stores.ts";
 
-/** The stores that `keepAmendment` and `removeAmendment` change. */
+/** The stores that `putAmendment` and `removeAmendment` change. */
 export const amendmentStores = [stores.amendments, stores.answers, stores.pins] as const;
 
-export function keepAmendment(
+export function putAmendment(
   tx: Writing,
   space: SpaceTag,
   channel: DocumentId,
@@ -26,8 +26,8 @@ export function keepAmendment(
   const { kind } = amendment.op;
   if (kind === "pin" || kind === "unpin") tx.put(stores.pins, [space, channel, key], amendment);
   else tx.put(stores.amendments, [space, channel, amendedAt(amendment), key], amendment);
-  const answer = answerIn(amendment);
-  if (answer !== undefined) tx.put(stores.answers, keyOfAnswer(space, channel, answer), answer);
+  const reply = replyRowOf(amendment);
+  if (reply !== undefined) tx.put(stores.answers, replyRowKey(space, channel, reply), reply);
 }
 
 export function removeAmendment(
@@ -39,8 +39,8 @@ export function removeAmendment(
   const key = orderKey(amendment);
   tx.delete(stores.pins, [space, channel, key]);
   tx.delete(stores.amendments, [space, channel, amendedAt(amendment), key]);
-  const answer = answerIn(amendment);
-  if (answer !== undefined) tx.delete(stores.answers, keyOfAnswer(space, channel, answer));
+  const reply = replyRowOf(amendment);
+  if (reply !== undefined) tx.delete(stores.answers, replyRowKey(space, channel, reply));
 }
 
 /** The amendments to messages with Lamport times from `first` to `last`. */
@@ -81,3 +81,6 @@ export async function pinsOf(
   const rows = await tx.range(stores.pins, beginningWith(space, channel));
   return rows.map(({ value }) => value as Delivered<Amendment>);
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { putAmendment as keepAmendment };

@@ -12,7 +12,7 @@ import {
   type DropsBy,
   encodeBodyDrop,
 } from "../log/body-drop.ts";
-import { forgetLeft, leftEntries } from "./expiry-rows.ts";
+import { deleteRelayErasures, dueRelayErasures } from "./expiry-rows.ts";
 import type { Kv } from "./kv.ts";
 
 export interface BodyDropsOptions {
@@ -34,10 +34,10 @@ export interface BodyDropsOptions {
 export async function orderDrops(options: BodyDropsOptions): Promise<boolean> {
   const { kv, suite, space, clock, keyOf, send } = options;
   for (;;) {
-    const left = await leftEntries(kv, space, clock.now(), bodyDropEntriesMax);
-    if (left.length === 0) return true;
-    const dueMs = Math.max(...left.map((entry) => entry.dueMs));
-    for (const [log, unordered] of Map.groupBy(left, ({ replica }) => replica)) {
+    const pending = await dueRelayErasures(kv, space, clock.now(), bodyDropEntriesMax);
+    if (pending.length === 0) return true;
+    const dueMs = Math.max(...pending.map((entry) => entry.dueMs));
+    for (const [log, unordered] of Map.groupBy(pending, ({ replica }) => replica)) {
       const entries = unordered.toSorted((a, b) => a.seq - b.seq);
       const key = await keyOf(log);
       if (key !== undefined) {
@@ -46,7 +46,7 @@ export async function orderDrops(options: BodyDropsOptions): Promise<boolean> {
         const signature = await suite.sign(key.secret, bodyDropLabel, message);
         if (!(await send(encodeBodyDrop({ ...statement, signature })))) return false;
       }
-      await forgetLeft(kv, space, entries);
+      await deleteRelayErasures(kv, space, entries);
     }
   }
 }

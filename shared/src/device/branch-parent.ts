@@ -10,22 +10,22 @@ type Hashes = (replica: ReplicaId, first: number, last: number) => Promise<reado
  * Returns the log that holds, as its own, the entry before `seq` (the branch's first entry). If
  * that entry was pruned and its hash is unknown, returns the only possible log. Returns undefined
  * if the entry is not stored yet, and rejects with `DamagedEntries` if it is corrupted.
- * @param kin all logs signed with the branch's key.
+ * @param siblings all logs signed with the branch's key.
  */
 export async function parentOf(
   branch: ReplicaId,
   seq: number,
-  kin: Iterable<LogHead>,
+  siblings: Iterable<LogHead>,
   hashes: Hashes,
 ): Promise<ReplicaId | undefined> {
   const [own] = await hashes(branch, seq - 1, seq - 1);
   if (own === undefined) return undefined;
-  const untold: ReplicaId[] = [];
-  for (const head of kin) {
+  const candidates: ReplicaId[] = [];
+  for (const head of siblings) {
     if (head.replica === branch || ownFirst(head.branch) >= seq) continue;
     const [hash] = await hashes(head.replica, seq - 1, seq - 1);
     if (hash !== undefined && equalBytes(hash, own)) return head.replica;
-    if (hash === undefined && head.from > seq - 1) untold.push(head.replica);
+    if (hash === undefined && head.from > seq - 1) candidates.push(head.replica);
   }
-  return untold.length === 1 ? untold[0] : undefined;
+  return candidates.length === 1 ? candidates[0] : undefined;
 }

@@ -5,7 +5,7 @@
  */
 import { concatBytes, toHex } from "../bytes/bytes.ts";
 import type { ReplicaId } from "../id/id.ts";
-import type { KeptMessage } from "./message-rows.ts";
+import type { MessageRecord } from "./message-rows.ts";
 import type { TailUpdate } from "./tail-rows.ts";
 
 /** Messages of one channel, in any order. */
@@ -18,8 +18,8 @@ export interface MessageColumns {
 
 const messageNumbers = 6;
 
-export function packMessages(messages: readonly KeptMessage[]): MessageColumns {
-  const authors = new Places<ReplicaId>();
+export function packMessages(messages: readonly MessageRecord[]): MessageColumns {
+  const authors = new InternTable<ReplicaId>();
   const numbers: number[] = [];
   const texts: string[] = [];
   for (const { id, lamport, timeMs, text, appliedAtMs } of messages) {
@@ -30,7 +30,7 @@ export function packMessages(messages: readonly KeptMessage[]): MessageColumns {
   return { authors: authors.items, numbers, texts };
 }
 
-export function unpackMessages({ authors, numbers, texts }: MessageColumns): KeptMessage[] {
+export function unpackMessages({ authors, numbers, texts }: MessageColumns): MessageRecord[] {
   return texts.map((text, row) => {
     const at = row * messageNumbers;
     return {
@@ -62,7 +62,7 @@ export interface UpdateColumns {
 const updateNumbers = 8;
 
 export function packUpdates(updates: readonly TailUpdate[]): UpdateColumns {
-  const sessions = new Places<UpdateColumns["sessions"][number]>();
+  const sessions = new InternTable<UpdateColumns["sessions"][number]>();
   const numbers: number[] = [];
   let end = 0;
   for (const { id, lamport, kind, payload, nonce, timeMs, appliedAtMs } of updates) {
@@ -98,16 +98,16 @@ export function unpackUpdates({ sessions, numbers, payloads }: UpdateColumns): T
 }
 
 /** Deduplicates items and assigns each an index. */
-class Places<Item> {
+class InternTable<Item> {
   readonly items: Item[] = [];
-  readonly #places = new Map<string, number>();
+  readonly #indexes = new Map<string, number>();
 
   of(name: string, item: Item): number {
-    const known = this.#places.get(name);
+    const known = this.#indexes.get(name);
     if (known !== undefined) return known;
-    const place = this.items.push(item) - 1;
-    this.#places.set(name, place);
-    return place;
+    const index = this.items.push(item) - 1;
+    this.#indexes.set(name, index);
+    return index;
   }
 }
 

@@ -20,19 +20,20 @@ export function ownCopy(value: unknown, owned: WeakSet<object>): unknown {
 }
 
 /** Replaces every view into a larger buffer by a copy. Parts without such a view are shared. */
-export function tightened(value: unknown): unknown {
-  if (typeof value !== "object" || value === null || isTight(value)) return value;
-  return copyOf(value, tightened);
+export function withCompactBuffers(value: unknown): unknown {
+  if (typeof value !== "object" || value === null || hasCompactBuffers(value)) return value;
+  return copyOf(value, withCompactBuffers);
 }
 
-function isTight(value: unknown): boolean {
+function hasCompactBuffers(value: unknown): boolean {
   if (typeof value !== "object" || value === null) return true;
   if (value instanceof Uint8Array) return value.length === value.buffer.byteLength;
-  if (Array.isArray(value)) return value.every(isTight);
-  if (value instanceof Map) return [...value.values()].every(isTight);
+  if (Array.isArray(value)) return value.every(hasCompactBuffers);
+  if (value instanceof Map) return [...value.values()].every(hasCompactBuffers);
   if (value instanceof Set) return true;
   if (!isPlain(value)) return true;
-  for (const key in value) if (!isTight((value as Record<string, unknown>)[key])) return false;
+  for (const key in value)
+    if (!hasCompactBuffers((value as Record<string, unknown>)[key])) return false;
   return true;
 }
 
@@ -68,3 +69,6 @@ function assertStorable(value: unknown): void {
     throw new TypeError(`a ${typeof value} cannot be stored`);
   }
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { withCompactBuffers as tightened };

@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { documentId, prefixOf, type ReplicaId, replicaId } from "../id/id.ts";
-import { lamportAfter, lamportMax } from "../log/plain.ts";
-import { comingAnew, Delivery, type OpenedEntry } from "./delivery.ts";
+import { lamportLimitAfter, lamportMax } from "../log/plain.ts";
+import { stateForRedelivery, Delivery, type OpenedEntry } from "./delivery.ts";
 import type { AppliedState } from "./store.ts";
 
 const [log, branch, other] = [1, 2, 3].map((byte) => replicaId(new Uint8Array(16).fill(byte))) as [
@@ -44,14 +44,14 @@ describe("what is applied anew", () => {
       { replica: log, seq: 30 },
     ];
     const before: AppliedState = { ...nothing, frontier, lamport: 9 };
-    expect(comingAnew(before, nothing)).toEqual({ ...nothing, frontier, lamport: 9 });
+    expect(stateForRedelivery(before, nothing)).toEqual({ ...nothing, frontier, lamport: 9 });
     const begun: AppliedState = {
       version: 3,
       vector: new Map([[other, 8]]),
       frontier: [{ replica: other, seq: 8 }],
       lamport: 12,
     };
-    expect(comingAnew(before, begun)).toEqual({
+    expect(stateForRedelivery(before, begun)).toEqual({
       ...begun,
       frontier: [
         { replica: other, seq: 8 },
@@ -62,7 +62,7 @@ describe("what is applied anew", () => {
 
   it("is named as it stands now, where a log was taken apart", () => {
     const frontier = [{ replica: log, seq: 45 }];
-    const { frontier: named } = comingAnew({ ...nothing, frontier }, nothing, split);
+    const { frontier: named } = stateForRedelivery({ ...nothing, frontier }, nothing, split);
     expect(named).toEqual([{ replica: branch, seq: 45 }]);
   });
 
@@ -72,7 +72,7 @@ describe("what is applied anew", () => {
       { replica: log, seq: 45 },
     ];
     for (const frontier of [both, both.toReversed()]) {
-      const { frontier: named } = comingAnew({ ...nothing, frontier }, nothing, split);
+      const { frontier: named } = stateForRedelivery({ ...nothing, frontier }, nothing, split);
       expect(named).toEqual([{ replica: branch, seq: 50 }]);
     }
   });
@@ -106,7 +106,7 @@ describe("an entry whose time nobody can have counted to", () => {
 
   it("comes out when there are as many as it takes", () => {
     const delivery = begun();
-    delivery.add(entry(log, 1, lamportAfter(2)));
+    delivery.add(entry(log, 1, lamportLimitAfter(2)));
     delivery.add(entry(other, 1, 1));
     delivery.take(100);
     expect(delivery.appliedTo(log)).toBe(0);
@@ -121,8 +121,8 @@ describe("an entry whose time nobody can have counted to", () => {
     const delivery = new Delivery(nothing, passes);
     for (const each of [log, other]) delivery.know(each);
     delivery.add(entry(log, 1, 1));
-    delivery.add(entry(log, 2, lamportAfter(1)));
-    delivery.add(entry(other, 1, lamportAfter(1) + 1, [log, 2]));
+    delivery.add(entry(log, 2, lamportLimitAfter(1)));
+    delivery.add(entry(other, 1, lamportLimitAfter(1) + 1, [log, 2]));
     while (delivery.take(100).length > 0);
     expect(delivery.appliedTo(other)).toBe(1);
   });
@@ -143,7 +143,7 @@ describe("an entry whose time nobody can have counted to", () => {
           if (own === undefined || id === undefined || known === undefined)
             throw new Error("three");
           const to = logs[knows]?.length ?? 0;
-          const time = Math.max(own.length + 1, lamportAfter(leap));
+          const time = Math.max(own.length + 1, lamportLimitAfter(leap));
           own.push(
             entry(id, own.length + 1, time, known === id || to === 0 ? undefined : [known, to]),
           );

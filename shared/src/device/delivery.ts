@@ -7,20 +7,20 @@
  * Invariants:
  * 1. An entry is delivered after the previous entry of its log and all its dependencies.
  * 2. The frontier is the set of maximal delivered entries. During a redelivery it also covers the
- *    entries delivered earlier (`comingAnew`).
+ *    entries delivered earlier (`stateForRedelivery`).
  * 3. A branch (log/branch.ts) is delivered from its own first entry. A dependency on a forked log
  *    is ambiguous, so any branch that has reached that sequence number satisfies it.
  * 4. No entry is skipped. A void or erased entry is delivered without operations.
  * 5. An entry that the gate holds back (from a non-member, or after its author's removal) blocks
  *    its log, unless an entry that the gate admits depends on it, directly or indirectly.
  * 6. An entry waits, with its dependents, while its Lamport time is implausibly high for the number
- *    of entries delivered (`lamportAfter`). That bound only grows, so all devices deliver the same
+ *    of entries delivered (`lamportLimitAfter`). That bound only grows, so all devices deliver the same
  *    entries in any order of arrival.
  */
 import { entriesWithin } from "../clock/version-vector.ts";
 import { type EpochId, prefixOf, type ReplicaId, type ReplicaPrefix } from "../id/id.ts";
 import { type Branch, ifBranch } from "../log/branch.ts";
-import { lamportAfter, type Plain } from "../log/plain.ts";
+import { lamportLimitAfter, type Plain } from "../log/plain.ts";
 import type { Split } from "../log/store.ts";
 import type { Gate } from "./gate.ts";
 import type { AppliedState, Dependency, ReadyEntry, WriterNonces } from "./store.ts";
@@ -57,14 +57,14 @@ export class Delivery {
   readonly #frontier: Map<ReplicaId, number>;
   #lamport: number;
   /** The sum of the applied vector. */
-  #outCount: number;
+  #deliveredCount: number;
   readonly #queues = new Map<ReplicaId, OpenedEntry[]>();
   readonly #bytes = new Map<ReplicaId, number>();
-  #bytesInAll = 0;
+  #totalBytes = 0;
   /** Known replicas by the prefix that dependencies use. */
   readonly #byPrefix = new Map<ReplicaPrefix, ReplicaId[]>();
   /** For each branch, the sequence number before its own first entry. */
-  readonly #begins = new Map<ReplicaId, number>();
+  readonly #branchPoints = new Map<ReplicaId, number>();
   /** The signer of each branch. */
   readonly #signers = new Map<ReplicaId, ReplicaId>();
   /** The branches of a signer's log. */
@@ -72,7 +72,7 @@ export class Delivery {
   /** For each signer, the highest seq that other entries depend on, across all its branches. */
   readonly #builtOn = new Map<ReplicaId, number>();
   /** Logs to retry because their `#builtOn` has grown. */
-  readonly #called: ReplicaId[] = [];
+  readonly #logsToRetry: ReplicaId[] = [];
   readonly #passageOf: Gate["passes"];
   readonly #needsNamed: boolean;
 
@@ -87,7 +87,7 @@ export class Delivery {
     this.#vector = new Map(applied.vector);
     this.#frontier = new Map(applied.frontier.map(({ replica, seq }) => [replica, seq]));
     this.#lamport = applied.lamport;
-    this.#outCount = entriesWithin(applied.vector);
+    this.#deliveredCount = entriesWithin(applied.vector);
     this.#passageOf = passes;
     for (const replica of this.#vector.keys()) this.know(replica);
   }
@@ -103,7 +103,7 @@ export class Delivery {
   }
 
   appliedTo(replica: ReplicaId): number {
-    return this.#vector.get(replica) ?? this.#begins.get(replica) ?? 0;
+    return this.#vector.get(replica) ?? this.#branchPoints.get(replica) ?? 0;
   }
 
   /** The sequence number that follows this log's delivered and queued entries. */
@@ -120,19 +120,20 @@ export class Delivery {
     const next = this.#queues.get(replica)?.[0];
     if (next === undefined) return false;
     // No authorised writer depends on it, and its own dependencies may be held back forever.
-    const isInVain = !this.#callsOut(next) && typeof this.#resolve(next, () => {}) !== "object";
-    return isInVain || !this.#passes(next) || !this.#isTimely(next);
+    const mayNeverResolve =
+      !this.#releasesDependencies(next) && typeof this.#resolve(next, () => {}) !== "object";
+    return mayNeverResolve || !this.#passes(next) || !this.#hasPlausibleLamport(next);
   }
 
   /** The queued payload bytes of one log, or of all logs. */
   waitingBytes(replica?: ReplicaId): number {
-    return replica === undefined ? this.#bytesInAll : (this.#bytes.get(replica) ?? 0);
+    return replica === undefined ? this.#totalBytes : (this.#bytes.get(replica) ?? 0);
   }
 
   /** Registers a log so that dependencies can refer to it. Pass `branch` if the log is a branch. */
   know(replica: ReplicaId, branch?: Branch): void {
-    if (branch !== undefined && !this.#begins.has(replica)) {
-      this.#begins.set(replica, branch.seq - 1);
+    if (branch !== undefined && !this.#branchPoints.has(replica)) {
+      this.#branchPoints.set(replica, branch.seq - 1);
       this.#signers.set(replica, branch.signer);
       const others = this.#branches.get(branch.signer) ?? [];
       this.#branches.set(branch.signer, [...others, replica].sort());
@@ -157,7 +158,7 @@ export class Delivery {
   }
 
   #count(replica: ReplicaId, bytes: number): void {
-    this.#bytesInAll += bytes;
+    this.#totalBytes += bytes;
     this.#bytes.set(replica, (this.#bytes.get(replica) ?? 0) + bytes);
   }
 
@@ -171,7 +172,7 @@ export class Delivery {
     for (const replica of toTry) {
       const before = delivered.length;
       const missing = this.#takeFrom(replica, delivered, countMax);
-      toTry.push(...this.#called.splice(0));
+      toTry.push(...this.#logsToRetry.splice(0));
       if (missing !== undefined) waiting.set(missing, [...(waiting.get(missing) ?? []), replica]);
       if (delivered.length === before) continue;
       const signer = this.#signerOf(replica);
@@ -193,11 +194,11 @@ export class Delivery {
       const entry = queue[0];
       if (entry === undefined || !this.#passes(entry)) break;
       const resolved = this.#resolve(entry, (log, seq) => {
-        if (this.#callsOut(entry)) this.#buildOn(log, seq);
+        if (this.#releasesDependencies(entry)) this.#buildOn(log, seq);
       });
       if (typeof resolved !== "object") return resolved;
       // Checked last, because delivering the dependencies raises the bound.
-      if (!this.#isTimely(entry)) break;
+      if (!this.#hasPlausibleLamport(entry)) break;
       queue.shift();
       this.#count(replica, -bytesOf(entry));
       delivered.push(this.#deliver(entry, resolved));
@@ -206,8 +207,8 @@ export class Delivery {
     return undefined;
   }
 
-  #isTimely({ plain }: OpenedEntry): boolean {
-    return (plain?.lamport ?? 0) <= lamportAfter(this.#outCount);
+  #hasPlausibleLamport({ plain }: OpenedEntry): boolean {
+    return (plain?.lamport ?? 0) <= lamportLimitAfter(this.#deliveredCount);
   }
 
   #passes(entry: OpenedEntry): boolean {
@@ -216,12 +217,12 @@ export class Delivery {
   }
 
   /** Whether this entry releases its dependencies from the gate (invariant 5). */
-  #callsOut(entry: OpenedEntry): boolean {
+  #releasesDependencies(entry: OpenedEntry): boolean {
     if (this.#passageOf(entry) === "through") return true;
     // After a fork, a dependency does not say which branch's entry it means.
     const branches = this.#branches.get(this.#signerOf(entry.replica)) ?? [];
-    const isOneOfTwo = branches.some((each) => entry.seq > (this.#begins.get(each) ?? 0));
-    return this.#isBuiltOn(entry) && !isOneOfTwo;
+    const isAmbiguous = branches.some((each) => entry.seq > (this.#branchPoints.get(each) ?? 0));
+    return this.#isBuiltOn(entry) && !isAmbiguous;
   }
 
   #isBuiltOn({ replica, seq }: OpenedEntry): boolean {
@@ -233,7 +234,7 @@ export class Delivery {
     if ((this.#builtOn.get(signer) ?? 0) >= seq) return;
     this.#builtOn.set(signer, seq);
     const logs = [signer, ...(this.#branches.get(signer) ?? [])];
-    this.#called.push(...logs.filter((log) => this.#queues.has(log)));
+    this.#logsToRetry.push(...logs.filter((log) => this.#queues.has(log)));
   }
 
   /**
@@ -246,17 +247,17 @@ export class Delivery {
     entries: readonly OpenedEntry[],
     shownTo: (replica: ReplicaId) => number,
   ): DeliveredEntry[] {
-    const foreseen: DeliveredEntry[] = [];
+    const predicted: DeliveredEntry[] = [];
     for (const entry of entries) {
       const { replica, seq, plain } = entry;
-      const isNext = seq === shownTo(replica) + 1 + foreseen.length;
+      const isNext = seq === shownTo(replica) + 1 + predicted.length;
       if (!isNext || plain === undefined || this.#passageOf(entry) !== "through") break;
       const resolved = this.#resolve(entry, () => {});
-      if (typeof resolved !== "object" || !this.#isTimely(entry)) break;
+      if (typeof resolved !== "object" || !this.#hasPlausibleLamport(entry)) break;
       if (resolved.deps.some((dep) => dep.seq > shownTo(dep.replica))) break;
-      foreseen.push({ entry, ...resolved, lamport: plain.lamport });
+      predicted.push({ entry, ...resolved, lamport: plain.lamport });
     }
-    return foreseen;
+    return predicted;
   }
 
   /**
@@ -277,7 +278,7 @@ export class Delivery {
       // A prefix collision takes 2^32 replicas or brute force. Waiting for all matches is always
       // safe.
       for (const replica of named) {
-        const one = this.#outAs(replica, seq);
+        const one = this.#findDeliveredLog(replica, seq);
         if (one === undefined || (this.#needsNamed && !this.#vector.has(replica))) {
           waitsFor(replica, seq);
           return this.#signerOf(replica);
@@ -293,12 +294,12 @@ export class Delivery {
    * Finds a log whose entry `seq` was delivered. It tries `replica` first, then the other logs of
    * the same signer, because the entry may have moved to a branch.
    */
-  #outAs(replica: ReplicaId, seq: number): ReplicaId | undefined {
-    const isOut = (log: ReplicaId): boolean => (this.#vector.get(log) ?? 0) >= seq;
-    if (isOut(replica)) return replica;
+  #findDeliveredLog(replica: ReplicaId, seq: number): ReplicaId | undefined {
+    const isDelivered = (log: ReplicaId): boolean => (this.#vector.get(log) ?? 0) >= seq;
+    if (isDelivered(replica)) return replica;
     const signer = this.#signerOf(replica);
     const branches = this.#branches.get(signer);
-    return branches && [signer, ...branches].find(isOut);
+    return branches && [signer, ...branches].find(isDelivered);
   }
 
   #signerOf(replica: ReplicaId): ReplicaId {
@@ -307,7 +308,7 @@ export class Delivery {
 
   #deliver(entry: OpenedEntry, { deps, named }: Resolved): DeliveredEntry {
     const { replica, seq } = entry;
-    this.#outCount += seq - (this.#vector.get(replica) ?? 0);
+    this.#deliveredCount += seq - (this.#vector.get(replica) ?? 0);
     this.#vector.set(replica, seq);
     for (const dependency of deps) {
       const head = this.#frontier.get(dependency.replica);
@@ -326,22 +327,26 @@ export class Delivery {
 }
 
 /**
- * Returns the state for restarting delivery at `begun`; later entries are then delivered again. It
+ * Returns the state for restarting delivery at `restart`; later entries are then delivered again. It
  * keeps the old frontier and Lamport time, so entries written meanwhile still depend on everything
  * delivered before.
  */
-export function comingAnew(before: AppliedState, begun: AppliedState, split?: Split): AppliedState {
-  const frontier = new Map(begun.frontier.map(({ replica, seq }) => [replica, seq]));
+export function stateForRedelivery(
+  before: AppliedState,
+  restart: AppliedState,
+  split?: Split,
+): AppliedState {
+  const frontier = new Map(restart.frontier.map(({ replica, seq }) => [replica, seq]));
   for (const { replica, seq } of before.frontier) {
     const isOfBranch = replica === split?.replica && seq >= split.branch.seq;
     const log = isOfBranch ? split.into : replica;
-    const known = Math.max(begun.vector.get(log) ?? 0, frontier.get(log) ?? 0);
+    const known = Math.max(restart.vector.get(log) ?? 0, frontier.get(log) ?? 0);
     if (seq > known) frontier.set(log, seq);
   }
   return {
-    ...begun,
+    ...restart,
     frontier: [...frontier].map(([replica, seq]) => ({ replica, seq })),
-    lamport: Math.max(before.lamport, begun.lamport),
+    lamport: Math.max(before.lamport, restart.lamport),
   };
 }
 
@@ -364,3 +369,6 @@ export function readyOf(
     ...ifBranch(entry.branch),
   };
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { stateForRedelivery as comingAnew };

@@ -99,7 +99,7 @@ export class DeviceLog implements LogStore, RepairableStore {
   async split(space: SpaceTag, split: Split): Promise<SplitOff> {
     return this.#kv.write(appendingStores, "strict", async (tx) => {
       const off = await splitLog(tx, this.#suite, space, split);
-      return off.kind === "moved" ? off : keepProof(tx, this.#suite, space, split, off);
+      return off.kind === "moved" ? off : putForkProof(tx, this.#suite, space, split, off);
     });
   }
 
@@ -112,17 +112,18 @@ export class DeviceLog implements LogStore, RepairableStore {
     return this.#kv.read([stores.heads, stores.segments], async (tx) => {
       const head = await headRow(tx, space, replica);
       if (head === undefined || first < head.from || first > head.to) return undefined;
-      const cut = new Cut(first, bytesMax);
+      const collector = new RunCollector(first, bytesMax);
       const log = { tx, suite: this.#suite, space, replica, head };
       try {
         for await (const { runs } of segmentsFrom(log, first, head.to)) {
-          for (const run of runs) if (!cut.take(run)) return cut.run(replica, head.branch);
+          for (const run of runs)
+            if (!collector.take(run)) return collector.run(replica, head.branch);
         }
       } catch (error) {
         // Entries before the corruption are still valid.
-        if (!(error instanceof DamagedEntries) || cut.isEmpty) throw error;
+        if (!(error instanceof DamagedEntries) || collector.isEmpty) throw error;
       }
-      return cut.run(replica, head.branch);
+      return collector.run(replica, head.branch);
     });
   }
 
@@ -250,13 +251,13 @@ export async function appendRuns(
   runs: readonly VerifiedRun[],
 ): Promise<Appended[]> {
   const replicas = [...new Set(runs.map(({ replica }) => replica))];
-  const growing = await Promise.all(
+  const appenders = await Promise.all(
     replicas.map(async (replica) => {
-      const log = await GrowingLog.load(tx, suite, space, replica);
+      const log = await LogAppender.load(tx, suite, space, replica);
       return [replica, log] as const;
     }),
   );
-  const logs = new Map(growing);
+  const logs = new Map(appenders);
   const outcomes: Appended[] = [];
   for (const run of runs) {
     const log = logs.get(run.replica);
@@ -270,7 +271,7 @@ export async function appendRuns(
 /**
  * After a split, stores the run that proves the branch conflicts with the rest of the original log.
  */
-export async function keepProof<Off extends SplitOff>(
+export async function putForkProof<Off extends SplitOff>(
   tx: Writing,
   suite: VerifyingSuite,
   space: SpaceTag,
@@ -293,7 +294,7 @@ function baseAndBranch(
 }
 
 /** Appends to one log within one transaction. `flush` writes the last segment and the head. */
-class GrowingLog {
+class LogAppender {
   readonly #tx: Writing;
   readonly #suite: VerifyingSuite;
   readonly #space: SpaceTag;
@@ -323,14 +324,14 @@ class GrowingLog {
     suite: VerifyingSuite,
     space: SpaceTag,
     replica: ReplicaId,
-  ): Promise<GrowingLog> {
+  ): Promise<LogAppender> {
     const head = await headRow(tx, space, replica);
     // A full tail takes no more entries, so skip the cost of reading and checking it.
     const isOpen = head && !isFull(head.tail, head.to);
     const tail = isOpen ? await segmentRow(tx, space, replica, head.tail) : undefined;
     // Entries added to a corrupted or partly repaired tail would be unreadable too.
     const whole = tail && tail.last === head?.to && isWhole(suite, tail) ? tail : undefined;
-    return new GrowingLog(tx, suite, space, replica, head, whole);
+    return new LogAppender(tx, suite, space, replica, head, whole);
   }
 
   async append(run: VerifiedRun): Promise<Appended> {
@@ -413,7 +414,7 @@ class GrowingLog {
 }
 
 /** Collects stored runs into one that ends at a signed head and stays within the limits. */
-class Cut {
+class RunCollector {
   readonly #first: number;
   readonly #bytesMax: number;
   readonly #entries: Entry[] = [];
@@ -450,3 +451,6 @@ class Cut {
     return { replica, first, entries, signature, ...ifBranch(branch) };
   }
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { putForkProof as keepProof };

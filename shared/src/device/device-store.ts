@@ -21,7 +21,7 @@ import { signerOf } from "../log/branch.ts";
 import type { Run } from "../log/entry.ts";
 import type { VerifyingSuite } from "../log/suite.ts";
 import { appendingStores, appendRuns, DeviceLog, putRegister, readHead } from "./device-log.ts";
-import { comingAnew } from "./delivery.ts";
+import { stateForRedelivery } from "./delivery.ts";
 import { modelOf, type ModelOf } from "./entry-effects.ts";
 import { beginningWith, partOf } from "./key.ts";
 import type { Durability, Kv, Reading, Writing } from "./kv.ts";
@@ -30,11 +30,11 @@ import type {
   Application,
   AppliedState,
   DeviceStore,
-  Filling,
-  Installing,
+  FillOutcome,
+  InstallOutcome,
   OwnAppend,
   ReadyEntry,
-  TakenApart,
+  SplitOutcome,
   WriterBase,
   WriterNonces,
 } from "./store.ts";
@@ -233,7 +233,7 @@ export class KvDeviceStore extends DeviceLog implements DeviceStore {
     leaderEpoch: number,
     before: AppliedState,
     installation: Installation,
-  ): Promise<Installing> {
+  ): Promise<InstallOutcome> {
     const { prepare, beginLogs, install, Forked, installedStores } = await loadInstall();
     const prepared = prepare(this.#suite, installation);
     if (isMalformed(prepared)) return "refused";
@@ -249,7 +249,7 @@ export class KvDeviceStore extends DeviceLog implements DeviceStore {
       if (applied.version !== before.version) return "moved";
       await beginLogs(tx, this.#suite, space, prepared);
       const installed = await install(tx, space, prepared, applied.version + 1);
-      tx.put(stores.applied, space, comingAnew(applied, installed));
+      tx.put(stores.applied, space, stateForRedelivery(applied, installed));
       return "applied";
     };
     try {
@@ -267,12 +267,12 @@ export class KvDeviceStore extends DeviceLog implements DeviceStore {
     split: Split,
     isOwn: boolean,
     foundation?: Installation,
-  ): Promise<TakenApart> {
+  ): Promise<SplitOutcome> {
     const { takeApart, prepare, Forked, installedStores } = await loadInstall();
     const prepared = foundation && prepare(this.#suite, foundation);
     if (prepared !== undefined && isMalformed(prepared)) return { kind: "stuck" };
     const scope = [stores.applied, stores.writers, ...appendingStores, ...installedStores];
-    const body = async (tx: Writing): Promise<TakenApart> => {
+    const body = async (tx: Writing): Promise<SplitOutcome> => {
       const applied = await appliedOf(tx, space);
       if (applied.version !== before.version) return { kind: "moved" };
       return takeApart(tx, this.#suite, space, applied, split, isOwn, prepared);
@@ -292,7 +292,7 @@ export class KvDeviceStore extends DeviceLog implements DeviceStore {
     part: Pick<PendingPart, "document" | "name">,
     bytes: Uint8Array,
     appliedAtMs: number,
-  ): Promise<Filling> {
+  ): Promise<FillOutcome> {
     const { fill, installedStores } = await loadInstall();
     const scope = [stores.applied, ...installedStores];
     return this.#asLeader(leaderEpoch, "relaxed", scope, async (tx) => {

@@ -9,7 +9,7 @@ import type { Delivered } from "../crdt/crdt.ts";
 import type { Amendment } from "../crdt/op/amendment.ts";
 import type { DocumentId, ReplicaId } from "../id/id.ts";
 import { signerOf } from "../log/branch.ts";
-import type { KeptMessage } from "./message-rows.ts";
+import type { MessageRecord } from "./message-rows.ts";
 import type { KeptOperation } from "./operation-rows.ts";
 import type { ReadyEntry } from "./store.ts";
 import type { TailUpdate } from "./tail-rows.ts";
@@ -25,7 +25,7 @@ export {
 
 /** The rows that operations produce, grouped by document, in input order. */
 export interface Effects {
-  readonly messages: ReadonlyMap<DocumentId, readonly KeptMessage[]>;
+  readonly messages: ReadonlyMap<DocumentId, readonly MessageRecord[]>;
   readonly amendments: ReadonlyMap<DocumentId, readonly Delivered<Amendment>[]>;
   readonly files: ReadonlyMap<DocumentId, readonly PlacedFile[]>;
   readonly updates: ReadonlyMap<DocumentId, readonly TailUpdate[]>;

@@ -3,8 +3,8 @@ import type { DocumentId, ReplicaId, SpaceTag } from "../id/id.ts";
 import type { VerifyingSuite } from "../log/suite.ts";
 import { amendmentStores } from "./amendment-rows.ts";
 import type { OpenedEntry } from "./delivery.ts";
-import { keepLeft } from "./expiry-rows.ts";
-import { hollowedStores, hollowSegment } from "./hollowing.ts";
+import { putRelayErasure } from "./expiry-rows.ts";
+import { erasureStores, eraseInSegment } from "./hollowing.ts";
 import { beginningWith } from "./key.ts";
 import type { Kv, Writing } from "./kv.ts";
 import { stores } from "./stores.ts";
@@ -66,8 +66,8 @@ export async function eraseEntries(
     if (mayOrder(replica)) await queueRelayErasure(kv, space, all);
     const hashes = new Map(all.map(({ seq, hash }) => [seq, hash]));
     for (const seq of hashes.keys()) {
-      const erased = await kv.write(hollowedStores, "relaxed", (tx) =>
-        hollowSegment(tx, suite, space, replica, seq, hashes),
+      const erased = await kv.write(erasureStores, "relaxed", (tx) =>
+        eraseInSegment(tx, suite, space, replica, seq, hashes),
       );
       for (const each of erased) hashes.delete(each);
     }
@@ -80,5 +80,5 @@ export const queueRelayErasure = (
   entries: readonly EntryPosition[],
 ): Promise<void> =>
   kv.write([stores.expiries], "relaxed", async (tx) => {
-    for (const entry of entries) keepLeft(tx, space, { ...entry, dueMs: 0 });
+    for (const entry of entries) putRelayErasure(tx, space, { ...entry, dueMs: 0 });
   });

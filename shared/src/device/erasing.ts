@@ -19,20 +19,20 @@ import {
 import type { DocumentId, SpaceTag } from "../id/id.ts";
 import { DamagedEntries } from "../log/damage.ts";
 import { clockKind } from "../log/plain.ts";
-import { keepAmendment, removeAmendment } from "./amendment-rows.ts";
+import { putAmendment, removeAmendment } from "./amendment-rows.ts";
 import { type MessageColumns, packMessages, unpackMessages } from "./columns.ts";
 import { deleteCovered } from "./covered-rows.ts";
 import type { OpenedEntry } from "./delivery.ts";
 import { queuedErasures } from "./erasure-queue.ts";
 import { disappears, type ExpiringOptions, openStored } from "./expiring.ts";
-import { keepLeft } from "./expiry-rows.ts";
-import { hollowedStores, hollowIn, undo, undoneStores } from "./hollowing.ts";
+import { putRelayErasure } from "./expiry-rows.ts";
+import { erasureStores, eraseEntryBody, undo, undoneStores } from "./hollowing.ts";
 import { beginningWith, partOf } from "./key.ts";
 import type { Key, Kv, Writing } from "./kv.ts";
 import { insertMessages, messagesAt } from "./message-rows.ts";
 import { ReadModels } from "./read-models.ts";
 import { stores } from "./stores.ts";
-import { forgetWords } from "./word-rows.ts";
+import { invalidateSearchIndex } from "./word-rows.ts";
 
 /** Everything that this device holds of one deleted message. */
 export interface Erased {
@@ -161,7 +161,7 @@ async function carryOut(
   const { kv, keyring, mayOrder, beforeErasing, onErased } = options;
   const { suite, space } = keyring;
   for (const erased of found) if (!(await beforeErasing(erased))) return false;
-  const scope = [stores.expiries, stores.pending, ...hollowedStores, ...undoneStores];
+  const scope = [stores.expiries, stores.pending, ...erasureStores, ...undoneStores];
   const isDone = await kv.write(scope, "relaxed", async (tx) => {
     // The read models may have been replaced meanwhile, by a snapshot or after a fork.
     const parts = { ...beginningWith(space, partOf<DocumentId>(queued, 2)), limit: 1 };
@@ -171,11 +171,12 @@ async function carryOut(
     for (const erased of found) {
       for (const entry of erased.entries) {
         const { replica, seq, hash, plain } = entry;
-        await hollowIn(tx, suite, space, replica, seq, hash);
+        await eraseEntryBody(tx, suite, space, replica, seq, hash);
         deleteCovered(tx, space, entry);
         // Expiry skips erased entries, so it would never remove the placeholder.
         if (plain !== undefined && disappears(entry)) await undo(tx, space, entry, plain);
-        if (mayOrder?.(replica) === true) keepLeft(tx, space, { replica, seq, hash, dueMs: 0 });
+        if (mayOrder?.(replica) === true)
+          putRelayErasure(tx, space, { replica, seq, hash, dueMs: 0 });
       }
       await replaceRows(tx, space, erased, nowMs);
     }
@@ -201,11 +202,11 @@ async function replaceRows(
     else await insertMessages(tx, space, channel, [{ ...placeholder, appliedAtMs }]);
     if (parent !== undefined) {
       const op = { kind: "answer", message: parent } as const;
-      keepAmendment(tx, space, channel, { id: { ...id, index: id.index + 1 }, lamport, op });
+      putAmendment(tx, space, channel, { id: { ...id, index: id.index + 1 }, lamport, op });
     }
     tx.put(stores.expiries, [space, doneErasures, orderKey(erasure)], id);
   }
-  await forgetWords(tx, space, channel, [message.lamport]);
+  await invalidateSearchIndex(tx, space, channel, [message.lamport]);
 }
 
 async function clearText(

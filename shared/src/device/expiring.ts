@@ -8,15 +8,21 @@
  */
 import { expiryOf } from "../chat/amendment.ts";
 import { seqOf, type VersionVector } from "../clock/version-vector.ts";
-import { dayMs, saidToExpireAtMs } from "../crdt/op/expiry.ts";
+import { dayMs, claimedExpiryMs } from "../crdt/op/expiry.ts";
 import type { Keyring } from "../crypto/keyring.ts";
 import type { ReplicaId } from "../id/id.ts";
 import { DamagedEntries } from "../log/damage.ts";
 import { clockKind, type Plain } from "../log/plain.ts";
 import { deleteCovered, readCovered } from "./covered-rows.ts";
 import type { OpenedEntry } from "./delivery.ts";
-import { type DueEntry, dueEntries, forgetExpiry, keepLeft, putOff } from "./expiry-rows.ts";
-import { canBeHollow, hollowedStores, hollowIn, undo, undoneStores } from "./hollowing.ts";
+import {
+  type DueEntry,
+  dueEntries,
+  deleteExpiry,
+  putRelayErasure,
+  postponeExpiry,
+} from "./expiry-rows.ts";
+import { isErasableEntry, erasureStores, eraseEntryBody, undo, undoneStores } from "./hollowing.ts";
 import type { Kv } from "./kv.ts";
 import { openHeld } from "./opening.ts";
 import type { DeviceStore } from "./store.ts";
@@ -38,7 +44,7 @@ export interface ExpiringOptions {
 }
 
 /** Entries erased per transaction. Small batches let views update and other tabs write. */
-const atOnce = 64;
+const batchSize = 64;
 /** The read-ahead for one entry, because the following entries are usually due too. */
 const runBytes = 16_384;
 
@@ -50,13 +56,13 @@ export interface Expired {
 
 /** Whether an entry has an expiry time and can be erased. All devices get the same result. */
 export const disappears = (entry: Pick<OpenedEntry, "plain">): boolean =>
-  canBeHollow(entry) &&
+  isErasableEntry(entry) &&
   entry.plain?.operations.some((operation) => expiryOf(operation) !== undefined) === true &&
   entry.plain.operations.every(({ kind }) => kind !== clockKind);
 
 /** When a disappearing entry expires by its author's clock. */
-export const saidToGoAtMs = ({ operations }: Plain): number =>
-  Math.max(...operations.flatMap((each) => expiryOf(each) ?? []).map(saidToExpireAtMs));
+export const declaredExpiryMs = ({ operations }: Plain): number =>
+  Math.max(...operations.flatMap((each) => expiryOf(each) ?? []).map(claimedExpiryMs));
 
 /** Erases a batch of due entries, oldest first. Corrupted entries wait until they are repaired. */
 export async function expire(options: ExpiringOptions, nowMs: number): Promise<Expired> {
@@ -66,61 +72,62 @@ export async function expire(options: ExpiringOptions, nowMs: number): Promise<E
   const found = new Map<DueEntry, OpenedEntry | undefined>();
   const read = new Map<ReplicaId, readonly OpenedEntry[]>();
   for (const each of due) {
-    if (found.size === atOnce) break;
+    if (found.size === batchSize) break;
     const { replica, seq } = each;
-    const isIt = (entry: OpenedEntry) => entry.seq === seq;
-    if (read.get(replica)?.some(isIt) !== true) {
-      const opened = await opening(options, replica, seq);
+    const isWanted = (entry: OpenedEntry) => entry.seq === seq;
+    if (read.get(replica)?.some(isWanted) !== true) {
+      const opened = await openUnlessCorrupted(options, replica, seq);
       if (opened === "damaged") continue;
       read.set(replica, opened);
     }
-    found.set(each, read.get(replica)?.find(isIt));
+    found.set(each, read.get(replica)?.find(isWanted));
   }
-  const going: OpenedEntry[] = [];
-  const staying = new Map<DueEntry, number>();
+  const expiring: OpenedEntry[] = [];
+  const postponed = new Map<DueEntry, number>();
   for (const [each, entry] of found) {
     if (entry?.plain === undefined || !disappears(entry)) continue;
-    const goesAtMs = options.goesAtMs?.(entry.replica, entry.seq, saidToGoAtMs(entry.plain)) ?? 0;
-    if (goesAtMs > nowMs) staying.set(each, Math.min(goesAtMs, nowMs + dayMs));
-    else going.push(entry);
+    const goesAtMs =
+      options.goesAtMs?.(entry.replica, entry.seq, declaredExpiryMs(entry.plain)) ?? 0;
+    if (goesAtMs > nowMs) postponed.set(each, Math.min(goesAtMs, nowMs + dayMs));
+    else expiring.push(entry);
   }
-  if ((await beforeGoing?.(going)) === false) return { entries: [], isMore: true };
+  if ((await beforeGoing?.(expiring)) === false) return { entries: [], isMore: true };
   const entries = await kv.write(
-    [stores.expiries, ...hollowedStores, ...undoneStores],
+    [stores.expiries, ...erasureStores, ...undoneStores],
     "relaxed",
     async (tx) => {
-      const gone: OpenedEntry[] = [];
+      const erased: OpenedEntry[] = [];
       for (const [each, entry] of found) {
-        const untilMs = staying.get(each);
+        const untilMs = postponed.get(each);
         if (untilMs !== undefined) {
-          putOff(tx, space, each, untilMs);
+          postponeExpiry(tx, space, each, untilMs);
           continue;
         }
-        forgetExpiry(tx, space, each);
+        deleteExpiry(tx, space, each);
         if (entry?.plain === undefined || !disappears(entry)) continue;
-        await hollowIn(tx, suite, space, entry.replica, entry.seq, entry.hash);
+        await eraseEntryBody(tx, suite, space, entry.replica, entry.seq, entry.hash);
         deleteCovered(tx, space, entry);
         await undo(tx, space, entry, entry.plain);
         if (mayOrder?.(entry.replica) === true) {
           const { replica, seq, hash } = entry;
-          keepLeft(tx, space, { replica, seq, hash, dueMs: saidToGoAtMs(entry.plain) });
+          putRelayErasure(tx, space, { replica, seq, hash, dueMs: declaredExpiryMs(entry.plain) });
         }
-        gone.push(entry);
+        erased.push(entry);
       }
-      return gone;
+      return erased;
     },
   );
-  return { entries, isMore: found.size === atOnce };
+  return { entries, isMore: found.size === batchSize };
 }
 
 /**
- * Returns the unexpired disappearing entries within `vector` that satisfy `matters`. A snapshot
+ * Returns the unexpired disappearing entries within `vector` that satisfy `isRelevant`. A snapshot
  * contains neither these entries nor their expiry times.
  */
-export async function stillToGo(
+export async function unexpiredEntries(
   options: ExpiringOptions,
   vector: VersionVector,
-  matters: (entry: OpenedEntry) => boolean,
+  isRelevant: (entry: OpenedEntry) => boolean,
 ): Promise<readonly OpenedEntry[]> {
   const { space } = options.keyring;
   const all = await options.kv.read([stores.expiries], (tx) =>
@@ -132,11 +139,11 @@ export async function stillToGo(
     let readTo = 0;
     const seqs = new Set(rows.map(({ seq }) => seq).toSorted((a, b) => a - b));
     for (const seq of seqs) {
-      const opened = seq > readTo ? await opening(options, replica, seq) : [];
+      const opened = seq > readTo ? await openUnlessCorrupted(options, replica, seq) : [];
       if (opened === "damaged") continue;
       readTo = opened.at(-1)?.seq ?? readTo;
       found.push(
-        ...opened.filter((each) => seqs.has(each.seq) && disappears(each) && matters(each)),
+        ...opened.filter((each) => seqs.has(each.seq) && disappears(each) && isRelevant(each)),
       );
     }
   }
@@ -144,7 +151,7 @@ export async function stillToGo(
 }
 
 /** More rows are read than one batch erases, because some entries may be corrupted. */
-const dueMax = 16 * atOnce;
+const dueMax = 16 * batchSize;
 
 /** Like `openHeld`, but also finds a disappearing entry below the log's base. */
 export async function openStored(
@@ -159,7 +166,7 @@ export async function openStored(
   return covered === undefined ? [] : [covered];
 }
 
-async function opening(
+async function openUnlessCorrupted(
   options: ExpiringOptions,
   replica: ReplicaId,
   seq: number,
@@ -171,3 +178,6 @@ async function opening(
     throw error;
   }
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { declaredExpiryMs as saidToGoAtMs, unexpiredEntries as stillToGo };

@@ -1,6 +1,6 @@
 /**
  * Stores the schedule of disappearing entries: one row per entry, keyed by its due time.
- * expiring.ts erases the entries. A `LeftEntry` row may then take the row's place until a relay has
+ * expiring.ts erases the entries. A `PendingRelayErasure` row may then take the row's place until a relay has
  * erased the entry too.
  */
 import { dayMs, type Expiry, expiresAtMs } from "../crdt/op/expiry.ts";
@@ -17,7 +17,7 @@ export interface DueEntry {
   readonly document: DocumentId;
 }
 
-export function keepExpiry(
+export function putExpiry(
   tx: Writing,
   space: SpaceTag,
   document: DocumentId,
@@ -58,20 +58,25 @@ export const nextExpiryMs = (kv: Kv, space: SpaceTag): Promise<number | undefine
     return first && partOf<number>(first.key, 1);
   });
 
-export const forgetExpiry = (
+export const deleteExpiry = (
   tx: Writing,
   space: SpaceTag,
   { dueMs, replica, seq }: DueEntry,
 ): void => tx.delete(stores.expiries, [space, dueMs, replica, seq]);
 
 /** Reschedules the entry for `untilMs`. */
-export function putOff(tx: Writing, space: SpaceTag, entry: DueEntry, untilMs: number): void {
-  forgetExpiry(tx, space, entry);
+export function postponeExpiry(
+  tx: Writing,
+  space: SpaceTag,
+  entry: DueEntry,
+  untilMs: number,
+): void {
+  deleteExpiry(tx, space, entry);
   tx.put(stores.expiries, [space, untilMs, entry.replica, entry.seq], entry.document);
 }
 
 /** An entry that this device has erased, and that a relay presumably still stores. */
-export interface LeftEntry {
+export interface PendingRelayErasure {
   readonly replica: ReplicaId;
   readonly seq: number;
   readonly hash: Uint8Array;
@@ -79,22 +84,26 @@ export interface LeftEntry {
   readonly dueMs: number;
 }
 
-const left = "left";
+const relayErasurePrefix = "left";
 
-export const keepLeft = (
+export const putRelayErasure = (
   tx: Writing,
   space: SpaceTag,
-  { dueMs, replica, seq, hash }: LeftEntry,
-): void => tx.put(stores.expiries, [space, left, dueMs, replica, seq], hash);
+  { dueMs, replica, seq, hash }: PendingRelayErasure,
+): void => tx.put(stores.expiries, [space, relayErasurePrefix, dueMs, replica, seq], hash);
 
 /** Pending relay erasures, oldest first, limited to those due within a day of the oldest. */
-export async function leftEntries(
+export async function dueRelayErasures(
   kv: Kv,
   space: SpaceTag,
   nowMs: number,
   limit: number,
-): Promise<readonly LeftEntry[]> {
-  const range = { from: [space, left], before: [space, left, nowMs + 1], limit };
+): Promise<readonly PendingRelayErasure[]> {
+  const range = {
+    from: [space, relayErasurePrefix],
+    before: [space, relayErasurePrefix, nowMs + 1],
+    limit,
+  };
   const rows = await kv.read([stores.expiries], (tx) => tx.range(stores.expiries, range));
   const entries = rows.map(({ key, value }) => ({
     dueMs: partOf<number>(key, 2),
@@ -106,8 +115,23 @@ export async function leftEntries(
 }
 
 /** Called after a relay has erased the entries. */
-export const forgetLeft = (kv: Kv, space: SpaceTag, entries: readonly LeftEntry[]): Promise<void> =>
+export const deleteRelayErasures = (
+  kv: Kv,
+  space: SpaceTag,
+  entries: readonly PendingRelayErasure[],
+): Promise<void> =>
   kv.write([stores.expiries], "relaxed", async (tx) => {
     for (const { dueMs, replica, seq } of entries)
-      tx.delete(stores.expiries, [space, left, dueMs, replica, seq]);
+      tx.delete(stores.expiries, [space, relayErasurePrefix, dueMs, replica, seq]);
   });
+
+/** @public Former names, for programs written against earlier releases. */
+export {
+  putExpiry as keepExpiry,
+  deleteExpiry as forgetExpiry,
+  postponeExpiry as putOff,
+  type PendingRelayErasure as LeftEntry,
+  putRelayErasure as keepLeft,
+  dueRelayErasures as leftEntries,
+  deleteRelayErasures as forgetLeft,
+};

@@ -14,7 +14,7 @@ export interface ChannelFile extends PlacedFile {
   readonly channel: DocumentId;
 }
 
-export function keepFile(
+export function putFileRow(
   tx: Writing,
   space: SpaceTag,
   channel: DocumentId,
@@ -71,3 +71,6 @@ export async function filesAfter(
     channel: partOf<DocumentId>(key, 1),
   }));
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { putFileRow as keepFile };

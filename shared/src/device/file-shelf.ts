@@ -17,7 +17,7 @@ import { stores } from "./stores.ts";
 export { outgoingFiles } from "./outgoing-files.ts";
 
 /** A row of `keptFiles`. */
-export interface KeptFile {
+export interface StoredFile {
   readonly object: ObjectRef;
   /**
    * The file's state. `chosen`: attached to an unsent message. `coming`: partly downloaded.
@@ -29,12 +29,12 @@ export interface KeptFile {
 }
 
 /** Chunks written per transaction while a file is being attached. */
-export const partPieces = 4;
+export const chunksPerPart = 4;
 
-export const isWhole = (kept: KeptFile | undefined): boolean =>
+export const isWhole = (kept: StoredFile | undefined): boolean =>
   kept !== undefined && kept.as !== "coming";
 
-export class FileShelf {
+export class DeviceFileStore {
   readonly #kv: Kv;
   readonly #space: SpaceTag;
 
@@ -57,12 +57,12 @@ export class FileShelf {
   }
 
   /**
-   * Stores the next `partPieces` chunks of a file that is being attached. Each part has its own row
+   * Stores the next `chunksPerPart` chunks of a file that is being attached. Each part has its own row
    * until the file is complete, so an abandoned file is cleaned up like any unsent attachment.
    */
   async putPart(pieces: readonly Blob[], atMs: number): Promise<void> {
     const chunks = pieces.map(({ id }) => id);
-    const part: KeptFile = { object: { ...nothing, chunks }, as: "chosen", atMs };
+    const part: StoredFile = { object: { ...emptyObject, chunks }, as: "chosen", atMs };
     await this.#kv.write([stores.keptFiles, stores.pieces], "relaxed", async (tx) => {
       for (const { id, bytes } of pieces) tx.put(stores.pieces, [this.#space, id], bytes);
       tx.put(stores.keptFiles, [this.#space, nameOfObject(part.object)], part);
@@ -78,7 +78,7 @@ export class FileShelf {
       for (const part of partsOf(object)) {
         tx.delete(stores.keptFiles, [this.#space, nameOfObject(part)]);
       }
-      const kept: KeptFile = { object, as: "chosen", atMs };
+      const kept: StoredFile = { object, as: "chosen", atMs };
       tx.put(stores.keptFiles, [this.#space, nameOfObject(object)], kept);
     });
   }
@@ -119,28 +119,28 @@ export class FileShelf {
       tx.delete(stores.pieces, [this.#space, piece]);
       tx.delete(stores.outgoing, name);
       if ((await tx.get(stores.keptFiles, name)) === undefined) return;
-      tx.put(stores.keptFiles, name, { object, as: "coming", atMs } satisfies KeptFile);
+      tx.put(stores.keptFiles, name, { object, as: "coming", atMs } satisfies StoredFile);
     });
   }
 
   /** Stores the file's row with strict durability, which also flushes the chunks stored before. */
-  async keep(file: KeptFile): Promise<void> {
+  async keep(file: StoredFile): Promise<void> {
     await this.#kv.write([stores.keptFiles], "strict", async (tx) => {
       tx.put(stores.keptFiles, [this.#space, nameOfObject(file.object)], file);
     });
   }
 
-  async kept(name: BlobId): Promise<KeptFile | undefined> {
+  async kept(name: BlobId): Promise<StoredFile | undefined> {
     return this.#kv.read([stores.keptFiles], async (tx) => {
       const row = await tx.get(stores.keptFiles, [this.#space, name]);
-      return row as KeptFile | undefined;
+      return row as StoredFile | undefined;
     });
   }
 
-  async all(): Promise<readonly KeptFile[]> {
+  async all(): Promise<readonly StoredFile[]> {
     return this.#kv.read([stores.keptFiles], async (tx) => {
       const rows = await tx.range(stores.keptFiles, beginningWith(this.#space));
-      return rows.map(({ value }) => value as KeptFile);
+      return rows.map(({ value }) => value as StoredFile);
     });
   }
 
@@ -153,10 +153,10 @@ export class FileShelf {
       const rows = await Promise.all(
         objects.map((object) => tx.get(stores.keptFiles, [this.#space, nameOfObject(object)])),
       );
-      const lost = objects.filter((_, at) => !isWhole(rows[at] as KeptFile | undefined));
+      const lost = objects.filter((_, at) => !isWhole(rows[at] as StoredFile | undefined));
       if (lost.length > 0) return lost;
       for (const object of objects) {
-        const kept: KeptFile = { object, as: "whole", atMs };
+        const kept: StoredFile = { object, as: "whole", atMs };
         tx.put(stores.keptFiles, [this.#space, nameOfObject(object)], kept);
         tx.put(stores.outgoing, [this.#space, nameOfObject(object)], object);
       }
@@ -169,8 +169,8 @@ export class FileShelf {
     await this.#kv.write([stores.keptFiles, stores.outgoing], "strict", async (tx) => {
       for (const object of objects) {
         const name = [this.#space, nameOfObject(object)];
-        if (!isWhole((await tx.get(stores.keptFiles, name)) as KeptFile | undefined)) continue;
-        const kept: KeptFile = { object, as: "chosen", atMs };
+        if (!isWhole((await tx.get(stores.keptFiles, name)) as StoredFile | undefined)) continue;
+        const kept: StoredFile = { object, as: "chosen", atMs };
         tx.put(stores.keptFiles, name, kept);
         tx.delete(stores.outgoing, name);
       }
@@ -199,14 +199,14 @@ export class FileShelf {
    */
   async drop(
     { chunks }: Pick<ObjectRef, "chunks">,
-    only?: KeptFile["as"],
+    only?: StoredFile["as"],
     others?: ReadonlySet<BlobId>,
   ): Promise<void> {
     if (chunks.length === 0) return;
     const name = nameOfObject({ chunks });
     const scope = [stores.keptFiles, stores.outgoing, stores.pieces];
     await this.#kv.write(scope, "relaxed", async (tx) => {
-      const kept = (await tx.get(stores.keptFiles, [this.#space, name])) as KeptFile | undefined;
+      const kept = (await tx.get(stores.keptFiles, [this.#space, name])) as StoredFile | undefined;
       if (only !== undefined && kept?.as !== only) return;
       tx.delete(stores.keptFiles, [this.#space, name]);
       tx.delete(stores.outgoing, [this.#space, name]);
@@ -216,26 +216,34 @@ export class FileShelf {
   }
 }
 
-const nothing = { key: new Uint8Array(), size: 0 };
+const emptyObject = { key: new Uint8Array(), size: 0 };
 
 function* partsOf({ chunks }: Pick<ObjectRef, "chunks">): Generator<Pick<ObjectRef, "chunks">> {
-  for (let at = 0; at < chunks.length; at += partPieces) {
-    yield { chunks: chunks.slice(at, at + partPieces) };
+  for (let at = 0; at < chunks.length; at += chunksPerPart) {
+    yield { chunks: chunks.slice(at, at + chunksPerPart) };
   }
 }
 
 /** The blob store that serves other devices: snapshot chunks and file chunks. */
-export const lendingFiles = (
+export const withFileChunks = (
   snapshots: BlobShelf,
-  files: FileShelf,
-  onLent: (piece: BlobId) => void,
+  files: DeviceFileStore,
+  onChunkRequested: (piece: BlobId) => void,
 ): BlobShelf => ({
   put: (bytes) => snapshots.put(bytes),
   get: async (blob) => {
     const held = await snapshots.get(blob);
     if (held !== undefined) return held;
-    onLent(blob);
+    onChunkRequested(blob);
     return files.piece(blob);
   },
   keep: (blobs) => files.lacking(blobs),
 });
+
+/** @public Former names, for programs written against earlier releases. */
+export {
+  DeviceFileStore as FileShelf,
+  type StoredFile as KeptFile,
+  chunksPerPart as partPieces,
+  withFileChunks as lendingFiles,
+};

@@ -4,7 +4,7 @@ import { nobleSuite } from "../crypto/noble-suite.ts";
 import { sealObject } from "../crypto/sealed-object.ts";
 import { blobId, spaceTag } from "../id/id.ts";
 import type { BlobAnswer, BlobRequest } from "../sync/blob-line.ts";
-import { FileShelf } from "./file-shelf.ts";
+import { DeviceFileStore } from "./file-shelf.ts";
 import { FileTransfers } from "./file-transfers.ts";
 import { KvFailure } from "./kv.ts";
 import { MemoryDisk } from "./memory-kv.ts";
@@ -24,7 +24,10 @@ function open(
 ) {
   const relay = { isClosed: false, withRelay: true, keeps: true, mode } as const;
   const onDone = vi.fn<() => void>();
-  const shelf = new FileShelf(new MemoryDisk(deviceStores).open(), spaceTag(new Uint8Array(16)));
+  const shelf = new DeviceFileStore(
+    new MemoryDisk(deviceStores).open(),
+    spaceTag(new Uint8Array(16)),
+  );
   const transfers = new FileTransfers({
     clock,
     suite,

@@ -12,14 +12,14 @@ import type { ObjectRef } from "../crypto/sealed-object.ts";
 import type { Suite } from "../crypto/suite.ts";
 import type { Clock } from "../env.ts";
 import type { BlobId } from "../id/id.ts";
-import { blobListMax, pieceIdOf } from "../log/blob.ts";
+import { blobListMax, fileChunkIdOf } from "../log/blob.ts";
 import { codes } from "../protocol/codes.ts";
 import type { Session } from "../sync/session.ts";
-import type { FileShelf } from "./file-shelf.ts";
+import type { DeviceFileStore } from "./file-shelf.ts";
 import { KvFailure } from "./kv.ts";
 
 /** Why a transfer is stalled. */
-export type Standstill =
+export type StallReason =
   /** No suitable peer is connected. */
   | "offline"
   /** No connected peer has the whole file. */
@@ -43,18 +43,22 @@ export interface Transfer {
   readonly bytes: number;
   readonly size: number;
   /** Why the transfer is stalled. Undefined while it is running or queued. */
-  readonly stands: Standstill | undefined;
+  readonly stands: StallReason | undefined;
 }
 
-type Party = Pick<Session, "isClosed" | "withRelay" | "keeps" | "mode" | "askForBlob">;
+type TransferPeer = Pick<Session, "isClosed" | "withRelay" | "keeps" | "mode" | "askForBlob">;
 
 export interface FileTransfersOptions {
   readonly clock: Clock;
   readonly suite: Pick<Suite, "hash" | "hashLong">;
-  readonly shelf: FileShelf;
-  readonly sessions: () => Iterable<Party>;
+  readonly shelf: DeviceFileStore;
+  readonly sessions: () => Iterable<TransferPeer>;
   /** Called when a transfer completes. @param source the peer that supplied the last chunk. */
-  readonly onDone: (object: ObjectRef, way: Transfer["way"], source: Party | undefined) => void;
+  readonly onDone: (
+    object: ObjectRef,
+    way: Transfer["way"],
+    source: TransferPeer | undefined,
+  ) => void;
   /** Called when another device has a complete copy of a file that no relay has yet. */
   readonly onShared: (object: ObjectRef) => void;
   readonly onChanged: () => void;
@@ -67,28 +71,28 @@ interface Job {
   pieces: number;
   /** Consecutive failures since a peer last connected. */
   failures: number;
-  stands: Standstill | undefined;
+  stands: StallReason | undefined;
   isMoving: boolean;
   againAtMs: number;
   isLeft: boolean;
   isShared: boolean;
   /** The peer that supplied the last chunk, which is asked first for the next. */
-  source: Party | undefined;
+  source: TransferPeer | undefined;
 }
 
 /** Concurrent transfers per direction, so that a photo does not wait behind a video. */
-const jobsAtOnce = 3;
+const concurrentJobsMax = 3;
 /** The most transfers reported to the UI. A device that downloads everything has thousands. */
-const factsMax = 500;
+const reportedTransfersMax = 500;
 /** Concurrent chunks per file. A chunk is 192 KiB, over the socket or HTTP. */
-const piecesAtOnce = 4;
+const concurrentChunksMax = 4;
 /** The first retry delay for uploads. It doubles with each failure. */
-const againAfterMs = 15_000;
+const uploadRetryMs = 15_000;
 /** The first retry delay for downloads. It is short because files follow their message. */
-const lookAgainAfterMs = 1_000;
+const downloadRetryMs = 1_000;
 const pauseMsMax = 10 * 60_000;
 /** The time allowed for another device to store a chunk that it was sent. */
-const keptAfterMs = 1_000;
+const peerStoreDelayMs = 1_000;
 
 const keyOf = (object: ObjectRef, way: Transfer["way"]): string => `${way} ${nameOfObject(object)}`;
 
@@ -96,9 +100,9 @@ export class FileTransfers {
   readonly #options: FileTransfersOptions;
   /** Keyed by direction and file, because a file may be downloaded and uploaded at once. */
   readonly #jobs = new Map<string, Job>();
-  readonly #moving = { out: 0, in: 0 };
+  readonly #running = { out: 0, in: 0 };
   /** Counts new connections. A job that fails after one was made is retried immediately. */
-  #comings = 0;
+  #connectionCount = 0;
   #closed = false;
 
   constructor(options: FileTransfersOptions) {
@@ -108,7 +112,9 @@ export class FileTransfers {
   /** The status of the newest transfers. It is limited because every change is sent to all tabs. */
   get facts(): ReadonlyMap<BlobId, Transfer> {
     const facts = new Map<BlobId, Transfer>();
-    for (const { object, way, pieces, stands } of [...this.#jobs.values()].slice(-factsMax)) {
+    for (const { object, way, pieces, stands } of [...this.#jobs.values()].slice(
+      -reportedTransfersMax,
+    )) {
       const { size, chunks } = object;
       facts.set(nameOfObject(object), {
         way,
@@ -142,7 +148,7 @@ export class FileTransfers {
       if (job === undefined) continue;
       job.isLeft = true;
       // Free the slot now, although the job's requests may still be pending.
-      if (job.isMoving) this.#moving[way]--;
+      if (job.isMoving) this.#running[way]--;
       this.#jobs.delete(keyOf(object, way));
     }
     this.#options.onChanged();
@@ -151,12 +157,12 @@ export class FileTransfers {
 
   /** Retries all stalled transfers. Called when a peer connects or the user asks for a retry. */
   connected(): void {
-    this.#comings++;
+    this.#connectionCount++;
     for (const job of this.#jobs.values()) {
       job.failures = 0;
       job.againAtMs = Number.NEGATIVE_INFINITY;
     }
-    this.#tryAnew();
+    this.#retryDue();
   }
 
   /**
@@ -167,7 +173,7 @@ export class FileTransfers {
     const { clock, onChanged } = this.#options;
     for (const job of this.#jobs.values()) {
       if (job.way !== "out" || job.isShared || job.object.chunks.at(-1) !== piece) continue;
-      job.againAtMs = Math.min(job.againAtMs, clock.now() + keptAfterMs);
+      job.againAtMs = Math.min(job.againAtMs, clock.now() + peerStoreDelayMs);
       onChanged();
     }
   }
@@ -176,7 +182,7 @@ export class FileTransfers {
     let wake = Number.POSITIVE_INFINITY;
     for (const job of this.#jobs.values()) {
       // A job that waits for a slot starts when another job ends, so it needs no timer.
-      if (job.isMoving || this.#moving[job.way] === jobsAtOnce) continue;
+      if (job.isMoving || this.#running[job.way] === concurrentJobsMax) continue;
       if (job.stands !== undefined) wake = Math.min(wake, job.againAtMs);
     }
     return wake;
@@ -186,13 +192,13 @@ export class FileTransfers {
     if (this.#closed) return;
     const now = this.#options.clock.now();
     for (const way of ["out", "in"] as const) {
-      const places = jobsAtOnce - this.#moving[way];
-      if (places === 0) continue;
+      const freeSlots = concurrentJobsMax - this.#running[way];
+      if (freeSlots === 0) continue;
       [...this.#jobs.values()]
         .filter((job) => job.way === way && !job.isMoving && job.againAtMs <= now)
         .sort((a, b) => a.object.size - b.object.size)
-        .slice(0, places)
-        .forEach((job) => void this.#move(job));
+        .slice(0, freeSlots)
+        .forEach((job) => void this.#run(job));
     }
   }
 
@@ -220,14 +226,14 @@ export class FileTransfers {
     this.tick();
   }
 
-  async #move(job: Job): Promise<void> {
+  async #run(job: Job): Promise<void> {
     const { clock, onDone, onChanged, onBug } = this.#options;
     job.isMoving = true;
-    this.#moving[job.way]++;
-    const comings = this.#comings;
-    let end: Standstill | undefined;
+    this.#running[job.way]++;
+    const connectionCount = this.#connectionCount;
+    let end: StallReason | undefined;
     try {
-      end = job.way === "out" ? await this.#bring(job) : await this.#take(job);
+      end = job.way === "out" ? await this.#upload(job) : await this.#download(job);
     } catch (error) {
       end = "offline";
       if (!(error instanceof KvFailure)) onBug(error);
@@ -235,24 +241,24 @@ export class FileTransfers {
     }
     job.isMoving = false;
     if (job.isLeft) return;
-    this.#moving[job.way]--;
+    this.#running[job.way]--;
     job.stands = end;
-    const isNews = comings !== this.#comings;
-    const firstMs = job.way === "in" ? lookAgainAfterMs : againAfterMs;
+    const hasNewConnection = connectionCount !== this.#connectionCount;
+    const firstMs = job.way === "in" ? downloadRetryMs : uploadRetryMs;
     const pauseMs = Math.min(pauseMsMax, firstMs * 2 ** job.failures);
-    job.failures = isNews ? 0 : job.failures + 1;
-    job.againAtMs = isNews ? Number.NEGATIVE_INFINITY : clock.now() + pauseMs;
+    job.failures = hasNewConnection ? 0 : job.failures + 1;
+    job.againAtMs = hasNewConnection ? Number.NEGATIVE_INFINITY : clock.now() + pauseMs;
     if (end === undefined) {
       this.#jobs.delete(keyOf(job.object, job.way));
       onDone(job.object, job.way, job.source);
     }
     onChanged();
-    if (isNews) this.#tryAnew();
+    if (hasNewConnection) this.#retryDue();
     else this.tick();
   }
 
   /** After a new connection, starts due jobs and clears the stall reason of queued ones. */
-  #tryAnew(): void {
+  #retryDue(): void {
     this.tick();
     const waiting = [...this.#jobs.values()].filter(
       (job) =>
@@ -262,101 +268,101 @@ export class FileTransfers {
     if (waiting.length > 0) this.#options.onChanged();
   }
 
-  #parties(): Party[] {
-    const parties = [...this.#options.sessions()].filter(({ isClosed }) => !isClosed);
-    return parties.sort((a, b) => Number(b.withRelay) - Number(a.withRelay));
+  #peers(): TransferPeer[] {
+    const peers = [...this.#options.sessions()].filter(({ isClosed }) => !isClosed);
+    return peers.sort((a, b) => Number(b.withRelay) - Number(a.withRelay));
   }
 
   // Upload
 
-  async #bring(job: Job): Promise<Standstill | undefined> {
-    const relays = this.#parties().filter(({ withRelay }) => withRelay);
+  async #upload(job: Job): Promise<StallReason | undefined> {
+    const relays = this.#peers().filter(({ withRelay }) => withRelay);
     const relay = relays.find(({ mode }) => mode === "write");
     const without = relays.length === 0 ? "offline" : "read only";
-    const end = relay === undefined ? without : await this.#bringTo(relay, job);
+    const end = relay === undefined ? without : await this.#uploadTo(relay, job);
     if (end === undefined || job.isShared || job.isLeft) return end;
-    const isElsewhere = await this.#isElsewhere(job);
-    if (isElsewhere && !job.isLeft) {
+    const isOnOtherDevice = await this.#isOnOtherDevice(job);
+    if (isOnOtherDevice && !job.isLeft) {
       job.isShared = true;
       this.#options.onShared(job.object);
     }
     return end;
   }
 
-  async #isElsewhere({ object }: Job): Promise<boolean> {
-    for (const party of this.#parties()) {
-      if (party.withRelay || !party.keeps) continue;
-      const answer = await party.askForBlob({ type: "keep", blobs: object.chunks });
-      if (answer.type === "lacking" && answer.blobs.length === 0) return true;
+  async #isOnOtherDevice({ object }: Job): Promise<boolean> {
+    for (const peer of this.#peers()) {
+      if (peer.withRelay || !peer.keeps) continue;
+      const reply = await peer.askForBlob({ type: "keep", blobs: object.chunks });
+      if (reply.type === "lacking" && reply.blobs.length === 0) return true;
     }
     return false;
   }
 
-  async #bringTo(relay: Party, job: Job): Promise<Standstill | undefined> {
+  async #uploadTo(relay: TransferPeer, job: Job): Promise<StallReason | undefined> {
     const { chunks } = job.object;
     const lacking: BlobId[] = [];
     for (let at = 0; at < chunks.length; at += blobListMax) {
       const blobs = chunks.slice(at, at + blobListMax);
-      const answer = await relay.askForBlob({ type: "keep", blobs });
-      if (answer.type !== "lacking") return "offline";
-      lacking.push(...answer.blobs);
+      const reply = await relay.askForBlob({ type: "keep", blobs });
+      if (reply.type !== "lacking") return "offline";
+      lacking.push(...reply.blobs);
     }
-    this.#has(job, chunks.length - lacking.length);
-    const bring = async (): Promise<Standstill | undefined> => {
+    this.#setProgress(job, chunks.length - lacking.length);
+    const uploadWorker = async (): Promise<StallReason | undefined> => {
       for (let id = lacking.shift(); id !== undefined; id = lacking.shift()) {
-        const stands = job.isLeft ? "offline" : await this.#bringPiece(relay, id);
+        const stands = job.isLeft ? "offline" : await this.#uploadChunk(relay, id);
         if (stands !== undefined) {
           lacking.length = 0;
           return stands;
         }
-        this.#has(job, job.pieces + 1);
+        this.#setProgress(job, job.pieces + 1);
       }
       return undefined;
     };
-    const bringing = Array.from({ length: piecesAtOnce }, bring);
+    const workers = Array.from({ length: concurrentChunksMax }, uploadWorker);
     try {
-      return (await Promise.all(bringing)).find((end) => end !== undefined);
+      return (await Promise.all(workers)).find((end) => end !== undefined);
     } finally {
       // If one worker throws, wait for the others. Their progress would otherwise clear the stall
       // reason.
       lacking.length = 0;
-      await Promise.allSettled(bringing);
+      await Promise.allSettled(workers);
     }
   }
 
-  async #bringPiece(relay: Party, id: BlobId): Promise<Standstill | undefined> {
+  async #uploadChunk(relay: TransferPeer, id: BlobId): Promise<StallReason | undefined> {
     const { shelf, suite } = this.#options;
     const bytes = await shelf.piece(id);
-    if (bytes === undefined || (await pieceIdOf(suite, bytes)) !== id) return "damaged";
-    const answer = await relay.askForBlob({ type: "blob", bytes });
-    if (answer.type !== "kept") return "offline";
-    if (answer.code === codes.quota) return "no room there";
-    return answer.code === 0 ? undefined : "refused";
+    if (bytes === undefined || (await fileChunkIdOf(suite, bytes)) !== id) return "damaged";
+    const reply = await relay.askForBlob({ type: "blob", bytes });
+    if (reply.type !== "kept") return "offline";
+    if (reply.code === codes.quota) return "no room there";
+    return reply.code === 0 ? undefined : "refused";
   }
 
   // Download
 
-  async #take(job: Job): Promise<Standstill | undefined> {
+  async #download(job: Job): Promise<StallReason | undefined> {
     const { shelf, clock } = this.#options;
     const { object } = job;
     const { chunks } = object;
-    this.#has(job, await shelf.heldPieces(object, job.pieces));
+    this.#setProgress(job, await shelf.heldPieces(object, job.pieces));
     if (job.pieces === 0) await shelf.keep({ object, as: "coming", atMs: clock.now() });
     while (job.pieces < chunks.length && !job.isLeft) {
-      const next = chunks.slice(job.pieces, job.pieces + piecesAtOnce);
-      const come = await Promise.all(
-        next.map(async (id) => ({ id, bytes: await this.#piece(job, id) })),
+      const next = chunks.slice(job.pieces, job.pieces + concurrentChunksMax);
+      const fetched = await Promise.all(
+        next.map(async (id) => ({ id, bytes: await this.#fetchChunk(job, id) })),
       );
-      const here = [];
-      for (const { id, bytes } of come) {
+      const received = [];
+      for (const { id, bytes } of fetched) {
         if (bytes === undefined) break;
-        here.push({ id, bytes });
+        received.push({ id, bytes });
       }
       // The message may have been deleted meanwhile, along with the stored chunks.
       if (job.isLeft) return "offline";
-      if (here.length > 0) await shelf.put(here);
-      this.#has(job, job.pieces + here.length);
-      if (here.length < next.length) return this.#parties().length === 0 ? "offline" : "nowhere";
+      if (received.length > 0) await shelf.put(received);
+      this.#setProgress(job, job.pieces + received.length);
+      if (received.length < next.length) return this.#peers().length === 0 ? "offline" : "nowhere";
     }
     if (job.isLeft) return "offline";
     await shelf.keep({ object, as: "whole", atMs: clock.now() });
@@ -364,21 +370,21 @@ export class FileTransfers {
   }
 
   /** Fetches a chunk from any peer that has it, and verifies its hash. */
-  async #piece(job: Job, id: BlobId): Promise<Uint8Array<ArrayBuffer> | undefined> {
-    const others = this.#parties().filter((party) => party !== job.source);
+  async #fetchChunk(job: Job, id: BlobId): Promise<Uint8Array<ArrayBuffer> | undefined> {
+    const others = this.#peers().filter((peer) => peer !== job.source);
     const last = job.source?.isClosed === false ? [job.source] : [];
-    for (const party of [...last, ...others]) {
-      const answer = await party.askForBlob({ type: "get", blob: id });
-      if (answer.type !== "blob") continue;
-      if ((await pieceIdOf(this.#options.suite, answer.bytes)) === id) {
-        job.source = party;
-        return answer.bytes.slice();
+    for (const peer of [...last, ...others]) {
+      const reply = await peer.askForBlob({ type: "get", blob: id });
+      if (reply.type !== "blob") continue;
+      if ((await fileChunkIdOf(this.#options.suite, reply.bytes)) === id) {
+        job.source = peer;
+        return reply.bytes.slice();
       }
     }
     return undefined;
   }
 
-  #has(job: Job, pieces: number): void {
+  #setProgress(job: Job, pieces: number): void {
     // An automatic retry clears the stall reason only once it makes progress, so the UI does not
     // flicker.
     if (pieces > job.pieces || job.failures === 0) job.stands = undefined;
@@ -386,3 +392,6 @@ export class FileTransfers {
     if (!job.isLeft) this.#options.onChanged();
   }
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export type { StallReason as Standstill };

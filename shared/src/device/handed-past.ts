@@ -18,16 +18,16 @@ import {
   replicaId,
   type ReplicaId,
 } from "../id/id.ts";
-import type { MovedLetters } from "./version-rows.ts";
+import type { MovedTextRange } from "./version-rows.ts";
 
-export interface HandedPast {
+export interface SharedNoteHistory {
   readonly note: DocumentId;
   /** Oldest first. */
-  readonly versions: readonly HandedVersion[];
-  readonly moved: readonly MovedLetters[];
+  readonly versions: readonly SharedNoteVersion[];
+  readonly moved: readonly MovedTextRange[];
 }
 
-export interface HandedVersion {
+export interface SharedNoteVersion {
   /** The replicas whose updates produced this version from the previous one. */
   readonly by: readonly ReplicaId[];
   /** 0 for the first version that the sharing device knew. */
@@ -50,44 +50,44 @@ const notesMax = 65_536;
 const replicasMax = 3_000;
 const versionsMax = 4_096;
 /** The size limit of one object, which a reader holds in memory whole. */
-export const pastBytesMax = 33_554_432;
+export const historyBytesMax = 33_554_432;
 /**
  * Limits the expanded size of one object: the characters of every occurrence of a block, plus one
  * for each block, vector row and authorship run.
  */
-export const pastLettersMax = 16_777_216;
+export const historyCharactersMax = 16_777_216;
 
-/** How much of `pastLettersMax` a note's history uses. */
-export const lettersOf = ({ versions, moved }: HandedPast): number =>
+/** How much of `historyCharactersMax` a note's history uses. */
+export const historySizeOf = ({ versions, moved }: SharedNoteHistory): number =>
   versions.reduce(
     (sum, { blocks, vector, letters }) =>
       sum + vector.size + letters.length + blocks.reduce((all, each) => all + each.length + 1, 0),
     moved.length,
   );
 
-/** @param pasts sorted by note id. */
-export function encodePasts(pasts: readonly HandedPast[]): Uint8Array<ArrayBuffer> {
-  return new Writer().u8(format).list(pasts, writePast).finish();
+/** @param histories sorted by note id. */
+export function encodeHistories(histories: readonly SharedNoteHistory[]): Uint8Array<ArrayBuffer> {
+  return new Writer().u8(format).list(histories, writeHistory).finish();
 }
 
 /** The returned strings do not refer to `bytes`. */
-export function decodePasts(bytes: Uint8Array): readonly HandedPast[] | Malformed {
-  const pasts = decode(bytes, (reader) => {
+export function decodeHistories(bytes: Uint8Array): readonly SharedNoteHistory[] | Malformed {
+  const histories = decode(bytes, (reader) => {
     readFormat(reader);
-    let left = pastLettersMax;
+    let left = historyCharactersMax;
     const spend = (letters: number): void => {
       left -= letters;
       if (left < 0) throw new Malformed("the note history is too large", "size");
     };
-    return reader.list(notesMax, (from) => readPast(from, spend));
+    return reader.list(notesMax, (from) => readHistory(from, spend));
   });
-  if (isMalformed(pasts)) return pasts;
-  return equalBytes(encodePasts(pasts), bytes)
-    ? pasts
+  if (isMalformed(histories)) return histories;
+  return equalBytes(encodeHistories(histories), bytes)
+    ? histories
     : new Malformed("the encoding is not canonical");
 }
 
-function writePast(writer: Writer, { note, versions, moved }: HandedPast): void {
+function writeHistory(writer: Writer, { note, versions, moved }: SharedNoteHistory): void {
   const replicas = [
     ...new Set(
       versions.flatMap(({ by, from, vector, letters }) => [
@@ -98,10 +98,10 @@ function writePast(writer: Writer, { note, versions, moved }: HandedPast): void 
       ]),
     ),
   ].toSorted();
-  const placeOf = new Map(replicas.map((replica, at) => [replica, at] as const));
-  const place = (replica: ReplicaId): number => placeOf.get(replica) ?? 0;
+  const indexByReplica = new Map(replicas.map((replica, at) => [replica, at] as const));
+  const place = (replica: ReplicaId): number => indexByReplica.get(replica) ?? 0;
   /** The index plus one, or 0 for no replica. */
-  const behind = (replica: ReplicaId | undefined): number =>
+  const optionalIndex = (replica: ReplicaId | undefined): number =>
     replica === undefined ? 0 : 1 + place(replica);
   const blocks = [...new Set(versions.flatMap((version) => version.blocks))];
   const blockAt = new Map(blocks.map((block, at) => [block, at] as const));
@@ -118,10 +118,10 @@ function writePast(writer: Writer, { note, versions, moved }: HandedPast): void 
           vector.toSorted(([a], [b]) => a - b),
           (each, [replica, seq]) => each.varint(replica).varint(seq),
         )
-        .varint(behind(version.from))
+        .varint(optionalIndex(version.from))
         .list(version.blocks, (each, block) => each.varint(blockAt.get(block) ?? 0))
         .list(version.letters, (each, [count, author]) =>
-          each.varint(count).varint(behind(author)),
+          each.varint(count).varint(optionalIndex(author)),
         );
     })
     .list(moved, (to, { client, clock, length, from }) =>
@@ -129,12 +129,13 @@ function writePast(writer: Writer, { note, versions, moved }: HandedPast): void 
     );
 }
 
-function readPast(reader: Reader, spend: (letters: number) => void): HandedPast {
+function readHistory(reader: Reader, spend: (letters: number) => void): SharedNoteHistory {
   const note = documentId(reader.raw(idBytes.document));
   const replicas = reader.list(replicasMax, (from) => replicaId(from.raw(idBytes.replica)));
-  const someone = (place: number) => (place === 0 ? undefined : itemAt(replicas, place - 1));
-  const blocks = reader.list(pastBytesMax, (from) => from.text(pastBytesMax));
-  const versions = reader.list(versionsMax, (from): HandedVersion => {
+  const optionalReplica = (place: number) =>
+    place === 0 ? undefined : itemAt(replicas, place - 1);
+  const blocks = reader.list(historyBytesMax, (from) => from.text(historyBytesMax));
+  const versions = reader.list(versionsMax, (from): SharedNoteVersion => {
     const by = from.list(replicasMax, (each) => itemAt(replicas, each.varint()));
     const [fromMs, toMs] = [from.varint(), from.varint()];
     const vector = new Map(
@@ -143,19 +144,19 @@ function readPast(reader: Reader, spend: (letters: number) => void): HandedPast 
         return [itemAt(replicas, each.varint()), each.varint()] as const;
       }),
     );
-    const teller = someone(from.varint());
-    const said = from.list(pastBytesMax, (each) => {
+    const sharedBy = optionalReplica(from.varint());
+    const content = from.list(historyBytesMax, (each) => {
       const block = itemAt(blocks, each.varint());
       spend(block.length + 1);
       return block;
     });
-    const letters = from.list(pastBytesMax, (each) => {
+    const letters = from.list(historyBytesMax, (each) => {
       spend(1);
-      return [each.varint(), someone(each.varint())] as const;
+      return [each.varint(), optionalReplica(each.varint())] as const;
     });
-    return { by, fromMs, toMs, vector, from: teller, blocks: said, letters };
+    return { by, fromMs, toMs, vector, from: sharedBy, blocks: content, letters };
   });
-  const moved = reader.list(pastBytesMax, (from) => {
+  const moved = reader.list(historyBytesMax, (from) => {
     spend(1);
     const [client, clock, length] = [from.u64(), from.varint(), from.varint()];
     return { client, clock, length, from: from.u64() };
@@ -170,7 +171,7 @@ function itemAt<Item>(items: readonly Item[], at: number): Item {
 }
 
 /** One object, and the notes whose history it contains. */
-export interface PastPack {
+export interface HistoryPack {
   readonly object: ObjectRef;
   readonly notes: readonly PackedNote[];
 }
@@ -183,7 +184,7 @@ export interface PackedNote {
 
 const packsMax = 65_536;
 
-export const encodePastIndex = (packs: readonly PastPack[]): Uint8Array<ArrayBuffer> =>
+export const encodeHistoryIndex = (packs: readonly HistoryPack[]): Uint8Array<ArrayBuffer> =>
   new Writer()
     .u8(format)
     .list(packs, (to, { object, notes }) =>
@@ -193,11 +194,11 @@ export const encodePastIndex = (packs: readonly PastPack[]): Uint8Array<ArrayBuf
     )
     .finish();
 
-export const decodePastIndex = (bytes: Uint8Array): readonly PastPack[] | Malformed =>
+export const decodeHistoryIndex = (bytes: Uint8Array): readonly HistoryPack[] | Malformed =>
   decode(bytes, (reader) => {
     readFormat(reader);
     return reader.list(packsMax, (from) => ({
-      object: readObjectRef(from, pastBytesMax),
+      object: readObjectRef(from, historyBytesMax),
       notes: from.list(notesMax, (each) => ({
         note: documentId(each.raw(idBytes.document)),
         mark: each.varint(),
@@ -209,3 +210,17 @@ function readFormat(reader: Reader): void {
   const read = reader.u8();
   if (read !== format) throw new Malformed(`history format ${read} is unknown`, "version");
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export {
+  type SharedNoteHistory as HandedPast,
+  type SharedNoteVersion as HandedVersion,
+  historyBytesMax as pastBytesMax,
+  historyCharactersMax as pastLettersMax,
+  historySizeOf as lettersOf,
+  encodeHistories as encodePasts,
+  decodeHistories as decodePasts,
+  type HistoryPack as PastPack,
+  encodeHistoryIndex as encodePastIndex,
+  decodeHistoryIndex as decodePastIndex,
+};

@@ -19,7 +19,7 @@ import { fileKind } from "../chat/file.ts";
 import { orderKey } from "../chat/order-key.ts";
 import { postKind } from "../chat/post.ts";
 import type { Stamp } from "../crdt/crdt.ts";
-import { rewordedAt } from "../crdt/op/amendment.ts";
+import { textChangedAt } from "../crdt/op/amendment.ts";
 import type { DocumentId, ReplicaId, SpaceTag } from "../id/id.ts";
 import { signerOf } from "../log/branch.ts";
 import { labels } from "../log/chain.ts";
@@ -37,15 +37,15 @@ import { headRow, readSegmentWith } from "./segment-rows.ts";
 import { putSpare } from "./spares.ts";
 import type { AppliedState } from "./store.ts";
 import { stores } from "./stores.ts";
-import { forgetWords } from "./word-rows.ts";
+import { invalidateSearchIndex } from "./word-rows.ts";
 
 /** A row of `leadership`: own entries starting at `from` have never left this device. */
-export interface Unhanded {
+export interface UnsentMarker {
   readonly log: ReplicaId;
   readonly from: number;
 }
 
-export const hollowedStores = [stores.heads, stores.segments, stores.spares] as const;
+export const erasureStores = [stores.heads, stores.segments, stores.spares] as const;
 export const undoneStores = [
   stores.channels,
   stores.messages,
@@ -55,70 +55,74 @@ export const undoneStores = [
 ] as const;
 
 const keyOf = (space: SpaceTag): string => `unhanded/${space}`;
-const doubtKeyOf = (space: SpaceTag): string => `doubt/${space}`;
+const alreadySentKeyOf = (space: SpaceTag): string => `doubt/${space}`;
 
-const unhandedIn = async (tx: Reading, space: SpaceTag): Promise<Unhanded | undefined> =>
-  (await tx.get(stores.leadership, keyOf(space))) as Unhanded | undefined;
+const unsentMarkerIn = async (tx: Reading, space: SpaceTag): Promise<UnsentMarker | undefined> =>
+  (await tx.get(stores.leadership, keyOf(space))) as UnsentMarker | undefined;
 
-export const readUnhanded = (kv: Kv, space: SpaceTag): Promise<Unhanded | undefined> =>
-  kv.read([stores.leadership], (tx) => unhandedIn(tx, space));
+export const readUnsentMarker = (kv: Kv, space: SpaceTag): Promise<UnsentMarker | undefined> =>
+  kv.read([stores.leadership], (tx) => unsentMarkerIn(tx, space));
 
 /** A range of own entries that were marked as unsent, although a peer already had them. */
-export interface Doubt extends Unhanded {
+export interface AlreadySentRange extends UnsentMarker {
   readonly to: number;
 }
 
-export const readDoubt = (kv: Kv, space: SpaceTag): Promise<Doubt | undefined> =>
+export const readAlreadySentRange = (
+  kv: Kv,
+  space: SpaceTag,
+): Promise<AlreadySentRange | undefined> =>
   kv.read(
     [stores.leadership],
-    async (tx) => (await tx.get(stores.leadership, doubtKeyOf(space))) as Doubt | undefined,
+    async (tx) =>
+      (await tx.get(stores.leadership, alreadySentKeyOf(space))) as AlreadySentRange | undefined,
   );
 
 /** The transaction must include `leadership`. */
-export const settleDoubt = (tx: Writing, space: SpaceTag): void =>
-  tx.delete(stores.leadership, doubtKeyOf(space));
+export const deleteAlreadySentRange = (tx: Writing, space: SpaceTag): void =>
+  tx.delete(stores.leadership, alreadySentKeyOf(space));
 
 /**
  * Deletes the unsent marker. Call it before reading an own entry for a peer.
  * @param heldTo the last sequence number of the log that peers already have.
  */
-export const beginHanding = (kv: Kv, space: SpaceTag, heldTo: number): Promise<void> =>
+export const beginSendingOwnEntries = (kv: Kv, space: SpaceTag, heldTo: number): Promise<void> =>
   kv.write([stores.leadership, stores.heads], "strict", async (tx) => {
-    const unhanded = await unhandedIn(tx, space);
-    if (unhanded === undefined) return;
+    const unsent = await unsentMarkerIn(tx, space);
+    if (unsent === undefined) return;
     tx.delete(stores.leadership, keyOf(space));
-    const to = Math.min(heldTo, (await headRow(tx, space, unhanded.log))?.to ?? 0);
-    const doubt: Doubt = { ...unhanded, to };
-    if (to >= unhanded.from) tx.put(stores.leadership, doubtKeyOf(space), doubt);
+    const to = Math.min(heldTo, (await headRow(tx, space, unsent.log))?.to ?? 0);
+    const alreadySent: AlreadySentRange = { ...unsent, to };
+    if (to >= unsent.from) tx.put(stores.leadership, alreadySentKeyOf(space), alreadySent);
   });
 
-/** Called when no connection is left. New entries count as unsent until `beginHanding`. */
-export const endHanding = (kv: Kv, space: SpaceTag, log: ReplicaId): Promise<void> =>
+/** Called when no connection is left. New entries count as unsent until `beginSendingOwnEntries`. */
+export const endSendingOwnEntries = (kv: Kv, space: SpaceTag, log: ReplicaId): Promise<void> =>
   kv.write([stores.leadership, stores.heads], "strict", async (tx) => {
-    if ((await unhandedIn(tx, space))?.log !== log) await beginUnhanded(tx, space, log);
+    if ((await unsentMarkerIn(tx, space))?.log !== log) await putUnsentMarker(tx, space, log);
   });
 
 /**
  * Marks all existing entries as sent because a copy was made, so they can no longer be cancelled.
  */
-export const countAsHanded = (kv: Kv, space: SpaceTag): Promise<void> =>
+export const markAllAsSent = (kv: Kv, space: SpaceTag): Promise<void> =>
   kv.write([stores.leadership, stores.heads], "strict", async (tx) => {
-    const { log } = (await unhandedIn(tx, space)) ?? {};
-    if (log !== undefined) await beginUnhanded(tx, space, log);
+    const { log } = (await unsentMarkerIn(tx, space)) ?? {};
+    if (log !== undefined) await putUnsentMarker(tx, space, log);
   });
 
-async function beginUnhanded(tx: Writing, space: SpaceTag, log: ReplicaId): Promise<void> {
-  const row: Unhanded = { log, from: ((await headRow(tx, space, log))?.to ?? 0) + 1 };
+async function putUnsentMarker(tx: Writing, space: SpaceTag, log: ReplicaId): Promise<void> {
+  const row: UnsentMarker = { log, from: ((await headRow(tx, space, log))?.to ?? 0) + 1 };
   tx.put(stores.leadership, keyOf(space), row);
 }
 
 /**
  * Whether an entry has no dependencies and only message content, so that erasing it breaks nothing.
  */
-export function canBeHollow({ plain }: Pick<OpenedEntry, "plain">): boolean {
+export function isErasableEntry({ plain }: Pick<OpenedEntry, "plain">): boolean {
   if (plain === undefined || plain.deps.length > 0) return false;
-  const says = plain.operations.filter(({ kind }) => kind !== clockKind);
-  return says.length > 0 && says.every(({ kind }) => isOfMessages(kind));
+  const content = plain.operations.filter(({ kind }) => kind !== clockKind);
+  return content.length > 0 && content.every(({ kind }) => isOfMessages(kind));
 }
 
 const isOfMessages = (kind: number): boolean =>
@@ -129,10 +133,10 @@ const isOfMessages = (kind: number): boolean =>
  * message would return without its files. Nor does a file without a message, because a note's text
  * still refers to it.
  */
-export function canBeTakenBack(entry: Pick<OpenedEntry, "plain">): boolean {
+export function isCancellableEntry(entry: Pick<OpenedEntry, "plain">): boolean {
   const operations = entry.plain?.operations ?? [];
   return (
-    canBeHollow(entry) &&
+    isErasableEntry(entry) &&
     operations.some(({ kind }) => kind === postKind || isAmendment(kind)) &&
     !operations.some((operation) => amendmentOf(operation)?.kind === "delete")
   );
@@ -143,31 +147,31 @@ export function canBeTakenBack(entry: Pick<OpenedEntry, "plain">): boolean {
  * changes nothing if the first may have been sent, cannot be cancelled, is not applied or is
  * unreadable.
  */
-export async function makeHollow(
+export async function eraseUnsentEntries(
   kv: Kv,
   suite: VerifyingSuite,
   space: SpaceTag,
   entries: readonly OpenedEntry[],
 ): Promise<readonly OpenedEntry[]> {
-  const scope = [stores.leadership, stores.applied, ...hollowedStores, ...undoneStores];
+  const scope = [stores.leadership, stores.applied, ...erasureStores, ...undoneStores];
   return kv.write(scope, "strict", async (tx) => {
-    const unhanded = await unhandedIn(tx, space);
+    const unsent = await unsentMarkerIn(tx, space);
     const applied = (await tx.get(stores.applied, space)) as AppliedState | undefined;
-    const hollow: OpenedEntry[] = [];
+    const erased: OpenedEntry[] = [];
     for (const entry of entries) {
       const { replica, seq, hash, plain } = entry;
-      const isHere = unhanded?.log === replica && seq >= unhanded.from;
+      const isUnsent = unsent?.log === replica && seq >= unsent.from;
       // An unapplied entry may already be decrypted in memory, and would be applied with its body.
       const isApplied = (applied?.vector.get(replica) ?? 0) >= seq;
       // A deletion may be erased along with its message, since nothing reappears then.
-      const isFit = hollow.length === 0 ? canBeTakenBack(entry) : canBeHollow(entry);
-      const canBe = plain !== undefined && isFit && isHere && isApplied;
-      if (canBe && (await hollowIn(tx, suite, space, replica, seq, hash))) {
+      const isFit = erased.length === 0 ? isCancellableEntry(entry) : isErasableEntry(entry);
+      const canBe = plain !== undefined && isFit && isUnsent && isApplied;
+      if (canBe && (await eraseEntryBody(tx, suite, space, replica, seq, hash))) {
         await undo(tx, space, entry, plain);
-        hollow.push(entry);
-      } else if (hollow.length === 0) break;
+        erased.push(entry);
+      } else if (erased.length === 0) break;
     }
-    return hollow;
+    return erased;
   });
 }
 
@@ -188,14 +192,14 @@ export async function undo(
       const understood = understandAmendment(operation);
       if (understood.kind !== "known") continue;
       removeAmendment(tx, space, document, { ...stamp, op: understood.op });
-      times.push(rewordedAt(understood.op) ?? lamport);
+      times.push(textChangedAt(understood.op) ?? lamport);
     }
   }
-  await forgetWords(tx, space, document, times);
+  await invalidateSearchIndex(tx, space, document, times);
 }
 
-/** Erases a body, in a transaction on `hollowedStores`. False if it is missing or unreadable. */
-export async function hollowIn(
+/** Erases a body, in a transaction on `erasureStores`. False if it is missing or unreadable. */
+export async function eraseEntryBody(
   tx: Writing,
   suite: VerifyingSuite,
   space: SpaceTag,
@@ -203,11 +207,11 @@ export async function hollowIn(
   seq: number,
   hash: Uint8Array,
 ): Promise<boolean> {
-  return (await hollowSegment(tx, suite, space, replica, seq, new Map([[seq, hash]]))).length > 0;
+  return (await eraseInSegment(tx, suite, space, replica, seq, new Map([[seq, hash]]))).length > 0;
 }
 
 /** Erases all entries in `hashes` that share a segment with entry `seq`. Returns their seqs. */
-export async function hollowSegment(
+export async function eraseInSegment(
   tx: Writing,
   suite: VerifyingSuite,
   space: SpaceTag,
@@ -236,11 +240,11 @@ export async function hollowSegment(
     const entries = run.entries.map((entry, at) =>
       found.has(run.first + at) ? withoutBody(suite, entry) : entry,
     );
-    const hollow = { ...run, entries };
-    emptied.push(hollow);
+    const erased = { ...run, entries };
+    emptied.push(erased);
     // Erase the spare copy too, or a repair could restore the text.
     const spare = await tx.get(stores.spares, [space, signer, run.first]);
-    if (spare !== undefined) putSpare(tx, suite, space, signer, hollow);
+    if (spare !== undefined) putSpare(tx, suite, space, signer, erased);
   }
   const rewritten = segmentAfter(suite, segment.previous, emptied);
   tx.put(stores.segments, [space, replica, begin], rewritten);
@@ -274,10 +278,10 @@ async function removeMessage(
   if (rest.length === messages.length) return;
   if (rest.length > 0) tx.put(stores.messages, row.key, packMessages(rest));
   else tx.delete(stores.messages, row.key);
-  await discount(tx, space, channel, counts, stamp);
+  await decrementCounts(tx, space, channel, counts, stamp);
 }
 
-async function discount(
+async function decrementCounts(
   tx: Writing,
   space: SpaceTag,
   channel: DocumentId,
@@ -306,3 +310,21 @@ async function discount(
   };
   tx.put(stores.channels, [space, channel], row);
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export {
+  type UnsentMarker as Unhanded,
+  readUnsentMarker as readUnhanded,
+  type AlreadySentRange as Doubt,
+  readAlreadySentRange as readDoubt,
+  deleteAlreadySentRange as settleDoubt,
+  beginSendingOwnEntries as beginHanding,
+  endSendingOwnEntries as endHanding,
+  markAllAsSent as countAsHanded,
+  isErasableEntry as canBeHollow,
+  isCancellableEntry as canBeTakenBack,
+  eraseUnsentEntries as makeHollow,
+  eraseEntryBody as hollowIn,
+  eraseInSegment as hollowSegment,
+  erasureStores as hollowedStores,
+};

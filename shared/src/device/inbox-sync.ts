@@ -10,7 +10,7 @@ import type { StoredRegister } from "../log/store.ts";
 import { codes } from "../protocol/codes.ts";
 import { capabilities } from "../protocol/messages.ts";
 import type { Exchange } from "../sync/exchange.ts";
-import type { InboxEnd, InboxFrame } from "../sync/inbox-end.ts";
+import type { InboxEnd, InboxFrame } from "../sync/inbox-handler.ts";
 import type { Session } from "../sync/session.ts";
 
 const listEveryMs = 1_000;

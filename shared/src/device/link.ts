@@ -105,11 +105,11 @@ interface LinkedSpace {
   session: Session | undefined;
 }
 
-const answerWithinMs = 10_000;
+const requestTimeoutMs = 10_000;
 /**
  * If a hello gets no reply in this time, the relay is considered broken and the connection ends.
  */
-const welcomeWithinMs = 30_000;
+const helloTimeoutMs = 30_000;
 
 interface Request {
   readonly tag: SpaceTag;
@@ -174,7 +174,7 @@ export class RelayLink implements ConnectionHost {
     };
     this.#spaces.set(access.tag, space);
     this.#byNumber.set(number, space);
-    this.#askDue();
+    this.#sendDueHellos();
   }
 
   remove(tag: SpaceTag): void {
@@ -198,7 +198,7 @@ export class RelayLink implements ConnectionHost {
       space.session = undefined;
     }
     if (space.session === undefined) space.retry = new Retry(this.#options.env);
-    this.#askDue();
+    this.#sendDueHellos();
   }
 
   /** Asks the relay to store or delete an invite, or to prune entries. */
@@ -209,7 +209,7 @@ export class RelayLink implements ConnectionHost {
     }
     return new Promise((done) => {
       const number = this.#nextRequest++;
-      const deadlineMs = this.#options.env.clock.now() + answerWithinMs;
+      const deadlineMs = this.#options.env.clock.now() + requestTimeoutMs;
       this.#requests.set(number, { tag, deadlineMs, done });
       this.connection.send({ ...request, space: session.mySpace, request: number });
     });
@@ -219,7 +219,7 @@ export class RelayLink implements ConnectionHost {
     let wake = Math.min(this.connection.wakeAtMs(), this.watches.wakeAtMs(), this.#pace.wakeAtMs());
     for (const { deadlineMs } of this.#requests.values()) wake = Math.min(wake, deadlineMs);
     for (const { askedAtMs } of this.#byNumber.values()) {
-      if (askedAtMs !== undefined) wake = Math.min(wake, askedAtMs + welcomeWithinMs);
+      if (askedAtMs !== undefined) wake = Math.min(wake, askedAtMs + helloTimeoutMs);
     }
     for (const { retry, askedAtMs, session } of this.#spaces.values()) {
       if (session?.left !== undefined) return this.#options.env.clock.now();
@@ -240,19 +240,19 @@ export class RelayLink implements ConnectionHost {
     this.connection.tick();
     this.#pace.tick();
     this.watches.tick();
-    this.#noticeLeft();
+    this.#retryClosedSessions();
     for (const { askedAtMs } of this.#byNumber.values()) {
-      if (askedAtMs === undefined || now < askedAtMs + welcomeWithinMs) continue;
+      if (askedAtMs === undefined || now < askedAtMs + helloTimeoutMs) continue;
       return this.connection.end(codes.deadline, "the relay did not answer a hello");
     }
-    this.#askDue();
+    this.#sendDueHellos();
   }
 
   // ConnectionHost
 
   onGreeted(): void {
     this.#options.host.onGreeted(this);
-    this.#askDue();
+    this.#sendDueHellos();
   }
 
   onHello(connection: Connection, hello: Hello): void {
@@ -260,7 +260,7 @@ export class RelayLink implements ConnectionHost {
   }
 
   onWelcome(connection: Connection, mySpace: number, welcome: Welcome): void {
-    if (this.watches.onWelcome(mySpace, welcome)) return this.#askDue();
+    if (this.watches.onWelcome(mySpace, welcome)) return this.#sendDueHellos();
     const space = this.#byNumber.get(mySpace);
     if (space?.askedAtMs === undefined) {
       return connection.end(codes.outOfTurn, "welcome to a space nobody asked for");
@@ -293,15 +293,15 @@ export class RelayLink implements ConnectionHost {
       this.#byNumber.delete(mySpace);
       session.leave(codes.closed, 0, "");
     }
-    this.#askDue();
+    this.#sendDueHellos();
   }
 
   onLeave(_connection: Connection, mySpace: number, leave: Leave): void {
-    if (this.watches.onLeave(mySpace, leave)) return this.#askDue();
+    if (this.watches.onLeave(mySpace, leave)) return this.#sendDueHellos();
     const space = this.#byNumber.get(mySpace);
     if (space === undefined) return;
-    const wasIn = space.askedAtMs === undefined;
-    if (wasIn) this.#giveUpOn(space.access.tag);
+    const wasOpen = space.askedAtMs === undefined;
+    if (wasOpen) this.#failRequests(space.access.tag);
     else this.#pace.answered(leave);
     space.askedAtMs = undefined;
     space.session = undefined;
@@ -312,14 +312,14 @@ export class RelayLink implements ConnectionHost {
       // New keys arrived before the relay rejected the old ones, so retry immediately.
       if (keysChanged && shown !== access) space.retry = new Retry(this.#options.env);
       // Retry with the old keys. The relay replies with the rotation message, if it has one.
-      else if (keysChanged && wasIn) space.retry.ended({ ...leave, code: codes.goingAway });
+      else if (keysChanged && wasOpen) space.retry.ended({ ...leave, code: codes.goingAway });
       else {
         space.retry.ended(leave);
-        if (keysChanged) this.#plead(space);
+        if (keysChanged) this.#sendKeyRequest(space);
       }
       this.#options.host.onSpaceState(access.tag);
     } else this.#byNumber.delete(mySpace);
-    this.#askDue();
+    this.#sendDueHellos();
   }
 
   onRotation(_connection: Connection, mySpace: number, rotation: Uint8Array): void {
@@ -344,7 +344,7 @@ export class RelayLink implements ConnectionHost {
   }
 
   /** Schedules a retry for sessions that this device closed because the relay exceeded a limit. */
-  #noticeLeft(): void {
+  #retryClosedSessions(): void {
     for (const space of this.#spaces.values()) {
       const left = space.session?.left;
       if (left === undefined) continue;
@@ -354,7 +354,7 @@ export class RelayLink implements ConnectionHost {
     }
   }
 
-  #askDue(): void {
+  #sendDueHellos(): void {
     if (this.connection.theirs === undefined) return;
     const goesFirst = ({ access, retry }: LinkedSpace) =>
       access.isUnasked !== true && retry.state.kind !== "refused";
@@ -367,12 +367,12 @@ export class RelayLink implements ConnectionHost {
       const [anyAsked, sameAsked] = this.#unanswered(space.access.tag);
       if (anyAsked && !this.#proven) return;
       // The reply to an earlier hello for the space would be mistaken for the reply to this one.
-      if (!sameAsked && !this.watches.isAsking(space.access.tag)) this.#ask(space);
+      if (!sameAsked && !this.watches.isAsking(space.access.tag)) this.#sendHello(space);
     }
     this.watches.askDue();
   }
 
-  #ask(space: LinkedSpace): void {
+  #sendHello(space: LinkedSpace): void {
     space.askedAtMs = this.#options.env.clock.now();
     space.shown = space.access;
     this.#pace.asked();
@@ -380,7 +380,7 @@ export class RelayLink implements ConnectionHost {
   }
 
   /** Fails the pending requests of a session that has ended. */
-  #giveUpOn(tag: SpaceTag): void {
+  #failRequests(tag: SpaceTag): void {
     for (const [number, request] of this.#requests) {
       if (request.tag !== tag) continue;
       this.#requests.delete(number);
@@ -388,7 +388,7 @@ export class RelayLink implements ConnectionHost {
     }
   }
 
-  #plead({ number, access }: LinkedSpace): void {
+  #sendKeyRequest({ number, access }: LinkedSpace): void {
     const { plea: whisper, replicaPublicKey: publicKey } = access;
     if (whisper === undefined || !this.connection.theyCan(capabilities.rotations)) return;
     this.connection.send({ type: "whisper", space: number, publicKey, whisper });

@@ -26,7 +26,7 @@ import type { Delivery, OpenedEntry } from "./delivery.ts";
 import type { Gate } from "./gate.ts";
 import { type HashedRun, openEntries, type OpenedRun, type Opening } from "./opening.ts";
 import type { DeviceStore } from "./store.ts";
-import { Unopened } from "./unopened.ts";
+import { EncryptedRunCache } from "./unopened.ts";
 
 /**
  * Entries per log that may wait in memory for dependencies. It is a full run, so the next run is
@@ -69,11 +69,11 @@ export class LogOpener {
   readonly #parents = new Map<ReplicaId, ReplicaId>();
   /** Branches that need no parent, because a snapshot covered their start. */
   readonly #rooted = new Set<ReplicaId>();
-  readonly #unopened = new Unopened(unopenedBytesMax);
+  readonly #unopened = new EncryptedRunCache(unopenedBytesMax);
   /** Logs whose next entries are being read and decrypted. */
   readonly #loading = new Set<ReplicaId>();
   /** How far each blocked log was scanned for membership operations. */
-  readonly #scouted = new Map<ReplicaId, number>();
+  readonly #scannedTo = new Map<ReplicaId, number>();
   /** Logs that have reached the memory limit. Their dependencies usually arrive soon. */
   readonly #full = new Set<ReplicaId>();
   /** Logs whose next unread entry needs a key that this device does not have yet. */
@@ -158,18 +158,18 @@ export class LogOpener {
   load(replica: ReplicaId): void {
     if (this.#effects.closed || this.#loading.has(replica)) return;
     const first = this.delivery.nextSeq(replica);
-    if (this.#unknownEpochs.has(replica) && first > (this.#scouted.get(replica) ?? 0)) return;
+    if (this.#unknownEpochs.has(replica) && first > (this.#scannedTo.get(replica) ?? 0)) return;
     const head = this.#exchange.holdings.head(replica);
     if (head === undefined || head.to < first) return;
-    if (this.#isFullOf(replica)) {
-      if (this.delivery.isHeldBack(replica)) this.#scout(replica);
+    if (this.#isAtMemoryLimit(replica)) {
+      if (this.delivery.isHeldBack(replica)) this.#scanForMembership(replica);
       else this.#full.add(replica);
       return;
     }
     this.#full.delete(replica);
     if (head.branch !== undefined && !this.#isRooted(head, head.branch)) return;
-    const atHand = this.#unopened.take(replica, first);
-    if (atHand !== undefined) return this.#open(atHand);
+    const cached = this.#unopened.take(replica, first);
+    if (cached !== undefined) return this.#open(cached);
     this.#loading.add(replica);
     this.#effects.start(
       this.#read(replica, first),
@@ -196,21 +196,21 @@ export class LogOpener {
    * concurrently removed others, far beyond the queued entries, and membership depends on all
    * removals. The entries are decrypted again if they are ever delivered.
    */
-  #scout(replica: ReplicaId): void {
+  #scanForMembership(replica: ReplicaId): void {
     const to = this.#exchange.holdings.to(replica);
-    const first = Math.max(this.delivery.nextSeq(replica), (this.#scouted.get(replica) ?? 0) + 1);
+    const first = Math.max(this.delivery.nextSeq(replica), (this.#scannedTo.get(replica) ?? 0) + 1);
     if (first > to || this.#unknownEpochs.has(replica)) return;
     this.#loading.add(replica);
-    const over = (run: OpenedRun | undefined): void => {
+    const onDone = (run: OpenedRun | undefined): void => {
       this.#loading.delete(replica);
-      this.#scouted.set(replica, run === undefined ? to : first - 1 + run.opened.length);
-      this.#lacks(replica, run?.unknownEpoch);
+      this.#scannedTo.set(replica, run === undefined ? to : first - 1 + run.opened.length);
+      this.#noteMissingKey(replica, run?.unknownEpoch);
       this.load(replica);
       this.#options.onOpened();
       this.#options.onChanged();
     };
-    const scouted = this.#read(replica, first).then((run) => run && this.#examine(run));
-    this.#effects.start(scouted, over, (error) => {
+    const scan = this.#read(replica, first).then((run) => run && this.#examine(run));
+    this.#effects.start(scan, onDone, (error) => {
       this.#loading.delete(replica);
       if (!(error instanceof DamagedEntries)) this.#options.onFailed(error);
     });
@@ -226,17 +226,17 @@ export class LogOpener {
     if (sessions.length > 0 && !sessions.some(({ equal }) => equal)) return;
     const logs = [...this.#full];
     this.#full.clear();
-    for (const replica of logs) this.#scout(replica);
+    for (const replica of logs) this.#scanForMembership(replica);
   }
 
   /** Records a missing key, unless it has just arrived: nothing would clear the record then. */
-  #lacks(replica: ReplicaId, epoch: EpochId | undefined): void {
+  #noteMissingKey(replica: ReplicaId, epoch: EpochId | undefined): void {
     if (epoch === undefined || this.#options.keyring.has(epoch)) return;
     this.#unknownEpochs.set(replica, epoch);
   }
 
   /** Checks the limits of invariant 1. Entries may wait forever, and in many logs. */
-  #isFullOf(replica: ReplicaId): boolean {
+  #isAtMemoryLimit(replica: ReplicaId): boolean {
     const count = this.delivery.waiting(replica);
     if (count === 0) return false;
     return (
@@ -266,11 +266,11 @@ export class LogOpener {
     if (parent !== undefined) return this.delivery.appliedTo(parent) >= seq - 1;
     this.#loading.add(replica);
     const held = () =>
-      this.#kinOf(head)
+      this.#logsOfSigner(head)
         .map(({ to }) => to)
         .join();
     const before = held();
-    const over = (found: ReplicaId | undefined): void => {
+    const onDone = (found: ReplicaId | undefined): void => {
       this.#loading.delete(replica);
       if (found !== undefined) this.#parents.set(replica, found);
       // A snapshot delivered the start of the branch, and includes the writer sessions that it
@@ -283,14 +283,18 @@ export class LogOpener {
     };
     const hashes = (log: ReplicaId, first: number, last: number) =>
       this.#exchange.hashes(log, first, last);
-    this.#effects.start(parentOf(replica, seq, this.#kinOf(head), hashes), over, (error) => {
-      over(undefined);
-      if (!(error instanceof DamagedEntries)) this.#options.onFailed(error);
-    });
+    this.#effects.start(
+      parentOf(replica, seq, this.#logsOfSigner(head), hashes),
+      onDone,
+      (error) => {
+        onDone(undefined);
+        if (!(error instanceof DamagedEntries)) this.#options.onFailed(error);
+      },
+    );
     return false;
   }
 
-  #kinOf(head: LogHead): LogHead[] {
+  #logsOfSigner(head: LogHead): LogHead[] {
     const signer = signerOf(head);
     const logs = [signer, ...(this.#branches.get(signer) ?? [])];
     return logs.flatMap((each) => this.#exchange.holdings.head(each) ?? []);
@@ -299,7 +303,8 @@ export class LogOpener {
   /** Loads the other logs of the same signer, which may have waited for this one. */
   loadKin(replica: ReplicaId): void {
     const head = this.#exchange.holdings.head(replica);
-    for (const kin of head === undefined ? [] : this.#kinOf(head)) this.load(kin.replica);
+    for (const sibling of head === undefined ? [] : this.#logsOfSigner(head))
+      this.load(sibling.replica);
   }
 
   get #opening(): Opening {
@@ -347,8 +352,8 @@ export class LogOpener {
     for (const entry of opened) {
       if (entry.seq === this.delivery.nextSeq(replica)) this.delivery.add(entry);
     }
-    if (unknownEpoch !== undefined) this.#scouted.delete(replica);
-    this.#lacks(replica, unknownEpoch);
+    if (unknownEpoch !== undefined) this.#scannedTo.delete(replica);
+    this.#noteMissingKey(replica, unknownEpoch);
     this.#options.onOpened();
     // The log's status changes from loading to held back.
     if (this.delivery.isHeldBack(replica)) this.#options.onChanged();

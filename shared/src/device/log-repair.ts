@@ -82,10 +82,10 @@ function filledFrom(suite: VerifyingSuite, run: VerifiedRun, held: StoredRun): S
 
 /** Whether entries `from`..`to` of `run` match the hashes of the intact entries around the hole. */
 async function fits(log: LogRows, run: VerifiedRun, from: number, to: number): Promise<boolean> {
-  const [before, behind] = [await hashKnownBefore(log, from), await hashRepeated(log, to)];
+  const [before, after] = [await hashKnownBefore(log, from), await hashRepeated(log, to)];
   return (
     (before === undefined || equalBytes(before, hashBefore(run, from))) &&
-    (behind === undefined || equalBytes(behind, hashBefore(run, to + 1)))
+    (after === undefined || equalBytes(after, hashBefore(run, to + 1)))
   );
 }
 

@@ -47,7 +47,7 @@ export async function splitLog(
   const hash = await hashAt(log, end);
   const cut = end < head.from ? undefined : await cutAt(log, end);
   // If a segment starts right after the cut, it already has the entries that this one overlaps.
-  const isOwn = (await readRuns(log, end + 1)).begin === end + 1;
+  const hasOwnSegment = (await readRuns(log, end + 1)).begin === end + 1;
   const moving = await tx.range(stores.segments, {
     from: [space, replica, end + 1],
     before: [space, replica, Number.POSITIVE_INFINITY],
@@ -66,7 +66,7 @@ export async function splitLog(
   }
   if (cut !== undefined && cut.behind.length > 0) {
     tx.put(stores.segments, [space, replica, cut.begin], cut.stays);
-    if (!isOwn && !isHeld) {
+    if (!hasOwnSegment && !isHeld) {
       tx.put(stores.segments, [space, into, end + 1], segmentAfter(suite, hash, cut.behind));
     }
   }

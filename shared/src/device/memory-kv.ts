@@ -50,7 +50,7 @@ export class MemoryDisk {
   cutPower(kept: number): void {
     if (!this.#losesPower) throw new Error("cutPower requires the losesPower option");
     for (const transaction of this.#live.splice(0)) transaction.kill();
-    for (const undo of this.#unsynced.splice(kept).reverse()) takeBack(undo);
+    for (const undo of this.#unsynced.splice(kept).reverse()) rollBack(undo);
   }
 
   async transact<T>(
@@ -61,7 +61,7 @@ export class MemoryDisk {
   ): Promise<T> {
     const transaction = new Transaction(mode, this.#scope(stores), this.#owned);
     this.#live.push(transaction);
-    this.#startWhoCan();
+    this.#startUnblocked();
     try {
       await transaction.started;
       const value = await body(transaction);
@@ -74,7 +74,7 @@ export class MemoryDisk {
     } finally {
       const index = this.#live.indexOf(transaction);
       if (index >= 0) this.#live.splice(index, 1);
-      this.#startWhoCan();
+      this.#startUnblocked();
     }
   }
 
@@ -89,7 +89,7 @@ export class MemoryDisk {
   }
 
   /** Starts each transaction that conflicts with no earlier one, running or waiting. */
-  #startWhoCan(): void {
+  #startUnblocked(): void {
     for (const transaction of this.#live) {
       if (transaction.waits && !this.#isBlocked(transaction)) transaction.start();
     }
@@ -185,9 +185,9 @@ class Transaction implements Writing {
   /** Rolls back an unfinished transaction. Its later operations fail. */
   kill(): void {
     if (this.#phase === "over" || this.#phase === "killed") return;
-    if (this.#phase === "waiting") this.#start.reject(cut());
+    if (this.#phase === "waiting") this.#start.reject(powerCutError());
     this.#phase = "killed";
-    takeBack(this.undo);
+    rollBack(this.undo);
   }
 
   async get(store: string, key: Key): Promise<unknown> {
@@ -233,7 +233,7 @@ class Transaction implements Writing {
   }
 
   #assertRunning(): void {
-    if (this.#phase === "killed") throw cut();
+    if (this.#phase === "killed") throw powerCutError();
     if (this.#phase !== "running") throw new Error("this transaction is over");
   }
 }
@@ -296,9 +296,9 @@ class SortedRows {
   }
 }
 
-const cut = () => new KvFailure("closed", "the power was cut");
+const powerCutError = () => new KvFailure("closed", "the power was cut");
 
-function takeBack(undo: Undo): void {
+function rollBack(undo: Undo): void {
   for (const step of undo.reverse()) step();
 }
 

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { type OrderKey, orderKey, timeKey } from "../chat/order-key.ts";
 import type { DocumentId, ReplicaId, SpaceTag } from "../id/id.ts";
 import { MemoryDisk } from "./memory-kv.ts";
-import { insertMessages, type KeptMessage } from "./message-rows.ts";
+import { insertMessages, type MessageRecord } from "./message-rows.ts";
 import { ReadModels } from "./read-models.ts";
 import { putPending } from "./snapshot/pending-rows.ts";
 import { deviceStores } from "./stores.ts";
@@ -11,13 +11,13 @@ const [space, channel] = ["00" as SpaceTag, "01" as DocumentId];
 const [ana, ben] = ["a".repeat(32) as ReplicaId, "b".repeat(32) as ReplicaId];
 
 /** One in each entry, at the time of its seq. */
-const saidBy = (replica: ReplicaId, count: number): KeptMessage[] =>
+const saidBy = (replica: ReplicaId, count: number): MessageRecord[] =>
   Array.from({ length: count }, (_, at) => {
     const id = { replica, seq: at + 1, index: 0 };
     return { id, lamport: at + 1, timeMs: 0, text: "", appliedAtMs: 0 };
   });
 
-async function holding(messages: readonly KeptMessage[], isPending = false): Promise<ReadModels> {
+async function holding(messages: readonly MessageRecord[], isPending = false): Promise<ReadModels> {
   const kv = new MemoryDisk(deviceStores).open();
   await kv.write(deviceStores, "relaxed", async (tx) => {
     await insertMessages(tx, space, channel, messages);

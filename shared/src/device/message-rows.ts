@@ -16,7 +16,7 @@ import { pendingBelow, pendingFrom, type PendingSegment } from "./snapshot/pendi
 import { stores } from "./stores.ts";
 
 /** A message, and when this device learned of it. */
-export interface KeptMessage extends Message {
+export interface MessageRecord extends Message {
   readonly appliedAtMs: number;
 }
 
@@ -39,7 +39,7 @@ export const newestSeqsMax = 8;
 
 export interface MessagePage {
   /** Oldest first. */
-  readonly messages: readonly KeptMessage[];
+  readonly messages: readonly MessageRecord[];
   /** Whether there are more in the direction of reading. */
   readonly hasMore: boolean;
   /**
@@ -51,7 +51,7 @@ export interface MessagePage {
 
 export interface Unread {
   /** Oldest first. If the requested maximum is reached, there may be more. */
-  readonly messages: readonly KeptMessage[];
+  readonly messages: readonly MessageRecord[];
   /** The number of further unread messages in snapshot parts that have not arrived. */
   readonly coming: number;
   /** Entries known to hold unread messages beyond the scan limit. */
@@ -71,9 +71,9 @@ export interface UnreadBounds {
 }
 
 /** The most segments scanned for unread messages: about 8,000 messages, or 100 ms. */
-const lookedThroughMax = 64;
+const scannedSegmentsMax = 64;
 
-type MessageSegment = readonly KeptMessage[];
+type MessageSegment = readonly MessageRecord[];
 
 /**
  * Inserts messages and updates the counts. `batch` may be in any order, and duplicates are ignored.
@@ -82,7 +82,7 @@ export async function insertMessages(
   tx: Writing,
   space: SpaceTag,
   channel: DocumentId,
-  batch: readonly KeptMessage[],
+  batch: readonly MessageRecord[],
 ): Promise<void> {
   const counts = await channelCounts(tx, space, channel);
   const added = await placeMessages(tx, space, channel, batch, counts?.newest);
@@ -97,7 +97,7 @@ export async function placeMessages(
   tx: Writing,
   space: SpaceTag,
   channel: DocumentId,
-  batch: readonly KeptMessage[],
+  batch: readonly MessageRecord[],
   newest: OrderKey | undefined,
 ): Promise<readonly Message[]> {
   const sorted = sortBatch(batch);
@@ -114,7 +114,7 @@ export async function placeMessages(
     const end = countBelow(sorted, at, next);
     const insertion = insertIntoSegment(segment, sorted.slice(at, end));
     for (const { key: begin, messages } of insertion.changed) {
-      const row = packMessages(messages as readonly KeptMessage[]);
+      const row = packMessages(messages as readonly MessageRecord[]);
       tx.put(stores.messages, [space, channel, begin], row);
     }
     added.push(...insertion.added);
@@ -174,7 +174,7 @@ export async function messagesBefore(
   before: OrderKey | undefined,
   limit: number,
 ): Promise<MessagePage> {
-  const newestFirst: KeptMessage[] = [];
+  const newestFirst: MessageRecord[] = [];
   const page = (hasMore: boolean, pending?: OrderKey): MessagePage => ({
     messages: newestFirst.reverse(),
     hasMore,
@@ -210,7 +210,7 @@ export async function messagesFrom(
   from: OrderKey,
   limit: number,
 ): Promise<MessagePage> {
-  const messages: KeptMessage[] = [];
+  const messages: MessageRecord[] = [];
   const hole = await pendingFrom(tx, space, channel, from);
   const page = (hasMore: boolean, pending?: OrderKey): MessagePage => ({
     messages,
@@ -240,15 +240,15 @@ export async function messagesAt(
   space: SpaceTag,
   channel: DocumentId,
   keys: readonly OrderKey[],
-): Promise<KeptMessage[]> {
-  const found: KeptMessage[] = [];
-  let atHand = new Map<OrderKey, KeptMessage>();
+): Promise<MessageRecord[]> {
+  const found: MessageRecord[] = [];
+  let loaded = new Map<OrderKey, MessageRecord>();
   for (const key of keys) {
-    if (!atHand.has(key)) {
+    if (!loaded.has(key)) {
       const segment = await segmentWith(tx, space, channel, key);
-      atHand = new Map(segment?.messages.map((message) => [orderKey(message), message]));
+      loaded = new Map(segment?.messages.map((message) => [orderKey(message), message]));
     }
-    const message = atHand.get(key);
+    const message = loaded.get(key);
     if (message !== undefined) found.push(message);
   }
   return found;
@@ -274,7 +274,7 @@ export async function unreadMessages(
     const unread = own.has(author) ? 0 : unreadOf(of, seqOf(mark, author));
     if (unread > 0) left.set(author, unread);
   }
-  const newestFirst: KeptMessage[] = [];
+  const newestFirst: MessageRecord[] = [];
   const found = (more: Partial<Unread> = {}): Unread => ({
     ...{ coming: 0, far: [], before: new Map<ReplicaId, number>(), ...more },
     messages: newestFirst.reverse(),
@@ -289,8 +289,8 @@ export async function unreadMessages(
   ]);
   const floor = hole === undefined ? firstKey : hole.before;
   const begin = from !== undefined && from < since ? from : since;
-  const isHoleMeant = hole !== undefined && (hole.before ?? `${counts?.newest}\0`) > begin;
-  const coming = () => found({ coming: isHoleMeant ? sumOf(left.values()) : 0 });
+  const isHoleInRange = hole !== undefined && (hole.before ?? `${counts?.newest}\0`) > begin;
+  const coming = () => found({ coming: isHoleInRange ? sumOf(left.values()) : 0 });
   let segments = 0;
   for await (const segment of newest) {
     for (const message of segment.toReversed()) {
@@ -306,16 +306,18 @@ export async function unreadMessages(
         if (isRead || rest === 1) left.delete(replica);
         else left.set(replica, rest - 1);
       }
-      const isMeant = !isRead || (from !== undefined && key >= from);
-      if (isMeant && !own.has(replica)) newestFirst.push(message);
+      const isUnread = !isRead || (from !== undefined && key >= from);
+      if (isUnread && !own.has(replica)) newestFirst.push(message);
       if (isEnough(key)) return found();
     }
-    if (++segments === lookedThroughMax) break;
+    if (++segments === scannedSegmentsMax) break;
   }
   if (hole !== undefined) return coming();
   const far: Pick<OpId, "replica" | "seq">[] = [];
-  const untold = [...left].flatMap(([replica, rest]) => (Number.isFinite(rest) ? [] : [replica]));
-  const before = new Map(lastBefore(counts, untold, newestFirst));
+  const uncountable = [...left].flatMap(([replica, rest]) =>
+    Number.isFinite(rest) ? [] : [replica],
+  );
+  const before = new Map(lastBefore(counts, uncountable, newestFirst));
   for (const [replica, rest] of left) {
     const seqs = counts?.authors.get(replica)?.seqs ?? [];
     const last = before.get(replica) ?? Number.POSITIVE_INFINITY;
@@ -334,7 +336,7 @@ const sumOf = (rests: Iterable<number>): number =>
 function lastBefore(
   counts: ChannelCounts | undefined,
   authors: Iterable<ReplicaId>,
-  newestFirst: readonly KeptMessage[],
+  newestFirst: readonly MessageRecord[],
 ): VersionVector {
   const last = new Map<ReplicaId, number>();
   for (const author of authors) {
@@ -402,7 +404,7 @@ const keyAfter = async (
 ): Promise<OrderKey | undefined> => (await segmentAfter(tx, space, channel, key))?.key;
 
 /** A page usually spans two segments, and each database round trip waits for rendering. */
-const segmentsAtOnce = 2;
+const segmentsPerRead = 2;
 
 /**
  * Iterates segments backwards, starting before `before` or at the newest. The first read starts
@@ -416,14 +418,17 @@ async function segmentsBefore(
 ): Promise<AsyncIterable<MessageSegment>> {
   const whole = beginningWith(space, channel);
   const rowsBefore = (end: Key) =>
-    tx.range(stores.messages, { ...whole, before: end, reverse: true, limit: segmentsAtOnce });
+    tx.range(stores.messages, { ...whole, before: end, reverse: true, limit: segmentsPerRead });
   let rows = await rowsBefore(before === undefined ? whole.before : [space, channel, before]);
   return (async function* () {
     for (;;) {
       for (const { value } of rows) yield unpackMessages(value as MessageColumns);
-      const last = rows[segmentsAtOnce - 1];
+      const last = rows[segmentsPerRead - 1];
       if (last === undefined) return;
       rows = await rowsBefore(last.key);
     }
   })();
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export type { MessageRecord as KeptMessage };

@@ -54,7 +54,7 @@ export async function openEntries(
   const results = await openRun(opening.keyring, run, (seq) => nonces.get(seq));
   const opened: OpenedEntry[] = [];
   /** Most entries refer only to their own session, so they share one nonce map per session. */
-  const alone = new Map<number, WriterNonces>();
+  const noncesBySession = new Map<number, WriterNonces>();
   for (const [index, result] of results.entries()) {
     const seq = first + index;
     const [entry, hash, openedAt] = [entries[index], run.hashes[index], openedAts[index]];
@@ -64,10 +64,10 @@ export async function openEntries(
     if (result === "unknown epoch") return { opened, unknownEpoch: entry.epoch };
     const plain = typeof result === "string" ? undefined : result;
     const others = peerOrigins(plain, seq).filter((at) => at !== openedAt);
-    let own = others.length === 0 ? alone.get(openedAt) : undefined;
+    let own = others.length === 0 ? noncesBySession.get(openedAt) : undefined;
     if (own === undefined) {
       own = await noncesAt(opening, replica, [openedAt, ...others], nonces);
-      if (others.length === 0) alone.set(openedAt, own);
+      if (others.length === 0) noncesBySession.set(openedAt, own);
     }
     const { epoch } = entry;
     opened.push({

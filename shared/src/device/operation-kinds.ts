@@ -14,7 +14,7 @@ import { messageOf } from "../crdt/op/channel.ts";
 import type { DocumentId } from "../id/id.ts";
 import { clockKind } from "../log/plain.ts";
 import { namedVersionKind, versionNameKind } from "../note/note-kinds.ts";
-import type { KeptMessage } from "./message-rows.ts";
+import type { MessageRecord } from "./message-rows.ts";
 import type { KeptOperation } from "./operation-rows.ts";
 import type { TailUpdate } from "./tail-rows.ts";
 import { membershipKinds } from "../space/membership-operation.ts";
@@ -84,7 +84,7 @@ function kept(placed: PlacedOperation): KeptOperation {
   return { id, lamport, kind, payload, hash, deps, timeMs, appliedAtMs };
 }
 
-function messageFrom(operation: KeptOperation): KeptMessage | undefined {
+function messageFrom(operation: KeptOperation): MessageRecord | undefined {
   const { id, lamport, appliedAtMs } = operation;
   const op = postOf(operation);
   return op && { ...messageOf({ id, lamport, op }), appliedAtMs };

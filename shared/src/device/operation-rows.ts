@@ -28,7 +28,7 @@ export interface ParkedOperation extends KeptOperation {
   readonly document: DocumentId;
 }
 
-export function keepOperation(
+export function putOperation(
   tx: Writing,
   store: "operations" | "parked",
   space: SpaceTag,
@@ -65,3 +65,6 @@ export function unpark(
   const key: OrderKey = orderKey(operation);
   tx.delete(stores.parked, [space, document, key]);
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { putOperation as keepOperation };

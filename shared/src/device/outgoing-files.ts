@@ -3,7 +3,7 @@ import type { BlobId, SpaceTag } from "../id/id.ts";
 import { beginningWith, partOf } from "./key.ts";
 import type { Kv } from "./kv.ts";
 import { stores } from "./stores.ts";
-import type { KeptFile } from "./file-shelf.ts";
+import type { StoredFile } from "./file-shelf.ts";
 
 /** The ids of files that only this device has completely. It is read before the first paint. */
 export async function outgoingFiles(kv: Kv, space: SpaceTag): Promise<readonly BlobId[]> {
@@ -11,6 +11,6 @@ export async function outgoingFiles(kv: Kv, space: SpaceTag): Promise<readonly B
     const rows = await tx.range(stores.outgoing, beginningWith(space));
     const names = rows.map(({ key }) => partOf<BlobId>(key, 1));
     const kept = await Promise.all(names.map((name) => tx.get(stores.keptFiles, [space, name])));
-    return names.filter((_, at) => (kept[at] as KeptFile | undefined)?.as !== "shared");
+    return names.filter((_, at) => (kept[at] as StoredFile | undefined)?.as !== "shared");
   });
 }

@@ -173,9 +173,9 @@ export class PeerLink implements ConnectionHost {
     // Copy it, because the transport reuses the frame's buffer.
     const kept = copyOf(hello);
     this.#hasHello = true;
-    const known = meetingOf(suite, access.certificates, kept.certificates);
+    const known = commonCertificate(suite, access.certificates, kept.certificates);
     const checking = checkHello(suite, { ...this.#transcript("theirs"), hello: kept, known });
-    effects.start(checking, (verdict) => this.#judged(kept, known, verdict));
+    effects.start(checking, (verdict) => this.#onHelloChecked(kept, known, verdict));
   }
 
   onWelcome(connection: Connection, _mySpace: number, welcome: Welcome): void {
@@ -202,7 +202,7 @@ export class PeerLink implements ConnectionHost {
     this.#options.host.onEnded(this, end);
   }
 
-  #judged(hello: Hello, known: KnownCertificate, verdict: HelloVerdict): void {
+  #onHelloChecked(hello: Hello, known: KnownCertificate, verdict: HelloVerdict): void {
     const { peer, effects, hasOffered } = this.#options;
     const { connection } = this;
     if (connection.ended) return;
@@ -281,7 +281,7 @@ export class PeerLink implements ConnectionHost {
  * Our newest certificate that the peer's chain continues, or else our newest. Keys may have rotated
  * at a relay that only one side has reached. Former members are excluded by identity instead.
  */
-function meetingOf(
+function commonCertificate(
   suite: Suite,
   ours: readonly Uint8Array[],
   theirs: readonly Uint8Array[],

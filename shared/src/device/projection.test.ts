@@ -10,7 +10,7 @@ import type { DocumentId, ReplicaId } from "../id/id.ts";
 import { KvDeviceStore } from "./device-store.ts";
 import { type Kv, KvFailure } from "./kv.ts";
 import { MemoryDisk } from "./memory-kv.ts";
-import type { KeptMessage } from "./message-rows.ts";
+import type { MessageRecord } from "./message-rows.ts";
 import { ReadModels } from "./read-models.ts";
 import {
   advanced,
@@ -283,13 +283,13 @@ describe("read models", () => {
           await appliedAtOnce({ kv }, entries);
           const models = new ReadModels(kv);
           const mark = new Map(Object.entries(read)) as Map<ReplicaId, number>;
-          const messages = (await allMessages(models, documents.channel)) as KeptMessage[];
+          const messages = (await allMessages(models, documents.channel)) as MessageRecord[];
           const keyAt = (at: number | undefined) => {
             const message = at === undefined ? undefined : messages[at];
             return message && orderKey(message);
           };
           const [since, from] = [keyAt(places.since), keyAt(places.from)];
-          const isMeant = (message: KeptMessage) => {
+          const isMeant = (message: MessageRecord) => {
             const { replica, seq } = message.id;
             const key = orderKey(message);
             if (own.includes(replica) || (since !== undefined && key < since)) return false;

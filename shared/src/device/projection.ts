@@ -5,7 +5,7 @@
  * transaction.
  */
 import { expiryOf } from "../chat/amendment.ts";
-import { rewordedAt } from "../crdt/op/amendment.ts";
+import { textChangedAt } from "../crdt/op/amendment.ts";
 import type { DocumentId, ReplicaId, SpaceTag } from "../id/id.ts";
 import { readSessionNonce } from "./device-log.ts";
 import {
@@ -16,18 +16,18 @@ import {
   placedIn,
   type PlacedOperation,
 } from "./entry-effects.ts";
-import { amendmentStores, keepAmendment } from "./amendment-rows.ts";
+import { amendmentStores, putAmendment } from "./amendment-rows.ts";
 import { queueErasure } from "./erasure-queue.ts";
-import { keepExpiry } from "./expiry-rows.ts";
-import { keepFile } from "./file-rows.ts";
+import { putExpiry } from "./expiry-rows.ts";
+import { putFileRow } from "./file-rows.ts";
 import { beginningWith, partOf } from "./key.ts";
 import type { Reading, Writing } from "./kv.ts";
 import { insertMessages } from "./message-rows.ts";
-import { keepOperation, type KeptOperation, parkedOperations, unpark } from "./operation-rows.ts";
+import { putOperation, type KeptOperation, parkedOperations, unpark } from "./operation-rows.ts";
 import type { ReadyEntry } from "./store.ts";
 import { stores } from "./stores.ts";
 import { appendUpdates } from "./tail-rows.ts";
-import { forgetWords } from "./word-rows.ts";
+import { invalidateSearchIndex } from "./word-rows.ts";
 
 /** The stores that `project` changes. */
 export const projectedStores = [
@@ -97,29 +97,31 @@ async function place(
     document: DocumentId,
     list: readonly KeptOperation[],
   ) => {
-    for (const operation of list) keepOperation(tx, store, space, document, operation);
+    for (const operation of list) putOperation(tx, store, space, document, operation);
   };
   for (const [channel, list] of amendments) {
-    for (const amendment of list) keepAmendment(tx, space, channel, amendment);
+    for (const amendment of list) putAmendment(tx, space, channel, amendment);
   }
   for (const operation of placed) {
     const expiry = known(operation.kind) === "amendment" ? expiryOf(operation) : undefined;
-    if (expiry !== undefined) keepExpiry(tx, space, operation.document, operation, expiry);
+    if (expiry !== undefined) putExpiry(tx, space, operation.document, operation, expiry);
   }
   for (const [channel, list] of files) {
-    for (const file of list) keepFile(tx, space, channel, file);
+    for (const file of list) putFileRow(tx, space, channel, file);
   }
   for (const [document, list] of operations) keep(stores.operations, document, list);
   for (const [document, list] of parked) keep(stores.parked, document, list);
-  const reworded = (channel: DocumentId): number[] => [
+  const changedLamports = (channel: DocumentId): number[] => [
     ...[...(messages.get(channel) ?? []), ...(files.get(channel) ?? [])].map(
       ({ lamport }) => lamport,
     ),
-    ...(amendments.get(channel) ?? []).flatMap(({ op }) => rewordedAt(op) ?? []),
+    ...(amendments.get(channel) ?? []).flatMap(({ op }) => textChangedAt(op) ?? []),
   ];
   const channels = new Set([...messages.keys(), ...files.keys(), ...amendments.keys()]);
   await Promise.all([
-    ...[...channels].map((channel) => forgetWords(tx, space, channel, reworded(channel))),
+    ...[...channels].map((channel) =>
+      invalidateSearchIndex(tx, space, channel, changedLamports(channel)),
+    ),
     ...[...amendments].flatMap(([channel, list]) =>
       list.map((each) => queueErasure(tx, space, channel, each)),
     ),

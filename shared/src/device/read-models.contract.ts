@@ -6,7 +6,7 @@ import { DeviceLog } from "./device-log.ts";
 import { KvDeviceStore } from "./device-store.ts";
 import type { Kv } from "./kv.ts";
 import type { KvUnderTest } from "./kv.contract.ts";
-import type { KeptMessage } from "./message-rows.ts";
+import type { MessageRecord } from "./message-rows.ts";
 import type { KeptOperation } from "./operation-rows.ts";
 import { ReadModels } from "./read-models.ts";
 import {
@@ -32,7 +32,7 @@ import {
 } from "./ready-entries.contract.ts";
 import type { AppliedState, Operation, ReadyEntry } from "./store.ts";
 import { testSuite } from "./store.contract.ts";
-import { indexAnswers, keyOfAnswer } from "./answer-rows.ts";
+import { indexReplies, replyRowKey } from "./answer-rows.ts";
 import type { Stamp } from "../crdt/crdt.ts";
 import type { Amendment } from "../crdt/op/amendment.ts";
 import { encodeAmendment } from "../chat/amendment.ts";
@@ -98,7 +98,7 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
         expect(messages).toEqual([
           { id: { ...id, index: 0 }, lamport, timeMs: 123, text: "hi", appliedAtMs },
           { id: { ...id, index: 1 }, lamport, timeMs: 124, text: "there", appliedAtMs },
-        ] satisfies KeptMessage[]);
+        ] satisfies MessageRecord[]);
         expect(hasMore).toBe(false);
         expect(await device.models.channel(space, documents.channel)).toEqual({
           count: 2,
@@ -116,7 +116,7 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
         await device.apply(first);
         await device.apply(answer);
         await device.apply(early);
-        const messages = (await allMessages(device.models, documents.channel)) as KeptMessage[];
+        const messages = (await allMessages(device.models, documents.channel)) as MessageRecord[];
         expect(messages.map(({ text }) => text)).toEqual(["question", "early", "answer"]);
         expect(await device.models.channel(space, documents.channel)).toMatchObject({
           count: 3,
@@ -158,7 +158,7 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
           await device.apply(...told.entries.slice(at, at + 90));
         const { models } = device;
 
-        const backwards: KeptMessage[] = [];
+        const backwards: MessageRecord[] = [];
         let hasMore = true;
         while (hasMore) {
           const [oldest] = backwards;
@@ -196,7 +196,7 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
         }
         for (let at = 0; at < 750; at += 125)
           await device.apply(...told.entries.slice(at, at + 125));
-        const messages = (await allMessages(device.models, documents.channel)) as KeptMessage[];
+        const messages = (await allMessages(device.models, documents.channel)) as MessageRecord[];
         expect(messages.map(orderKey)).toEqual(
           told.entries
             .map(({ replica, seq, lamport }) =>
@@ -339,7 +339,7 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
             countMax,
           );
           const messages = await allMessages(device.models, documents.channel);
-          const keys = (messages as KeptMessage[]).map(orderKey);
+          const keys = (messages as MessageRecord[]).map(orderKey);
           const [first] = found.messages;
           return [found.messages.length, first && keys.indexOf(orderKey(first))];
         };
@@ -674,9 +674,9 @@ export function readModelsContract(name: string, open: () => Promise<KvUnderTest
       expect((await beside(yes.lamport)).answers).toEqual([]);
 
       await kv.write([stores.answers], "relaxed", async (tx) =>
-        tx.delete(stores.answers, keyOfAnswer(space, channel, row)),
+        tx.delete(stores.answers, replyRowKey(space, channel, row)),
       );
-      const step = () => indexAnswers(kv, space);
+      const step = () => indexReplies(kv, space);
       expect(await step()).toEqual({ isDone: false, channels: new Set() });
       expect(await step()).toEqual({ isDone: true, channels: new Set([channel]) });
       expect(await all()).toEqual([row]);

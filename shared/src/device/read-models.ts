@@ -10,14 +10,14 @@ import type { Delivered } from "../crdt/crdt.ts";
 import type { Amendment } from "../crdt/op/amendment.ts";
 import type { DocumentId, ReplicaId, SpaceTag } from "../id/id.ts";
 import { amendmentsAfter, amendmentsOf, pinsOf } from "./amendment-rows.ts";
-import { type AnswerRow, answersAfter, answersBetween } from "./answer-rows.ts";
+import { type ReplyRow, repliesAfter, repliesBetween } from "./answer-rows.ts";
 import { filesBefore, filesBetween } from "./file-rows.ts";
 import type { Kv, Reading, Writing } from "./kv.ts";
 import {
   allChannelCounts,
   channelCounts,
   type ChannelCounts,
-  type KeptMessage,
+  type MessageRecord,
   type MessagePage,
   messagesAt,
   messagesBefore,
@@ -58,7 +58,7 @@ export interface CatalogModel {
 export interface BesideMessages {
   readonly amendments: readonly Delivered<Amendment>[];
   /** Replies to these messages, from anywhere later in the channel. */
-  readonly answers: readonly AnswerRow[];
+  readonly answers: readonly ReplyRow[];
   readonly files: readonly PlacedFile[];
 }
 
@@ -136,7 +136,7 @@ export class ReadModels {
     return this.#read([stores.amendments, stores.answers, stores.files], async (tx) => {
       const [amendments, answers, files] = await Promise.all([
         amendmentsOf(tx, space, channel, first, last),
-        answersBetween(tx, space, channel, first, last),
+        repliesBetween(tx, space, channel, first, last),
         filesBetween(tx, space, channel, first, last),
       ]);
       return { amendments, answers, files };
@@ -147,10 +147,10 @@ export class ReadModels {
   async answersAfter(
     space: SpaceTag,
     channel: DocumentId,
-    after: number | AnswerRow,
+    after: number | ReplyRow,
     limit: number,
-  ): Promise<readonly AnswerRow[]> {
-    return this.#read([stores.answers], (tx) => answersAfter(tx, space, channel, after, limit));
+  ): Promise<readonly ReplyRow[]> {
+    return this.#read([stores.answers], (tx) => repliesAfter(tx, space, channel, after, limit));
   }
 
   /** All pin and unpin operations of a channel, for `pinnedIn`. */
@@ -182,7 +182,7 @@ export class ReadModels {
     space: SpaceTag,
     channel: DocumentId,
     key: OrderKey,
-  ): Promise<KeptMessage | undefined> {
+  ): Promise<MessageRecord | undefined> {
     return (await this.messagesAt(space, channel, [key]))[0];
   }
 
@@ -191,7 +191,7 @@ export class ReadModels {
     space: SpaceTag,
     channel: DocumentId,
     keys: readonly OrderKey[],
-  ): Promise<readonly KeptMessage[]> {
+  ): Promise<readonly MessageRecord[]> {
     return this.#read([stores.messages], (tx) => messagesAt(tx, space, channel, keys));
   }
 
@@ -280,7 +280,7 @@ export class ReadModels {
    */
   async putDraft(space: SpaceTag, channel: DocumentId, text: string): Promise<void> {
     return this.#kv.write([stores.drafts], "relaxed", async (tx) => {
-      keepDraft(tx, space, channel, text);
+      storeDraft(tx, space, channel, text);
     });
   }
 
@@ -293,7 +293,7 @@ export class ReadModels {
     return this.#kv.write([stores.drafts], "relaxed", async (tx) => {
       const before = await draftIn(tx, space, channel);
       const text = change(before);
-      if (text !== before) keepDraft(tx, space, channel, text);
+      if (text !== before) storeDraft(tx, space, channel, text);
     });
   }
 
@@ -305,7 +305,7 @@ export class ReadModels {
 const draftIn = async (tx: Reading, space: SpaceTag, channel: DocumentId): Promise<string> =>
   ((await tx.get(stores.drafts, [space, channel])) as string | undefined) ?? "";
 
-function keepDraft(tx: Writing, space: SpaceTag, channel: DocumentId, text: string): void {
+function storeDraft(tx: Writing, space: SpaceTag, channel: DocumentId, text: string): void {
   if (text === "") tx.delete(stores.drafts, [space, channel]);
   else tx.put(stores.drafts, [space, channel], text);
 }

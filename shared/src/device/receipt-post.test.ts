@@ -7,8 +7,8 @@ import { encodeWhisperContent } from "../gossip/whisper-content.ts";
 import { type DocumentId, type MemberId, type ReplicaId, spaceTag } from "../id/id.ts";
 import type { StoredRegister } from "../log/store.ts";
 import { replicaIdOf } from "../log/replica-key.ts";
-import { type Letter, type People, ReceiptPost } from "./receipt-post.ts";
-import { RegisterDesk } from "./register-desk.ts";
+import { type ReceiptMessage, type ReceiptAudience, ReceiptSender } from "./receipt-post.ts";
+import { OwnRegisterStore } from "./register-desk.ts";
 import type { RegisterPace } from "./register-pace.ts";
 
 const replica = (name: string) => name.padEnd(32, "0") as ReplicaId;
@@ -36,34 +36,35 @@ const random = {
 };
 const env = { clock: { now: () => nowMs }, random };
 
-async function newDesk(pace: RegisterPace): Promise<RegisterDesk> {
+async function newDesk(pace: RegisterPace): Promise<OwnRegisterStore> {
   const suite = nobleSuite(random);
   const pair = await suite.newSigningPair();
   const space = spaceTag(new Uint8Array(16).fill(1));
   const keyring = new Keyring(suite, space, random.bytes(32));
   const sealer = { keyring, space, replica: replicaIdOf(suite, pair.publicKey), ...pair };
-  return new RegisterDesk(env, sealer, pace);
+  return new OwnRegisterStore(env, sealer, pace);
 }
 
 /** Commits what is due. Returns what others get at once. */
-async function commit(desk: RegisterDesk): Promise<readonly StoredRegister[]> {
+async function commit(desk: OwnRegisterStore): Promise<readonly StoredRegister[]> {
   return (await desk.takeDue()).filter((register) => !desk.holdBack(register));
 }
 
-let desk: RegisterDesk;
-let post: ReceiptPost;
+let desk: OwnRegisterStore;
+let post: ReceiptSender;
 beforeEach(async () => {
   nowMs = 100_000;
   desk = await newDesk({ smallSpaceLogs: 2, renewMs: 30_000 });
-  post = new ReceiptPost(env, desk);
+  post = new ReceiptSender(env, desk);
 });
 
-const people = (...here: readonly ReplicaId[]): People => ({
+const people = (...here: readonly ReplicaId[]): ReceiptAudience => ({
   here: here.map((each) => ({ replica: each, incarnation: 1 })),
   memberOf,
   me,
 });
-const tell = (...here: readonly ReplicaId[]): readonly Letter[] => post.take(() => people(...here));
+const tell = (...here: readonly ReplicaId[]): readonly ReceiptMessage[] =>
+  post.take(() => people(...here));
 
 describe("in a large space", () => {
   beforeEach(() => desk.clockMoved(vector([self, 5], [anas, 7], [bens, 3])));
@@ -157,7 +158,7 @@ describe("in a large space", () => {
     });
     desk.markRead(read, vector(...logs));
     const first = tell(myPhone);
-    const rows = (letters: readonly Letter[]) =>
+    const rows = (letters: readonly ReceiptMessage[]) =>
       letters.flatMap(({ parts }) => parts.flatMap((part) => [...part.vector.keys()]));
     expect(rows(first)).toHaveLength(receiptRowsMax);
     const parts = first[0]?.parts ?? [];

@@ -11,13 +11,13 @@ import { mergeVectors, seqOf, type VersionVector } from "../clock/version-vector
 import type { Env } from "../env.ts";
 import { type ReceiptPart, receiptRowsMax } from "../gossip/receipt-part.ts";
 import type { DocumentId, MemberId, ReplicaId } from "../id/id.ts";
-import type { OwnVector, RegisterDesk } from "./register-desk.ts";
+import type { OwnVector, OwnRegisterStore } from "./register-desk.ts";
 import { getOrInsert } from "../bytes/maps.ts";
 
 /** The minimum interval between two messages to one device. */
 const everyMs = 1_000;
 /** All online devices confirm a message together. Jitter limits its author to this rate. */
-const tellersPerSecond = 500;
+const sendersPerSecond = 500;
 
 /** An online device. */
 export interface Addressee {
@@ -26,89 +26,91 @@ export interface Addressee {
   readonly incarnation: number;
 }
 
-export interface People {
+export interface ReceiptAudience {
   readonly here: readonly Addressee[];
   /** The member who owns a log or device. Undefined for the own log, which needs no receipt. */
   readonly memberOf: (log: ReplicaId) => MemberId | undefined;
   readonly me: MemberId;
 }
 
-export interface Letter {
+export interface ReceiptMessage {
   readonly to: ReplicaId;
   readonly parts: readonly ReceiptPart[];
 }
 
-interface Told {
+interface SentReceipts {
   readonly incarnation: number;
   readonly vectors: Map<DocumentId | undefined, VersionVector>;
 }
 
-export class ReceiptPost {
+export class ReceiptSender {
   readonly #env: Env;
-  readonly #desk: RegisterDesk;
-  readonly #told = new Map<ReplicaId, Told>();
+  readonly #ownRegisters: OwnRegisterStore;
+  readonly #sent = new Map<ReplicaId, SentReceipts>();
   /** The revision of the own registers at the last check. */
   #revision = 0;
-  #isAsked = true;
-  #hereCount = 0;
-  #toldAtMs = Number.NEGATIVE_INFINITY;
+  #needsCheck = true;
+  #onlineCount = 0;
+  #sentAtMs = Number.NEGATIVE_INFINITY;
   /** When to check for receipts to send. Undefined if nothing has changed. */
   #dueAtMs: number | undefined;
 
-  constructor(env: Env, desk: RegisterDesk) {
+  constructor(env: Env, ownRegisters: OwnRegisterStore) {
     this.#env = env;
-    this.#desk = desk;
+    this.#ownRegisters = ownRegisters;
   }
 
   /** Call when the set of online devices may have changed. */
   look(): void {
-    this.#isAsked = true;
+    this.#needsCheck = true;
   }
 
   /** Resends receipts to these devices, which may have missed them. */
   tellAgain(replicas: readonly ReplicaId[]): void {
-    for (const replica of replicas) this.#told.delete(replica);
-    this.#isAsked = true;
+    for (const replica of replicas) this.#sent.delete(replica);
+    this.#needsCheck = true;
   }
 
   /** The time may be in the past. `take` then schedules the next check. */
   wakeAtMs(): number {
-    if (!this.#desk.isInLargeSpace) return Number.POSITIVE_INFINITY;
+    if (!this.#ownRegisters.isInLargeSpace) return Number.POSITIVE_INFINITY;
     return this.#dueAtMs ?? (this.#hasChanged ? this.#env.clock.now() : Number.POSITIVE_INFINITY);
   }
 
   /** Returns the messages to send now, and records them as sent. */
-  take(people: () => People): readonly Letter[] {
-    if (!this.#desk.isInLargeSpace) return [];
+  take(audience: () => ReceiptAudience): readonly ReceiptMessage[] {
+    if (!this.#ownRegisters.isInLargeSpace) return [];
     const now = this.#env.clock.now();
     if (this.#dueAtMs === undefined) {
       if (!this.#hasChanged) return [];
-      const spreadMs = (this.#hereCount * 1_000) / tellersPerSecond;
+      const spreadMs = (this.#onlineCount * 1_000) / sendersPerSecond;
       const soonMs = now + spreadMs * this.#env.random.fraction();
-      this.#dueAtMs = Math.max(soonMs, this.#toldAtMs + everyMs);
+      this.#dueAtMs = Math.max(soonMs, this.#sentAtMs + everyMs);
     }
     if (now < this.#dueAtMs) return [];
     this.#dueAtMs = undefined;
-    this.#isAsked = false;
-    this.#revision = this.#desk.revision;
-    const letters = this.#write(people());
-    if (letters.length > 0) this.#toldAtMs = now;
-    return letters;
+    this.#needsCheck = false;
+    this.#revision = this.#ownRegisters.revision;
+    const messages = this.#write(audience());
+    if (messages.length > 0) this.#sentAtMs = now;
+    return messages;
   }
 
   get #hasChanged(): boolean {
-    return this.#isAsked || this.#revision !== this.#desk.revision;
+    return this.#needsCheck || this.#revision !== this.#ownRegisters.revision;
   }
 
-  #write({ here, memberOf, me }: People): readonly Letter[] {
-    this.#hereCount = here.length;
+  #write({ here, memberOf, me }: ReceiptAudience): readonly ReceiptMessage[] {
+    this.#onlineCount = here.length;
     const present = new Set(here.map(({ replica }) => replica));
-    for (const replica of this.#told.keys()) if (!present.has(replica)) this.#told.delete(replica);
-    const news = [...this.#desk.vectors()].map((own) => newsOf(own, memberOf));
+    for (const replica of this.#sent.keys()) if (!present.has(replica)) this.#sent.delete(replica);
+    const unbroadcast = [...this.#ownRegisters.vectors()].map((own) =>
+      unbroadcastRowsOf(own, memberOf),
+    );
     return here.flatMap((addressee) => {
       const member = memberOf(addressee.replica);
       if (member === undefined) return [];
-      const parts = this.#partsFor(addressee, news, (each) => {
+      const parts = this.#partsFor(addressee, unbroadcast, (each) => {
         const isMine = member === me && each.document !== undefined;
         return isMine ? each.all : (each.byMember.get(member) ?? []);
       });
@@ -119,27 +121,27 @@ export class ReceiptPost {
   /** Returns the rows that concern a device and were not sent to it, and records them as sent. */
   #partsFor(
     { replica, incarnation }: Addressee,
-    news: readonly News[],
-    concerns: (news: News) => readonly Row[],
+    unbroadcast: readonly UnbroadcastRows[],
+    concerns: (unbroadcast: UnbroadcastRows) => readonly Row[],
   ): readonly ReceiptPart[] {
-    let told = this.#told.get(replica);
-    if (told?.incarnation !== incarnation) {
-      told = { incarnation, vectors: new Map() };
-      this.#told.set(replica, told);
+    let sent = this.#sent.get(replica);
+    if (sent?.incarnation !== incarnation) {
+      sent = { incarnation, vectors: new Map() };
+      this.#sent.set(replica, sent);
     }
     const parts: ReceiptPart[] = [];
     let room = receiptRowsMax;
-    for (const each of news) {
+    for (const each of unbroadcast) {
       const { document } = each;
-      const known = told.vectors.get(document) ?? none;
+      const known = sent.vectors.get(document) ?? none;
       const rows = concerns(each).filter(([log, seq]) => seq > seqOf(known, log));
       // The remaining rows are sent a second later.
-      if (rows.length > room) this.#isAsked = true;
+      if (rows.length > room) this.#needsCheck = true;
       const vector = new Map(rows.slice(0, room));
       if (vector.size === 0) continue;
       room -= vector.size;
       parts.push({ document, vector });
-      told.vectors.set(document, mergeVectors(known, vector));
+      sent.vectors.set(document, mergeVectors(known, vector));
     }
     return parts;
   }
@@ -147,7 +149,7 @@ export class ReceiptPost {
 
 type Row = readonly [log: ReplicaId, seq: number];
 
-interface News {
+interface UnbroadcastRows {
   readonly document: DocumentId | undefined;
   /** The rows that were not broadcast yet. */
   readonly all: readonly Row[];
@@ -156,7 +158,10 @@ interface News {
 
 const none: VersionVector = new Map();
 
-function newsOf({ document, vector, given }: OwnVector, memberOf: People["memberOf"]): News {
+function unbroadcastRowsOf(
+  { document, vector, given }: OwnVector,
+  memberOf: ReceiptAudience["memberOf"],
+): UnbroadcastRows {
   const all = [...vector].filter(([log, seq]) => seq > seqOf(given, log));
   const byMember = new Map<MemberId, Row[]>();
   for (const row of all) {
@@ -166,3 +171,10 @@ function newsOf({ document, vector, given }: OwnVector, memberOf: People["member
   }
   return { document, all, byMember };
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export {
+  ReceiptSender as ReceiptPost,
+  type ReceiptMessage as Letter,
+  type ReceiptAudience as People,
+};

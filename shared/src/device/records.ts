@@ -5,14 +5,14 @@
  */
 import type { Key, Kv, Reading, Writing } from "./kv.ts";
 
-export interface RecordForm<Value> {
+export interface RecordFormat<Value> {
   /** The format version. Increment it with every change to `Value`. */
   readonly form: number;
   /** Converts a value from an earlier format version. */
   readonly upgrade: (value: unknown, form: number) => Value;
 }
 
-const firstForm: RecordForm<never> = {
+const firstFormat: RecordFormat<never> = {
   form: 1,
   upgrade: () => {
     throw new Error("the record's format version is below 1");
@@ -33,12 +33,12 @@ interface Row {
 export class Records<RecordKey extends Key, Value> {
   readonly #kv: Kv;
   readonly #store: "meta" | "spaces";
-  readonly #form: RecordForm<Value>;
+  readonly #format: RecordFormat<Value>;
 
-  constructor(kv: Kv, store: "meta" | "spaces", form: RecordForm<Value> = firstForm) {
+  constructor(kv: Kv, store: "meta" | "spaces", form: RecordFormat<Value> = firstFormat) {
     this.#kv = kv;
     this.#store = store;
-    this.#form = form;
+    this.#format = form;
   }
 
   async get(key: RecordKey): Promise<Value | undefined> {
@@ -51,7 +51,7 @@ export class Records<RecordKey extends Key, Value> {
   }
 
   put(tx: Writing, key: RecordKey, value: Value): void {
-    tx.put(this.#store, key, { form: this.#form.form, value } satisfies Row);
+    tx.put(this.#store, key, { form: this.#format.form, value } satisfies Row);
   }
 
   /** All records, by ascending key. Use it only on a store that holds no other kind of record. */
@@ -83,11 +83,11 @@ export class Records<RecordKey extends Key, Value> {
   #valueOf(stored: unknown): Value | undefined {
     if (stored === undefined) return undefined;
     const { form, value } = stored as Row;
-    if (form > this.#form.form) {
+    if (form > this.#format.form) {
       throw new NewerRecord(
-        `a record has format ${form}, but this version reads only up to ${this.#form.form}; reload the app`,
+        `a record has format ${form}, but this version reads only up to ${this.#format.form}; reload the app`,
       );
     }
-    return form === this.#form.form ? (value as Value) : this.#form.upgrade(value, form);
+    return form === this.#format.form ? (value as Value) : this.#format.upgrade(value, form);
   }
 }

@@ -18,14 +18,14 @@ import { decodeHandovers, type Handover } from "../space/handover.ts";
 import type { Profile } from "../space/member.ts";
 import {
   alwaysShared,
-  decodeHandedOn,
+  decodeSharedHistoryRef,
   decodeIntroduction,
   decodeItems,
   decodeProfile,
   decodeReceipts,
   decodeSharing,
   decodeVectorRegister,
-  type HandedOn,
+  type SharedHistoryRef,
   laterSharing,
   type Sharing,
 } from "./register-values.ts";
@@ -78,7 +78,7 @@ export interface HeldHandovers {
   readonly handovers: readonly Handover[];
 }
 
-export interface HeldPast extends HandedOn {
+export interface HeldNoteHistory extends SharedHistoryRef {
   /** The register's version number. */
   readonly number: number;
 }
@@ -94,7 +94,7 @@ export interface HeldIntroduction {
 
 const none: VersionVector = new Map();
 
-export class RegisterBoard {
+export class RegisterValues {
   /** Whether a replica's verdicts on snapshots count. Those of read-only members do not. */
   hasVoice: (replica: ReplicaId) => boolean = () => true;
   /** Web Push preferences, still encoded and padded. */
@@ -111,7 +111,7 @@ export class RegisterBoard {
   readonly #handovers = new Map<ReplicaId, HeldHandovers>();
   readonly #introductions = new Map<ReplicaId, HeldIntroduction>();
   readonly #notices = new Map<ReplicaId, { number: number; notice: SnapshotNotice }>();
-  readonly #pasts = new Map<ReplicaId, HeldPast>();
+  readonly #histories = new Map<ReplicaId, HeldNoteHistory>();
   /** Registers of topics that are not known yet, by their opaque name. */
   readonly #unnamed = new Map<RegisterName, Map<ReplicaId, StoredRegister>>();
 
@@ -231,8 +231,8 @@ export class RegisterBoard {
   }
 
   /** The note history that each replica shares. */
-  get pasts(): ReadonlyMap<ReplicaId, HeldPast> {
-    return this.#pasts;
+  get pasts(): ReadonlyMap<ReplicaId, HeldNoteHistory> {
+    return this.#histories;
   }
 
   /** Whether the replica's snapshot notice has arrived in version `number` or later. */
@@ -265,10 +265,10 @@ export class RegisterBoard {
       return true;
     }
     if (topic.kind === "past") {
-      const handedOn = decodeHandedOn(plain);
-      const before = this.#pasts.get(replica);
+      const handedOn = decodeSharedHistoryRef(plain);
+      const before = this.#histories.get(replica);
       if (isMalformed(handedOn) || (before !== undefined && before.number >= number)) return false;
-      this.#pasts.set(replica, { number, ...handedOn });
+      this.#histories.set(replica, { number, ...handedOn });
       return true;
     }
     if (topic.kind === "push") {
@@ -314,3 +314,6 @@ function merge(
   vectors.set(replica, after);
   return after !== before;
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { RegisterValues as RegisterBoard, type HeldNoteHistory as HeldPast };

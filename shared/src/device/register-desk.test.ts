@@ -5,7 +5,7 @@ import type { EntrySealer } from "../crypto/seal.ts";
 import { blobId, spaceTag } from "../id/id.ts";
 import { replicaIdOf } from "../log/replica-key.ts";
 import type { StoredRegister } from "../log/store.ts";
-import { RegisterDesk } from "./register-desk.ts";
+import { OwnRegisterStore } from "./register-desk.ts";
 import { noNotice, type Published, type Verdict } from "./snapshot/notice.ts";
 
 let nowMs = 0;
@@ -24,7 +24,7 @@ const snapshotOf = (entries: number): Published => ({
 });
 const verdictOn = (fill: number): Verdict => ({ digest: bytes(fill), agrees: true });
 
-async function sealed(desk: RegisterDesk): Promise<StoredRegister> {
+async function sealed(desk: OwnRegisterStore): Promise<StoredRegister> {
   nowMs += 1_000;
   const [register] = await desk.takeDue();
   if (register === undefined) throw new Error("nothing is due");
@@ -36,7 +36,7 @@ describe("a device that was put back in time, and hears late of a notice of its 
   /** As it was in the copy; and what it went on to say. */
   let copied: StoredRegister;
   let forgotten: StoredRegister;
-  let desk: RegisterDesk;
+  let desk: OwnRegisterStore;
 
   beforeEach(async () => {
     const suite = nobleSuite(random);
@@ -44,12 +44,12 @@ describe("a device that was put back in time, and hears late of a notice of its 
     const space = spaceTag(new Uint8Array(16).fill(1));
     const keyring = new Keyring(suite, space, random.bytes(32));
     sealer = { keyring, space, replica: replicaIdOf(suite, pair.publicKey), ...pair };
-    const before = new RegisterDesk(env, sealer);
+    const before = new OwnRegisterStore(env, sealer);
     before.setNotice({ ...noNotice, published: snapshotOf(10) });
     copied = await sealed(before);
     before.setNotice({ ...noNotice, published: snapshotOf(40), verdicts: [verdictOn(1)] });
     forgotten = await sealed(before);
-    desk = new RegisterDesk(env, sealer);
+    desk = new OwnRegisterStore(env, sealer);
     await desk.readBack(topic, copied);
   });
 
@@ -58,7 +58,7 @@ describe("a device that was put back in time, and hears late of a notice of its 
     if (when === "after") await sealed(desk);
     await desk.readBack(topic, forgotten);
     const next = await sealed(desk);
-    const other = new RegisterDesk(env, sealer);
+    const other = new OwnRegisterStore(env, sealer);
     await other.readBack(topic, next);
     const verdicts = [verdictOn(1), verdictOn(2)];
     expect(other.notice).toEqual({ published: snapshotOf(40), verdicts, wants: true });
@@ -77,7 +77,7 @@ describe("a device that was put back in time, and hears late of a notice of its 
   it("keeps it also where the forgotten one has a higher number", async () => {
     desk.setNotice({ ...desk.notice, published: snapshotOf(50) });
     await sealed(desk);
-    const elsewhere = new RegisterDesk(env, sealer);
+    const elsewhere = new OwnRegisterStore(env, sealer);
     await elsewhere.readBack(topic, forgotten);
     elsewhere.setNotice({ ...elsewhere.notice, wants: true });
     await desk.readBack(topic, await sealed(elsewhere));
@@ -91,7 +91,7 @@ describe("a device that was put back in time, and hears late of a notice of its 
     ["sealed under the same number", true, 1],
     ["sealed under a lower one", true, 2],
   ])("does not offer again what it has withdrawn, %s", async (_, isSealed, versions) => {
-    const elsewhere = new RegisterDesk(env, sealer);
+    const elsewhere = new OwnRegisterStore(env, sealer);
     await elsewhere.readBack(topic, copied);
     let newest = copied;
     for (let version = 1; version <= versions; version++) {

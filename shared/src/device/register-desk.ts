@@ -31,10 +31,10 @@ import {
   decodeItems,
   encodeIntroduction,
   encodeItems,
-  type HandedOn,
+  type SharedHistoryRef,
   type Sharing,
 } from "./register-values.ts";
-import { noNotice, type SnapshotNotice, withForgotten } from "./snapshot/notice.ts";
+import { noNotice, type SnapshotNotice, mergeForgottenNotice } from "./snapshot/notice.ts";
 import { isAddressed } from "../log/addressed.ts";
 import { AddressedReceipts, type ReceiptRoutes } from "./addressed-receipts.ts";
 import {
@@ -42,12 +42,12 @@ import {
   encodeValue,
   firstValue,
   type Handovers,
-  isHandedOn,
+  isSharedHistoryRef,
   isIntroduction,
   isNotice,
   isSame,
   isVector,
-  nothingHandedOn,
+  noSharedHistory,
   nothingRead,
   offeredIn,
   type Value,
@@ -56,7 +56,7 @@ import {
 /** The minimum interval between two versions of a register. */
 const everyMs = 1_000;
 
-interface Desk {
+interface RegisterState {
   readonly topic: RegisterTopic;
   value: Value;
   /** The value that was written or read back as version `number`. */
@@ -82,43 +82,46 @@ export interface OwnVector {
   readonly given: VersionVector;
 }
 
-export class RegisterDesk {
+export class OwnRegisterStore {
   readonly #env: Env;
   readonly #sealer: EntrySealer;
   readonly #pace: RegisterPace;
-  readonly #desks = new Map<string, Desk>();
+  readonly #states = new Map<string, RegisterState>();
   /** The plaintext values of the registers that this instance encrypted. */
-  readonly #sealed = new WeakMap<StoredRegister, { readonly desk: Desk; readonly value: Value }>();
-  readonly #beganAtMs: number;
+  readonly #sealed = new WeakMap<
+    StoredRegister,
+    { readonly desk: RegisterState; readonly value: Value }
+  >();
+  readonly #startedAtMs: number;
   readonly #addressed: AddressedReceipts;
   #routes: ReceiptRoutes | undefined;
   #expectsRoutes: (() => boolean) | undefined;
   #sealing = false;
-  #tellsReads = true;
+  #sharesReads = true;
   #holdsReads = false;
   #revision = 0;
   /** The entry count of the newest snapshot that this device is known to have offered. */
-  #offeredMost = 0;
+  #largestOffer = 0;
 
   constructor(env: Env, sealer: EntrySealer, pace = registerPace) {
     this.#env = env;
     this.#sealer = sealer;
     this.#pace = pace;
     this.#addressed = new AddressedReceipts(env, sealer);
-    this.#beganAtMs = env.clock.now();
+    this.#startedAtMs = env.clock.now();
   }
 
   /** Merges an own register from the store or a peer. Later versions are numbered above it. */
   async readBack(topic: RegisterTopic, register: StoredRegister): Promise<void> {
     const plain = await openRegister(this.#sealer.keyring, register.bytes);
-    const desk = this.#desk(topic);
-    const newer = register.number > desk.number;
-    desk.number = Math.max(desk.number, register.number);
+    const state = this.#stateOf(topic);
+    const newer = register.number > state.number;
+    state.number = Math.max(state.number, register.number);
     if (!(plain instanceof Uint8Array)) return;
     const value = decodeValue(topic, plain);
     if (isMalformed(value)) return;
-    if (!isVector(value) || !isVector(desk.value)) {
-      if (register.number === desk.number) this.#replace(desk, value, newer);
+    if (!isVector(value) || !isVector(state.value)) {
+      if (register.number === state.number) this.#replace(state, value, newer);
       return;
     }
     const vector = value;
@@ -126,36 +129,36 @@ export class RegisterDesk {
     // just stored.
     if (!this.#sealed.has(register)) {
       // A copy of this device has replaced rows that addressed registers no longer repeat.
-      if (this.#routes !== undefined && !dominates(vector, desk.given)) desk.isUrgent = true;
-      desk.given = mergeVectors(desk.given, vector);
+      if (this.#routes !== undefined && !dominates(vector, state.given)) state.isUrgent = true;
+      state.given = mergeVectors(state.given, vector);
     }
     // Publish the union if it exceeds the version that was read back.
-    const merged = mergeVectors(desk.value, vector);
-    desk.dirty ||= this.#isKept(topic) ? vector.size > 0 : !dominates(vector, merged);
-    desk.value = merged;
+    const merged = mergeVectors(state.value, vector);
+    state.dirty ||= this.#isPrivate(topic) ? vector.size > 0 : !dominates(vector, merged);
+    state.value = merged;
   }
 
   /** @param value was read back with the current version number, which it raised if `isNewer`. */
-  #replace(desk: Desk, value: Value, isNewer: boolean): void {
+  #replace(state: RegisterState, value: Value, isNewer: boolean): void {
     const offered = offeredIn(value);
     const isOlderOffer =
-      offered > 0 && offered <= this.#offeredMost && offered !== offeredIn(desk.value);
-    if (isNewer && !desk.dirty && !isOlderOffer) desk.value = value;
-    else if (!isSame(value, desk.numbered)) {
+      offered > 0 && offered <= this.#largestOffer && offered !== offeredIn(state.value);
+    if (isNewer && !state.dirty && !isOlderOffer) state.value = value;
+    else if (!isSame(value, state.numbered)) {
       // This device wrote it before being restored, so publish a version above it.
-      if (isNotice(desk.value) && isNotice(value)) {
-        desk.value = withForgotten(desk.value, this.#offeredMost, value);
+      if (isNotice(state.value) && isNotice(value)) {
+        state.value = mergeForgottenNotice(state.value, this.#largestOffer, value);
       }
-      desk.dirty = true;
+      state.dirty = true;
     }
-    desk.numbered = value;
-    this.#offeredMost = Math.max(this.#offeredMost, offeredIn(value));
+    state.numbered = value;
+    this.#largestOffer = Math.max(this.#largestOffer, offeredIn(value));
   }
 
   /** Like `readBack`, but finds the topic from the register's opaque name. */
   async takeBack(register: StoredRegister): Promise<void> {
     if (isAddressed(register)) return this.readBackAddressed(register);
-    for (const { topic } of [...this.#desks.values()]) {
+    for (const { topic } of [...this.#states.values()]) {
       const name = await this.#sealer.keyring.registerName(topicName(topic));
       if (name === register.name) return this.readBack(topic, register);
     }
@@ -173,7 +176,7 @@ export class RegisterDesk {
       this.#merge(topicOfPart(part), part.vector);
     }
     // It may have replaced a version with more rows.
-    this.#desk({ kind: "clock" }).dirty = true;
+    this.#stateOf({ kind: "clock" }).dirty = true;
   }
 
   get routes(): ReceiptRoutes | undefined {
@@ -190,14 +193,14 @@ export class RegisterDesk {
   route(routes: ReceiptRoutes): void {
     this.#routes = routes;
     for (const own of this.vectors()) {
-      if (!dominates(own.given, own.vector)) this.#desk(topicOfPart(own)).dirty = true;
+      if (!dominates(own.given, own.vector)) this.#stateOf(topicOfPart(own)).dirty = true;
     }
     this.#revision++;
   }
 
   /** Whether an own addressed register may be sent. */
   mayLeave(register: StoredRegister): boolean {
-    return (this.#tellsReads && !this.#holdsReads) || !this.#addressed.mayHoldMarks(register);
+    return (this.#sharesReads && !this.#holdsReads) || !this.#addressed.mayHoldMarks(register);
   }
 
   clockMoved(vector: VersionVector): void {
@@ -210,125 +213,125 @@ export class RegisterDesk {
 
   /** The local read mark, whether or not it is shared. Call `readBack` first. */
   readMark(topic: Extract<RegisterTopic, { kind: "read" }>): VersionVector {
-    const { value } = this.#desk(topic);
+    const { value } = this.#stateOf(topic);
     return isVector(value) ? value : nothingRead;
   }
 
   setProfile(name: string): void {
-    const desk = this.#desk({ kind: "profile" });
-    if (desk.value === name) return;
-    desk.value = name;
-    desk.dirty = true;
+    const state = this.#stateOf({ kind: "profile" });
+    if (state.value === name) return;
+    state.value = name;
+    state.dirty = true;
   }
 
   /** Stops sending read marks until `setSharing`, without withdrawing published ones. */
   holdReads(): void {
     this.#holdsReads = true;
-    for (const desk of this.#desks.values()) {
-      if (desk.topic.kind !== "read" || desk.heldBack === undefined) continue;
-      desk.dirty = true;
-      desk.heldBack = undefined;
+    for (const state of this.#states.values()) {
+      if (state.topic.kind !== "read" || state.heldBack === undefined) continue;
+      state.dirty = true;
+      state.heldBack = undefined;
     }
   }
 
   /** Turns read receipts on or off. Turning them off withdraws the published read marks. */
   setSharing(sharing: Sharing): void {
     this.#holdsReads = false;
-    const own = this.#desk({ kind: "receipts" });
+    const own = this.#stateOf({ kind: "receipts" });
     if (!isSame(own.value, sharing)) {
       own.value = sharing;
       own.dirty = true;
     }
-    if (sharing.shares === this.#tellsReads) return;
-    this.#tellsReads = sharing.shares;
-    for (const desk of this.#desks.values()) {
-      if (desk.topic.kind !== "read" || !isVector(desk.value) || desk.value.size === 0) continue;
+    if (sharing.shares === this.#sharesReads) return;
+    this.#sharesReads = sharing.shares;
+    for (const state of this.#states.values()) {
+      if (state.topic.kind !== "read" || !isVector(state.value) || state.value.size === 0) continue;
       // The broadcast register is emptied, so addressed ones must not rely on it.
-      desk.given = nothingRead;
-      desk.dirty = true;
-      desk.heldBack = undefined;
+      state.given = nothingRead;
+      state.dirty = true;
+      state.heldBack = undefined;
     }
     this.#revision++;
   }
 
   setNotice(notice: SnapshotNotice): void {
-    const desk = this.#desk({ kind: "snapshot" });
-    if (isSame(desk.value, notice)) return;
-    desk.value = notice;
-    this.#offeredMost = Math.max(this.#offeredMost, offeredIn(notice));
-    desk.dirty = true;
+    const state = this.#stateOf({ kind: "snapshot" });
+    if (isSame(state.value, notice)) return;
+    state.value = notice;
+    this.#largestOffer = Math.max(this.#largestOffer, offeredIn(notice));
+    state.dirty = true;
   }
 
   setHandovers(handovers: Handovers): void {
-    const desk = this.#desk({ kind: "handovers" });
-    if (isSame(desk.value, handovers)) return;
-    desk.value = handovers;
-    desk.dirty = true;
+    const state = this.#stateOf({ kind: "handovers" });
+    if (isSame(state.value, handovers)) return;
+    state.value = handovers;
+    state.dirty = true;
   }
 
   /** False if nothing changes. @param preferences text without zero bytes, which mean padding. */
   setPush(preferences: Uint8Array): boolean {
-    const desk = this.#desk({ kind: "push" });
-    if (isSame(desk.value, preferences)) return false;
-    desk.value = preferences;
-    desk.dirty = true;
+    const state = this.#stateOf({ kind: "push" });
+    if (isSame(state.value, preferences)) return false;
+    state.value = preferences;
+    state.dirty = true;
     return true;
   }
 
   /** False if nothing changes. */
   setItems(kind: "features", items: readonly Uint8Array[]): boolean {
-    const desk = this.#desk({ kind });
+    const state = this.#stateOf({ kind });
     const value = encodeItems(items);
-    if (isSame(desk.value, value)) return false;
-    desk.value = value;
-    desk.dirty = true;
+    if (isSame(state.value, value)) return false;
+    state.value = value;
+    state.dirty = true;
     return true;
   }
 
   get features(): readonly Uint8Array[] {
-    const items = decodeItems(encodeValue(this.#desk({ kind: "features" }).value));
+    const items = decodeItems(encodeValue(this.#stateOf({ kind: "features" }).value));
     return isMalformed(items) ? [] : items;
   }
 
   setKeyPage(page: number, value: Uint8Array): void {
-    const desk = this.#desk({ kind: "keys", page });
-    if (isSame(desk.value, value)) return;
-    desk.value = value;
-    desk.dirty = true;
+    const state = this.#stateOf({ kind: "keys", page });
+    if (isSame(state.value, value)) return;
+    state.value = value;
+    state.dirty = true;
   }
 
   /**
    * A read-only member's introduction. After `readBack`, undefined means that none was published.
    */
   get introduction(): Plain | undefined {
-    const { value } = this.#desk({ kind: "introduction" });
+    const { value } = this.#stateOf({ kind: "introduction" });
     const plain = isIntroduction(value) ? decodeIntroduction(value) : undefined;
     return isMalformed(plain) ? undefined : plain;
   }
 
   introduce(plain: Plain): void {
-    const desk = this.#desk({ kind: "introduction" });
-    desk.value = encodeIntroduction(plain);
-    desk.dirty = true;
+    const state = this.#stateOf({ kind: "introduction" });
+    state.value = encodeIntroduction(plain);
+    state.dirty = true;
   }
 
   /** This device's snapshot notice, as last set or read back. */
   get notice(): SnapshotNotice {
-    const { value } = this.#desk({ kind: "snapshot" });
+    const { value } = this.#stateOf({ kind: "snapshot" });
     return isNotice(value) ? value : noNotice;
   }
 
   /** The note history that this device shares. */
-  get handedOn(): HandedOn {
-    const { value } = this.#desk({ kind: "past" });
-    return isHandedOn(value) ? value : nothingHandedOn;
+  get handedOn(): SharedHistoryRef {
+    const { value } = this.#stateOf({ kind: "past" });
+    return isSharedHistoryRef(value) ? value : noSharedHistory;
   }
 
-  setHandedOn(handedOn: HandedOn): void {
-    const desk = this.#desk({ kind: "past" });
-    if (isSame(desk.value, handedOn)) return;
-    desk.value = handedOn;
-    desk.dirty = true;
+  setHandedOn(handedOn: SharedHistoryRef): void {
+    const state = this.#stateOf({ kind: "past" });
+    if (isSame(state.value, handedOn)) return;
+    state.value = handedOn;
+    state.dirty = true;
   }
 
   /** Increases when a clock or read mark changes. */
@@ -342,8 +345,8 @@ export class RegisterDesk {
   }
 
   *vectors(): Iterable<OwnVector> {
-    for (const { topic, value, given } of this.#desks.values()) {
-      if (!isVector(value) || this.#isKept(topic) || this.#isHeld(topic)) continue;
+    for (const { topic, value, given } of this.#states.values()) {
+      if (!isVector(value) || this.#isPrivate(topic) || this.#isHeld(topic)) continue;
       yield { document: topic.kind === "read" ? topic.document : undefined, vector: value, given };
     }
   }
@@ -352,16 +355,16 @@ export class RegisterDesk {
   get isWriting(): boolean {
     return (
       this.#sealing ||
-      [...this.#desks.values()].some(({ dirty, topic }) => dirty && !this.#isHeld(topic))
+      [...this.#states.values()].some(({ dirty, topic }) => dirty && !this.#isHeld(topic))
     );
   }
 
   wakeAtMs(): number {
     let wake = Number.POSITIVE_INFINITY;
-    for (const desk of this.#desks.values()) {
-      if (this.#isHeld(desk.topic)) continue;
-      if (desk.dirty) wake = Math.min(wake, desk.sealedAtMs + everyMs);
-      if (desk.heldBack !== undefined) wake = Math.min(wake, this.#giveAtMs(desk, false));
+    for (const state of this.#states.values()) {
+      if (this.#isHeld(state.topic)) continue;
+      if (state.dirty) wake = Math.min(wake, state.sealedAtMs + everyMs);
+      if (state.heldBack !== undefined) wake = Math.min(wake, this.#sendAtMs(state, false));
     }
     return wake;
   }
@@ -370,7 +373,7 @@ export class RegisterDesk {
   async takeDue(): Promise<readonly StoredRegister[]> {
     const now = this.#env.clock.now();
     if (this.#sealing) return [];
-    const due = [...this.#desks.values()].filter(
+    const due = [...this.#states.values()].filter(
       ({ topic, dirty, sealedAtMs }) =>
         dirty && !this.#isHeld(topic) && now >= sealedAtMs + everyMs,
     );
@@ -379,17 +382,20 @@ export class RegisterDesk {
     try {
       const isRouted = this.#routes !== undefined || !this.#addressed.isEmpty;
       if (isRouted) return await this.#sealRouted(due, now);
-      return await Promise.all(due.map((desk) => this.#seal(desk, now)));
+      return await Promise.all(due.map((state) => this.#seal(state, now)));
     } finally {
       this.#sealing = false;
     }
   }
 
-  async #sealRouted(due: readonly Desk[], now: number): Promise<readonly StoredRegister[]> {
+  async #sealRouted(
+    due: readonly RegisterState[],
+    now: number,
+  ): Promise<readonly StoredRegister[]> {
     // Cleared before the first await, so that a change during it is due again.
-    for (const desk of due) {
-      desk.dirty = false;
-      desk.sealedAtMs = now;
+    for (const state of due) {
+      state.dirty = false;
+      state.sealedAtMs = now;
     }
     const routes = this.#routes;
     // Until held marks are stored elsewhere, the addressed registers may be their only copy.
@@ -397,116 +403,118 @@ export class RegisterDesk {
     const plan = isAddressing ? await this.#addressed.plan([...this.vectors()], routes) : undefined;
     const broadcast = new Set(
       due.filter(({ topic, value, isUrgent }) => {
-        if (plan === undefined || !isVector(value) || this.#isKept(topic)) return true;
+        if (plan === undefined || !isVector(value) || this.#isPrivate(topic)) return true;
         const document = topic.kind === "read" ? topic.document : undefined;
         return isUrgent === true || plan.broadcast.has(document);
       }),
     );
     for (const document of plan?.oversized ?? []) {
-      const desk = this.#desk(topicOfPart({ document, vector: nothingRead }));
-      desk.isUrgent = true;
-      broadcast.add(desk);
+      const state = this.#stateOf(topicOfPart({ document, vector: nothingRead }));
+      state.isUrgent = true;
+      broadcast.add(state);
     }
-    const { sealing, isComplete } = this.#addressed.write(plan?.inboxes, this.#tellsReads);
-    const all = [...[...broadcast].map((desk) => this.#seal(desk, now)), ...sealing];
+    const { sealing, isComplete } = this.#addressed.write(plan?.inboxes, this.#sharesReads);
+    const all = [...[...broadcast].map((state) => this.#seal(state, now)), ...sealing];
     // Schedule another round, which writes whatever remains.
-    if (!isComplete || (plan?.oversized.size ?? 0) > 0) this.#desk({ kind: "clock" }).dirty = true;
+    if (!isComplete || (plan?.oversized.size ?? 0) > 0)
+      this.#stateOf({ kind: "clock" }).dirty = true;
     return Promise.all(all);
   }
 
   /** Call after storing a register from `takeDue`. True defers sending until `takeHeldBack`. */
   holdBack(register: StoredRegister): boolean {
-    const desk = this.#sealed.get(register)?.desk;
-    if (desk === undefined) return false;
+    const state = this.#sealed.get(register)?.desk;
+    if (state === undefined) return false;
     // The hold began while it was being stored. A new version is written afterwards.
-    if (this.#isHeld(desk.topic)) {
-      desk.dirty = true;
+    if (this.#isHeld(state.topic)) {
+      state.dirty = true;
       return true;
     }
-    if (this.#env.clock.now() < this.#giveAtMs(desk, false)) {
-      desk.heldBack = register;
+    if (this.#env.clock.now() < this.#sendAtMs(state, false)) {
+      state.heldBack = register;
       return true;
     }
-    this.#give(desk, register);
+    this.#markSent(state, register);
     return false;
   }
 
   /** Returns the deferred registers to send now. @param isLeaving the device may be closing. */
   takeHeldBack(isLeaving: boolean): readonly StoredRegister[] {
     const now = this.#env.clock.now();
-    return [...this.#desks.values()].flatMap((desk) => {
-      const { heldBack } = desk;
-      if (heldBack === undefined || now < this.#giveAtMs(desk, isLeaving)) return [];
-      this.#give(desk, heldBack);
+    return [...this.#states.values()].flatMap((state) => {
+      const { heldBack } = state;
+      if (heldBack === undefined || now < this.#sendAtMs(state, isLeaving)) return [];
+      this.#markSent(state, heldBack);
       return [heldBack];
     });
   }
 
-  #give(desk: Desk, register: StoredRegister): void {
+  #markSent(state: RegisterState, register: StoredRegister): void {
     const value = this.#sealed.get(register)?.value;
-    if (value !== undefined && isVector(value)) desk.given = mergeVectors(desk.given, value);
-    desk.isUrgent = false;
-    desk.givenAtMs = this.#env.clock.now();
-    desk.heldBack = undefined;
+    if (value !== undefined && isVector(value)) state.given = mergeVectors(state.given, value);
+    state.isUrgent = false;
+    state.givenAtMs = this.#env.clock.now();
+    state.heldBack = undefined;
   }
 
   /**
    * When a register may be broadcast. The interval also runs from startup, because a clock is soon
    * outdated while catching up.
    */
-  #giveAtMs({ value, givenAtMs, isUrgent }: Desk, isLeaving: boolean): number {
+  #sendAtMs({ value, givenAtMs, isUrgent }: RegisterState, isLeaving: boolean): number {
     if (!isVector(value) || isUrgent === true) return Number.NEGATIVE_INFINITY;
-    const since = isLeaving ? givenAtMs : Math.max(givenAtMs, this.#beganAtMs);
+    const since = isLeaving ? givenAtMs : Math.max(givenAtMs, this.#startedAtMs);
     return since + renewEveryMs(this.#pace, this.#logCount, isLeaving);
   }
 
   get #logCount(): number {
-    const clock = this.#desks.get("clock")?.value;
+    const clock = this.#states.get("clock")?.value;
     return clock !== undefined && isVector(clock) ? clock.size : 0;
   }
 
-  async #seal(desk: Desk, now: number): Promise<StoredRegister> {
-    const value = this.#isKept(desk.topic) ? nothingRead : desk.value;
-    desk.dirty = false;
-    desk.sealedAtMs = now;
-    desk.number++;
-    desk.numbered = value;
+  async #seal(state: RegisterState, now: number): Promise<StoredRegister> {
+    const value = this.#isPrivate(state.topic) ? nothingRead : state.value;
+    state.dirty = false;
+    state.sealedAtMs = now;
+    state.number++;
+    state.numbered = value;
     const plain = encodeValue(value);
-    const name = await this.#sealer.keyring.registerName(topicName(desk.topic));
+    const name = await this.#sealer.keyring.registerName(topicName(state.topic));
     const nonce = this.#env.random.bytes(12);
-    const register = await sealRegister(this.#sealer, { name, number: desk.number, nonce, plain });
-    this.#sealed.set(register, { desk, value });
+    const register = await sealRegister(this.#sealer, { name, number: state.number, nonce, plain });
+    this.#sealed.set(register, { desk: state, value });
     return register;
   }
 
   #merge(topic: RegisterTopic, vector: VersionVector): void {
-    const desk = this.#desk(topic);
-    if (!isVector(desk.value)) throw new Error(`the ${topic.kind} register does not hold a vector`);
-    const merged = mergeVectors(desk.value, vector);
-    if (merged === desk.value) return;
-    desk.value = merged;
+    const state = this.#stateOf(topic);
+    if (!isVector(state.value))
+      throw new Error(`the ${topic.kind} register does not hold a vector`);
+    const merged = mergeVectors(state.value, vector);
+    if (merged === state.value) return;
+    state.value = merged;
     // Write nothing, because even the timing would reveal when the user reads.
-    if (this.#isKept(topic)) return;
-    desk.dirty = true;
+    if (this.#isPrivate(topic)) return;
+    state.dirty = true;
     this.#revision++;
   }
 
   /** Whether this is a read mark that must stay private. */
-  #isKept({ kind }: RegisterTopic): boolean {
-    return kind === "read" && !this.#tellsReads;
+  #isPrivate({ kind }: RegisterTopic): boolean {
+    return kind === "read" && !this.#sharesReads;
   }
 
   #isHeld({ kind }: RegisterTopic): boolean {
     if (kind !== "clock") return kind === "read" && this.#holdsReads;
-    const isFirst = this.#routes === undefined && this.#desk({ kind }).number === 0;
+    const isFirst = this.#routes === undefined && this.#stateOf({ kind }).number === 0;
     return isFirst && this.#expectsRoutes?.() === true;
   }
 
-  #desk(topic: RegisterTopic): Desk {
+  #stateOf(topic: RegisterTopic): RegisterState {
     const key = topicName(topic);
-    let desk = this.#desks.get(key);
-    if (desk === undefined) {
-      desk = {
+    let state = this.#states.get(key);
+    if (state === undefined) {
+      state = {
         topic,
         value: firstValue(topic),
         numbered: firstValue(topic),
@@ -517,8 +525,11 @@ export class RegisterDesk {
         given: new Map(),
         givenAtMs: Number.NEGATIVE_INFINITY,
       };
-      this.#desks.set(key, desk);
+      this.#states.set(key, state);
     }
-    return desk;
+    return state;
   }
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { OwnRegisterStore as RegisterDesk };

@@ -88,20 +88,20 @@ export const laterSharing = (a: Sharing, b: Sharing): Sharing => {
 };
 
 /** A pointer to the note history that a device shares (handed-past.ts). */
-export interface HandedOn {
+export interface SharedHistoryRef {
   /** The index object, or undefined if nothing is shared. */
   readonly index: ObjectRef | undefined;
   /** When it was shared, by that device's clock. Undefined in format 1. */
   readonly atMs?: number;
 }
 
-export function encodeHandedOn({ index, atMs }: HandedOn): Uint8Array<ArrayBuffer> {
+export function encodeSharedHistoryRef({ index, atMs }: SharedHistoryRef): Uint8Array<ArrayBuffer> {
   const writer = new Writer().u8(atMs === undefined ? 1 : 2).u8(index === undefined ? 0 : 1);
   if (index !== undefined) writeObjectRef(writer, index);
   return (atMs === undefined ? writer : writer.varint(atMs)).finish();
 }
 
-export const decodeHandedOn = (bytes: Uint8Array): HandedOn | Malformed =>
+export const decodeSharedHistoryRef = (bytes: Uint8Array): SharedHistoryRef | Malformed =>
   decode(bytes, (reader) => {
     const read = reader.u8();
     if (read !== 1 && read !== 2)
@@ -155,3 +155,10 @@ function readFormat(reader: Reader): void {
 function readPadding(reader: Reader): void {
   if (reader.rest().some((byte) => byte !== 0)) throw new Malformed("the padding is not zero");
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export {
+  type SharedHistoryRef as HandedOn,
+  encodeSharedHistoryRef as encodeHandedOn,
+  decodeSharedHistoryRef as decodeHandedOn,
+};

@@ -32,7 +32,7 @@ export interface SealedRow {
 }
 
 /** A row failed authentication: it is corrupted, or was modified or moved. */
-class SpoiltRow extends Error {
+class CorruptedRow extends Error {
   override readonly name = "SpoiltRow";
 }
 
@@ -43,7 +43,7 @@ const wrongCheck = Uint8Array.of(0);
  * Stand-ins for corrupted log rows. They fail their checksum, so the usual repair applies
  * (log-repair.ts). Throwing would permanently block appends to that log.
  */
-const spoiltRows: ReadonlyMap<string, Segment | SpareRow> = new Map([
+const corruptedRowStandIns: ReadonlyMap<string, Segment | SpareRow> = new Map([
   [storeNames.segments, { last: 0, previous: none, bytes: none, ends: [], check: wrongCheck }],
   [storeNames.spares, { bytes: none, check: wrongCheck }],
 ]);
@@ -64,7 +64,11 @@ export class RowSeal {
     const writer = new Writer();
     writeValue(writer, value, handles);
     const nonce = this.#random.bytes(nonceBytes);
-    const cipher = xchacha20poly1305(this.#keyAt(this.#keys.length), nonce, placeOf(store, key));
+    const cipher = xchacha20poly1305(
+      this.#keyAt(this.#keys.length),
+      nonce,
+      associatedDataOf(store, key),
+    );
     const bytes = concatBytes(nonce, cipher.encrypt(writer.finish()));
     const row: SealedRow = { sealed: this.#keys.length, bytes };
     return handles.length === 0 ? row : { ...row, handles };
@@ -74,13 +78,13 @@ export class RowSeal {
   open(store: string, key: Key, value: unknown): unknown {
     if (!isSealed(value)) return value;
     const { sealed, bytes, handles } = value;
-    const [secret, place] = [this.#keyAt(sealed), placeOf(store, key)];
+    const [secret, associatedData] = [this.#keyAt(sealed), associatedDataOf(store, key)];
     let plain: Uint8Array;
     try {
-      const cipher = xchacha20poly1305(secret, bytes.subarray(0, nonceBytes), place);
+      const cipher = xchacha20poly1305(secret, bytes.subarray(0, nonceBytes), associatedData);
       plain = cipher.decrypt(bytes.subarray(nonceBytes));
     } catch (cause) {
-      throw new SpoiltRow(`an encrypted row of ${store} is corrupted`, { cause });
+      throw new CorruptedRow(`an encrypted row of ${store} is corrupted`, { cause });
     }
     return readValue(new Reader(plain), nestingMax, handles);
   }
@@ -100,7 +104,7 @@ export class RowSeal {
 const isSealed = (value: unknown): value is SealedRow =>
   typeof value === "object" && value !== null && "sealed" in value && "bytes" in value;
 
-const placeOf = (store: string, key: Key): Uint8Array =>
+const associatedDataOf = (store: string, key: Key): Uint8Array =>
   new TextEncoder().encode(JSON.stringify([store, key]));
 
 /** @param clear selects the rows that stay unencrypted, because they unlock the others. */
@@ -109,7 +113,7 @@ export const sealedKv = (
   seal: RowSeal,
   clear: (store: string, key: Key) => boolean,
 ): Kv => ({
-  read: (stores, body) => inner.read(stores, (tx) => body(openingTx(tx, seal))),
+  read: (stores, body) => inner.read(stores, (tx) => body(decryptingTx(tx, seal))),
   write: <T>(
     stores: readonly string[],
     durability: Durability,
@@ -117,7 +121,7 @@ export const sealedKv = (
   ) =>
     inner.write(stores, durability, (tx) =>
       body({
-        ...openingTx(tx, seal),
+        ...decryptingTx(tx, seal),
         put: (store, key, value) =>
           tx.put(store, key, clear(store, key) ? value : seal.seal(store, key, value)),
         delete: (store, key) => tx.delete(store, key),
@@ -131,12 +135,13 @@ function readRow(seal: RowSeal, store: string, key: Key, value: unknown): unknow
   try {
     return seal.open(store, key, value);
   } catch (error) {
-    if (error instanceof SpoiltRow && spoiltRows.has(store)) return spoiltRows.get(store);
+    if (error instanceof CorruptedRow && corruptedRowStandIns.has(store))
+      return corruptedRowStandIns.get(store);
     throw error;
   }
 }
 
-const openingTx = (tx: Reading, seal: RowSeal): Reading => ({
+const decryptingTx = (tx: Reading, seal: RowSeal): Reading => ({
   get: async (store, key) => readRow(seal, store, key, await tx.get(store, key)),
   range: async (store, range: Range) =>
     (await tx.range(store, range)).map(({ key, value }) => ({
@@ -145,7 +150,7 @@ const openingTx = (tx: Reading, seal: RowSeal): Reading => ({
     })),
 });
 
-const rowsAtOnce = 32;
+const rowsPerTransaction = 32;
 
 /** Encrypts all rows of a store that are not yet encrypted with the newest key. */
 export async function sealAll(
@@ -158,7 +163,11 @@ export async function sealAll(
   while (from !== undefined) {
     const begins: Key = from;
     from = await inner.write([store], "relaxed", async (tx) => {
-      const rows = await tx.range(store, { from: begins, before: ["\uffff"], limit: rowsAtOnce });
+      const rows = await tx.range(store, {
+        from: begins,
+        before: ["\uffff"],
+        limit: rowsPerTransaction,
+      });
       for (const { key, value } of rows) {
         if (clear(store, key) || seal.isNewest(value)) continue;
         try {
@@ -166,11 +175,11 @@ export async function sealAll(
         } catch (error) {
           // Skip a corrupted row. Otherwise all later rows would stay under an old key that was
           // stored next to them.
-          if (!(error instanceof SpoiltRow)) throw error;
+          if (!(error instanceof CorruptedRow)) throw error;
         }
       }
       const last = rows.at(-1)?.key;
-      return rows.length < rowsAtOnce || last === undefined ? undefined : justAfter(last);
+      return rows.length < rowsPerTransaction || last === undefined ? undefined : justAfter(last);
     });
   }
 }

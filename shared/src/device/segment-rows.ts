@@ -127,9 +127,9 @@ export async function hashAt(log: LogRows, seq: number): Promise<Uint8Array> {
 /** The hash of entry `seq`, if the head or an intact next segment has a copy of it. */
 export async function hashRepeated(log: LogRows, seq: number): Promise<Uint8Array | undefined> {
   if (seq === log.head.to) return log.head.hash;
-  const behind = await readSegmentWith(log, seq + 1);
-  if ("detail" in behind || behind.begin !== seq + 1) return undefined;
-  return behind.segment.previous;
+  const next = await readSegmentWith(log, seq + 1);
+  if ("detail" in next || next.begin !== seq + 1) return undefined;
+  return next.segment.previous;
 }
 
 /** The seq before the first segment that starts after `seq`, or the head's if there is none. */

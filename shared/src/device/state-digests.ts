@@ -41,7 +41,7 @@ const label = "skein/shown-state/1";
 const pageMessages = 500;
 const hashedBytes = 65_536;
 /** The largest query limit that IndexedDB accepts. */
-const goingMax = 0xffff_ffff;
+const queryLimitMax = 0xffff_ffff;
 
 /** Undefined while snapshot parts are pending, or if entries were applied meanwhile. */
 export async function digestSpace(options: DigestOptions): Promise<SpaceDigests | undefined> {
@@ -50,15 +50,15 @@ export async function digestSpace(options: DigestOptions): Promise<SpaceDigests 
   if (await store.isPartial(space)) return undefined;
   const models = new ReadModels(kv);
   const due = await kv.read([stores.expiries], (tx) =>
-    dueEntries(tx, space, Number.MAX_SAFE_INTEGER - 1, goingMax),
+    dueEntries(tx, space, Number.MAX_SAFE_INTEGER - 1, queryLimitMax),
   );
-  const going = new Set(due.map(({ replica, seq }) => `${replica} ${seq}`));
-  const stays = ({ id }: Stamp) => !going.has(`${id.replica} ${id.seq}`);
+  const disappearing = new Set(due.map(({ replica, seq }) => `${replica} ${seq}`));
+  const isPermanent = ({ id }: Stamp) => !disappearing.has(`${id.replica} ${id.seq}`);
 
   const documents = new Map<DocumentId, Uint8Array>();
   for (const channel of (await models.channels(space)).keys()) {
     const digest = new Digest(suite);
-    await addMessages(digest, models, space, channel, stays);
+    await addMessages(digest, models, space, channel, isPermanent);
     documents.set(channel, digest.end());
   }
   for (const { document } of await models.tails(space)) {
@@ -91,12 +91,12 @@ async function addMessages(
   models: ReadModels,
   space: SpaceTag,
   channel: DocumentId,
-  stays: (stamp: Stamp) => boolean,
+  isPermanent: (stamp: Stamp) => boolean,
 ): Promise<void> {
   let from: OrderKey = firstKey;
   for (let hasMore = true; hasMore;) {
     const page = await models.messagesFrom(space, channel, from, pageMessages);
-    for (const message of page.messages.filter(stays)) {
+    for (const message of page.messages.filter(isPermanent)) {
       digest.add(message, (to) => to.varint(message.timeMs).text(message.text));
     }
     const last = page.messages.at(-1);
@@ -106,12 +106,13 @@ async function addMessages(
   let after: number | Delivered<Parameters<typeof encodeAmendment>[0]> = 0;
   for (;;) {
     const amendments = await models.amendmentsAfter(space, channel, after, pageMessages);
-    for (const each of amendments) if (stays(each)) addAmendment(digest, each);
+    for (const each of amendments) if (isPermanent(each)) addAmendment(digest, each);
     const last = amendments.at(-1);
     if (last === undefined) break;
     after = last;
   }
-  for (const each of await models.pins(space, channel)) if (stays(each)) addAmendment(digest, each);
+  for (const each of await models.pins(space, channel))
+    if (isPermanent(each)) addAmendment(digest, each);
 }
 
 function addAmendment(
@@ -134,15 +135,15 @@ class Digest {
 
   add(stamp: Stamp, write: (to: Writer) => void): void {
     write(this.#writer.text(orderKey(stamp)));
-    if (this.#writer.length > hashedBytes) this.#turn();
+    if (this.#writer.length > hashedBytes) this.#flush();
   }
 
   end(): Uint8Array {
-    this.#turn();
+    this.#flush();
     return this.#hash.slice(0, shownDigestBytes);
   }
 
-  #turn(): void {
+  #flush(): void {
     this.#hash = this.#suite.hash(label, this.#hash, this.#writer.finish());
     this.#writer = new Writer(4_096);
   }

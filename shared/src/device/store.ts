@@ -103,12 +103,12 @@ export type OwnAppend =
 export type Application = "applied" | "fenced" | "moved";
 
 /** `refused`: the data does not match the manifest. It has no effect. */
-export type Filling = Application | "refused";
+export type FillOutcome = Application | "refused";
 /** `forked`: one of the manifest's heads differs from the stored entry. It has no effect. */
-export type Installing = Filling | "forked";
+export type InstallOutcome = FillOutcome | "forked";
 
 /** `stuck`: entries that would have to be reapplied are no longer stored. */
-export type TakenApart = SplitOff | { readonly kind: "fenced" | "stuck" };
+export type SplitOutcome = SplitOff | { readonly kind: "fenced" | "stuck" };
 
 export interface DeviceStore extends LogStore, RepairableStore {
   /** Makes the caller the leader, durably. Returns the epoch that its transactions must pass. */
@@ -197,7 +197,7 @@ export interface DeviceStore extends LogStore, RepairableStore {
     leaderEpoch: number,
     before: AppliedState,
     installation: Installation,
-  ): Promise<Installing>;
+  ): Promise<InstallOutcome>;
 
   /**
    * Splits a forked log (`LogStore.split`) with strict durability. If entries of the branch were
@@ -213,7 +213,7 @@ export interface DeviceStore extends LogStore, RepairableStore {
     split: Split,
     isOwn: boolean,
     foundation?: Installation,
-  ): Promise<TakenApart>;
+  ): Promise<SplitOutcome>;
 
   /** Stores a snapshot part, or returns `moved` if it is not pending. CRDT states are trusted. */
   fill(
@@ -222,8 +222,11 @@ export interface DeviceStore extends LogStore, RepairableStore {
     part: Pick<PendingPart, "document" | "name">,
     bytes: Uint8Array,
     appliedAtMs: number,
-  ): Promise<Filling>;
+  ): Promise<FillOutcome>;
 
   /** Applies the parked operations that this version knows. Call it when a tab becomes leader. */
   replayParked(space: SpaceTag, leaderEpoch: number): Promise<Application>;
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export type { SplitOutcome as TakenApart, FillOutcome as Filling, InstallOutcome as Installing };

@@ -5,19 +5,19 @@ import type { VersionVector } from "../clock/version-vector.ts";
 import type { RegisterTopic } from "./register-board.ts";
 import {
   alwaysShared,
-  decodeHandedOn,
+  decodeSharedHistoryRef,
   decodeIntroduction,
   decodeItems,
   decodeProfile,
   decodeSharing,
   decodeVectorRegister,
-  encodeHandedOn,
+  encodeSharedHistoryRef,
   encodeIntroduction,
   encodeItems,
   encodeProfile,
   encodeSharing,
   encodeVectorRegister,
-  type HandedOn,
+  type SharedHistoryRef,
   type Sharing,
 } from "./register-values.ts";
 import { decodeHandovers, encodeHandovers, type Handover } from "../space/handover.ts";
@@ -30,7 +30,7 @@ export type Value =
   | string
   | Sharing
   | SnapshotNotice
-  | HandedOn
+  | SharedHistoryRef
   | Handovers
   | Uint8Array;
 export type Handovers = readonly Handover[];
@@ -40,18 +40,18 @@ const isSharing = (value: Value): value is Sharing =>
   typeof value === "object" && "shares" in value;
 const isHandovers = (value: Value): value is Handovers => Array.isArray(value);
 export const isIntroduction = (value: Value): value is Uint8Array => value instanceof Uint8Array;
-export const isHandedOn = (value: Value): value is HandedOn =>
+export const isSharedHistoryRef = (value: Value): value is SharedHistoryRef =>
   typeof value === "object" && "index" in value;
 export const isNotice = (value: Value): value is SnapshotNotice =>
   typeof value === "object" &&
   !isVector(value) &&
   !isSharing(value) &&
-  !isHandedOn(value) &&
+  !isSharedHistoryRef(value) &&
   !isHandovers(value) &&
   !isIntroduction(value);
 
 export const nothingRead: VersionVector = new Map();
-export const nothingHandedOn: HandedOn = { index: undefined };
+export const noSharedHistory: SharedHistoryRef = { index: undefined };
 
 export const offeredIn = (value: Value): number =>
   isNotice(value) ? (value.published?.entries ?? 0) : 0;
@@ -65,7 +65,7 @@ export function firstValue({ kind }: RegisterTopic): Value {
     case "snapshot":
       return noNotice;
     case "past":
-      return nothingHandedOn;
+      return noSharedHistory;
     case "handovers":
       return [];
     case "introduction":
@@ -85,7 +85,7 @@ export function encodeValue(value: Value): Uint8Array<ArrayBuffer> {
   if (isIntroduction(value)) return value.slice();
   if (isSharing(value)) return encodeSharing(value);
   if (isHandovers(value)) return encodeHandovers(value);
-  if (isHandedOn(value)) return encodeHandedOn(value);
+  if (isSharedHistoryRef(value)) return encodeSharedHistoryRef(value);
   return isVector(value) ? encodeVectorRegister(value) : encodeNotice(value);
 }
 
@@ -98,7 +98,7 @@ export function decodeValue({ kind }: RegisterTopic, plain: Uint8Array): Value |
     case "snapshot":
       return decodeNotice(plain);
     case "past":
-      return decodeHandedOn(plain);
+      return decodeSharedHistoryRef(plain);
     case "handovers":
       return decodeHandovers(plain);
     case "push":

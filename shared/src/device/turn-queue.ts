@@ -61,10 +61,10 @@ export class TurnQueue {
    * When to repeat the state. Waiting copies stay silent while the queue moves, because every copy
    * must verify every message.
    */
-  repeatAtMs(toldAtMs: number): number {
+  repeatAtMs(sentAtMs: number): number {
     return this.#state.phase === "waiting"
-      ? Math.max(toldAtMs, this.#activeAtMs) + repeatMs.waiting
-      : toldAtMs + repeatMs.active;
+      ? Math.max(sentAtMs, this.#activeAtMs) + repeatMs.waiting
+      : sentAtMs + repeatMs.active;
   }
 
   /** Records another copy's state. Returns whether that copy has just joined the queue. */

@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
 import { TestLog } from "../log/test-log.contract.ts";
 import { ana, ben } from "./ready-entries.contract.ts";
-import { Unopened } from "./unopened.ts";
+import { EncryptedRunCache } from "./unopened.ts";
 
 describe("runs that wait to be opened", () => {
   it("are given in the order of their log, each once", () => {
-    const waiting = new Unopened(100_000);
+    const waiting = new EncryptedRunCache(100_000);
     const log = new TestLog(ana);
     const [first, second] = [log.run(3), log.run(2)];
     waiting.add(first);
@@ -17,7 +17,7 @@ describe("runs that wait to be opened", () => {
   });
 
   it("stay where something comes before them, and are forgotten once they were read elsewhere", () => {
-    const waiting = new Unopened(100_000);
+    const waiting = new EncryptedRunCache(100_000);
     const log = new TestLog(ana);
     log.run(5);
     const [later, latest] = [log.run(2), log.run(4)];
@@ -30,7 +30,7 @@ describe("runs that wait to be opened", () => {
   });
 
   it("take no more room than they are given", () => {
-    const waiting = new Unopened(1_000);
+    const waiting = new EncryptedRunCache(1_000);
     const log = new TestLog(ana);
     const [first, second] = [log.run(3), log.run(3)];
     waiting.add(first);

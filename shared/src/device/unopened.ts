@@ -11,7 +11,7 @@ import { getOrInsert } from "../bytes/maps.ts";
 /** The approximate memory of an entry without its body: objects and a hash. */
 const entryBytes = 256;
 
-export class Unopened {
+export class EncryptedRunCache {
   readonly #bytesMax: number;
   readonly #runs = new Map<ReplicaId, HashedRun[]>();
   #bytes = 0;
@@ -51,3 +51,6 @@ export class Unopened {
 
 const bytesOf = (entries: readonly Entry[]): number =>
   bodyBytes({ entries }) + entryBytes * entries.length;
+
+/** @public Former names, for programs written against earlier releases. */
+export { EncryptedRunCache as Unopened };

@@ -10,7 +10,7 @@ import type { Kv, Reading, Writing } from "./kv.ts";
 import { stores } from "./stores.ts";
 
 /** A version's metadata. Versions are stored under increasing numbers. */
-export interface KeptVersion {
+export interface StoredVersion {
   /** A stable id that survives renumbering: the version's first update. */
   readonly key: string;
   /** The replicas whose updates produced this version from the previous one. */
@@ -35,7 +35,7 @@ export interface VersionText {
 }
 
 /** A range of text that was moved. `client`, `clock` and `length` are its new Yjs ids. */
-export interface MovedLetters {
+export interface MovedTextRange {
   readonly client: number;
   readonly clock: number;
   readonly length: number;
@@ -43,10 +43,10 @@ export interface MovedLetters {
   readonly from: number;
 }
 
-export interface KeptVersions {
+export interface StoredVersions {
   /** Oldest first, by their numbers. */
-  readonly versions: ReadonlyMap<number, KeptVersion>;
-  readonly moved: readonly MovedLetters[];
+  readonly versions: ReadonlyMap<number, StoredVersion>;
+  readonly moved: readonly MovedTextRange[];
 }
 
 export interface VersionChange {
@@ -54,19 +54,23 @@ export interface VersionChange {
   readonly after: number;
   readonly gone: readonly number[];
   /** Updated metadata for versions whose text is unchanged. */
-  readonly told: ReadonlyMap<number, KeptVersion>;
-  readonly added: readonly (KeptVersion & { readonly text: VersionText })[];
-  readonly moved: readonly MovedLetters[];
+  readonly told: ReadonlyMap<number, StoredVersion>;
+  readonly added: readonly (StoredVersion & { readonly text: VersionText })[];
+  readonly moved: readonly MovedTextRange[];
 }
 
 const textsKey = "text";
 const movedKey = "moved";
 
-export const keptVersions = (kv: Kv, space: SpaceTag, note: DocumentId): Promise<KeptVersions> =>
+export const readStoredVersions = (
+  kv: Kv,
+  space: SpaceTag,
+  note: DocumentId,
+): Promise<StoredVersions> =>
   kv.read([stores.versions], async (tx) => ({
     versions: await versionsOf(tx, space, note),
     moved: ((await tx.get(stores.versions, [space, note, movedKey])) ??
-      []) as readonly MovedLetters[],
+      []) as readonly MovedTextRange[],
   }));
 
 export const versionText = (
@@ -107,7 +111,7 @@ export const changeVersions = (
   });
 
 /** A version with its text, or the number under which that text is already stored. */
-export type PlacedVersion = KeptVersion & { readonly text: VersionText | number };
+export type PlacedVersion = StoredVersion & { readonly text: VersionText | number };
 
 /**
  * Replaces and renumbers all versions of a note, oldest first, so that versions can be inserted in
@@ -120,7 +124,7 @@ export const placeVersions = (
   note: DocumentId,
   after: number,
   versions: readonly PlacedVersion[],
-  moved: readonly MovedLetters[],
+  moved: readonly MovedTextRange[],
 ): Promise<boolean> =>
   kv.write([stores.versions], "relaxed", async (tx: Writing) => {
     const before = await versionsOf(tx, space, note);
@@ -148,12 +152,20 @@ async function versionsOf(
   tx: Reading,
   space: SpaceTag,
   note: DocumentId,
-): Promise<ReadonlyMap<number, KeptVersion>> {
+): Promise<ReadonlyMap<number, StoredVersion>> {
   const rows = await tx.range(stores.versions, {
     from: beginningWith(space, note).from,
     before: [space, note, ""],
   });
   return new Map(
-    rows.map(({ key, value }) => [partOf<number>(key, 2), value as KeptVersion] as const),
+    rows.map(({ key, value }) => [partOf<number>(key, 2), value as StoredVersion] as const),
   );
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export {
+  type StoredVersion as KeptVersion,
+  type StoredVersions as KeptVersions,
+  readStoredVersions as keptVersions,
+  type MovedTextRange as MovedLetters,
+};

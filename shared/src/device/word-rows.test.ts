@@ -4,13 +4,13 @@ import type { DocumentId } from "../id/id.ts";
 import { MemoryDisk } from "./memory-kv.ts";
 import { documents, space } from "./ready-entries.contract.ts";
 import { deviceStores, stores } from "./stores.ts";
-import { forgetWords, KeptWords, type Span } from "./word-rows.ts";
+import { invalidateSearchIndex, SearchIndexStore, type Span } from "./word-rows.ts";
 
 const { channel, note: other } = documents;
 
 function newDisk() {
   const kv = new MemoryDisk(deviceStores).open();
-  const kept = new KeptWords(kv, space);
+  const kept = new SearchIndexStore(kv, space);
   return {
     kept,
     keep: async (within: DocumentId, span: Span) => {
@@ -18,7 +18,7 @@ function newDisk() {
       return kept.keep(within, "mine", { ...span, words: "plums" });
     },
     change: (within: DocumentId, times: readonly number[]) =>
-      kv.write([stores.words], "relaxed", (tx) => forgetWords(tx, space, within, times)),
+      kv.write([stores.words], "relaxed", (tx) => invalidateSearchIndex(tx, space, within, times)),
     spans: async (within: DocumentId) =>
       (await kept.stretches(within, Number.POSITIVE_INFINITY, 99)).map(({ from, to }) => ({
         from,

@@ -22,12 +22,12 @@ export interface Span {
   readonly to: number;
 }
 
-export interface KeptStretch extends Span {
+export interface IndexedRange extends Span {
   /** The index of all messages in the range, in the search code's own format. */
   readonly words: unknown;
 }
 
-export interface KeptNoteWords {
+export interface StoredNoteIndex {
   /** The number of the note's last update that is indexed. */
   readonly upTo: number;
   /** The index, in the search code's own format. */
@@ -39,14 +39,14 @@ const leaseKey = (space: SpaceTag, channel: DocumentId): Key => [space, "lease",
 const spanKey = (space: SpaceTag, channel: DocumentId, to: number): Key => {
   return [space, "span", channel, to];
 };
-const stretchKey = (space: SpaceTag, channel: DocumentId, to: number): Key => {
+const rangeKey = (space: SpaceTag, channel: DocumentId, to: number): Key => {
   return [space, "stretch", channel, to];
 };
 
 /**
  * Invalidates the ranges that contain `times` (invariant 2). The transaction must include `words`.
  */
-export async function forgetWords(
+export async function invalidateSearchIndex(
   tx: Writing,
   space: SpaceTag,
   channel: DocumentId,
@@ -54,10 +54,10 @@ export async function forgetWords(
 ): Promise<void> {
   if (times.length === 0) return;
   tx.delete(stores.words, leaseKey(space, channel));
-  await deleteStretches(tx, space, channel, times);
+  await deleteRanges(tx, space, channel, times);
 }
 
-async function deleteStretches(
+async function deleteRanges(
   tx: Writing,
   space: SpaceTag,
   channel: DocumentId,
@@ -73,7 +73,7 @@ async function deleteStretches(
       next = { from: row.value as number, to: partOf<number>(row.key, 3) };
     }
     if (time < next.from) continue;
-    for (const keyOf of [spanKey, stretchKey]) {
+    for (const keyOf of [spanKey, rangeKey]) {
       tx.delete(stores.words, keyOf(space, channel, next.to));
     }
     next = { from: Number.POSITIVE_INFINITY, to: next.to };
@@ -81,7 +81,7 @@ async function deleteStretches(
 }
 
 /** Write failures are ignored, so search still works on a full or read-only disk. */
-export class KeptWords {
+export class SearchIndexStore {
   readonly #kv: Kv;
   readonly #space: SpaceTag;
 
@@ -91,12 +91,16 @@ export class KeptWords {
   }
 
   /** The `limit` newest ranges that end at or before `to`, newest first. */
-  async stretches(channel: DocumentId, to: number, limit: number): Promise<readonly KeptStretch[]> {
+  async stretches(
+    channel: DocumentId,
+    to: number,
+    limit: number,
+  ): Promise<readonly IndexedRange[]> {
     const { from } = beginningWith(this.#space, "stretch", channel);
-    const before = stretchKey(this.#space, channel, to + 1);
+    const before = rangeKey(this.#space, channel, to + 1);
     const range = { from, before, limit, reverse: true };
     const rows = await this.#kv.read([stores.words], (tx) => tx.range(stores.words, range));
-    return rows.map(({ value }) => value as KeptStretch);
+    return rows.map(({ value }) => value as IndexedRange);
   }
 
   /** The bounds of all ranges, newest first, without reading their index data. */
@@ -114,17 +118,17 @@ export class KeptWords {
   }
 
   /** Stores a range in place of all that it overlaps. False, with no change, if the lease ended. */
-  async keep(channel: DocumentId, lease: string, stretch: KeptStretch): Promise<boolean> {
+  async keep(channel: DocumentId, lease: string, indexedRange: IndexedRange): Promise<boolean> {
     const space = this.#space;
-    const { from, to } = stretch;
+    const { from, to } = indexedRange;
     const isKept = await this.#write([stores.words], async (tx) => {
       if ((await tx.get(stores.words, leaseKey(space, channel))) !== lease) return false;
-      await deleteStretches(tx, space, channel, [to]);
-      for (const keyOf of [spanKey, stretchKey]) {
+      await deleteRanges(tx, space, channel, [to]);
+      for (const keyOf of [spanKey, rangeKey]) {
         tx.deleteRange(stores.words, keyOf(space, channel, from), keyOf(space, channel, to + 1));
       }
       tx.put(stores.words, spanKey(space, channel, to), from);
-      tx.put(stores.words, stretchKey(space, channel, to), stretch);
+      tx.put(stores.words, rangeKey(space, channel, to), indexedRange);
       return true;
     });
     return isKept === true;
@@ -137,7 +141,7 @@ export class KeptWords {
       const wordsByNote = new Map<DocumentId, unknown>();
       const reading = notes.map(async (note) => {
         const [row, { last }] = await Promise.all([
-          tx.get(stores.words, [space, "note", note]) as Promise<KeptNoteWords | undefined>,
+          tx.get(stores.words, [space, "note", note]) as Promise<StoredNoteIndex | undefined>,
           documentRow(tx, space, note),
         ]);
         if (row?.upTo === last) wordsByNote.set(note, row.words);
@@ -148,7 +152,7 @@ export class KeptWords {
   }
 
   /** Stores only indexes that are still current. Others may belong to a space removed meanwhile. */
-  async keepNotes(rowsByNote: ReadonlyMap<DocumentId, KeptNoteWords>): Promise<void> {
+  async keepNotes(rowsByNote: ReadonlyMap<DocumentId, StoredNoteIndex>): Promise<void> {
     const space = this.#space;
     await this.#write([stores.words, stores.documents], async (tx) => {
       const keeping = [...rowsByNote].map(async ([note, row]) => {
@@ -171,3 +175,11 @@ export class KeptWords {
     }
   }
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export {
+  type IndexedRange as KeptStretch,
+  type StoredNoteIndex as KeptNoteWords,
+  SearchIndexStore as KeptWords,
+  invalidateSearchIndex as forgetWords,
+};

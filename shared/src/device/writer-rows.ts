@@ -30,7 +30,7 @@ export async function forgetNamed(tx: Writing, space: SpaceTag, replica: Replica
 }
 
 /** Redirects this device's future appends to the branch that now holds its entries. */
-export async function goOnIn(
+export async function continueInBranch(
   tx: Writing,
   space: SpaceTag,
   replica: ReplicaId,
@@ -43,3 +43,6 @@ export async function goOnIn(
   tx.put(stores.writers, [space, replica], left);
   tx.put(stores.writers, [space, branch.replica], grown);
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { continueInBranch as goOnIn };

@@ -105,7 +105,7 @@ interface Queued extends Appending {
 }
 
 /** The caller's operations could not be built. Only that append fails. */
-class NotBuilt extends Error {
+class BuildFailure extends Error {
   override readonly name = "NotBuilt";
 }
 
@@ -150,7 +150,7 @@ export class Writer {
   /** The log's first stored seq at the last write. */
   #from = 1;
   #running = false;
-  #troubled = false;
+  #hasFailed = false;
   /** The log that this writer appends to: the replica's log, or its branch after a fork. */
   #log: ReplicaId;
 
@@ -182,7 +182,7 @@ export class Writer {
   ): Promise<WrittenEntry> {
     return new Promise((done, failed) => {
       this.#queue.push({ ...appending, document, build, done, failed });
-      if (!this.#troubled) this.#run();
+      if (!this.#hasFailed) this.#run();
     });
   }
 
@@ -197,13 +197,13 @@ export class Writer {
     this.#drain().then(
       () => {
         this.#running = false;
-        if (this.#troubled) this.#options.onTrouble(undefined);
-        this.#troubled = false;
+        if (this.#hasFailed) this.#options.onTrouble(undefined);
+        this.#hasFailed = false;
         this.#run();
       },
       (error: unknown) => {
         this.#running = false;
-        this.#troubled = true;
+        this.#hasFailed = true;
         this.#options.onTrouble(error);
       },
     );
@@ -222,7 +222,7 @@ export class Writer {
         written = await (isFirstTry ? this.#write() : this.#options.lock(() => this.#write()));
         isFirstTry = written.length > 0;
       } catch (error) {
-        if (!(error instanceof NotBuilt)) throw error;
+        if (!(error instanceof BuildFailure)) throw error;
         this.#queue.shift()?.failed(error.cause);
         continue;
       }
@@ -300,7 +300,7 @@ export class Writer {
         sealed = await this.#seal(before, queued, session, clockAtMs);
       } catch (error) {
         // Commit the earlier entries. This one fails when it reaches the front.
-        if (entries.length > 0 && error instanceof NotBuilt) break;
+        if (entries.length > 0 && error instanceof BuildFailure) break;
         throw error;
       }
       entries.push(sealed);
@@ -324,12 +324,12 @@ export class Writer {
     return named.set(this.#log, run.first);
   }
 
-  /** @param toldAtMs the time of the last `clock` operation. */
+  /** @param lastClockMs the time of the last `clock` operation. */
   async #seal(
     base: WriterBase,
     queued: Queued,
     session: SealingSession,
-    toldAtMs: number,
+    lastClockMs: number,
   ): Promise<Sealed> {
     const { env, sealer } = this.#options;
     const seq = (base.head?.to ?? 0) + 1;
@@ -339,23 +339,23 @@ export class Writer {
         ? { kind: "opens", nonce: session.nonce }
         : { kind: "continues", distance: seq - session.openedAt };
 
-    const news = (queued.restates ? [] : base.applied.frontier).filter(
+    const newDeps = (queued.restates ? [] : base.applied.frontier).filter(
       ({ replica, seq: to }) => replica !== this.#log && to > (base.named.get(replica) ?? 0),
     );
-    const deps = news.slice(0, dependenciesMax);
-    const mayGo = queued.disappears === true || this.#options.mayBeTakenBack?.() === true;
-    const isApart = deps.length > 0 && mayGo;
+    const deps = newDeps.slice(0, dependenciesMax);
+    const mayBeErased = queued.disappears === true || this.#options.mayBeTakenBack?.() === true;
+    const needsMergeEntry = deps.length > 0 && mayBeErased;
     // If there are too many dependencies for one entry, extra entries merge them first. But a log's
     // first entry must introduce its writer, so it leaves the remaining dependencies to the next
     // one.
     const isFirst = base.head === undefined && queued.disappears !== true;
-    const carries = isFirst || (deps.length === news.length && !isApart);
+    const carries = isFirst || (deps.length === newDeps.length && !needsMergeEntry);
 
     const operations: RawOperation[] = [];
     const now = env.clock.now();
-    const isDue = writer.kind === "opens" || now - toldAtMs >= clockEveryMs;
-    const saysTime = !carries || (isDue && queued.disappears !== true);
-    if (saysTime) {
+    const isDue = writer.kind === "opens" || now - lastClockMs >= clockEveryMs;
+    const includesClock = !carries || (isDue && queued.disappears !== true);
+    if (includesClock) {
       operations.push({ kind: clockKind, payload: new ByteWriter(8).varint(now).finish() });
     }
     const index = operations.length;
@@ -363,7 +363,7 @@ export class Writer {
       try {
         operations.push(...queued.build({ seq, openedAt }));
       } catch (cause) {
-        throw new NotBuilt("operations could not be made", { cause });
+        throw new BuildFailure("operations could not be made", { cause });
       }
     }
 
@@ -388,7 +388,7 @@ export class Writer {
     });
     const { entry, hash, signature } = await sealing.catch((cause: unknown) => {
       if (!(cause instanceof RangeError)) throw cause;
-      throw new NotBuilt("the operations do not fit in an entry", { cause });
+      throw new BuildFailure("the operations do not fit in an entry", { cause });
     });
     if (session === this.#session) this.#sealedTo = Math.max(this.#sealedTo, seq);
     const run = {
@@ -399,7 +399,7 @@ export class Writer {
       previous,
       hashes: [hash],
     };
-    const clockAtMs = saysTime ? now : undefined;
+    const clockAtMs = includesClock ? now : undefined;
     return { run, lamport, deps, clockAtMs, index, carries };
   }
 

@@ -4,8 +4,8 @@
  * timeout grows further when most first attempts time out, because retries would add to the
  * congestion. One dead replica or a few lost messages do not affect it.
  */
-const leastMs = 350;
-const mostMs = 6_000;
+const minTimeoutMs = 350;
+const maxTimeoutMs = 6_000;
 const tookMax = 3;
 const askedMax = 32;
 /**
@@ -15,12 +15,12 @@ const askedMax = 32;
 const outcomesMax = 8;
 const missedUsual = 5;
 
-export class Patience {
+export class ProbeTimeout {
   /**
    * Send times by probe number. Each probe has its own number, so late replies can be timed too.
    */
   readonly #askedAt = new Map<number, number>();
-  readonly #tookMs: number[] = [];
+  readonly #roundTripsMs: number[] = [];
   readonly #wereInTime: boolean[] = [];
 
   asked(number: number, now: number): void {
@@ -34,8 +34,8 @@ export class Patience {
     const askedAt = this.#askedAt.get(number);
     if (askedAt === undefined) return undefined;
     this.#askedAt.delete(number);
-    this.#tookMs.push(now - askedAt);
-    if (this.#tookMs.length > tookMax) this.#tookMs.shift();
+    this.#roundTripsMs.push(now - askedAt);
+    if (this.#roundTripsMs.length > tookMax) this.#roundTripsMs.shift();
     return askedAt;
   }
 
@@ -46,9 +46,12 @@ export class Patience {
   }
 
   get ms(): number {
-    const took = this.#tookMs.length === 0 ? 0 : Math.min(...this.#tookMs);
+    const took = this.#roundTripsMs.length === 0 ? 0 : Math.min(...this.#roundTripsMs);
     const missed = this.#wereInTime.filter((wasInTime) => !wasInTime).length;
     const times = 2 ** Math.max(0, missed - missedUsual);
-    return Math.min(Math.max(leastMs, 3 * took) * times, mostMs);
+    return Math.min(Math.max(minTimeoutMs, 3 * took) * times, maxTimeoutMs);
   }
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { ProbeTimeout as Patience };

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { ReplicaId } from "../id/id.ts";
-import { Patience } from "./patience.ts";
+import { ProbeTimeout } from "./patience.ts";
 import { Prober, type ProberStep } from "./prober.ts";
 import { Ring } from "./ring.ts";
 
@@ -140,7 +140,7 @@ describe("errands for others", () => {
 });
 
 describe("patience", () => {
-  const answers = (patience: Patience, tookMs: readonly number[]) => {
+  const answers = (patience: ProbeTimeout, tookMs: readonly number[]) => {
     for (const [number, ms] of tookMs.entries()) {
       patience.asked(number, 0);
       patience.answered(number, ms);
@@ -149,15 +149,15 @@ describe("patience", () => {
   };
 
   it("follows the quickest of the last answers", () => {
-    expect(answers(new Patience(), [])).toBe(350);
-    expect(answers(new Patience(), [20, 30, 900])).toBe(350);
-    expect(answers(new Patience(), [20, 900, 800, 1_000])).toBe(2_400);
-    expect(answers(new Patience(), [9_000, 9_000, 9_000])).toBe(6_000);
-    expect(answers(new Patience(), [9_000, 9_000, 9_000, 50])).toBe(350);
+    expect(answers(new ProbeTimeout(), [])).toBe(350);
+    expect(answers(new ProbeTimeout(), [20, 30, 900])).toBe(350);
+    expect(answers(new ProbeTimeout(), [20, 900, 800, 1_000])).toBe(2_400);
+    expect(answers(new ProbeTimeout(), [9_000, 9_000, 9_000])).toBe(6_000);
+    expect(answers(new ProbeTimeout(), [9_000, 9_000, 9_000, 50])).toBe(350);
   });
 
   it("grows when hardly anybody answers in time, and not for one who is gone", () => {
-    const patience = new Patience();
+    const patience = new ProbeTimeout();
     for (const wasInTime of [true, false, true, false, false, true, false, false]) {
       patience.judged(wasInTime);
     }

@@ -17,7 +17,7 @@
  */
 import type { Random } from "../env.ts";
 import type { ReplicaId } from "../id/id.ts";
-import { Patience } from "./patience.ts";
+import { ProbeTimeout } from "./patience.ts";
 
 /** The number of replicas asked to probe indirectly: k in SWIM. */
 const helpersMax = 3;
@@ -34,11 +34,11 @@ const pauseMsMax = 8_000;
  * limit. Otherwise a flood of them would starve this device's own probes, and dead replicas would
  * stay present forever.
  */
-const ownQuestions = { atOnce: 15, perSecond: 3 };
-const errandQuestions = { atOnce: 6, perSecond: 1 };
+const ownProbeRate = { atOnce: 15, perSecond: 3 };
+const indirectProbeRate = { atOnce: 6, perSecond: 1 };
 /** The limit on pending indirect probes. Beyond it, the oldest is dropped. */
-const errandsMax = 64;
-const errandMs = 1_000;
+const indirectProbesMax = 64;
+const indirectProbeMs = 1_000;
 
 export type ProberStep =
   | { readonly kind: "probe"; readonly to: ReplicaId; readonly number: number }
@@ -66,7 +66,7 @@ interface Probe {
   nextAt: number;
 }
 
-interface Errand {
+interface IndirectProbe {
   readonly replica: ReplicaId;
   readonly from: ReplicaId;
   readonly number: number;
@@ -75,15 +75,15 @@ interface Errand {
 
 export class Prober {
   readonly #random: Random;
-  readonly #patience = new Patience();
+  readonly #timeout = new ProbeTimeout();
   readonly #probes = new Map<ReplicaId, Probe>();
-  #errands: Errand[] = [];
+  #indirectProbes: IndirectProbe[] = [];
   #numbers = 0;
-  #heardAt = Number.NEGATIVE_INFINITY;
+  #lastMessageAt = Number.NEGATIVE_INFINITY;
   /** The send time of the newest probe that got a reply. */
   #answeredSince = Number.NEGATIVE_INFINITY;
-  readonly #own = new Questions(ownQuestions);
-  readonly #forOthers = new Questions(errandQuestions);
+  readonly #own = new ProbeRateLimiter(ownProbeRate);
+  readonly #forOthers = new ProbeRateLimiter(indirectProbeRate);
 
   constructor(random: Random) {
     this.#random = random;
@@ -91,7 +91,7 @@ export class Prober {
 
   /** The current reply timeout. */
   get patienceMs(): number {
-    return this.#patience.ms;
+    return this.#timeout.ms;
   }
 
   /**
@@ -112,17 +112,17 @@ export class Prober {
       aloneSteps: 0,
       nextAt: now + this.#pause(),
     });
-    return this.#question(replica, now);
+    return this.#createProbe(replica, now);
   }
 
   /** Sends one probe to a replica that is believed to be gone. There is no retry. */
   call(replica: ReplicaId, now: number): ProberStep | undefined {
-    return this.#own.may(1, now) ? this.#question(replica, now) : undefined;
+    return this.#own.may(1, now) ? this.#createProbe(replica, now) : undefined;
   }
 
-  #question(replica: ReplicaId, now: number): ProberStep {
+  #createProbe(replica: ReplicaId, now: number): ProberStep {
     const number = ++this.#numbers;
-    this.#patience.asked(number, now);
+    this.#timeout.asked(number, now);
     return { kind: "probe", to: replica, number };
   }
 
@@ -131,12 +131,12 @@ export class Prober {
    * it.
    */
   heard(replica: ReplicaId, now: number): readonly ProberStep[] {
-    this.#heardAt = now;
-    if (this.#probes.get(replica)?.steps === 1) this.#patience.judged(true);
+    this.#lastMessageAt = now;
+    if (this.#probes.get(replica)?.steps === 1) this.#timeout.judged(true);
     this.#probes.delete(replica);
-    if (this.#errands.length === 0) return [];
-    const done = this.#errands.filter((errand) => errand.replica === replica);
-    this.#errands = this.#errands.filter(
+    if (this.#indirectProbes.length === 0) return [];
+    const done = this.#indirectProbes.filter((errand) => errand.replica === replica);
+    this.#indirectProbes = this.#indirectProbes.filter(
       (errand) => errand.replica !== replica && now < errand.untilMs,
     );
     return done.map(({ from, number }) => ({ kind: "answer", to: from, number }));
@@ -147,7 +147,7 @@ export class Prober {
    * failure.
    */
   answered(from: ReplicaId, number: number, now: number): void {
-    const askedAt = this.#patience.answered(number, now) ?? Number.NEGATIVE_INFINITY;
+    const askedAt = this.#timeout.answered(number, now) ?? Number.NEGATIVE_INFINITY;
     this.#answeredSince = Math.max(this.#answeredSince, askedAt);
     for (const [replica, probe] of this.#probes) {
       if (probe.number === number && probe.helpers.has(from)) this.#probes.delete(replica);
@@ -157,9 +157,9 @@ export class Prober {
   /** Probes `replica` on behalf of `from`. */
   run(from: ReplicaId, number: number, replica: ReplicaId, now: number): ProberStep | undefined {
     if (!this.#forOthers.may(1, now)) return undefined;
-    this.#errands.push({ replica, from, number, untilMs: now + errandMs });
-    if (this.#errands.length > errandsMax) this.#errands.shift();
-    return this.#question(replica, now);
+    this.#indirectProbes.push({ replica, from, number, untilMs: now + indirectProbeMs });
+    if (this.#indirectProbes.length > indirectProbesMax) this.#indirectProbes.shift();
+    return this.#createProbe(replica, now);
   }
 
   /** @param helper returns a random present replica, or undefined if there is none. */
@@ -167,12 +167,12 @@ export class Prober {
     const steps: ProberStep[] = [];
     for (const [replica, probe] of this.#probes) {
       if (now < probe.nextAt) continue;
-      if (this.#heardAt < probe.beganAt) {
+      if (this.#lastMessageAt < probe.beganAt) {
         probe.nextAt = now + Math.min(this.#pause() * 2 ** probe.aloneSteps++, pauseMsMax);
         if (now >= probe.beganAt + aloneMs) steps.push({ kind: "cut off" });
         // Probe another replica, in case only the target is gone.
         const other = this.#other(replica, helper);
-        steps.push(this.#question(other ?? replica, now));
+        steps.push(this.#createProbe(other ?? replica, now));
         continue;
       }
       probe.aloneSteps = 0;
@@ -182,7 +182,7 @@ export class Prober {
         if (other !== undefined && probe.controls < controlsMax && this.#own.may(1, now)) {
           probe.controls++;
           probe.nextAt = now + this.#pause();
-          steps.push(this.#question(other, now));
+          steps.push(this.#createProbe(other, now));
           continue;
         }
         this.#probes.delete(replica);
@@ -190,13 +190,13 @@ export class Prober {
         if (isProven) steps.push({ kind: "silent", replica, sinceMs: probe.beganAt });
         continue;
       }
-      if (probe.steps === 1) this.#patience.judged(false);
+      if (probe.steps === 1) this.#timeout.judged(false);
       probe.nextAt = now + this.#pause();
       const asksOthers = (probe.steps + 1) % 3 === 0;
       if (!this.#own.may(asksOthers ? helpersMax : 1, now)) continue;
       probe.steps++;
       if (!asksOthers) {
-        steps.push(this.#question(replica, now));
+        steps.push(this.#createProbe(replica, now));
         continue;
       }
       probe.helpers.clear();
@@ -231,12 +231,12 @@ export class Prober {
 }
 
 /** A token bucket that limits the rate of probes. */
-class Questions {
-  readonly #pace: typeof ownQuestions;
+class ProbeRateLimiter {
+  readonly #pace: typeof ownProbeRate;
   #left: number;
   #countedAt = Number.NEGATIVE_INFINITY;
 
-  constructor(pace: typeof ownQuestions) {
+  constructor(pace: typeof ownProbeRate) {
     this.#pace = pace;
     this.#left = pace.atOnce;
   }

@@ -27,7 +27,7 @@ export class Ring<Item> {
   /** @param item must not be in the ring already. */
   add(item: Item): void {
     this.#items.push(item);
-    this.#swap(this.#items.length - 1, this.#anywhere());
+    this.#swap(this.#items.length - 1, this.#randomIndex());
   }
 
   /** Takes linear time, which is acceptable because replicas rarely leave. */
@@ -51,10 +51,10 @@ export class Ring<Item> {
 
   /** Returns a random item without advancing. */
   pick(): Item | undefined {
-    return this.#items[this.#anywhere()];
+    return this.#items[this.#randomIndex()];
   }
 
-  #anywhere(): number {
+  #randomIndex(): number {
     return Math.floor(this.#random.fraction() * this.#items.length);
   }
 

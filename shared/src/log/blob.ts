@@ -22,7 +22,7 @@ export const blobIdOf = (suite: Pick<VerifyingSuite, "hash">, bytes: Uint8Array)
   blobId(suite.hash(label, bytes));
 
 /** Like `blobIdOf`, but does not block the thread, since a file may have thousands of chunks. */
-export const pieceIdOf = async (
+export const fileChunkIdOf = async (
   suite: Pick<VerifyingSuite, "hash" | "hashLong">,
   bytes: Uint8Array,
 ): Promise<BlobId> => blobId(await (suite.hashLong?.(label, bytes) ?? suite.hash(label, bytes)));
@@ -33,3 +33,6 @@ export const writeBlobIds = (writer: Writer, ids: readonly BlobId[]): Writer =>
 /** Throws `Malformed`, like every read inside a decoder. */
 export const readBlobIds = (reader: Reader): BlobId[] =>
   reader.list(blobListMax, (from) => blobId(from.raw(idBytes.blob)));
+
+/** @public Former names, for programs written against earlier releases. */
+export { fileChunkIdOf as pieceIdOf };

@@ -67,7 +67,7 @@ export function isKeyOf(
  * The branches that may have forked from `log` at or before its `seq`. A device that did not know
  * of the fork may have meant one of their entries.
  */
-export const leftSince = <Held extends { readonly branch?: Branch }>(
+export const branchesForkedFrom = <Held extends { readonly branch?: Branch }>(
   heads: readonly Held[],
   log: { readonly replica: ReplicaId; readonly seq: number; readonly branch?: Branch },
 ): readonly Held[] =>
@@ -79,7 +79,7 @@ export const leftSince = <Held extends { readonly branch?: Branch }>(
   );
 
 /** Whether the run contains the entry that identifies the branch. */
-export function holdsItsFirst(
+export function containsForkEntry(
   branch: Branch,
   first: number,
   hashes: readonly Uint8Array[],
@@ -119,3 +119,6 @@ export const beginsAfter = ({
   readonly first: number;
   readonly branch?: { readonly seq: number } | undefined;
 }): number => (branch !== undefined && first <= branch.seq ? first - 1 : 0);
+
+/** @public Former names, for programs written against earlier releases. */
+export { branchesForkedFrom as leftSince, containsForkEntry as holdsItsFirst };

@@ -60,7 +60,7 @@ export class MemoryLogStore implements LogStore {
 
   async split(space: SpaceTag, split: Split): Promise<SplitOff> {
     const { logs } = this.#make(space);
-    const off = takeApart(logs, split);
+    const off = splitLog(logs, split);
     if (off.kind === "moved" || split.proof === undefined) return off;
     const kept = append(logs, split.proof);
     return kept.kind === "held" ? { ...off, proven: kept.head } : off;
@@ -74,7 +74,7 @@ export class MemoryLogStore implements LogStore {
   ): Promise<Run | undefined> {
     const log = this.#open(space)?.logs.get(replica);
     if (log === undefined || first < log.from || first > toOf(log)) return undefined;
-    return cut(replica, log, first, bytesMax);
+    return readRun(replica, log, first, bytesMax);
   }
 
   async hashes(
@@ -210,7 +210,7 @@ function begin(logs: Map<ReplicaId, Log>, base: LogBase): Begun {
   return { kind: "begun", head: headOf(replica, begun), news: true };
 }
 
-function takeApart(logs: Map<ReplicaId, Log>, { replica, branch, into }: Split): SplitOff {
+function splitLog(logs: Map<ReplicaId, Log>, { replica, branch, into }: Split): SplitOff {
   const log = logs.get(replica);
   if (log === undefined) return { kind: "moved" };
   const { seq, hash } = branch;
@@ -258,7 +258,7 @@ function isSameWhereBoth(log: Log, branch: Log): boolean {
 }
 
 /** The longest run from `first` that ends at a head and stays within the limits; never empty. */
-function cut(replica: ReplicaId, log: Log, first: number, bytesMax: number): Run {
+function readRun(replica: ReplicaId, log: Log, first: number, bytesMax: number): Run {
   const entries: Entry[] = [];
   let bytes = 0;
   let signature: Uint8Array | undefined;

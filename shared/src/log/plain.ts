@@ -39,15 +39,15 @@ const lamportPerEntryMax = 2 ** 16;
  * eventually reach the same count, and one that has applied what the author had applied has at
  * least the author's count.
  */
-export const lamportAfter = (entries: number): number =>
+export const lamportLimitAfter = (entries: number): number =>
   Math.min(lamportMax, lamportPerEntryMax * (entries + 1));
 
 /**
  * A slightly lower limit for membership operations that are read ahead of delivery. It leaves room
  * for the later time of an entry that responds to one.
  */
-export const lamportHeardAfter = (entries: number): number =>
-  lamportAfter(entries) - lamportPerEntryMax / 2;
+export const membershipLamportLimitAfter = (entries: number): number =>
+  lamportLimitAfter(entries) - lamportPerEntryMax / 2;
 
 /** The maximum size of the fields before the operations. */
 export const plainHeadBytesMax = 1 + dependenciesMax * (idBytes.prefix + 8) + 7 + idBytes.document;
@@ -126,3 +126,6 @@ function assertCount(what: string, count: number, least: number, most: number): 
     throw new RangeError(`expected ${least} to ${most} ${what}, but got ${count}`);
   }
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { lamportLimitAfter as lamportAfter, membershipLamportLimitAfter as lamportHeardAfter };

@@ -22,7 +22,7 @@ export interface CommentMark {
 }
 
 /** The format version of an anchor. Anchors of any other version are ignored. */
-const placeForm = 1;
+const anchorFormatVersion = 1;
 const quoteUnitsMax = 500;
 
 const marksOf = (doc: Y.Doc): Y.Map<unknown> => doc.getMap("comments");
@@ -32,8 +32,8 @@ const resolvedKey = (comment: string): string => `resolved ${comment}`;
 export function commentMarks(doc: Y.Doc): ReadonlyMap<string, CommentMark> {
   const marks = new Map<string, CommentMark>();
   for (const [key, value] of marksOf(doc)) {
-    const [word, ...rest] = key.split(" ");
-    const isResolution = word === "resolved" && rest.length === 1;
+    const [prefix, ...rest] = key.split(" ");
+    const isResolution = prefix === "resolved" && rest.length === 1;
     const comment = isResolution ? rest.join() : key;
     const before = marks.get(comment) ?? { place: undefined, isResolved: false };
     const change = isResolution ? { isResolved: value === true } : { place: placeIn(value) };
@@ -44,8 +44,14 @@ export function commentMarks(doc: Y.Doc): ReadonlyMap<string, CommentMark> {
 
 export function placeComment(doc: Y.Doc, comment: string, place: CommentPlace): void {
   const { from, to, quote, exact } = place;
-  const words = quote.slice(0, quoteUnitsMax).toWellFormed();
-  marksOf(doc).set(comment, { form: placeForm, from, to, quote: words, ...(exact && { exact }) });
+  const storedQuote = quote.slice(0, quoteUnitsMax).toWellFormed();
+  marksOf(doc).set(comment, {
+    form: anchorFormatVersion,
+    from,
+    to,
+    quote: storedQuote,
+    ...(exact && { exact }),
+  });
 }
 
 export function resolveComment(doc: Y.Doc, comment: string, isResolved: boolean): void {
@@ -74,7 +80,7 @@ function placeIn(value: unknown): CommentPlace | undefined {
   if (typeof value !== "object" || value === null) return undefined;
   const { form, from, to, quote, exact } = value as Readonly<Record<string, unknown>>;
   const isPlace =
-    form === placeForm &&
+    form === anchorFormatVersion &&
     from instanceof Uint8Array &&
     to instanceof Uint8Array &&
     typeof quote === "string";

@@ -87,10 +87,10 @@ export function idOf(type: Child): string {
   return `${client}:${clock}`;
 }
 
-/** The type with this id in the document of `beside`, unless it is missing or deleted. */
-export function typeWithId(beside: Child, id: unknown): unknown {
+/** The type with this id in the document of `sibling`, unless it is missing or deleted. */
+export function typeWithId(sibling: Child, id: unknown): unknown {
   const [, client, clock] = (typeof id === "string" && /^(\d+):(\d+)$/u.exec(id)) || [];
-  const store = beside.doc?.store;
+  const store = sibling.doc?.store;
   if (client === undefined || store === undefined) return undefined;
   if (Y.getState(store, Number(client)) <= Number(clock)) return undefined;
   const item: unknown = Y.getItem(store, Y.createID(Number(client), Number(clock)));

@@ -66,7 +66,7 @@ export { goneAttribute, lineElement };
 /**
  * The origin of transactions that repair concurrent edits to a line. They contain no user input.
  */
-export const mendingOrigin = Symbol("mending");
+export const lineRepairOrigin = Symbol("mending");
 
 /** Far deeper than real documents nest, and shallow enough for the call stack. */
 const depthMax = 1_500;
@@ -74,16 +74,16 @@ const depthMax = 1_500;
 /** Computes one note's visible tree from its stored tree. */
 class Lines implements TreeView {
   readonly moves = new Moves();
-  readonly tables = new Tables((type) => this.#hasWords(type));
+  readonly tables = new Tables((type) => this.#hasText(type));
   /** Transactions that did more than type in lines that had text. */
   readonly structural = new WeakSet<Y.Transaction>();
   #arrangement: object | undefined;
   readonly #elements = new Set<Y.XmlElement>();
   /** Maps each relocated block to the `line` element that shows its text. Computed lazily. */
-  #elsewhere: ReadonlyMap<unknown, Y.XmlElement> | undefined;
+  #relocated: ReadonlyMap<unknown, Y.XmlElement> | undefined;
   /** Whether some `line` refers to a missing block. */
   #isIncomplete = false;
-  #seen: WeakMap<Y.XmlFragment, Child[]> | undefined;
+  #visibleChildren: WeakMap<Y.XmlFragment, Child[]> | undefined;
   #depth = 0;
 
   /** Invalidates caches after `item` was added or deleted. */
@@ -95,9 +95,9 @@ class Lines implements TreeView {
     }
     if (parentSub !== null && !isStructural(parentSub)) return;
     // A text edit affects the structure only if the text was or becomes empty.
-    const isLetter = parentSub === null && parent instanceof Y.XmlText;
-    if (isLetter && parent.length > (item.deleted ? 0 : item.length)) return;
-    this.#seen = undefined;
+    const isCharacter = parentSub === null && parent instanceof Y.XmlText;
+    if (isCharacter && parent.length > (item.deleted ? 0 : item.length)) return;
+    this.#visibleChildren = undefined;
     if (transaction) this.structural.add(transaction);
     this.tables.changed(item);
     if (this.moves.changed(item)) this.#arrangement = undefined;
@@ -106,9 +106,9 @@ class Lines implements TreeView {
       if (item.deleted) this.#elements.delete(type);
       else this.#elements.add(type);
     }
-    const isNamed = isTextBlock(type) && (this.#isIncomplete || this.#elsewhere?.has(type));
+    const isNamed = isTextBlock(type) && (this.#isIncomplete || this.#relocated?.has(type));
     if (isLine(type) || isNamed || parentSub === ofAttribute) {
-      this.#elsewhere = this.#arrangement = undefined;
+      this.#relocated = this.#arrangement = undefined;
     }
   }
 
@@ -118,14 +118,14 @@ class Lines implements TreeView {
 
   /** Errs towards true while the lines have to be resolved again. */
   #isReplaced(task: Y.XmlElement): boolean {
-    return this.#elsewhere?.has(childrenOf(task)[0]) ?? true;
+    return this.#relocated?.has(childrenOf(task)[0]) ?? true;
   }
 
   /**
    * Maps relocated blocks to their `line` elements. It is a new map whenever lines may have moved.
    */
   get elsewhere(): ReadonlyMap<unknown, Y.XmlElement> {
-    if (this.#elsewhere !== undefined) return this.#elsewhere;
+    if (this.#relocated !== undefined) return this.#relocated;
     const elsewhere = new Map<unknown, Y.XmlElement>();
     this.#isIncomplete = false;
     for (const line of [...this.#elements].toSorted(newestFirst)) {
@@ -139,7 +139,7 @@ class Lines implements TreeView {
       }
       if (holder !== block) elsewhere.set(block, line);
     }
-    this.#elsewhere = elsewhere;
+    this.#relocated = elsewhere;
     return elsewhere;
   }
 
@@ -194,7 +194,7 @@ class Lines implements TreeView {
     insertStored((storedParent(place) ?? first ?? parent) as Y.XmlFragment, place, content);
   }
 
-  readonly beforeIntegrate = putBehindSeen;
+  readonly beforeIntegrate = insertAfterVisible;
 
   interceptDelete(item: Y.Item, transaction: Y.Transaction): boolean {
     const { local, origin } = transaction as { readonly local: boolean; readonly origin: unknown };
@@ -211,28 +211,28 @@ class Lines implements TreeView {
       ? this.tables.layoutOf(storedParent(type))?.cells.get(type)
       : this.tables.layoutOf(type)?.rows;
     if (inTable !== undefined) return inTable;
-    this.#seen ??= new WeakMap();
-    const known = this.#seen.get(type);
+    this.#visibleChildren ??= new WeakMap();
+    const known = this.#visibleChildren.get(type);
     if (known !== undefined) return known;
     // No editor nests this deep, and reading must not throw.
     if (this.#depth > depthMax) return [];
     this.#depth++;
-    const seen: Child[] = [];
+    const visible: Child[] = [];
     const joined = this.tables.cellsWith(type)?.flatMap((cell) => this.moves.childrenOf(cell));
     for (const child of joined ?? this.moves.childrenOf(type)) {
       if (!isLine(child)) {
-        if (this.#isSeen(child)) seen.push(child);
+        if (this.#isVisible(child)) visible.push(child);
         continue;
       }
       const block = this.blockAt(child);
-      if (block !== undefined) for (const each of this.children(block)) seen.push(each);
+      if (block !== undefined) for (const each of this.children(block)) visible.push(each);
     }
     this.#depth--;
-    this.#seen.set(type, seen);
-    return seen;
+    this.#visibleChildren.set(type, visible);
+    return visible;
   }
 
-  #isSeen(type: Child): boolean {
+  #isVisible(type: Child): boolean {
     if (this.elsewhere.has(type) || this.isShell(type)) return false;
     if (!isElement(type) || markOf(type) !== undefined || type._start === null) return true;
     if (isLeaf(type) || isCell(type)) return true;
@@ -250,10 +250,10 @@ class Lines implements TreeView {
 
   /** Whether `type` is marked as deleted and holds no concurrently written text. */
   isShell(type: Child): boolean {
-    return markOf(type) !== undefined && !this.#hasWords(type);
+    return markOf(type) !== undefined && !this.#hasText(type);
   }
 
-  #hasWords(type: unknown, depth = 0): boolean {
+  #hasText(type: unknown, depth = 0): boolean {
     // When unsure, keep the text visible.
     if (depth > depthMax) return true;
     if (type instanceof Y.XmlText) return type.length > 0;
@@ -261,7 +261,7 @@ class Lines implements TreeView {
     if (isLeaf(type)) return type.nodeName !== "hardBreak";
     for (const child of this.moves.childrenOf(type)) {
       const part = isLine(child) ? this.blockAt(child) : child;
-      if ((part !== child || !this.elsewhere.has(part)) && this.#hasWords(part, depth + 1))
+      if ((part !== child || !this.elsewhere.has(part)) && this.#hasText(part, depth + 1))
         return true;
     }
     return false;
@@ -313,7 +313,7 @@ function isPermanent(item: Y.Item): boolean {
 /** Older versions move a task by copying it. Until the copy is ticked itself, it follows the original. */
 function tickOf(task: Y.XmlElement): unknown {
   let at: unknown = task;
-  for (let count = 0; isTask(at) && count < standInsMax; count++, at = replacedBy(at)) {
+  for (let count = 0; isTask(at) && count < indirectionsMax; count++, at = replacedBy(at)) {
     if (attributeItem(at, "checked")?.origin) return attributeOf(at, "checked");
   }
   return attributeOf(task, "checked");
@@ -371,7 +371,7 @@ export const holderShown = (type: unknown): unknown =>
   linesOf(type as Child)?.shownAs(type) ?? type;
 
 /** Whether `item` is already a hidden shell, so that deleting it would change nothing visible. */
-export function isTakenAway(item: Y.Item): boolean {
+export function isHiddenShell(item: Y.Item): boolean {
   const type = typeIn(item) as Child | undefined;
   return type !== undefined && linesOf(type)?.isShell(type) === true;
 }
@@ -379,7 +379,8 @@ export function isTakenAway(item: Y.Item): boolean {
 /** Shows the text of `from` at the end of `into`. Both must be in the note. */
 export function takeOverLine(into: Y.XmlElement, from: Y.XmlElement): void {
   into.doc?.transact((transaction) => {
-    const before = standInsOf(from) < standInsMax ? undefined : linesOf(from)?.onlyBlockOf(from);
+    const before =
+      indirectionsOf(from) < indirectionsMax ? undefined : linesOf(from)?.onlyBlockOf(from);
     if (before !== undefined) {
       for (const { _item: line } of childrenOf(from)) line?.delete(transaction);
       from._item?.delete(transaction);
@@ -394,11 +395,11 @@ export function takeOverLine(into: Y.XmlElement, from: Y.XmlElement): void {
  * Each move adds a level of indirection to a line. From this many on, a move replaces the last
  * level.
  */
-const standInsMax = 20;
+const indirectionsMax = 20;
 
-function standInsOf(block: Y.XmlElement): number {
+function indirectionsOf(block: Y.XmlElement): number {
   let count = 0;
-  for (let at: Y.XmlElement | undefined = block; at && count < standInsMax; count++) {
+  for (let at: Y.XmlElement | undefined = block; at && count < indirectionsMax; count++) {
     const [only, ...others] = childrenOf(at);
     if (!isLine(only) || others.length > 0) break;
     at = blockOf(only);
@@ -410,14 +411,14 @@ function standInsOf(block: Y.XmlElement): number {
  * Clears the deletion marks of a block and its children. Call it before editing, which may empty
  * the block temporarily.
  */
-export function bringBack(block: Y.XmlElement): void {
+export function restoreBlock(block: Y.XmlElement): void {
   for (const type of [block, ...(block.toArray() as Child[])]) {
     if (markOf(type) !== undefined) unmark(type);
   }
 }
 
 /** Installs the behaviour described at the top of this file on `doc`. */
-export function keepWords(doc: Y.Doc): void {
+export function preserveConcurrentText(doc: Y.Doc): void {
   if (linesByNote.has(doc)) return;
   const lines = new Lines();
   linesByNote.set(doc, lines);
@@ -427,7 +428,7 @@ export function keepWords(doc: Y.Doc): void {
     if (item instanceof Y.Item && !item.deleted) lines.changed(item);
   }
   doc.on("afterTransaction", (transaction) => {
-    if (!transaction.local || transaction.origin === mendingOrigin) return;
+    if (!transaction.local || transaction.origin === lineRepairOrigin) return;
     const used = usedShells(transaction, lines);
     if (used.size === 0) return;
     doc.transact(() => {
@@ -461,14 +462,22 @@ function usedShells({ changed, beforeState }: Y.Transaction, lines: Lines): Read
  * deleted characters, where it looks like a concurrent edit inside the deleted range. That position
  * is the only way to detect such edits (client/src/features/notes/aids/left-words.ts).
  */
-function putBehindSeen(item: Y.Item, { local, origin }: Y.Transaction): void {
+function insertAfterVisible(item: Y.Item, { local, origin }: Y.Transaction): void {
   const { parent, content, left } = item;
   if (!local || !left?.deleted || origin instanceof Y.UndoManager) return;
   if (!(parent instanceof Y.XmlText && content instanceof Y.ContentString)) return;
-  let seen: Y.Item | null = left;
-  while (seen?.deleted) seen = seen.left;
-  item.left = seen;
-  item.right = seen === null ? parent._start : seen.right;
-  item.origin = seen?.lastId ?? null;
+  let visible: Y.Item | null = left;
+  while (visible?.deleted) visible = visible.left;
+  item.left = visible;
+  item.right = visible === null ? parent._start : visible.right;
+  item.origin = visible?.lastId ?? null;
   item.rightOrigin = item.right?.id ?? null;
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export {
+  lineRepairOrigin as mendingOrigin,
+  isHiddenShell as isTakenAway,
+  restoreBlock as bringBack,
+  preserveConcurrentText as keepWords,
+};

@@ -16,8 +16,8 @@ import { compareStamps, type RawOperation, type Stamp } from "../crdt/crdt.ts";
 
 export const versionNameBytesMax = 200;
 /** Each chunk goes in its own entry. */
-const pieceBytesMax = 49_152;
-const piecesMax = 256;
+const chunkBytesMax = 49_152;
+const chunksMax = 256;
 const seriesBytes = 8;
 
 export interface NamedVersion {
@@ -34,14 +34,14 @@ export function encodeNamedVersion(
   series: Uint8Array,
 ): readonly RawOperation[] | undefined {
   const whole = new Writer(content.length + 64).text(name).varint(atMs).text(content).finish();
-  const count = Math.ceil(whole.length / pieceBytesMax);
-  if (count > piecesMax) return undefined;
+  const count = Math.ceil(whole.length / chunkBytesMax);
+  if (count > chunksMax) return undefined;
   return Array.from({ length: count }, (_, index) => {
-    const piece = whole.subarray(index * pieceBytesMax, (index + 1) * pieceBytesMax);
-    const writer = new Writer(piece.length + 16).fixed(series, seriesBytes);
+    const chunk = whole.subarray(index * chunkBytesMax, (index + 1) * chunkBytesMax);
+    const writer = new Writer(chunk.length + 16).fixed(series, seriesBytes);
     return {
       kind: namedVersionKind,
-      payload: writer.varint(index).varint(count).raw(piece).finish(),
+      payload: writer.varint(index).varint(count).raw(chunk).finish(),
     };
   });
 }
@@ -74,25 +74,25 @@ export function namedVersionsIn<Operation extends RawOperation & Stamp>(
   const all = new Map<string, Series<Operation>>();
   for (const operation of operations) {
     if (operation.kind !== namedVersionKind) continue;
-    const piece = decode(operation.payload, (reader) => {
+    const chunk = decode(operation.payload, (reader) => {
       const id = reader.raw(seriesBytes);
       const [index, count] = [reader.varint(), reader.varint()];
-      if (count > piecesMax || index >= count) throw new Malformed("a piece beyond the last one");
+      if (count > chunksMax || index >= count) throw new Malformed("a piece beyond the last one");
       return { id, index, count, bytes: reader.rest() };
     });
-    if (isMalformed(piece)) continue;
+    if (isMalformed(chunk)) continue;
     // The key includes the replica, so that nobody can add chunks to another author's version.
-    const key = `${operation.id.replica} ${toHex(piece.id)} ${piece.count}`;
+    const key = `${operation.id.replica} ${toHex(chunk.id)} ${chunk.count}`;
     const series = all.get(key) ?? {
-      id: piece.id,
+      id: chunk.id,
       first: operation,
-      pieces: Array.from<Uint8Array | undefined>({ length: piece.count }),
+      pieces: Array.from<Uint8Array | undefined>({ length: chunk.count }),
     };
-    series.pieces[piece.index] ??= piece.bytes;
+    series.pieces[chunk.index] ??= chunk.bytes;
     all.set(key, series);
   }
   return [...all.values()].flatMap(({ id, first, pieces }) => {
-    const held = pieces.filter((piece) => piece !== undefined);
+    const held = pieces.filter((chunk) => chunk !== undefined);
     const version = held.length < pieces.length ? undefined : readVersion(concatBytes(...held));
     const { name, naming } = names.get(toHex(id)) ?? { name: version?.name, naming: first };
     if (version === undefined || name === undefined || name === "") return [];
@@ -112,14 +112,14 @@ function namesIn<Operation extends RawOperation & Stamp>(
   const names = new Map<string, Naming<Operation>>();
   for (const naming of operations) {
     if (naming.kind !== versionNameKind) continue;
-    const said = decode(naming.payload, (reader) => ({
+    const rename = decode(naming.payload, (reader) => ({
       series: toHex(reader.raw(seriesBytes)),
       name: reader.text(versionNameBytesMax),
     }));
-    if (isMalformed(said)) continue;
-    const before = names.get(said.series);
+    if (isMalformed(rename)) continue;
+    const before = names.get(rename.series);
     if (before !== undefined && compareStamps(before.naming, naming) > 0) continue;
-    names.set(said.series, { name: said.name, naming });
+    names.set(rename.series, { name: rename.name, naming });
   }
   return names;
 }

@@ -5,20 +5,20 @@
  */
 import * as Y from "yjs";
 import { isIdentityAttribute } from "./elements.ts";
-import { goneAttribute, keepWords, lineElement } from "./lines.ts";
+import { goneAttribute, preserveConcurrentText, lineElement } from "./lines.ts";
 
 /** The newest schema version that this code understands. */
 export const noteSchemaVersion = 6;
 
 /** The elements added in schema version 2, under their Tiptap names where those exist. */
-const broughtBy2: ReadonlySet<string> = new Set([
+const elementsAddedIn2: ReadonlySet<string> = new Set([
   ...["table", "tableRow", "tableHeader", "tableCell"],
   ...["details", "detailsSummary", "detailsContent"],
   ...["callout", "noteLink", "file"],
 ]);
 
 /** The inline marks added in schema version 4. */
-const marksBroughtBy4: ReadonlySet<string> = new Set(["underline", "highlight", "textStyle"]);
+const marksAddedIn4: ReadonlySet<string> = new Set(["underline", "highlight", "textStyle"]);
 
 /** Names that schema version 6 added. An attribute is listed as `element.attribute`. */
 const elementsAddedIn6: ReadonlySet<string> = new Set(["footnote"]);
@@ -40,10 +40,10 @@ const copiesRoot = "copies";
 export const noteCopies = (doc: Y.Doc): Y.Map<unknown> => doc.getMap(copiesRoot);
 
 /** The lowest schema version that supports `item`. */
-function formOf(item: Y.Item): number {
+function schemaVersionOf(item: Y.Item): number {
   if (item.content instanceof Y.ContentFormat) {
     if (marksAddedIn6.has(item.content.key)) return 6;
-    return marksBroughtBy4.has(item.content.key) ? 4 : 1;
+    return marksAddedIn4.has(item.content.key) ? 4 : 1;
   }
   // Older versions would insert text where it is mistaken for copied text (lines.ts,
   // `putBehindSeen`).
@@ -60,7 +60,7 @@ function formOf(item: Y.Item): number {
   if (!(type instanceof Y.XmlElement)) return 1;
   if (elementsAddedIn6.has(type.nodeName)) return 6;
   if (type.nodeName === lineElement) return 3;
-  return broughtBy2.has(type.nodeName) ? 2 : 1;
+  return elementsAddedIn2.has(type.nodeName) ? 2 : 1;
 }
 
 export const noteContent = (doc: Y.Doc): Y.XmlFragment => doc.getXmlFragment("content");
@@ -82,21 +82,21 @@ export function schemaOf(doc: Y.Doc): number {
  * from the editor, an import or the bridge to a published copy. The new version is sent with that
  * change.
  */
-export function keepSchema(doc: Y.Doc): void {
+export function trackSchemaVersion(doc: Y.Doc): void {
   doc.on("afterTransaction", (transaction) => {
-    const said = schemaOf(doc);
-    if (!transaction.local || said >= noteSchemaVersion) return;
+    const declared = schemaOf(doc);
+    if (!transaction.local || declared >= noteSchemaVersion) return;
     const { clientID, store } = doc;
     const from = transaction.beforeState.get(clientID) ?? 0;
     const structs = store.clients.get(clientID) ?? [];
-    let form = said;
+    let required = declared;
     // Scan backwards, since a keystroke adds only one struct.
-    for (let at = structs.length - 1; at >= 0 && form < noteSchemaVersion; at--) {
+    for (let at = structs.length - 1; at >= 0 && required < noteSchemaVersion; at--) {
       const struct = structs[at];
       if (struct === undefined || struct.id.clock < from) break;
-      if (struct instanceof Y.Item) form = Math.max(form, formOf(struct));
+      if (struct instanceof Y.Item) required = Math.max(required, schemaVersionOf(struct));
     }
-    if (form > said) meta(doc).set("schema", form);
+    if (required > declared) meta(doc).set("schema", required);
   });
 }
 
@@ -105,7 +105,7 @@ export function keepSchema(doc: Y.Doc): void {
  * updates.
  */
 export function defineNote(doc: Y.Doc): void {
-  keepWords(doc);
+  preserveConcurrentText(doc);
   noteContent(doc);
   meta(doc);
   // Comment anchors (comment-places.ts).
@@ -114,3 +114,6 @@ export function defineNote(doc: Y.Doc): void {
   // The equivalent of `copies` before schema version 5. Its content is unreliable.
   doc.getMap("cuts");
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { trackSchemaVersion as keepSchema };

@@ -23,7 +23,7 @@ import type { Applied } from "../crdt/engine/applied.ts";
 import { type AuthoredUpdate, type WritingPeer, YjsDocument } from "../crdt/engine/yjs-document.ts";
 import type { Clock } from "../env.ts";
 import { limits } from "../protocol/limits.ts";
-import { defineNote, keepSchema } from "./note-schema.ts";
+import { defineNote, trackSchemaVersion } from "./note-schema.ts";
 
 /** An operation that is not yet appended. The host adds the distance to the writer session. */
 export interface NoteOperation<Peer extends WritingPeer> {
@@ -72,7 +72,7 @@ export const retryIntervalMs = 2_000;
  * KiB, because interning adds up to a fifth when each struct has a different author.
  */
 export const noteUpdateBytesMax = limits.bodyBytesMax - 4_096;
-const takenBytesMax = 49_152;
+const rawUpdateBytesMax = 49_152;
 /** Limits one commit, so that a paste of many megabytes is not a single transaction. */
 const commitOperationsMax = 64;
 
@@ -83,9 +83,9 @@ export class NoteSession<Peer extends WritingPeer> {
   #state: "resting" | "persisting" | "stalled" | "ended" = "resting";
   #queue: NoteOperation<Peer>[] = [];
   /** The number of operations at the front of the queue that are being persisted. */
-  #open = 0;
+  #inFlightCount = 0;
   #flushedAt = Number.NEGATIVE_INFINITY;
-  #waking = false;
+  #isWakeScheduled = false;
   /** Whether the document is corrupted or failed to load. */
   #broken = false;
 
@@ -105,7 +105,7 @@ export class NoteSession<Peer extends WritingPeer> {
     if (!options.nextPeer || this.#state === "ended") return;
     // The peers in use are known only after the tail is applied.
     this.#document.write(options.nextPeer);
-    keepSchema(this.#document.doc);
+    trackSchemaVersion(this.#document.doc);
   }
 
   /**
@@ -160,15 +160,15 @@ export class NoteSession<Peer extends WritingPeer> {
 
   /** Called when the time of the last `wake` effect is reached. */
   woke(): void {
-    this.#waking = false;
+    this.#isWakeScheduled = false;
     this.flush();
   }
 
   /** Called when the pending `persist` has been committed. */
   persisted(): void {
-    if (this.#open === 0) throw new Error(`persisted() was called while ${this.#state}`);
-    this.#queue.splice(0, this.#open);
-    this.#open = 0;
+    if (this.#inFlightCount === 0) throw new Error(`persisted() was called while ${this.#state}`);
+    this.#queue.splice(0, this.#inFlightCount);
+    this.#inFlightCount = 0;
     if (this.#state !== "ended") this.#state = "resting";
     if (this.#queue.length > 0) this.#persist();
     else if (this.#document.hasEdits) this.#edited();
@@ -178,8 +178,8 @@ export class NoteSession<Peer extends WritingPeer> {
    * Called when the pending `persist` committed nothing. It is retried together with later edits.
    */
   failed(): void {
-    if (this.#open === 0) throw new Error(`failed() was called while ${this.#state}`);
-    this.#open = 0;
+    if (this.#inFlightCount === 0) throw new Error(`failed() was called while ${this.#state}`);
+    this.#inFlightCount = 0;
     if (this.#state === "ended") return;
     this.#state = "stalled";
     this.#wakeAt(this.#clock.now() + retryIntervalMs);
@@ -214,7 +214,7 @@ export class NoteSession<Peer extends WritingPeer> {
    */
   close(): void {
     if (this.#state === "ended") return;
-    if (this.#state === "persisting") this.#take();
+    if (this.#state === "persisting") this.#enqueueEdits();
     else this.#flush();
     this.#state = "ended";
     this.#document.close();
@@ -226,37 +226,37 @@ export class NoteSession<Peer extends WritingPeer> {
     const elapsed = now - this.#flushedAt;
     // Flush if the clock jumped back. Otherwise the next flush could be delayed for years.
     if (elapsed >= flushIntervalMs || elapsed < 0) this.#flush();
-    else if (!this.#waking) this.#wakeAt(this.#flushedAt + flushIntervalMs);
+    else if (!this.#isWakeScheduled) this.#wakeAt(this.#flushedAt + flushIntervalMs);
   }
 
   #flush(): void {
     if (this.saved) return;
     this.#flushedAt = this.#clock.now();
-    if (!this.#take()) return;
+    if (!this.#enqueueEdits()) return;
     this.#state = "resting";
     if (this.#queue.length > 0) this.#persist();
   }
 
   /** Moves edits from the document to the queue. Returns false if the document is corrupted. */
-  #take(): boolean {
+  #enqueueEdits(): boolean {
     if (this.#document.damage !== undefined) {
       this.#end(this.#document.damage);
       return false;
     }
-    const { updates, omitted } = this.#document.take(takenBytesMax);
+    const { updates, omitted } = this.#document.take(rawUpdateBytesMax);
     this.#queue.push(...updates);
     if (omitted.length > 0) this.#emit({ kind: "omitted", reasons: omitted });
     return true;
   }
 
   #persist(): void {
-    this.#open = Math.min(this.#queue.length, commitOperationsMax);
+    this.#inFlightCount = Math.min(this.#queue.length, commitOperationsMax);
     if (this.#state !== "ended") this.#state = "persisting";
-    this.#emit({ kind: "persist", operations: this.#queue.slice(0, this.#open) });
+    this.#emit({ kind: "persist", operations: this.#queue.slice(0, this.#inFlightCount) });
   }
 
   #wakeAt(at: number): void {
-    this.#waking = true;
+    this.#isWakeScheduled = true;
     this.#emit({ kind: "wake", at });
   }
 

@@ -20,7 +20,7 @@ import { Newcomer } from "./newcomer.ts";
 import { News } from "./news.ts";
 import { Presence, type PresenceOptions } from "./presence.ts";
 import { knowsFew, knowsNobody, Reply } from "./reply.ts";
-import { Restraint } from "./restraint.ts";
+import { GossipRateLimits } from "./restraint.ts";
 import type { OwnPresence } from "./voice.ts";
 
 const gossiperTimes = {
@@ -43,10 +43,10 @@ const gossiperTimes = {
 } as const;
 
 /** With fewer peers than this, a rumour is broadcast. Otherwise it spreads by gossip. */
-const smallCrowd = 20;
-/** The fan-out for this device's own updates (`tellOwn`) and for forwarded ones (`tellOn`). */
-const tellOwn = 4;
-const tellOn = 2;
+const broadcastPeersMax = 20;
+/** The fan-out for this device's own updates (`ownFanout`) and for forwarded ones (`forwardFanout`). */
+const ownFanout = 4;
+const forwardFanout = 2;
 /** An away device with nothing to learn or monitor probes once in this many rounds. */
 const restingRounds = 4;
 /** The interval between probes while the device discovers who is present. */
@@ -65,16 +65,16 @@ export class Gossiper {
   readonly #prober: Prober;
   #out: Outgoing[] = [];
   readonly #news: News;
-  #passAt = Number.NEGATIVE_INFINITY;
+  #forwardAt = Number.NEGATIVE_INFINITY;
   #roundAt = Number.NEGATIVE_INFINITY;
   readonly #newcomer = new Newcomer();
   /** Whether the last peer's fingerprint matched ours. */
-  #isLevel = false;
-  #wasWorthIt = false;
+  #isInSync = false;
+  #lastReplyHadNews = false;
   #awakeAt = Number.POSITIVE_INFINITY;
   #isTurnOfNext = false;
   #roundsRested = 0;
-  readonly #restraint = new Restraint();
+  readonly #limits = new GossipRateLimits();
 
   constructor(options: PresenceOptions) {
     this.presence = new Presence(options);
@@ -96,7 +96,7 @@ export class Gossiper {
   said(rumour: Rumour): void {
     if (!this.presence.voice.said(rumour)) return;
     this.#news.add(this.#self, false);
-    this.#tellOwn(rumour);
+    this.#sendOwnRumour(rumour);
   }
 
   /** Called when peers become reachable. `present` lists some of them. */
@@ -106,7 +106,7 @@ export class Gossiper {
     );
     this.#roundAt = now;
     const own = this.presence.voice.rumour;
-    if (own !== undefined) this.#tellOwn(own);
+    if (own !== undefined) this.#sendOwnRumour(own);
   }
 
   /** Called when no peer is reachable. */
@@ -138,10 +138,10 @@ export class Gossiper {
   ): boolean {
     // A single broadcast must not make every device reply or send probes.
     if (isForAll && content.kind !== "presence") return false;
-    if (!this.#restraint.mayHear(from, now)) return false;
+    if (!this.#limits.mayHear(from, now)) return false;
     this.#wakeUp(now);
     const lost = this.presence.reconnected(now);
-    if (lost > 0) this.#startAnew(lost);
+    if (lost > 0) this.#restartDiscovery(lost);
     const isFound = this.presence.gaveSign(from, now);
     if (isFound) this.#news.add(from, false);
     for (const step of this.#prober.heard(from, now)) this.#do(step, now);
@@ -161,7 +161,7 @@ export class Gossiper {
       // version to exceed.
       const own = genuine.find(({ replica }) => replica === from);
       const newer = own === undefined ? undefined : this.presence.newerThan(own);
-      if (newer !== undefined) this.#whisper(from, { kind: "presence", rumours: [newer] });
+      if (newer !== undefined) this.#send(from, { kind: "presence", rumours: [newer] });
       return isFound || fresh.length > 0;
     }
 
@@ -172,7 +172,7 @@ export class Gossiper {
     const isNews = this.#answer(from, content, genuine, now) || fresh.length > 0;
     // If this reply had something new, more may be missing.
     if (content.kind === "answer") {
-      this.#wasWorthIt = isNews;
+      this.#lastReplyHadNews = isNews;
       this.#newcomer.answered(isNews || content.gossip.mentions.length > 0);
     }
     return isFound || isNews;
@@ -184,7 +184,7 @@ export class Gossiper {
     const has = this.presence.expire(now);
     for (const step of this.#prober.tick(now, () => this.presence.anybody())) this.#do(step, now);
     if (now >= this.#roundAt) this.#round(now);
-    if (this.#news.isUrgent && now >= this.#passAt) this.#pass(now);
+    if (this.#news.isUrgent && now >= this.#forwardAt) this.#forwardChanges(now);
     return has;
   }
 
@@ -195,7 +195,7 @@ export class Gossiper {
       this.presence.wakeAtMs,
       this.#prober.wakeAtMs,
       this.#roundAt,
-      this.#news.isUrgent ? this.#passAt : Number.POSITIVE_INFINITY,
+      this.#news.isUrgent ? this.#forwardAt : Number.POSITIVE_INFINITY,
     );
   }
 
@@ -230,7 +230,7 @@ export class Gossiper {
     const { roundMs, quietRoundMs, idleRoundMs } = gossiperTimes;
     const isIdle = this.presence.voice.own.status === "away" && !this.#newcomer.isLearning;
     const isAlone = next === undefined && gone === undefined;
-    const isQuiet = this.#news.isNone && this.#isLevel;
+    const isQuiet = this.#news.isNone && this.#isInSync;
     this.#beginRound(now, isIdle || isAlone ? idleRoundMs : isQuiet ? quietRoundMs : roundMs);
   }
 
@@ -241,7 +241,7 @@ export class Gossiper {
   #mayRest(): boolean {
     const { presence } = this;
     if (presence.voice.own.status !== "away" || this.#newcomer.isLearning) return false;
-    if (!this.#isLevel || !this.#news.isNone) return false;
+    if (!this.#isInSync || !this.#news.isNone) return false;
     const next = presence.after(this.#self);
     return next !== undefined && presence.rumourOf(next)?.status === "away";
   }
@@ -266,20 +266,25 @@ export class Gossiper {
       case undefined:
         return;
       case "probe":
-        return this.#whisper(step.to, {
+        return this.#send(step.to, {
           kind: "probe",
           number: step.number,
-          gossip: this.#opening(step.to, now),
+          gossip: this.#gossipForProbe(step.to, now),
         });
       case "errand": {
         const { number, replica } = step;
-        return this.#whisper(step.to, { kind: "errand", number, replica, gossip: this.#nothing() });
+        return this.#send(step.to, {
+          kind: "errand",
+          number,
+          replica,
+          gossip: this.#emptyGossip(),
+        });
       }
       case "answer":
-        return this.#whisper(step.to, {
+        return this.#send(step.to, {
           kind: "answer",
           number: step.number,
-          gossip: this.#nothing(),
+          gossip: this.#emptyGossip(),
         });
       case "silent":
         if (!this.presence.isHere(step.replica)) return;
@@ -292,7 +297,7 @@ export class Gossiper {
   }
 
   /** Builds the gossip that is attached to a probe. */
-  #opening(to: ReplicaId, now: number): Gossip {
+  #gossipForProbe(to: ReplicaId, now: number): Gossip {
     const mentions = this.#news.mentions(now);
     // Tell a target that is considered absent, so that it can refute that.
     const isMentioned = mentions.some(({ replica }) => replica === to);
@@ -300,7 +305,7 @@ export class Gossiper {
       mentions.push(this.presence.mentionOf(to, now));
     }
     const { prints } = this.presence;
-    const looksFurther = this.#newcomer.isLearning || (!this.#isLevel && this.#looksFurther(now));
+    const looksFurther = this.#newcomer.isLearning || (!this.#isInSync && this.#looksFurther(now));
     return {
       prints: looksFurther ? prints : [joinedPrint(prints)],
       whole: [],
@@ -316,24 +321,24 @@ export class Gossiper {
   #looksFurther(now: number): boolean {
     // At the idle interval, changes have finished spreading by the next round.
     if (this.presence.voice.own.status === "away") return true;
-    if (this.#news.isNone || this.#wasWorthIt || this.#random.fraction() < 0.1) return true;
+    if (this.#news.isNone || this.#lastReplyHadNews || this.#random.fraction() < 0.1) return true;
     const [silent] = this.presence.silent(now - gossiperTimes.backSoonMs);
     return silent !== undefined;
   }
 
-  #nothing(): Gossip {
+  #emptyGossip(): Gossip {
     return { prints: [joinedPrint(this.presence.prints)], whole: [], mentions: [], rumours: [] };
   }
 
   /**
    * Restarts discovery after a long disconnection. The other devices may have lost their state too.
    */
-  #startAnew(lost: number): void {
+  #restartDiscovery(lost: number): void {
     this.#newcomer.startAnew(lost);
     const own = this.presence.voice.rumour;
     if (own === undefined) return;
     this.#news.add(this.#self, false);
-    this.#tellOwn(own);
+    this.#sendOwnRumour(own);
   }
 
   // Replies
@@ -348,32 +353,32 @@ export class Gossiper {
     genuine: readonly Rumour[],
     now: number,
   ): boolean {
-    const { prints, whole, rumours: told } = content.gossip;
+    const { prints, whole, rumours: received } = content.gossip;
     const { presence } = this;
-    this.#isLevel = joinedPrint(prints) === joinedPrint(presence.prints);
-    if (this.#isLevel) this.#newcomer.isLevel();
+    this.#isInSync = joinedPrint(prints) === joinedPrint(presence.prints);
+    if (this.#isInSync) this.#newcomer.isLevel();
     // At the idle interval, repeating known changes would go on for minutes.
-    if (this.#isLevel && presence.voice.own.status === "away") this.#news.stopMentioning();
+    if (this.#isInSync && presence.voice.own.status === "away") this.#news.stopMentioning();
 
     let isNews = false;
     const reply = new Reply(presence, this.#self);
     const checked = new Set(genuine);
-    const hearsay = told.filter((rumour) => !checked.has(rumour)).map(mentionedBy);
+    const hearsay = received.filter((rumour) => !checked.has(rumour)).map(mentionedBy);
     const mentions = [...content.gossip.mentions, ...hearsay];
     for (const mention of mentions) {
       isNews = this.#react(mention, from, reply, now) || isNews;
     }
     const mentioned = new Set(mentions.map(({ replica }) => replica));
     reply.complete(whole, mentioned);
-    if (knowsFew(prints) && this.#restraint.mayTellMuch(from)) reply.welcome();
-    if (!this.#isLevel) reply.compare(prints, this.#random);
+    if (knowsFew(prints) && this.#limits.mayTellMuch(from)) reply.welcome();
+    if (!this.#isInSync) reply.compare(prints, this.#random);
     if (knowsNobody(prints)) reply.recall(now);
-    if (content.kind === "probe" && !this.#isLevel) reply.addNews(this.#news, mentioned);
+    if (content.kind === "probe" && !this.#isInSync) reply.addNews(this.#news, mentioned);
     const gossip = reply.finish(from, now);
     if (content.kind === "probe") {
-      this.#whisper(from, { kind: "answer", number: content.number, gossip });
+      this.#send(from, { kind: "answer", number: content.number, gossip });
     } else if (gossip.rumours.length + gossip.mentions.length + gossip.whole.length > 0) {
-      this.#whisper(from, { kind: "gossip", gossip });
+      this.#send(from, { kind: "gossip", gossip });
     }
     // During discovery, send the next probe almost immediately.
     if (content.kind === "answer" && this.#newcomer.isLearning) {
@@ -390,13 +395,13 @@ export class Gossiper {
         reply.tell(replica, mention);
         return false;
       case "ask":
-        if (this.#restraint.mayAskFor(replica, now)) reply.mention(replica);
+        if (this.#limits.mayAskFor(replica, now)) reply.mention(replica);
         return false;
       case "warn":
         reply.mention(replica);
         return false;
       case "doubt":
-        this.#doubt(mention, now);
+        this.#verifySilence(mention, now);
         return false;
       case "found":
         this.#news.add(replica, false);
@@ -413,38 +418,38 @@ export class Gossiper {
    * Probes a replica that was reported silent. It either refutes the report or fails this probe
    * too.
    */
-  #doubt(mention: Mention, now: number): void {
-    if (!this.#restraint.mayDoubt(now)) return;
+  #verifySilence(mention: Mention, now: number): void {
+    if (!this.#limits.mayDoubt(now)) return;
     const step = this.#prober.ask(mention.replica, now);
     if (step?.kind !== "probe") return;
-    const gossip = { ...this.#nothing(), mentions: [mention] };
-    this.#whisper(step.to, { kind: "probe", number: step.number, gossip });
+    const gossip = { ...this.#emptyGossip(), mentions: [mention] };
+    this.#send(step.to, { kind: "probe", number: step.number, gossip });
   }
 
   // Spreading changes
 
-  #tellOwn(rumour: Rumour): void {
+  #sendOwnRumour(rumour: Rumour): void {
     const content = { kind: "presence", rumours: [rumour] } as const;
     const crowd = this.#newcomer.crowd(this.presence.hereCount);
-    if (crowd < smallCrowd) return this.#whisper(undefined, content);
-    const told = this.#some(tellOwn);
-    told.push(...this.#newcomer.strangers.slice(0, tellOwn - told.length));
-    for (const to of told) this.#whisper(to, content);
+    if (crowd < broadcastPeersMax) return this.#send(undefined, content);
+    const received = this.#randomPeers(ownFanout);
+    received.push(...this.#newcomer.strangers.slice(0, ownFanout - received.length));
+    for (const to of received) this.#send(to, content);
   }
 
-  #pass(now: number): void {
-    this.#passAt = now + Math.max(gossiperTimes.passGapMs, this.#prober.patienceMs / 2);
+  #forwardChanges(now: number): void {
+    this.#forwardAt = now + Math.max(gossiperTimes.passGapMs, this.#prober.patienceMs / 2);
     const { rumours, mentions } = this.#news.take(now);
-    const gossip = { ...this.#nothing(), mentions, rumours };
+    const gossip = { ...this.#emptyGossip(), mentions, rumours };
     const content =
       mentions.length === 0
         ? ({ kind: "presence", rumours } as const)
         : ({ kind: "gossip", gossip } as const);
     if (rumours.length + mentions.length === 0) return;
-    for (const to of this.#some(tellOn)) this.#whisper(to, content);
+    for (const to of this.#randomPeers(forwardFanout)) this.#send(to, content);
   }
 
-  #some(count: number): ReplicaId[] {
+  #randomPeers(count: number): ReplicaId[] {
     const some = new Set<ReplicaId>();
     for (let tries = 0; tries < 2 * count && some.size < count; tries++) {
       const one = this.presence.anybody();
@@ -458,7 +463,7 @@ export class Gossiper {
     return silent[Math.floor(this.#random.fraction() * silent.length)];
   }
 
-  #whisper(to: ReplicaId | undefined, content: Outgoing["content"]): void {
+  #send(to: ReplicaId | undefined, content: Outgoing["content"]): void {
     this.#out.push({ to, content });
   }
 }

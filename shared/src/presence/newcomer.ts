@@ -15,24 +15,24 @@ export class Newcomer {
   /**
    * Peers that are connected to the relay or to this device, but whose presence is still unknown.
    */
-  #strangers: ReplicaId[] = [];
+  #unknownPeers: ReplicaId[] = [];
   #strangerTurns = 0;
   /** The number of consecutive replies with nothing new. */
   #fruitless = 0;
   /** The number of peers before the disconnection. They may still be present. */
-  #crowdBefore = 0;
+  #previousPeerCount = 0;
 
   get isLearning(): boolean {
     return this.#isLearning;
   }
 
   get strangers(): readonly ReplicaId[] {
-    return this.#strangers;
+    return this.#unknownPeers;
   }
 
   /** Starts discovery with these reachable peers. */
   meet(strangers: readonly ReplicaId[]): void {
-    this.#strangers = [...strangers];
+    this.#unknownPeers = [...strangers];
     this.#strangerTurns = strangerTurnsMax;
     this.#isLearning = true;
   }
@@ -40,7 +40,7 @@ export class Newcomer {
   /** Restarts discovery after a disconnection in which all presence expired. */
   startAnew(crowdBefore: number): void {
     this.#isLearning = true;
-    this.#crowdBefore = crowdBefore;
+    this.#previousPeerCount = crowdBefore;
   }
 
   /**
@@ -48,9 +48,9 @@ export class Newcomer {
    * one replies.
    */
   nextStranger(hasAnswer: boolean): ReplicaId | undefined {
-    const stranger = this.#strangers.shift();
+    const stranger = this.#unknownPeers.shift();
     if (stranger === undefined || hasAnswer) return stranger;
-    if (this.#strangerTurns-- > 0) this.#strangers.push(stranger);
+    if (this.#strangerTurns-- > 0) this.#unknownPeers.push(stranger);
     return stranger;
   }
 
@@ -66,6 +66,10 @@ export class Newcomer {
 
   /** Estimates the number of peers, given that `hereCount` are known. */
   crowd(hereCount: number): number {
-    return Math.max(hereCount, this.#strangers.length, this.#isLearning ? this.#crowdBefore : 0);
+    return Math.max(
+      hereCount,
+      this.#unknownPeers.length,
+      this.#isLearning ? this.#previousPeerCount : 0,
+    );
   }
 }

@@ -14,7 +14,7 @@ export class News {
   readonly #presence: Presence;
   /** For each replica, the number of further probes that will mention it. */
   readonly #left = new Map<ReplicaId, number>();
-  readonly #toPass = new Set<ReplicaId>();
+  readonly #toForward = new Set<ReplicaId>();
 
   constructor(presence: Presence) {
     this.#presence = presence;
@@ -26,14 +26,14 @@ export class News {
 
   /** Whether any change is waiting to be forwarded. */
   get isUrgent(): boolean {
-    return this.#toPass.size > 0;
+    return this.#toForward.size > 0;
   }
 
   /** @param isUrgent whether to forward the change, because its sender did not broadcast it. */
   add(replica: ReplicaId, isUrgent: boolean): void {
     this.#left.delete(replica);
     this.#left.set(replica, this.#probes);
-    if (isUrgent) this.#toPass.add(replica);
+    if (isUrgent) this.#toForward.add(replica);
   }
 
   /** Returns the mentions for one probe, newest first. */
@@ -67,9 +67,9 @@ export class News {
     const rumours: Rumour[] = [];
     const mentions: Mention[] = [];
     let bytes = 0;
-    for (const replica of this.#toPass) {
+    for (const replica of this.#toForward) {
       if (bytes > newsBytesMax - rumourBytesMax) break;
-      this.#toPass.delete(replica);
+      this.#toForward.delete(replica);
       const rumour = this.#presence.rumourOf(replica);
       if (rumour === undefined) continue;
       const isSilent = this.#presence.isSilent(replica);

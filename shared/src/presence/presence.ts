@@ -86,19 +86,19 @@ export type Reaction =
 type State = "here" | "silent" | "left" | "lost";
 
 /** When information arrived, and through which replica. `via` is undefined if it came directly. */
-interface Word {
+interface Sighting {
   readonly atMs: number;
   readonly via: ReplicaId | undefined;
 }
 
-/** The state of one replica. There may be thousands, so rumours from one message share a `Word`. */
+/** The state of one replica. There may be thousands, so rumours from one message share a `Sighting`. */
 interface Neighbour {
   rumour: Rumour;
   state: State;
   /** When the rumour arrived. */
-  heard: Word;
+  heard: Sighting;
   /** The last sign of life, from any source. */
-  sign: Word;
+  sign: Sighting;
 }
 
 export class Presence {
@@ -109,13 +109,13 @@ export class Presence {
   /**
    * The last-seen times of replicas that left before this device connected, as reported by others.
    */
-  readonly #seenBefore = new Map<ReplicaId, Word>();
+  readonly #seenBefore = new Map<ReplicaId, Sighting>();
   readonly #here: Ring<ReplicaId>;
   /**
    * When each replica's displayed state expires: a silent one becomes gone, and a present one stops
    * typing.
    */
-  readonly #ends = new Map<ReplicaId, number>();
+  readonly #expiresAt = new Map<ReplicaId, number>();
   /** The fingerprints of the other present replicas, by bucket. */
   readonly #prints = new Uint32Array(bucketCount);
   #cutOffAt = Number.POSITIVE_INFINITY;
@@ -234,8 +234,8 @@ export class Presence {
    */
   hear(rumours: readonly Rumour[], from: ReplicaId, now: number): readonly Rumour[] {
     const fresh: Rumour[] = [];
-    const itself: Word = { atMs: now, via: undefined };
-    const told: Word = { atMs: now, via: from };
+    const direct: Sighting = { atMs: now, via: undefined };
+    const forwarded: Sighting = { atMs: now, via: from };
     for (const rumour of rumours) {
       const { replica } = rumour;
       if (replica === this.#self) {
@@ -246,20 +246,25 @@ export class Presence {
       const newer = known === undefined ? 1 : compareRumours(rumour, known.rumour);
       if (known !== undefined && newer <= 0) {
         if (newer === 0 && known.state === "lost") {
-          this.#move(replica, known, "here", now);
+          this.#setState(replica, known, "here", now);
           fresh.push(rumour);
         }
         continue;
       }
-      const word = replica === from ? itself : told;
-      const neighbour: Neighbour = known ?? { rumour, state: "lost", heard: word, sign: word };
+      const sighting = replica === from ? direct : forwarded;
+      const neighbour: Neighbour = known ?? {
+        rumour,
+        state: "lost",
+        heard: sighting,
+        sign: sighting,
+      };
       if (known === undefined) this.#neighbours.set(replica, neighbour);
-      if (neighbour.state === "here") this.#turnPrint(neighbour.rumour);
+      if (neighbour.state === "here") this.#toggleFingerprint(neighbour.rumour);
       neighbour.rumour = rumour;
-      neighbour.heard = word;
-      neighbour.sign = word;
-      if (neighbour.state === "here") this.#turnPrint(rumour);
-      this.#move(replica, neighbour, rumour.status === "left" ? "left" : "here", now);
+      neighbour.heard = sighting;
+      neighbour.sign = sighting;
+      if (neighbour.state === "here") this.#toggleFingerprint(rumour);
+      this.#setState(replica, neighbour, rumour.status === "left" ? "left" : "here", now);
       fresh.push(rumour);
     }
     if (this.#neighbours.size > this.#replicasMax) this.#forgetBeyondMax();
@@ -277,7 +282,7 @@ export class Presence {
         silentS === undefined &&
         compareNumbers(mention, lost.rumour) === 0
       ) {
-        this.#move(replica, lost, "here", now);
+        this.#setState(replica, lost, "here", now);
         return "found";
       }
       if (silentS !== undefined) {
@@ -300,7 +305,7 @@ export class Presence {
     // Clamp the reported time between the last known sign of life and now.
     const atMs = now - silentS * 1_000;
     if (atMs > neighbour.sign.atMs) neighbour.sign = { atMs, via: from };
-    this.#move(replica, neighbour, "silent", now);
+    this.#setState(replica, neighbour, "silent", now);
     return "warned";
   }
 
@@ -312,7 +317,7 @@ export class Presence {
     const neighbour = this.#neighbours.get(replica);
     if (neighbour?.state !== "here") return;
     if (sinceMs > neighbour.sign.atMs) neighbour.sign = { ...neighbour.sign, atMs: sinceMs };
-    this.#move(replica, neighbour, "silent", now);
+    this.#setState(replica, neighbour, "silent", now);
   }
 
   /**
@@ -323,7 +328,7 @@ export class Presence {
     if (neighbour === undefined) return false;
     neighbour.sign = { atMs: now, via: undefined };
     if (neighbour.state !== "lost" || neighbour.rumour.status === "left") return false;
-    this.#move(replica, neighbour, "here", now);
+    this.#setState(replica, neighbour, "here", now);
     return true;
   }
 
@@ -343,7 +348,7 @@ export class Presence {
     if (!isLost) return 0;
     const count = this.hereCount;
     for (const [replica, neighbour] of this.#neighbours) {
-      if (neighbour.state !== "left") this.#move(replica, neighbour, "lost", now);
+      if (neighbour.state !== "left") this.#setState(replica, neighbour, "lost", now);
     }
     return count;
   }
@@ -351,7 +356,7 @@ export class Presence {
   /** When the displayed presence next expires. It may be in the past until `expire` is called. */
   get wakeAtMs(): number {
     let wake = this.#isCutOff ? Number.POSITIVE_INFINITY : this.#cutOffAt;
-    for (const at of this.#ends.values()) wake = Math.min(wake, at);
+    for (const at of this.#expiresAt.values()) wake = Math.min(wake, at);
     return wake;
   }
 
@@ -359,9 +364,9 @@ export class Presence {
   expire(now: number): boolean {
     let has = !this.#isCutOff && now >= this.#cutOffAt;
     if (has) this.#isCutOff = true;
-    for (const [replica, at] of this.#ends) {
+    for (const [replica, at] of this.#expiresAt) {
       if (now < at) continue;
-      this.#ends.delete(replica);
+      this.#expiresAt.delete(replica);
       has = true;
     }
     return has;
@@ -384,8 +389,8 @@ export class Presence {
         ? goneSince(replica, neighbour.sign)
         : viewOf(neighbour, now),
     );
-    for (const [replica, word] of this.#seenBefore) {
-      if (!this.#neighbours.has(replica)) others.push(goneSince(replica, word));
+    for (const [replica, sighting] of this.#seenBefore) {
+      if (!this.#neighbours.has(replica)) others.push(goneSince(replica, sighting));
     }
     return [first, ...others];
   }
@@ -399,26 +404,26 @@ export class Presence {
 
   #isGone(replica: ReplicaId, { state }: Neighbour, now: number): boolean {
     if (state === "here") return false;
-    return state !== "silent" || now >= (this.#ends.get(replica) ?? now);
+    return state !== "silent" || now >= (this.#expiresAt.get(replica) ?? now);
   }
 
-  #move(replica: ReplicaId, neighbour: Neighbour, state: State, now: number): void {
+  #setState(replica: ReplicaId, neighbour: Neighbour, state: State, now: number): void {
     const wasHere = neighbour.state === "here";
     neighbour.state = state;
     if (wasHere !== (state === "here")) {
-      this.#turnPrint(neighbour.rumour);
+      this.#toggleFingerprint(neighbour.rumour);
       if (wasHere) this.#here.remove(replica);
       else this.#here.add(replica);
     }
-    this.#ends.delete(replica);
-    if (state === "silent") this.#ends.set(replica, now + presenceTimes.graceMs);
+    this.#expiresAt.delete(replica);
+    if (state === "silent") this.#expiresAt.set(replica, now + presenceTimes.graceMs);
     if (state === "here" && neighbour.rumour.typing) {
-      this.#ends.set(replica, neighbour.heard.atMs + voiceTimes.typingMs);
+      this.#expiresAt.set(replica, neighbour.heard.atMs + voiceTimes.typingMs);
     }
   }
 
   /** Adds a rumour to its bucket's fingerprint or removes it, which is the same XOR. */
-  #turnPrint({ replica, incarnation, version }: Rumour): void {
+  #toggleFingerprint({ replica, incarnation, version }: Rumour): void {
     const bucket = bucketOf(replica);
     const print = printOf(replica, incarnation, version);
     this.#prints[bucket] = (this.#prints[bucket] ?? 0) ^ print;
@@ -433,7 +438,7 @@ export class Presence {
     const kept = this.#replicasMax - Math.floor(this.#replicasMax / 8);
     const excess = this.#neighbours.size - kept;
     for (const [replica, neighbour] of oldestFirst.slice(0, excess)) {
-      this.#move(replica, neighbour, "lost", 0);
+      this.#setState(replica, neighbour, "lost", 0);
       this.#neighbours.delete(replica);
     }
   }
@@ -443,7 +448,7 @@ type Numbers = Pick<Mention, "incarnation" | "version">;
 const compareNumbers = (a: Numbers, b: Numbers): number =>
   a.incarnation - b.incarnation || a.version - b.version;
 
-const goneSince = (replica: ReplicaId, { atMs, via }: Word): DevicePresence => ({
+const goneSince = (replica: ReplicaId, { atMs, via }: Sighting): DevicePresence => ({
   ...{ replica, heardAtMs: atMs, via },
   ...{ presence: "offline", where: undefined, typing: false },
 });

@@ -2,34 +2,34 @@
 import type { ReplicaId } from "../id/id.ts";
 
 /** The limit on messages handled per replica. A user who is typing sends 20. */
-const heardMax = 64;
+const messagesMax = 64;
 /** How many of those messages may get a long reply. */
-const muchMax = 4;
+const longRepliesMax = 4;
 /**
  * The limit on probes that verify reports of silence. There are many after a partition, and other
  * devices check the rest.
  */
-const doubtsMax = 2;
+const silenceChecksMax = 2;
 /** How long to wait for a requested rumour before asking again. */
 const askAgainMs = 400;
 
-export class Restraint {
+export class GossipRateLimits {
   #sinceMs = Number.NEGATIVE_INFINITY;
-  #doubts = 0;
-  readonly #heard = new Map<ReplicaId, number>();
+  #silenceChecks = 0;
+  readonly #messageCounts = new Map<ReplicaId, number>();
   readonly #askedAt = new Map<ReplicaId, number>();
 
   /** Counts a message from `from`, and returns whether to handle it. */
   mayHear(from: ReplicaId, now: number): boolean {
     this.#renew(now);
-    const count = (this.#heard.get(from) ?? 0) + 1;
-    this.#heard.set(from, count);
-    return count <= heardMax;
+    const count = (this.#messageCounts.get(from) ?? 0) + 1;
+    this.#messageCounts.set(from, count);
+    return count <= messagesMax;
   }
 
   /** Whether `from` may get a long reply, which it needs only occasionally. */
   mayTellMuch(from: ReplicaId): boolean {
-    return (this.#heard.get(from) ?? 0) <= muchMax;
+    return (this.#messageCounts.get(from) ?? 0) <= longRepliesMax;
   }
 
   /** Whether to request a rumour. A request to another peer may still be pending. */
@@ -42,16 +42,19 @@ export class Restraint {
   /** Whether to send a probe to verify a report of silence. */
   mayDoubt(now: number): boolean {
     this.#renew(now);
-    return ++this.#doubts <= doubtsMax;
+    return ++this.#silenceChecks <= silenceChecksMax;
   }
 
   #renew(now: number): void {
     if (now < this.#sinceMs + 1_000) return;
     this.#sinceMs = now;
-    this.#doubts = 0;
-    this.#heard.clear();
+    this.#silenceChecks = 0;
+    this.#messageCounts.clear();
     for (const [replica, at] of this.#askedAt) {
       if (now >= at + askAgainMs) this.#askedAt.delete(replica);
     }
   }
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { GossipRateLimits as Restraint };

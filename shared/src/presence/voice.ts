@@ -33,8 +33,8 @@ export class Voice {
   #own: OwnPresence = { status: "online", where: undefined, typing: false };
   #incarnation: number;
   #version = 0;
-  #said: Rumour | undefined;
-  #saidAt = Number.NEGATIVE_INFINITY;
+  #lastRumour: Rumour | undefined;
+  #lastUpdateAt = Number.NEGATIVE_INFINITY;
   #refutedAt = Number.NEGATIVE_INFINITY;
   #mustRefute = false;
   #changed = true;
@@ -59,7 +59,7 @@ export class Voice {
 
   /** The newest signed rumour. */
   get rumour(): Rumour | undefined {
-    return this.#said;
+    return this.#lastRumour;
   }
 
   set(own: OwnPresence): void {
@@ -79,15 +79,15 @@ export class Voice {
       this.#mustRefute = false;
       this.#refutedAt = now;
     }
-    return this.#say(now, this.#own);
+    return this.#nextUpdate(now, this.#own);
   }
 
   get dueAtMs(): number {
     if (this.#left) return Number.POSITIVE_INFINITY;
     const { gapMs, refuteEveryMs, renewTypingMs } = voiceTimes;
     if (this.#mustRefute) return this.#refutedAt + refuteEveryMs;
-    if (this.#changed) return this.#saidAt + gapMs;
-    return this.#own.typing ? this.#saidAt + renewTypingMs : Number.POSITIVE_INFINITY;
+    if (this.#changed) return this.#lastUpdateAt + gapMs;
+    return this.#own.typing ? this.#lastUpdateAt + renewTypingMs : Number.POSITIVE_INFINITY;
   }
 
   /**
@@ -95,15 +95,16 @@ export class Voice {
    * it.
    */
   leave(now: number): RumourContent {
-    const content = this.#say(now, { status: "left", where: undefined, typing: false });
+    const content = this.#nextUpdate(now, { status: "left", where: undefined, typing: false });
     this.#left = true;
     return content;
   }
 
   /** Records a signed rumour. Returns false if it is not newer than the previous one. */
   said(rumour: Rumour): boolean {
-    if (this.#said !== undefined && compareRumours(rumour, this.#said) <= 0) return false;
-    this.#said = rumour;
+    if (this.#lastRumour !== undefined && compareRumours(rumour, this.#lastRumour) <= 0)
+      return false;
+    this.#lastRumour = rumour;
     return true;
   }
 
@@ -132,18 +133,21 @@ export class Voice {
     if (this.#left) return false;
     if (rumour.incarnation !== this.#incarnation) return rumour.incarnation > this.#incarnation;
     if (rumour.version !== this.#version) return rumour.version > this.#version;
-    const said = this.#said;
+    const said = this.#lastRumour;
     const isSameNumber =
       said?.incarnation === rumour.incarnation && said.version === rumour.version;
     return isSameNumber && compareRumours(rumour, said) !== 0;
   }
 
-  #say(now: number, words: Pick<RumourContent, "status" | "where" | "typing">): RumourContent {
+  #nextUpdate(
+    now: number,
+    state: Pick<RumourContent, "status" | "where" | "typing">,
+  ): RumourContent {
     if (this.#version === rumourCountMax) this.#goBeyond(this.#incarnation, this.#version);
     this.#version++;
-    this.#saidAt = now;
+    this.#lastUpdateAt = now;
     this.#changed = false;
-    const { status, where, typing } = words;
+    const { status, where, typing } = state;
     const [incarnation, version] = [this.#incarnation, this.#version];
     return { replica: this.#self, incarnation, version, status, where, typing };
   }

@@ -133,11 +133,11 @@ export async function verifyCertificateChain(
     if (oldest === undefined || (space === undefined && oldest.certificate.n !== 0)) {
       return refuse.rootless;
     }
-    const isHeld =
+    const isValid =
       space === undefined
-        ? await signaturesHold(suite, chain.links, undefined)
-        : await signaturesHold(suite, later, oldest.certificate);
-    if (!isHeld) return refuse.forged;
+        ? await areSignaturesValid(suite, chain.links, undefined)
+        : await areSignaturesValid(suite, later, oldest.certificate);
+    if (!isValid) return refuse.forged;
     space ??= spaceTagOf(suite, oldest.certificate);
     newest = chain.newest.certificate;
   }
@@ -237,7 +237,7 @@ export async function checkHello(
     hello.proof,
   );
   if (!proven) return refuse.unproven;
-  if (!(await signaturesHold(suite, trusted.unproven, trusted.parent))) return refuse.forged;
+  if (!(await areSignaturesValid(suite, trusted.unproven, trusted.parent))) return refuse.forged;
 
   const replicas = await provenReplicas(suite, transcript, hello);
   if (replicas === undefined) return refuse.unprovenReplica;
@@ -267,7 +267,7 @@ export async function checkCertificates(
   if (isBehind(chain.newest, before)) return refuse.outdated;
   const trusted = trustedPart(suite, tag, chain, before);
   if (trusted === undefined) return refuse.rootless;
-  if (!(await signaturesHold(suite, trusted.unproven, trusted.parent))) return refuse.forged;
+  if (!(await areSignaturesValid(suite, trusted.unproven, trusted.parent))) return refuse.forged;
   const { certificate, bytes, hash } = chain.newest;
   const news = !equalBytes(hash, before.hash);
   return {
@@ -318,7 +318,7 @@ export async function checkEarlierHello(
   if (trusted === undefined && at < 0) return undefined;
   const unproven = trusted?.unproven ?? links.slice(at + 1);
   const parent = trusted === undefined ? links[at]?.certificate : undefined;
-  if (!(await signaturesHold(suite, unproven, parent))) return undefined;
+  if (!(await areSignaturesValid(suite, unproven, parent))) return undefined;
   const shown = links.map(({ certificate, bytes, hash }) => ({ n: certificate.n, bytes, hash }));
   return { certificates: shown.toReversed(), replicas };
 }
@@ -445,7 +445,7 @@ function trustedPart(
   return founding && known === undefined ? { unproven: links, parent: undefined } : undefined;
 }
 
-async function signaturesHold(
+async function areSignaturesValid(
   suite: VerifyingSuite,
   links: readonly Link[],
   parent: AccessStatement | undefined,

@@ -64,10 +64,10 @@ const types = ["host", "reflexive", "relayed"] as const;
 const credential = /^[A-Za-z0-9+/]+$/;
 const address = /^(?:[0-9a-f-]{1,58}\.local|(?:\d{1,3}\.){3}\d{1,3}|[0-9a-f:]*:[0-9a-f:.]*)$/;
 /** Matches multicast, broadcast and unspecified addresses. */
-const nobodys = /^(?:(?:::ffff:)?(?:0|22[4-9]|2[34]\d|25[0-5])\.\d|ff[0-9a-f]*:|::$)/;
+const nonUnicast = /^(?:(?:::ffff:)?(?:0|22[4-9]|2[34]\d|25[0-5])\.\d|ff[0-9a-f]*:|::$)/;
 
 export const isAddress = (text: string): boolean =>
-  text.length <= addressBytesMax && address.test(text) && !nobodys.test(text);
+  text.length <= addressBytesMax && address.test(text) && !nonUnicast.test(text);
 
 export function writeSignal(writer: Writer, signal: Signal): Writer {
   writer.u8(numberOfKind[signal.kind]).fixed(signal.attempt, attemptBytes);

@@ -148,7 +148,7 @@ const windowBits = 64;
 const sessionsMax = 16;
 const replicasMax = 8_192;
 
-interface Heard {
+interface ReplayState {
   greatest: number;
   /** Bit b: `greatest − b` was accepted. */
   accepted: bigint;
@@ -159,36 +159,36 @@ interface Heard {
  * bounded per replica, so one that invents writer sessions cannot evict those of others.
  */
 export class WhisperWindow {
-  readonly #heard = new RecentMap<ReplicaId, RecentMap<string, Heard>>(replicasMax);
+  readonly #seen = new RecentMap<ReplicaId, RecentMap<string, ReplayState>>(replicasMax);
 
   /**
    * Returns true once for each message that is within the window. Call it only for verified
    * messages.
    */
   accept(whisper: Pick<WhisperFields, "from" | "nonce" | "counter">): boolean {
-    let sessions = this.#heard.get(whisper.from);
+    let sessions = this.#seen.get(whisper.from);
     if (sessions === undefined) {
       sessions = new RecentMap(sessionsMax);
-      this.#heard.set(whisper.from, sessions);
+      this.#seen.set(whisper.from, sessions);
     }
     const nonce = toHex(whisper.nonce);
-    const heard = sessions.get(nonce);
-    if (heard === undefined) {
+    const seen = sessions.get(nonce);
+    if (seen === undefined) {
       sessions.set(nonce, { greatest: whisper.counter, accepted: 1n });
       return true;
     }
-    const ahead = whisper.counter - heard.greatest;
+    const ahead = whisper.counter - seen.greatest;
     if (ahead > 0) {
       // A jump beyond the window clears it. Shifting by up to 2^53 would exhaust memory.
-      const kept = ahead < windowBits ? heard.accepted << BigInt(ahead) : 0n;
-      heard.accepted = BigInt.asUintN(windowBits, kept) | 1n;
-      heard.greatest = whisper.counter;
+      const kept = ahead < windowBits ? seen.accepted << BigInt(ahead) : 0n;
+      seen.accepted = BigInt.asUintN(windowBits, kept) | 1n;
+      seen.greatest = whisper.counter;
       return true;
     }
     if (-ahead >= windowBits) return false;
     const bit = 1n << BigInt(-ahead);
-    if ((heard.accepted & bit) !== 0n) return false;
-    heard.accepted |= bit;
+    if ((seen.accepted & bit) !== 0n) return false;
+    seen.accepted |= bit;
     return true;
   }
 }

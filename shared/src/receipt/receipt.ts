@@ -124,8 +124,8 @@ export function deriveReceipt(evidence: Evidence, roster: Roster, inquiry: Inqui
     }
   }
 
-  const tells = (each: MemberId) => roster.sharesReads(each) && !roster.hasLeft(each);
-  const sharing = audience.filter((each) => read.has(each) || tells(each)).length;
+  const sendsReadReceipts = (each: MemberId) => roster.sharesReads(each) && !roster.hasLeft(each);
+  const sharing = audience.filter((each) => read.has(each) || sendsReadReceipts(each)).length;
   const counts = { delivered: delivered.size, read: read.size, of: audience.length, sharing };
   // An entry from another of the user's devices that is stored here is already on two devices.
   const isHere = inquiry.durable && roster.signerOf(inquiry.author) !== roster.self;

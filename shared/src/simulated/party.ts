@@ -12,18 +12,21 @@ import { KvDeviceStore } from "../device/device-store.ts";
 import type { Gate } from "../device/gate.ts";
 import { type Kv, KvFailure } from "../device/kv.ts";
 import type { SpaceAccess } from "../device/link.ts";
-import { RegisterBoard, type RegisterTopic, topicName } from "../device/register-board.ts";
+import { RegisterValues, type RegisterTopic, topicName } from "../device/register-board.ts";
 import { ReadModels } from "../device/read-models.ts";
-import { RegisterDesk } from "../device/register-desk.ts";
+import { OwnRegisterStore } from "../device/register-desk.ts";
 import type { RegisterPace } from "../device/register-pace.ts";
 import type { CutLimits } from "../device/snapshot/channel-segments.ts";
 import type { SnapshotEngines } from "../device/snapshot/checkpoint.ts";
 import type { Installation } from "../device/snapshot/install.ts";
-import { lendingShelf, SnapshotKeeper } from "../device/snapshot/keeper.ts";
+import { readOnlySnapshotBlobs, SnapshotKeeper } from "../device/snapshot/keeper.ts";
 import type { MemberOf } from "../device/snapshot/notice.ts";
 import type { SnapshotPolicy } from "../device/snapshot/policy.ts";
-import { SnapshotShelf } from "../device/snapshot/shelf.ts";
-import type { UpkeepHost, UpkeepTrouble } from "../device/snapshot/upkeep.ts";
+import { SnapshotStore } from "../device/snapshot/shelf.ts";
+import type {
+  SnapshotMaintenanceHost,
+  SnapshotMaintenanceProblem,
+} from "../device/snapshot/upkeep.ts";
 import type { AppliedState, ReadyEntry } from "../device/store.ts";
 import { type Lock, Writer } from "../device/writer.ts";
 import type { Env } from "../env.ts";
@@ -82,11 +85,11 @@ export class Tab implements ReplicaHost {
   readonly replicaId: ReplicaId;
   readonly writer: Writer;
   readonly keyring: Keyring;
-  readonly board: RegisterBoard;
+  readonly board: RegisterValues;
   readonly sealer: EntrySealer;
   replica: Replica | undefined;
   /** Publishes the own registers while this tab is the leader. */
-  desk: RegisterDesk | undefined;
+  desk: OwnRegisterStore | undefined;
   /** The last own seq that each peer has reported as stored. */
   readonly storedBy = new Map<Session, number>();
   readonly applied: ReadyEntry[] = [];
@@ -95,7 +98,7 @@ export class Tab implements ReplicaHost {
   readonly splits: [ReplicaId, ReplicaId][] = [];
   /** Set while this tab is the leader and snapshots are enabled. */
   keeper: SnapshotKeeper | undefined;
-  readonly upkeepTroubles: UpkeepTrouble[] = [];
+  readonly upkeepTroubles: SnapshotMaintenanceProblem[] = [];
   readonly arrivals: { readonly author: ReplicaId; readonly witnesses: number }[] = [];
   readonly troubles: unknown[] = [];
   deposed = false;
@@ -113,7 +116,7 @@ export class Tab implements ReplicaHost {
   onWhispered: (publicKey: Uint8Array, whisper: Uint8Array, from: Session) => Promise<void> =
     async () => {};
   /** Signs and sends an order to truncate. */
-  onOrder: UpkeepHost["order"] = async () => false;
+  onOrder: SnapshotMaintenanceHost["order"] = async () => false;
   onListing: (session: Session, listed: Listed) => void = () => {};
   /** The blob store that serves peers' requests. */
   shelf: BlobShelf = noShelf;
@@ -122,7 +125,7 @@ export class Tab implements ReplicaHost {
   #topics = new Map<RegisterName, RegisterTopic>();
   #vector: VersionVector = new Map();
   /** Incremented by `lead` and `close`, to detect a superseded `lead` call. */
-  #turn = 0;
+  #generation = 0;
   readonly #options: TabOptions;
 
   constructor(options: TabOptions) {
@@ -131,7 +134,7 @@ export class Tab implements ReplicaHost {
     this.store = new KvDeviceStore(kv, suite, known);
     this.replicaId = replicaIdOf(suite, pair.publicKey);
     this.keyring = new Keyring(suite, space.tag, space.contentKey);
-    this.board = new RegisterBoard(this.keyring);
+    this.board = new RegisterValues(this.keyring);
     this.sealer = {
       keyring: this.keyring,
       space: space.tag,
@@ -159,12 +162,12 @@ export class Tab implements ReplicaHost {
   async lead(others: readonly RegisterTopic[] = [{ kind: "clock" }]): Promise<Replica> {
     const { env, suite, kv, space, gate, snapshots, pace, onBug } = this.#options;
     const topics = snapshots === undefined ? others : [...others, { kind: "snapshot" } as const];
-    const turn = ++this.#turn;
+    const generation = ++this.#generation;
     const leaderEpoch = await this.store.takeLeadership();
     this.leaderEpoch = leaderEpoch;
     await this.store.replayParked(space.tag, leaderEpoch);
     const base = await readReplicaBase(this.store, space.tag, this.replicaId);
-    const desk = new RegisterDesk(env, this.sealer, pace);
+    const desk = new OwnRegisterStore(env, this.sealer, pace);
     await this.board.know(topics);
     for (const topic of topics) {
       const name = await this.keyring.registerName(topicName(topic));
@@ -178,7 +181,8 @@ export class Tab implements ReplicaHost {
       if (register.replica === this.replicaId) await desk.takeBack(register);
     }
     for (const register of base.registers) await this.board.take(register);
-    if (snapshots !== undefined) this.shelf = lendingShelf(new SnapshotShelf(kv, space.tag));
+    if (snapshots !== undefined)
+      this.shelf = readOnlySnapshotBlobs(new SnapshotStore(kv, space.tag));
     const replica = new Replica(
       {
         env,
@@ -196,7 +200,7 @@ export class Tab implements ReplicaHost {
       },
       base,
     );
-    if (turn !== this.#turn) {
+    if (generation !== this.#generation) {
       replica.close();
       return replica;
     }
@@ -212,7 +216,7 @@ export class Tab implements ReplicaHost {
   async #keepSnapshots(
     { policy, engines, isOwner, memberOf, ownStoredTo, cutLimits }: SnapshotOptions,
     replica: Replica,
-    desk: RegisterDesk,
+    desk: OwnRegisterStore,
     isPartial: boolean,
   ): Promise<void> {
     const { env, kv, space, gate, onBug } = this.#options;
@@ -224,7 +228,7 @@ export class Tab implements ReplicaHost {
       gate: gate ?? openGate,
       store: this.store,
       models: new ReadModels(kv),
-      shelf: new SnapshotShelf(kv, space.tag),
+      shelf: new SnapshotStore(kv, space.tag),
       board: this.board,
       desk,
       noticeName: await this.keyring.registerName(topicName({ kind: "snapshot" })),
@@ -275,7 +279,7 @@ export class Tab implements ReplicaHost {
   }
 
   close(): void {
-    this.#turn++;
+    this.#generation++;
     this.keeper?.close();
     this.keeper = undefined;
     this.replica?.close();

@@ -216,7 +216,7 @@ function finish(value: number): number {
 }
 
 /** Output word number `index` for the last absorbed input. */
-function drawn(index: number): number {
+function outputWord(index: number): number {
   const even = (index & 2) === 0 ? lane0 : lane2;
   const odd = (index & 2) === 0 ? lane1 : lane3;
   const lane = (index & 1) === 0 ? even : odd;
@@ -231,7 +231,7 @@ function squeeze(length: number): Uint8Array<ArrayBuffer> {
 
 function squeezeInto(bytes: Uint8Array, from: number): void {
   for (let at = from; at < bytes.length; at += 4) {
-    const word = drawn((at - from) >> 2);
+    const word = outputWord((at - from) >> 2);
     bytes[at] = word;
     bytes[at + 1] = word >>> 8;
     bytes[at + 2] = word >>> 16;
@@ -242,14 +242,14 @@ function squeezeInto(bytes: Uint8Array, from: number): void {
 /** Whether `bytes` from `from` to the end equals what `squeezeInto` would write. */
 function squeezesTo(bytes: Uint8Array, from: number): boolean {
   for (let at = from; at < bytes.length; at++) {
-    const word = drawn((at - from) >> 2);
+    const word = outputWord((at - from) >> 2);
     if (bytes[at] !== ((word >>> (((at - from) & 3) << 3)) & 0xff)) return false;
   }
   return true;
 }
 
 /** A 53-bit hash of the last absorbed input. */
-const fingerprint = (): number => (drawn(8) >>> 0) * 0x20_0000 + (drawn(9) >>> 11);
+const fingerprint = (): number => (outputWord(8) >>> 0) * 0x20_0000 + (outputWord(9) >>> 11);
 
 /** Encrypts or decrypts: XORs the first `length` bytes of `from` with a keystream into `to`. */
 function cover(

@@ -52,7 +52,7 @@ export function noteGestures(
  * Returns the field values that undo a change, by note. A note that the change created is moved to
  * the trash.
  */
-export function takingBack(
+export function undoFields(
   handle: Handle,
   notes: readonly DocumentId[],
   hash: string,
@@ -120,3 +120,6 @@ const scalar = (value: unknown): Value =>
   typeof value === "string" || typeof value === "number" || typeof value === "boolean"
     ? value
     : undefined;
+
+/** @public Former names, for programs written against earlier releases. */
+export { undoFields as takingBack };

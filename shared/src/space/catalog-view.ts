@@ -139,7 +139,7 @@ const noTags: readonly string[] = [];
 
 /** Further tags are not shown. */
 export const tagsMax = 64;
-const tagLettersMax = 64;
+const tagLengthMax = 64;
 
 /**
  * Normalizes a tag: "#Bees and Honey" becomes `bees-and-honey`. Returns undefined if nothing
@@ -154,7 +154,7 @@ export function tagOf(text: string): string | undefined {
     .replaceAll(/\s+/gu, "-")
     .replaceAll(/[^\p{L}\p{M}\p{N}\p{Extended_Pictographic}_/-]/gu, "");
   const short = Array.from(plain)
-    .slice(0, tagLettersMax)
+    .slice(0, tagLengthMax)
     .join("")
     .replaceAll(/^[/-]+|[/-]+$/gu, "");
   return short === "" ? undefined : short;
@@ -187,8 +187,8 @@ export function staysOf(value: unknown): ChannelStays | undefined {
   const form = /^1 (\d{1,4}) ([0-9a-f]{32}) (\d{1,16})$/;
   const [, days, member, ms] = form.exec(textOf(value) ?? "") ?? [];
   const [setBy, setMs] = [hexOf<MemberId>(member, idBytes.member), Number(ms)];
-  const isMeant = Number(days) <= expiryDaysMax && Number.isSafeInteger(setMs);
-  return setBy !== undefined && isMeant ? { days: Number(days), setBy, setMs } : undefined;
+  const isValid = Number(days) <= expiryDaysMax && Number.isSafeInteger(setMs);
+  return setBy !== undefined && isValid ? { days: Number(days), setBy, setMs } : undefined;
 }
 
 /** The general channel always exists, with a derived id. Stored fields only modify it. */

@@ -28,7 +28,7 @@ import {
   generalObject,
   noteBucket,
 } from "./catalog-genesis.ts";
-import { type NoteGesture, noteGestures, takingBack } from "./catalog-history.ts";
+import { type NoteGesture, noteGestures, undoFields } from "./catalog-history.ts";
 import { noteStates } from "./catalog-replay.ts";
 import {
   type CatalogChange,
@@ -476,7 +476,7 @@ export class Catalog<Actor extends WritingActor = WritingActor> {
 
   /** Undoes one change to notes, except for fields that have changed since. */
   takeBack(hash: string, timeMs: number): CatalogEdit<Actor> | undefined {
-    const back = takingBack(this.#document.handle, [...this.#notes.keys()], hash);
+    const back = undoFields(this.#document.handle, [...this.#notes.keys()], hash);
     return this.#edit(timeMs, (handle) => {
       for (const [id, fields] of back) {
         const object = this.#objectOf(noteBucket(id), id);
@@ -525,13 +525,13 @@ export class Catalog<Actor extends WritingActor = WritingActor> {
   }
 
   #orderAt(siblings: readonly { id: DocumentId; order: string }[], place: Place): string {
-    const sound = siblings.filter(({ order }) => isOrderKey(order));
-    const isAt = typeof place === "object" ? sound.findIndex(({ id }) => id === place.after) : -1;
-    const at = place === "first" ? 0 : isAt === -1 ? sound.length : isAt + 1;
-    const below = sound[at - 1]?.order;
+    const valid = siblings.filter(({ order }) => isOrderKey(order));
+    const isAt = typeof place === "object" ? valid.findIndex(({ id }) => id === place.after) : -1;
+    const at = place === "first" ? 0 : isAt === -1 ? valid.length : isAt + 1;
+    const below = valid[at - 1]?.order;
     // Concurrently inserted siblings may have equal keys, so the upper bound is the next different
     // one.
-    const above = sound.slice(at).find(({ order }) => below === undefined || order > below);
+    const above = valid.slice(at).find(({ order }) => below === undefined || order > below);
     return keyBetween(below, above?.order);
   }
 
@@ -630,39 +630,42 @@ const placedMax = 64;
 export function* notesTogether<Note extends Pick<NewNote, "title" | "icon" | "tags">>(
   notes: readonly Note[],
 ): Generator<readonly Note[]> {
-  let together: Note[] = [];
+  let batch: Note[] = [];
   let [bytes, operations] = [0, 0];
   for (const note of notes) {
     const { title, icon = "", tags = [] } = note;
-    const words = [clipped(title), icon, ...tags].map(
+    const textBytes = [clipped(title), icon, ...tags].map(
       (text) => new TextEncoder().encode(text).length,
     );
-    const needed = words.reduce((sum, length) => sum + length, noteBytes + tags.length * tagBytes);
+    const needed = textBytes.reduce(
+      (sum, length) => sum + length,
+      noteBytes + tags.length * tagBytes,
+    );
     const made = noteOperations + tags.length;
     const isFull =
-      together.length === togetherMax ||
-      bytes + needed > togetherBytesMax ||
+      batch.length === batchNotesMax ||
+      bytes + needed > batchBytesMax ||
       operations + made > changeOperationsMax;
-    if (isFull && together.length > 0) {
-      yield together;
-      together = [];
+    if (isFull && batch.length > 0) {
+      yield batch;
+      batch = [];
       [bytes, operations] = [0, 0];
     }
-    together.push(note);
+    batch.push(note);
     bytes += needed;
     operations += made;
   }
-  if (together.length > 0) yield together;
+  if (batch.length > 0) yield batch;
 }
 
 /** The limit on notes per batch, so that applying one causes no noticeable pause. */
-const togetherMax = 128;
+const batchNotesMax = 128;
 /** The size of a note without any text in a change, rounded up. */
 const noteBytes = 220;
 const noteOperations = 11;
 const tagBytes = 24;
 /** Leaves room within an entry's 64 KiB. */
-const togetherBytesMax = 56_000;
+const batchBytesMax = 56_000;
 
 const compareItems = (a: CatalogNote | CatalogChannel, b: CatalogNote | CatalogChannel): number =>
   "general" in a && "general" in b ? compareChannels(a, b) : compareOrder(a, b);
@@ -714,7 +717,7 @@ const isDocumentId = (key: unknown): key is DocumentId =>
   typeof key === "string" && documentIdForm.test(key);
 
 /** The records in a bucket whose keys are valid document ids. */
-const recordsIn = (shelf: Fields): (readonly [DocumentId, Fields])[] =>
-  Object.entries(shelf).flatMap(([id, value]) =>
+const recordsIn = (bucketFields: Fields): (readonly [DocumentId, Fields])[] =>
+  Object.entries(bucketFields).flatMap(([id, value]) =>
     isDocumentId(id) && isRecord(value) ? [[id, value] as const] : [],
   );

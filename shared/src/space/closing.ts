@@ -58,18 +58,18 @@ export function closingFor(
   const open = invites.filter(({ closed }) => !closed);
   const hasCause = revokedDevices(membership).length > 0 || [...members.keys()].some(isRemoved);
   if (open.length === 0 || !hasCause) return undefined;
-  const comers = new Map<InviteId, Set<MemberId>>();
+  const joinersByInvite = new Map<InviteId, Set<MemberId>>();
   for (const event of events) {
     if (event.kind !== "joined") continue;
-    const known = comers.get(event.invite);
-    if (known === undefined) comers.set(event.invite, new Set([event.member]));
+    const known = joinersByInvite.get(event.invite);
+    if (known === undefined) joinersByInvite.set(event.invite, new Set([event.member]));
     else known.add(event.member);
   }
   const closing = new Set<InviteId>();
   let named: ReadonlySet<MemberId> = new Set();
   for (const offer of open) {
     const { invite, by } = offer;
-    const through = comers.get(invite) ?? new Set<MemberId>();
+    const through = joinersByInvite.get(invite) ?? new Set<MemberId>();
     if (![by, ...through].some(isRemoved) && !isKnownToRevoked(membership, offer)) continue;
     const all = new Set([...named, ...through]);
     if (all.size > membersMax || closing.size === invitesMax) continue;

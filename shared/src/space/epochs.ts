@@ -48,7 +48,7 @@ export class Epochs {
   readonly #suite: VerifyingSuite;
   readonly #taken = new Set<string>();
   /** The last `seen` operation of each log. An `epoch` in the same entry comes after it. */
-  readonly #sights = new Map<ReplicaId, { readonly seq: number; readonly raw: RawOperation }>();
+  readonly #lastSeen = new Map<ReplicaId, { readonly seq: number; readonly raw: RawOperation }>();
 
   constructor(suite: VerifyingSuite) {
     this.#suite = suite;
@@ -68,7 +68,7 @@ export class Epochs {
     const { id, kind, payload } = operation;
     if (kind === membershipKinds.epoch) this.take(operation, payload);
     else if (kind === membershipKinds.seen)
-      this.#sights.set(id.replica, { seq: id.seq, raw: { kind, payload } });
+      this.#lastSeen.set(id.replica, { seq: id.seq, raw: { kind, payload } });
   }
 
   /** Records an `epoch` operation. Returns false if it is malformed or was already recorded. */
@@ -103,8 +103,8 @@ export class Epochs {
   }
 
   #seenIn({ replica, seq }: Stamp["id"]): readonly SeenLog[] | undefined {
-    const sight = this.#sights.get(replica);
-    const said = sight?.seq === seq ? understandMembership(sight.raw) : undefined;
+    const lastSeen = this.#lastSeen.get(replica);
+    const said = lastSeen?.seq === seq ? understandMembership(lastSeen.raw) : undefined;
     return said?.kind === "known" && said.op.kind === "seen" ? said.op.logs : undefined;
   }
 }
@@ -116,13 +116,13 @@ export class Epochs {
 export const untoldEpochs = (
   suite: VerifyingSuite,
   certificates: readonly Uint8Array[],
-  told: readonly Epoch[],
+  announced: readonly Epoch[],
 ): readonly Epoch[] =>
   certificates.flatMap((certificate) => {
     const parsed = parseAccessCertificate(certificate);
     if (isMalformed(parsed) || parsed.n === 0) return [];
     const hash = toHex(certificateHash(suite, parsed));
-    if (told.some((epoch) => epoch.hash === hash)) return [];
+    if (announced.some((epoch) => epoch.hash === hash)) return [];
     const since = { id: { replica: "" as ReplicaId, seq: 0, index: 0 }, lamport: 0 };
     const [previous, salt] = [toHex(parsed.previous), toHex(parsed.salt)];
     const { n } = parsed;
@@ -167,21 +167,21 @@ export function holdingOf(membership: Membership, epoch: Epoch | undefined): Hol
     epoch === undefined || epoch.n === 0 || compareStamps(stamp, epoch.since) > 0;
   for (const member of membership.members.values()) {
     const { id, hasLeft, role, replicas } = member;
-    const brought = joined.get(id) ?? "owner";
+    const roleAtJoin = joined.get(id) ?? "owner";
     const judge = (held: Role | undefined): void => {
       if (held === undefined || (!hasLeft && isAtLeast(role, held))) return;
       (hasLeft ? gone : above).add(id);
       isOwners ||= held === "owner";
     };
     // A member who was appointed but never joined may have been given keys.
-    if (replicas.length === 0 && isSince(member.since)) judge(brought);
+    if (replicas.length === 0 && isSince(member.since)) judge(roleAtJoin);
     judge(epoch?.held.get(id as string as DeviceId));
     // The revoked devices of current members are handled by denials.ts.
     const revoked = hasLeft ? (membership.revoked ?? []).filter((each) => each.member === id) : [];
     const all = [...replicas, ...revoked.flatMap((each) => each.replicas)];
     for (const { replica, device, deviceKeys, since } of all) {
       const given = epoch?.authors.has(replica) === true ? "owner" : epoch?.held.get(device);
-      const held = greater(given, isSince(since) ? brought : undefined);
+      const held = greater(given, isSince(since) ? roleAtJoin : undefined);
       judge(held);
       if (hasLeft || isAtLeast(held, role)) continue;
       lacking.push({ device, agreement: deviceKeys.agreement, role });

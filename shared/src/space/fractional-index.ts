@@ -80,14 +80,14 @@ function middle(below: string, above: string | undefined): string {
 
 /** Returns the next integer, or undefined after the greatest. */
 function incremented(integer: string): string | undefined {
-  const letters = integer.slice(1).split("");
-  for (let at = letters.length - 1; at >= 0; at--) {
-    const digit = digits.indexOf(letters[at] ?? "") + 1;
+  const characters = integer.slice(1).split("");
+  for (let at = characters.length - 1; at >= 0; at--) {
+    const digit = digits.indexOf(characters[at] ?? "") + 1;
     if (digit < digits.length) {
-      letters[at] = digits.charAt(digit);
-      return integer.charAt(0) + letters.join("");
+      characters[at] = digits.charAt(digit);
+      return integer.charAt(0) + characters.join("");
     }
-    letters[at] = zero;
+    characters[at] = zero;
   }
   const head = integer.charAt(0);
   if (head === last) return undefined;
@@ -98,14 +98,14 @@ function incremented(integer: string): string | undefined {
 
 /** Returns the previous integer, or undefined before the smallest. */
 function decremented(integer: string): string | undefined {
-  const letters = integer.slice(1).split("");
-  for (let at = letters.length - 1; at >= 0; at--) {
-    const digit = digits.indexOf(letters[at] ?? "") - 1;
+  const characters = integer.slice(1).split("");
+  for (let at = characters.length - 1; at >= 0; at--) {
+    const digit = digits.indexOf(characters[at] ?? "") - 1;
     if (digit >= 0) {
-      letters[at] = digits.charAt(digit);
-      return integer.charAt(0) + letters.join("");
+      characters[at] = digits.charAt(digit);
+      return integer.charAt(0) + characters.join("");
     }
-    letters[at] = last;
+    characters[at] = last;
   }
   const head = integer.charAt(0);
   if (head === "A") return undefined;

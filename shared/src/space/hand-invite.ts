@@ -14,7 +14,7 @@ import { inviteCodeBytes, inviteSecretBytes, type InviteToken } from "./invite-l
 
 const prefix = "skeinjoin-";
 const version = 1;
-const lettersMax = 65_536;
+const charactersMax = 65_536;
 
 export interface HandInvite {
   readonly token: InviteToken;
@@ -35,12 +35,12 @@ export function formatHandInvite({ token, preview, keys, offer }: HandInvite): s
 export function parseHandInvite(
   text: string,
 ): HandInvite | "damaged" | "newer version" | undefined {
-  const pasted = text.slice(0, 2 * lettersMax).replaceAll(/\s+/g, "");
-  const letters = /skeinjoin-([\w-]+)/.exec(pasted)?.[1];
-  if (letters === undefined) return undefined;
-  if (letters.length > lettersMax) return "damaged";
+  const pasted = text.slice(0, 2 * charactersMax).replaceAll(/\s+/g, "");
+  const encoded = /skeinjoin-([\w-]+)/.exec(pasted)?.[1];
+  if (encoded === undefined) return undefined;
+  if (encoded.length > charactersMax) return "damaged";
   try {
-    const invite = decode(fromBase64Url(letters), (reader): HandInvite => {
+    const invite = decode(fromBase64Url(encoded), (reader): HandInvite => {
       if (reader.u8() !== version)
         throw new Malformed("The invite's version is unsupported.", "version");
       const token = { code: reader.raw(inviteCodeBytes), secret: reader.raw(inviteSecretBytes) };

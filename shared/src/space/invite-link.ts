@@ -51,8 +51,8 @@ export const inviteCodeHash = (suite: VerifyingSuite, code: Uint8Array): Uint8Ar
 export const formatInviteLink = (origin: string, { code, secret }: InviteToken): string =>
   `${origin}/#/join/${toBase64Url(code)}.${toBase64Url(secret)}`;
 
-const codeLetters = base64UrlLength(inviteCodeBytes);
-const secretLetters = base64UrlLength(inviteSecretBytes);
+const codeLength = base64UrlLength(inviteCodeBytes);
+const secretLength = base64UrlLength(inviteSecretBytes);
 
 // The search uses several linear passes. Users paste whole pages, and a single pattern would
 // restart at every character.
@@ -63,7 +63,7 @@ const originPattern = /https?:\/\/[^/?]+/i;
 const joinPattern = /^\/join(?:\/(.*))?/i;
 /** These match a bare fragment and a bare token. */
 const fragmentPattern = /^#?\/join(?:\/(\S*))?$/i;
-const tokenPattern = new RegExp(`^[\\w-]{${codeLetters}}\\.[\\w-]{${secretLetters}}$`);
+const tokenPattern = new RegExp(`^[\\w-]{${codeLength}}\\.[\\w-]{${secretLength}}$`);
 /** Punctuation that may follow a link. It includes no base64url character. */
 const trailing: ReadonlySet<string | undefined> = new Set(".,;:!?)]}>*\"'”’»…");
 
@@ -89,12 +89,13 @@ export function parseInviteLink(text: string): InviteLink | LinkRefusal {
 function readToken(written: string, origin: string | undefined): InviteLink | LinkRefusal {
   const [codeText = "", secretText = "", ...more] = withoutTrailing(written).split(".");
   const damaged: LinkRefusal = { kind: "refusal", reason: "damaged" };
-  const letters = /^[\w-]*$/;
-  if (more.length > 0 || !letters.test(codeText) || !letters.test(secretText)) return damaged;
-  if (codeText.length > codeLetters || secretText.length > secretLetters) return damaged;
+  const base64UrlPattern = /^[\w-]*$/;
+  if (more.length > 0 || !base64UrlPattern.test(codeText) || !base64UrlPattern.test(secretText))
+    return damaged;
+  if (codeText.length > codeLength || secretText.length > secretLength) return damaged;
   // Truncation removes the end, so a short code followed by a secret is another kind of damage.
-  if (codeText.length < codeLetters && secretText !== "") return damaged;
-  if (secretText.length < secretLetters) return { kind: "refusal", reason: "incomplete" };
+  if (codeText.length < codeLength && secretText !== "") return damaged;
+  if (secretText.length < secretLength) return { kind: "refusal", reason: "incomplete" };
   try {
     const [code, secret] = [fromBase64Url(codeText), fromBase64Url(secretText)];
     return { kind: "invite link", origin, code, secret };

@@ -73,12 +73,12 @@ export function parseCarried(text: string): Carried {
   }
 }
 
-function ofLink(letters: string, origin: string | undefined): Carried {
-  if (letters.length !== base64UrlLength(carriedBytes)) {
+function ofLink(encoded: string, origin: string | undefined): Carried {
+  if (encoded.length !== base64UrlLength(carriedBytes)) {
     return { kind: "refusal", reason: "damaged" };
   }
   try {
-    const secret = fromBase64Url(letters);
+    const secret = fromBase64Url(encoded);
     if (isLinkingSecret(secret)) return { kind: "linking", secret, origin };
   } catch (error) {
     if (!(error instanceof Malformed)) throw error;

@@ -75,11 +75,11 @@ abstract class LinkingParty {
   protected readonly options: LinkingOptions;
   protected partner: ReplicaId | undefined;
   #state: LinkingState = { kind: "waiting" };
-  #saying: Uint8Array<ArrayBuffer> | undefined;
+  #currentMessage: Uint8Array<ArrayBuffer> | undefined;
   /** The messages received so far, at most three. Duplicates are ignored. */
-  readonly #heard: Uint8Array[] = [];
+  readonly #received: Uint8Array[] = [];
   readonly #untilMs: number;
-  #turn: Promise<void> = Promise.resolve();
+  #queue: Promise<void> = Promise.resolve();
   /** True while the grant is being stored. The linking can then no longer be aborted. */
   protected isKeeping = false;
 
@@ -94,18 +94,18 @@ abstract class LinkingParty {
 
   /** The current message, which the caller must broadcast repeatedly. */
   get saying(): Uint8Array<ArrayBuffer> | undefined {
-    return this.#saying;
+    return this.#currentMessage;
   }
 
   /** Handles a received message. Messages are processed one at a time. */
   hear(from: ReplicaId, bytes: Uint8Array): Promise<void> {
     const copy = bytes.slice();
-    return this.#inTurn(() => this.#hear(from, copy));
+    return this.#enqueue(() => this.#receive(from, copy));
   }
 
   /** Called when the user has compared the digits. */
   compared(areSame: boolean): Promise<void> {
-    return this.#inTurn(async () => {
+    return this.#enqueue(async () => {
       if (this.#state.kind !== "comparing" || this.#state.agreed) return;
       if (!areSame) return this.end("digits differ");
       this.set({ ...this.#state, agreed: true });
@@ -117,7 +117,7 @@ abstract class LinkingParty {
   end(why: WhyEnded): void {
     const { kind } = this.#state;
     if (kind === "ended" || kind === "linked" || this.isKeeping) return;
-    this.#saying = undefined;
+    this.#currentMessage = undefined;
     if (why !== "stopped there") {
       this.say({ kind: "end", why: why === "newer version" ? "stopped" : why });
     }
@@ -130,8 +130,8 @@ abstract class LinkingParty {
   }
 
   protected say(message: LinkingMessage): Uint8Array<ArrayBuffer> {
-    this.#saying = encodeLinkingMessage(message);
-    return this.#saying;
+    this.#currentMessage = encodeLinkingMessage(message);
+    return this.#currentMessage;
   }
 
   protected set(state: LinkingState): void {
@@ -160,7 +160,7 @@ abstract class LinkingParty {
     this.set({ kind: "comparing", digits: digitsOf(transcript), agreed: false });
   }
 
-  async #hear(from: ReplicaId, bytes: Uint8Array): Promise<void> {
+  async #receive(from: ReplicaId, bytes: Uint8Array): Promise<void> {
     this.tick();
     const { kind } = this.#state;
     if (kind === "ended" || kind === "linked") return;
@@ -173,16 +173,16 @@ abstract class LinkingParty {
     if (message.kind === "end") {
       return this.end(message.why === "stopped" ? "stopped there" : message.why);
     }
-    if (this.#heard.some((before) => equalBytes(before, bytes))) return;
-    this.#heard.push(bytes);
+    if (this.#received.some((before) => equalBytes(before, bytes))) return;
+    this.#received.push(bytes);
     // `ready` does not select a partner yet.
     if (message.kind !== "ready") this.partner ??= from;
     if (!(await this.take(message, bytes))) this.end("forged");
   }
 
-  #inTurn(step: () => Promise<void>): Promise<void> {
-    const turn = this.#turn.then(step);
-    this.#turn = turn.catch(() => {});
+  #enqueue(step: () => Promise<void>): Promise<void> {
+    const turn = this.#queue.then(step);
+    this.#queue = turn.catch(() => {});
     return turn;
   }
 }
@@ -301,7 +301,7 @@ export class LinkingGuest extends LinkingParty {
         const plain = await openWithKey(suite, agreement, ephemeral, sealed, transcript);
         const grant = plain && decodeLinkingGrant(plain);
         if (grant === undefined || isMalformed(grant)) return false;
-        if (!(await this.#isMeant(grant))) return false;
+        if (!(await this.#isGrantValid(grant))) return false;
         this.#granted = grant;
         await this.#finish();
         return true;
@@ -335,7 +335,7 @@ export class LinkingGuest extends LinkingParty {
    * Checks that the grant certifies this device, and is signed by the member whose keys went into
    * the digits.
    */
-  async #isMeant({ deviceCertificate, seed }: LinkingGrant): Promise<boolean> {
+  async #isGrantValid({ deviceCertificate, seed }: LinkingGrant): Promise<boolean> {
     const { suite } = this.options;
     const host = this.#host?.member;
     const certificate = parseDeviceCertificate(deviceCertificate);

@@ -87,13 +87,13 @@ export function evaluateMembership(
  * Runs one pass of the evaluation. Only a member states who owns their log and that they have left,
  * and they can forge either in their past by forking. If that may have happened (`isInDoubt`), a
  * second pass uses the first pass's valid rulings to establish the true history.
- * @param sure the valid rulings from the first pass, or none.
+ * @param validRulings the valid rulings from the first pass, or none.
  */
 function evaluate(
   written: SortedFacts,
   signers: ReadonlyMap<ReplicaId, ReplicaId>,
   terms: readonly Term[],
-  sure: readonly Act[],
+  validRulings: readonly Act[],
 ): {
   readonly membership: Membership;
   readonly words: readonly Act[];
@@ -101,7 +101,7 @@ function evaluate(
 } {
   const signerOf = (log: ReplicaId) => signers.get(log) ?? log;
   const revoked = new RevokedLogs(written, signerOf);
-  const isWitnessed = witnessedBy(written, sure);
+  const isWitnessed = witnessedBy(written, validRulings);
   const introductions = introductionsOf(written.introduced, (fact) => {
     const { memberId } = fact.op.introduction;
     if (terms.some(({ primary }) => primary === memberId)) return 3;
@@ -111,7 +111,7 @@ function evaluate(
   // A removed or demoted member cannot undo their past by revoking their own device.
   const isSettled = witnessLists(
     written,
-    sure.filter(({ about }) => about?.rank !== owner),
+    validRulings.filter(({ about }) => about?.rank !== owner),
   );
   const sorted = revoked.surviving(written, (fact) => {
     const author = authorOf(fact.id.replica);
@@ -127,15 +127,17 @@ function evaluate(
   };
   const sights = new Sights(sorted, { signerOf, authorOf });
   const knows = (later: Stamp, earlier: Stamp) => sights.knows(later, earlier);
-  const leavings = leavingsOf(sorted.removed, authorOf);
-  const sureOf = Map.groupBy(sure, ({ about }) => about?.member);
-  const cameFirst = (act: Act & Pick<MembershipFact, "entry">, leaving: MembershipFact) =>
-    termsPinning(terms, act.by, act.entry).some(({ pinned }) => !pinned.has(leaving.entry)) ||
-    sureOf.get(act.by)?.some((word) => knows(word, act) && !knows(word, leaving)) === true;
-  const leftBefore = (act: Act) =>
-    leavings
+  const departures = departuresOf(sorted.removed, authorOf);
+  const validRulingsAbout = Map.groupBy(validRulings, ({ about }) => about?.member);
+  const cameFirst = (act: Act & Pick<MembershipFact, "entry">, departure: MembershipFact) =>
+    termsPinning(terms, act.by, act.entry).some(({ pinned }) => !pinned.has(departure.entry)) ||
+    validRulingsAbout
       .get(act.by)
-      ?.findLast((leaving) => isAfter(act, leaving, knows) && !cameFirst(act, leaving));
+      ?.some((ruling) => knows(ruling, act) && !knows(ruling, departure)) === true;
+  const leftBefore = (act: Act) =>
+    departures
+      .get(act.by)
+      ?.findLast((departure) => isAfter(act, departure, knows) && !cameFirst(act, departure));
   // In older spaces every owner can sign a genesis, which would create a new owner.
   const [first] = terms;
   const founded = sorted.founded.filter(
@@ -156,7 +158,7 @@ function evaluate(
     const reasons = given.reasons.filter(
       ({ join }) => join === undefined || !isVoid(join, revocations),
     );
-    const unrestricted = judgeInTerm({ ...given, reasons }, leavings, term);
+    const unrestricted = judgeInTerm({ ...given, reasons }, departures, term);
     return { given, revocations, reasons, unrestricted };
   };
   // A join through a revoked owner link must not protect anyone from removal.
@@ -171,7 +173,7 @@ function evaluate(
       ? unrestricted
       : judgeInTerm(
           { ...given, reasons: reasons.map((each) => restricted(each, policy)) },
-          leavings,
+          departures,
           term,
         );
   const counting = <Each extends Act>(each: readonly Each[]) =>
@@ -179,7 +181,7 @@ function evaluate(
 
   const said = [...attempted.removed, ...attempted.appointed, ...done.closed, ...done.policy];
   const words = counting(said);
-  const members = membersOf(judgement, introductions, leavings, revoked);
+  const members = membersOf(judgement, introductions, departures, revoked);
   const logs = [...introductions.keys(), ...signers.keys()].flatMap((log) => {
     const member = authorOf(log);
     return member === undefined ? [] : [[log, member] as const];
@@ -246,14 +248,14 @@ function evaluate(
       act === "heir" ? { id, lamport, member } : [],
     ),
     events: inOrder([
-      ...judgement.reasons.flatMap((reason) => comingOf(reason, judgement)),
+      ...judgement.reasons.flatMap((reason) => arrivalEventsOf(reason, judgement)),
       ...counting(done.appointed).map(({ op: { member, role }, by, id, lamport }) => {
         return { id, lamport, kind: "given role", member, role, by } as const;
       }),
       ...counting(done.removed).map(({ op: { member }, by, id, lamport }) => {
         return { id, lamport, kind: "removed", member, by } as const;
       }),
-      ...[...leavings].flatMap(([member, said]) =>
+      ...[...departures].flatMap(([member, said]) =>
         said.slice(-1).map(({ id, lamport }) => ({ id, lamport, kind: "left", member }) as const),
       ),
     ]),
@@ -286,10 +288,10 @@ function admissionsOf(
       }),
     ),
     ...appointed
-      .filter((word) => !isForbiddenPromotion(word))
-      .map((word): Admission => {
-        const [said, { member, role }] = [stampOf(word), word.op];
-        return { member, rank: numberOfRole[role], act: word, since: said, said, name: "" };
+      .filter((ruling) => !isForbiddenPromotion(ruling))
+      .map((ruling): Admission => {
+        const [said, { member, role }] = [stampOf(ruling), ruling.op];
+        return { member, rank: numberOfRole[role], act: ruling, since: said, said, name: "" };
       }),
   ];
 }
@@ -330,11 +332,11 @@ function revocationsOf(
 ): Revocations {
   const byInvite = Map.groupBy(revoked, ({ op }) => op.invite);
   const byMember = Map.groupBy(removed, ({ op }) => op.member);
-  const words = [...removed, ...appointed].filter((word) => judgement.counts(word));
+  const words = [...removed, ...appointed].filter((ruling) => judgement.counts(ruling));
   // Ignore a revoke that its author later inserted into their past, because joiners would appear to
   // have known of it.
   const isForged = (act: Act) =>
-    words.some((word) => word.op.member === act.by && sights.disowns(word, act));
+    words.some((ruling) => ruling.op.member === act.by && sights.disowns(ruling, act));
   const revocations = new Map<Offer, readonly Stamp[]>();
   for (const offer of invited) {
     const against = [
@@ -357,10 +359,10 @@ const isVoid = ({ offer, fact }: Join, revocations: Revocations): boolean =>
     fact.op.deps.some(({ replica, seq }) => replica === prefixOf(id.replica) && seq >= id.seq),
   );
 
-type Leavings = ReadonlyMap<MemberId, readonly FactOf<"removed">[]>;
+type Departures = ReadonlyMap<MemberId, readonly FactOf<"removed">[]>;
 
 /** Each member's departures, in order. */
-const leavingsOf = (removed: readonly FactOf<"removed">[], authorOf: AuthorOf): Leavings =>
+const departuresOf = (removed: readonly FactOf<"removed">[], authorOf: AuthorOf): Departures =>
   Map.groupBy(
     removed.filter(({ id, op }) => authorOf(id.replica) === op.member),
     ({ op }) => op.member,
@@ -369,39 +371,39 @@ const leavingsOf = (removed: readonly FactOf<"removed">[], authorOf: AuthorOf): 
 /**
  * Whether an act came after its author's departure, which records the positions of all their logs.
  */
-function isAfter(act: Stamp, leaving: FactOf<"removed">, knows: Case["knows"]): boolean {
+function isAfter(act: Stamp, departure: FactOf<"removed">, knows: Case["knows"]): boolean {
   // A reader can date a register freely, so a departure in one could invalidate everything that
   // they ever did.
-  if (isOfRegister(leaving) || knows(leaving, act)) return false;
+  if (isOfRegister(departure) || knows(departure, act)) return false;
   // Departures written by early versions list no logs, so compare their stamps.
-  return leaving.op.logs.length > 0 || compareStamps(leaving, act) < 0;
+  return departure.op.logs.length > 0 || compareStamps(departure, act) < 0;
 }
 
 /** The primary owner is an owner even if the admission that made them one has become invalid. */
 function judgeInTerm(
   given: Case<Admission>,
-  leavings: Leavings,
+  departures: Departures,
   term: Term | undefined,
 ): Judgement<Admission> {
-  const judgement = judge(given, leavings);
+  const judgement = judge(given, departures);
   if (term === undefined || judgement.rankOf(term.primary) === owner) return judgement;
   const { primary: member, since } = term;
   // Dated at the start, so that it does not bring back someone who has left.
   const said = { ...since, lamport: 0 };
   const reason: Admission = { member, rank: owner, act: "heir", since, said, name: "" };
-  return judge({ ...given, reasons: [...given.reasons, reason] }, leavings);
+  return judge({ ...given, reasons: [...given.reasons, reason] }, departures);
 }
 
 /**
  * Ensures that the space has an owner. If all owners have left, the most senior member who was
  * still present becomes one.
  */
-function judge(given: Case<Admission>, leavings: Leavings): Judgement<Admission> {
+function judge(given: Case<Admission>, departures: Departures): Judgement<Admission> {
   const judgement = new Judgement(given);
   const owners = judgement.members.filter((member) => judgement.rankOf(member) === owner);
   let last: Stamp | undefined;
   for (const member of owners) {
-    const left = leftAt(member, judgement, leavings);
+    const left = leftAt(member, judgement, departures);
     if (left === undefined) return judgement;
     last = last === undefined ? left : later(last, left);
   }
@@ -410,7 +412,7 @@ function judge(given: Case<Admission>, leavings: Leavings): Judgement<Admission>
   if (last === undefined) return judgement;
   const said = last;
   const heir = judgement.bySeniority(numberOfRole.reader).find((member) => {
-    const left = leftAt(member, judgement, leavings);
+    const left = leftAt(member, judgement, departures);
     const wasThere = left === undefined || compareStamps(left, said) > 0;
     // An heir who has been demoted since does not inherit again.
     const wasHeir = given.reasons.some(
@@ -428,16 +430,16 @@ function judge(given: Case<Admission>, leavings: Leavings): Judgement<Admission>
   );
   const since = words.map(stampOf).reduce(later, said);
   const reason: Admission = { member: heir, rank: owner, act: "heir", since, said, name: "" };
-  return judge({ ...given, reasons: [...given.reasons, reason] }, leavings);
+  return judge({ ...given, reasons: [...given.reasons, reason] }, departures);
 }
 
 /** Returns the member's last departure, or undefined if they never left or were readmitted. */
 function leftAt(
   member: MemberId,
   judgement: Judgement<Admission>,
-  leavings: Leavings,
+  departures: Departures,
 ): Stamp | undefined {
-  const left = leavings.get(member)?.at(-1);
+  const left = departures.get(member)?.at(-1);
   const isBack = (reason: Admission) => left !== undefined && compareStamps(reason.said, left) > 0;
   return judgement.reasonsOf(member).some(isBack) ? undefined : left;
 }
@@ -445,14 +447,14 @@ function leftAt(
 function membersOf(
   judgement: Judgement<Admission>,
   introductions: Introductions,
-  leavings: Leavings,
+  departures: Departures,
   revoked: RevokedLogs,
 ): Map<MemberId, Member> {
   const introductionsByMember = Map.groupBy(
     [...introductions.values()],
     ({ op }) => op.introduction.memberId,
   );
-  const everSaid = Map.groupBy(judgement.reasons, ({ member }) => member);
+  const admissionsByMember = Map.groupBy(judgement.reasons, ({ member }) => member);
   const members = new Map<MemberId, Member>();
   for (const id of judgement.members) {
     const reasons = judgement.reasonsOf(id);
@@ -462,17 +464,17 @@ function membersOf(
     // separately.
     if (keys === undefined && reasons.every(({ name }) => name !== "")) continue;
     const { join, since } = earliest(reasons);
-    const word = newestOf(reasons)?.act;
+    const ruling = newestOf(reasons)?.act;
     const rank = judgement.rankOf(id);
     members.set(id, {
       id,
       keys,
       role: roleOfRank(rank),
-      name: nameAtComing(everSaid.get(id) ?? []),
+      name: nameAtAdmission(admissionsByMember.get(id) ?? []),
       since,
-      hasLeft: rank === 0 || leftAt(id, judgement, leavings) !== undefined,
+      hasLeft: rank === 0 || leftAt(id, judgement, departures) !== undefined,
       removedBy: judgement.removalOf(id)?.by,
-      namedBy: typeof word === "object" && word.about !== undefined ? word.by : undefined,
+      namedBy: typeof ruling === "object" && ruling.about !== undefined ? ruling.by : undefined,
       through: join && { invite: join.offer.op.invite, by: join.offer.by },
       replicas: introduced.map(memberReplica).filter(({ replica }) => !revoked.has(replica)),
     });
@@ -484,7 +486,7 @@ function membersOf(
  * The name from the newest admission. A register can be rewritten at any time, so it counts only if
  * no log has a name.
  */
-function nameAtComing(admissions: readonly Admission[]): string {
+function nameAtAdmission(admissions: readonly Admission[]): string {
   const named = admissions.filter(({ name }) => name !== "");
   return (newestOf(named.filter(({ said }) => !isOfRegister(said))) ?? newestOf(named))?.name ?? "";
 }
@@ -547,11 +549,11 @@ function reachOf(
     else if (revoked.has(log)) reach.set(log, 0);
   }
   // The entries that were seen may have moved to a branch since.
-  const kin = Map.groupBy([...reach.keys(), ...strangers.keys()], signerOf);
+  const logsBySigner = Map.groupBy([...reach.keys(), ...strangers.keys()], signerOf);
   for (const { id, op, by } of sightings) {
     if (!mayWrite(by) || revoked.has(id.replica)) continue;
     for (const { replica, seq } of op.logs) {
-      for (const log of kin.get(signerOf(replica)) ?? [])
+      for (const log of logsBySigner.get(signerOf(replica)) ?? [])
         reach.set(log, Math.max(reach.get(log) ?? 0, seq));
     }
   }
@@ -565,7 +567,7 @@ function lastOf(words: readonly Stamp[]): ReadonlyMap<ReplicaId, number> {
 }
 
 /** Returns the `founded` or `joined` event for a member's own admission, if it is valid. */
-function comingOf(
+function arrivalEventsOf(
   { member, rank, act, join, said, against }: Admission,
   judgement: Judgement<Admission>,
 ): MembershipEvent[] {

@@ -8,7 +8,7 @@ import type { Memo } from "../bytes/memo.ts";
 import type { Stamp } from "../crdt/crdt.ts";
 import { type DocumentId, prefixOf, type ReplicaId } from "../id/id.ts";
 import { knownDocument } from "../log/known-document.ts";
-import { lamportAfter, lamportHeardAfter, type Plain } from "../log/plain.ts";
+import { lamportLimitAfter, membershipLamportLimitAfter, type Plain } from "../log/plain.ts";
 import {
   type MembershipClaim,
   type MembershipContext,
@@ -49,13 +49,13 @@ const unheardClaims: ReadonlySet<MembershipClaim["kind"]> = new Set([
   "seen",
 ]);
 /** The number of rejected operations to remember for diagnostics. */
-const unfoundedMax = 100;
+const rejectedMax = 100;
 
 export class MembershipGate {
   readonly #context: MembershipContext;
   readonly #document: DocumentId;
   readonly #record = new MembershipRecord();
-  readonly #unfounded: Unfounded[] = [];
+  readonly #rejected: Unfounded[] = [];
   #storedCount = 0;
 
   constructor(context: MembershipContext) {
@@ -70,7 +70,7 @@ export class MembershipGate {
 
   /** The most recently rejected operations, oldest first. */
   get unfounded(): readonly Unfounded[] {
-    return this.#unfounded;
+    return this.#rejected;
   }
 
   /** Whether any entry of the replica's log counts. */
@@ -85,7 +85,7 @@ export class MembershipGate {
    */
   cameOut(entries: number): void {
     this.holds(entries);
-    this.#record.hear(lamportHeardAfter(entries));
+    this.#record.hear(membershipLamportLimitAfter(entries));
   }
 
   /**
@@ -94,7 +94,7 @@ export class MembershipGate {
    */
   holds(entries: number): void {
     this.#storedCount = Math.max(this.#storedCount, entries);
-    this.#record.hearAhead(lamportHeardAfter(entries));
+    this.#record.hearAhead(membershipLamportLimitAfter(entries));
   }
 
   /**
@@ -114,7 +114,7 @@ export class MembershipGate {
     const to = reach.get(replica) ?? (isStrangers ? 0 : undefined);
     if (to !== undefined) return seq <= to ? "alone" : "built on";
     // An entry that would wait even if every stored entry were applied vouches for nothing.
-    return (plain?.lamport ?? 0) > lamportAfter(this.#storedCount) ? "alone" : "through";
+    return (plain?.lamport ?? 0) > lamportLimitAfter(this.#storedCount) ? "alone" : "through";
   }
 
   /** From now on, rival charters do not replace these primary owners. See `termsToKeep`. */
@@ -232,7 +232,7 @@ export class MembershipGate {
   }
 
   #note(unfounded: readonly Unfounded[]): void {
-    this.#unfounded.push(...unfounded);
-    this.#unfounded.splice(0, this.#unfounded.length - unfoundedMax);
+    this.#rejected.push(...unfounded);
+    this.#rejected.splice(0, this.#rejected.length - rejectedMax);
   }
 }

@@ -73,10 +73,10 @@ export interface Case<Why extends Reason = Reason> {
 export class Judgement<Why extends Reason = Reason> {
   readonly #case: Case<Why>;
   readonly #reasons: ReadonlyMap<MemberId, readonly Why[]>;
-  readonly #words: ReadonlyMap<MemberId | undefined, readonly Act[]>;
+  readonly #rulings: ReadonlyMap<MemberId | undefined, readonly Act[]>;
   #owners: ReadonlyMap<MemberId, Seniority> | undefined;
   /** The acts that would be valid if no member had ever been removed or demoted. */
-  readonly #believed: ReadonlySet<Act>;
+  readonly #validWithoutRulings: ReadonlySet<Act>;
   readonly #counting: ReadonlySet<Act>;
   /** Removals and role changes that spare the grants by which their author is an owner. */
   readonly #sparing = new Set<Act>();
@@ -87,13 +87,13 @@ export class Judgement<Why extends Reason = Reason> {
   constructor(given: Case<Why>) {
     this.#case = given;
     this.#reasons = Map.groupBy(given.reasons, ({ member }) => member);
-    this.#words = Map.groupBy(given.acts, ({ about }) => about?.member);
-    this.#believed = this.#countingIf(new Set());
+    this.#rulings = Map.groupBy(given.acts, ({ about }) => about?.member);
+    this.#validWithoutRulings = this.#countingIf(new Set());
     // An act that holds without sparing a grant spares none. Otherwise its target could backdate a second
     // grant to its author, and everything leading to that grant would count.
     const strict = this.#settle();
     const supported = this.#countingIf(strict);
-    for (const act of this.#believed) {
+    for (const act of this.#validWithoutRulings) {
       if (act.about !== undefined && !supported.has(act)) this.#sparing.add(act);
     }
     this.#counting = this.#sparing.size === 0 ? strict : this.#settle();
@@ -112,18 +112,19 @@ export class Judgement<Why extends Reason = Reason> {
   isOwnerDuring(member: MemberId, act: Act): boolean {
     const { knows } = this.#case;
     const { owner } = numberOfRole;
-    const ends = (word: Act, reason: Reason): boolean =>
-      word.isSubordinate !== true &&
-      word.about?.rank !== owner &&
-      this.counts(word) &&
-      !follows(reason, word, knows);
+    const ends = (ruling: Act, reason: Reason): boolean =>
+      ruling.isSubordinate !== true &&
+      ruling.about?.rank !== owner &&
+      this.counts(ruling) &&
+      !follows(reason, ruling, knows);
     return (this.#reasons.get(member) ?? []).some(
       (reason) =>
         reason.rank === owner &&
         rests(reason, this.#counting) &&
         !follows(reason, act, knows) &&
-        reason.against?.some((word) => ends(word, reason)) !== true &&
-        this.#words.get(member)?.some((word) => ends(word, reason) && knows(act, word)) !== true,
+        reason.against?.some((ruling) => ends(ruling, reason)) !== true &&
+        this.#rulings.get(member)?.some((ruling) => ends(ruling, reason) && knows(act, ruling)) !==
+          true,
     );
   }
 
@@ -147,7 +148,9 @@ export class Judgement<Why extends Reason = Reason> {
       const all = this.#reasons.get(member) ?? [];
       const standing = all.filter((reason) => this.#stands(reason, 1, this.#counting));
       known =
-        standing.length > 0 ? standing : all.filter((reason) => rests(reason, this.#believed));
+        standing.length > 0
+          ? standing
+          : all.filter((reason) => rests(reason, this.#validWithoutRulings));
       this.#standing.set(member, known);
     }
     return known;
@@ -160,8 +163,8 @@ export class Judgement<Why extends Reason = Reason> {
     const seen = new Set<MemberId>();
     for (let next: MemberId | undefined = member; next !== undefined && !seen.has(next);) {
       if (this.rankOf(next) > 0) return undefined;
-      const last = this.#wordsAgainst(next).findLast(
-        (word) => word.about?.rank === 0 && this.counts(word),
+      const last = this.#rulingsAgainst(next).findLast(
+        (ruling) => ruling.about?.rank === 0 && this.counts(ruling),
       );
       if (last !== undefined) return last;
       seen.add(next);
@@ -171,9 +174,9 @@ export class Judgement<Why extends Reason = Reason> {
     return undefined;
   }
 
-  #wordsAgainst(member: MemberId): readonly Act[] {
+  #rulingsAgainst(member: MemberId): readonly Act[] {
     const against = (this.#reasons.get(member) ?? []).flatMap((reason) => reason.against ?? []);
-    return [...(this.#words.get(member) ?? []), ...against].sort(compareStamps);
+    return [...(this.#rulings.get(member) ?? []), ...against].sort(compareStamps);
   }
 
   /** All members, including those who would be members without removals. */
@@ -183,7 +186,7 @@ export class Judgement<Why extends Reason = Reason> {
 
   /** All admissions that are valid, or would be without removals. */
   get reasons(): readonly Why[] {
-    return this.#case.reasons.filter((reason) => rests(reason, this.#believed));
+    return this.#case.reasons.filter((reason) => rests(reason, this.#validWithoutRulings));
   }
 
   /** Those of `members` who have or had at least `rank`, starting with the one who got it first. */
@@ -194,37 +197,40 @@ export class Judgement<Why extends Reason = Reason> {
 
   #settle(): ReadonlySet<Act> {
     const settled = new Set<Act>();
-    const words = new Set(this.#case.acts.filter(({ about }) => about !== undefined));
+    const rulings = new Set(this.#case.acts.filter(({ about }) => about !== undefined));
     let order: readonly MemberId[] | undefined;
     for (;;) {
       // Alternate between a lower bound on the valid acts, which assumes that every ruling applies,
       // and an upper bound, until they stop converging.
-      let sure = this.#countingIf(words, settled);
+      let sure = this.#countingIf(rulings, settled);
       let possible = this.#countingIf(sure, settled);
       for (let before = -1; before < sure.size && sure.size < possible.size;) {
         before = sure.size;
         sure = this.#countingIf(possible, settled);
         possible = this.#countingIf(sure, settled);
       }
-      const open = [...possible].filter((act) => words.has(act) && !sure.has(act));
+      const open = [...possible].filter((act) => rulings.has(act) && !sure.has(act));
       if (open.length === 0) return sure;
       order ??= this.bySeniority(numberOfRole.owner);
       const first = order.find((member) => open.some(({ by }) => by === member));
-      const word = open.find(({ by }) => by === first);
-      if (word === undefined) throw new Error("No undecided ruling was written by an owner.");
-      settled.add(word);
+      const ruling = open.find(({ by }) => by === first);
+      if (ruling === undefined) throw new Error("No undecided ruling was written by an owner.");
+      settled.add(ruling);
     }
   }
 
-  /** Returns the acts that are valid if exactly the rulings in `feared` take effect. */
-  #countingIf(feared: ReadonlySet<Act>, settled: ReadonlySet<Act> = new Set()): ReadonlySet<Act> {
+  /** Returns the acts that are valid if exactly the rulings in `effective` take effect. */
+  #countingIf(
+    effective: ReadonlySet<Act>,
+    settled: ReadonlySet<Act> = new Set(),
+  ): ReadonlySet<Act> {
     const counting = new Set(settled);
     // Iterate to a fixed point. A grant usually precedes its use, so extra passes are rare.
     for (let before = -1; counting.size > before;) {
       before = counting.size;
       for (const act of this.#case.acts) {
         if (counting.has(act)) continue;
-        if (act.isFinal === true || this.#holds(act.by, act.needs, counting, feared, act)) {
+        if (act.isFinal === true || this.#holds(act.by, act.needs, counting, effective, act)) {
           counting.add(act);
         }
       }
@@ -237,12 +243,12 @@ export class Judgement<Why extends Reason = Reason> {
     member: MemberId,
     rank: Rank,
     counting: ReadonlySet<Act>,
-    feared = counting,
+    effective = counting,
     act?: Act,
   ): boolean {
     const reasons = this.#reasons.get(member) ?? [];
     const stands = (reason: Reason, least: Rank) =>
-      this.#stands(reason, least, counting, feared, act);
+      this.#stands(reason, least, counting, effective, act);
     if (!reasons.some((reason) => stands(reason, rank))) return false;
     const left = act && this.#case.leftBefore(act);
     if (act === undefined || left === undefined) return true;
@@ -257,7 +263,7 @@ export class Judgement<Why extends Reason = Reason> {
     reason: Reason,
     rank: Rank,
     counting: ReadonlySet<Act>,
-    feared = counting,
+    effective = counting,
     act?: Act,
   ): boolean {
     if (reason.rank < rank || !rests(reason, counting)) return false;
@@ -265,24 +271,24 @@ export class Judgement<Why extends Reason = Reason> {
     // A ruling written without the required role does not become valid when its author gains the
     // role later.
     if (act?.about !== undefined && !this.#isEarlier(reason.since, act)) return false;
-    const survives = (word: Act) => {
-      if ((word.about?.rank ?? 0) >= rank || !feared.has(word)) return true;
-      if (word.isSubordinate === true && rank === numberOfRole.owner) return true;
-      if (act !== undefined && this.#restsOn(word, act)) return true;
-      if (word.isStanding === true) return false;
-      return follows(reason, word, knows) && (act === undefined || knows(act, word));
+    const survives = (ruling: Act) => {
+      if ((ruling.about?.rank ?? 0) >= rank || !effective.has(ruling)) return true;
+      if (ruling.isSubordinate === true && rank === numberOfRole.owner) return true;
+      if (act !== undefined && this.#restsOn(ruling, act)) return true;
+      if (ruling.isStanding === true) return false;
+      return follows(reason, ruling, knows) && (act === undefined || knows(act, ruling));
     };
-    const words = this.#words.get(reason.member) ?? [];
-    return words.every(survives) && (reason.against ?? []).every(survives);
+    const rulings = this.#rulings.get(reason.member) ?? [];
+    return rulings.every(survives) && (reason.against ?? []).every(survives);
   }
 
   /**
    * Whether the act follows the readmission. After a readmission by a ruling, the act must have
    * seen it. Otherwise the ruling could validate earlier acts against its own author.
    */
-  #isBackFor(act: Act, { act: ground, said }: Reason): boolean {
-    const isWord = typeof ground === "object" && ground.about !== undefined;
-    return isWord ? this.#case.knows(act, said) : this.#isEarlier(said, act);
+  #isBackFor(act: Act, { act: grant, said }: Reason): boolean {
+    const isRuling = typeof grant === "object" && grant.about !== undefined;
+    return isRuling ? this.#case.knows(act, said) : this.#isEarlier(said, act);
   }
 
   #isEarlier(stamp: Stamp, act: Act): boolean {
@@ -294,16 +300,16 @@ export class Judgement<Why extends Reason = Reason> {
    * through that act. So a ruling that claims to have seen nothing cannot invalidate the grant that
    * it depends on.
    */
-  #restsOn(word: Act, act: Act): boolean {
-    if (this.#case.knows(word, act)) return true;
-    if (!this.#sparing.has(word)) return false;
+  #restsOn(ruling: Act, act: Act): boolean {
+    if (this.#case.knows(ruling, act)) return true;
+    if (!this.#sparing.has(ruling)) return false;
     this.#owners ??= this.#seniority(numberOfRole.owner);
     const passed = new Set<Act>();
-    for (let ground = this.#owners.get(word.by)?.act; typeof ground === "object";) {
-      if (ground === act) return true;
-      if (passed.has(ground)) return false;
-      passed.add(ground);
-      ground = this.#owners.get(ground.by)?.act;
+    for (let grant = this.#owners.get(ruling.by)?.act; typeof grant === "object";) {
+      if (grant === act) return true;
+      if (passed.has(grant)) return false;
+      passed.add(grant);
+      grant = this.#owners.get(grant.by)?.act;
     }
     return false;
   }
@@ -318,10 +324,14 @@ export class Judgement<Why extends Reason = Reason> {
     for (let changed = true; changed;) {
       changed = false;
       for (const { member, act, since } of reasons) {
-        const host = typeof act === "string" ? undefined : found.get(act.by);
-        if (host === undefined && typeof act !== "string") continue;
-        const isEarlier = host !== undefined && compareStamps(since, host.since) <= 0;
-        const own = { since: isEarlier ? host.since : since, steps: (host?.steps ?? 0) + 1, act };
+        const grantor = typeof act === "string" ? undefined : found.get(act.by);
+        if (grantor === undefined && typeof act !== "string") continue;
+        const isEarlier = grantor !== undefined && compareStamps(since, grantor.since) <= 0;
+        const own = {
+          since: isEarlier ? grantor.since : since,
+          steps: (grantor?.steps ?? 0) + 1,
+          act,
+        };
         if (found.has(member) && compareSeniority(own, found.get(member)) >= 0) continue;
         found.set(member, own);
         changed = true;
@@ -346,7 +356,7 @@ function compareSeniority(a: Seniority | undefined, b: Seniority | undefined): n
 const rests = ({ act }: Reason, counting: ReadonlySet<Act>): boolean =>
   typeof act === "string" || counting.has(act);
 
-const follows = ({ act, since }: Reason, word: Act, knows: Case["knows"]): boolean => {
-  if (typeof act === "object") return knows(act, word);
-  return act === "heir" && compareStamps(word, since) <= 0;
+const follows = ({ act, since }: Reason, ruling: Act, knows: Case["knows"]): boolean => {
+  if (typeof act === "object") return knows(act, ruling);
+  return act === "heir" && compareStamps(ruling, since) <= 0;
 };

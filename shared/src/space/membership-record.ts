@@ -4,7 +4,7 @@
  */
 import type { OpBased, Stamp } from "../crdt/crdt.ts";
 import type { ReplicaId } from "../id/id.ts";
-import { lamportAfter, lamportHeardAfter } from "../log/plain.ts";
+import { lamportLimitAfter, membershipLamportLimitAfter } from "../log/plain.ts";
 import { evaluateMembership } from "./membership-evaluation.ts";
 import type { MembershipClaim, MembershipFact } from "./membership-fact.ts";
 import { isOfRegister } from "./membership-sorted.ts";
@@ -27,21 +27,21 @@ export class MembershipRecord implements OpBased<MembershipClaim, Membership> {
   #evaluated: Membership | undefined;
   #atBound: Membership | undefined;
   /** An entry just after this time can be applied at once. A later one could stall its log. */
-  #answerableTo = lamportHeardAfter(0);
+  #answerableTo = membershipLamportLimitAfter(0);
   /** Facts with a greater Lamport time are ignored for now. */
-  #heardTo = lamportHeardAfter(0);
+  #lamportBound = membershipLamportLimitAfter(0);
   /** The smallest Lamport time among the ignored facts. */
-  #unheardFrom = Number.POSITIVE_INFINITY;
+  #firstIgnoredLamport = Number.POSITIVE_INFINITY;
 
   /** Returns the same object until a fact is added or starts to count. */
   get value(): Membership {
     if (this.#evaluated === undefined) {
-      const heard = this.#heardOf(this.#facts);
-      this.#evaluated = evaluateMembership(heard, this.#signers, this.#terms);
+      const counted = this.#withinBound(this.#facts);
+      this.#evaluated = evaluateMembership(counted, this.#signers, this.#terms);
       this.#atBound = undefined;
     }
     const spokenAt = Math.min(this.#evaluated.spokenAt, this.#answerableTo);
-    const isNextHeard = this.#unheardFrom <= this.#heardTo + lamportAfter(0);
+    const isNextHeard = this.#firstIgnoredLamport <= this.#lamportBound + lamportLimitAfter(0);
     if (spokenAt === this.#evaluated.spokenAt && !isNextHeard) return this.#evaluated;
     if (this.#atBound?.spokenAt !== spokenAt)
       this.#atBound = { ...this.#evaluated, spokenAt, isAtBound: true };
@@ -51,7 +51,11 @@ export class MembershipRecord implements OpBased<MembershipClaim, Membership> {
   /** Evaluates the membership as if these facts were added, without storing them. */
   supposing(facts: readonly MembershipFact[]): Membership {
     const news = facts.filter(({ id }) => this.#entries.get(placeOf(id))?.has(id.index) !== true);
-    return evaluateMembership(this.#heardOf([...this.#facts, ...news]), this.#signers, this.#terms);
+    return evaluateMembership(
+      this.#withinBound([...this.#facts, ...news]),
+      this.#signers,
+      this.#terms,
+    );
   }
 
   /**
@@ -66,24 +70,24 @@ export class MembershipRecord implements OpBased<MembershipClaim, Membership> {
   /** Like `hear`, for a time that this device's own entries cannot have yet. */
   hearAhead(lamport: number): void {
     // Never lower the bound. The entry count drops temporarily while everything is reapplied.
-    this.#heardTo = Math.max(this.#heardTo, lamport);
-    if (this.#heardTo >= this.#unheardFrom) this.#evaluated = undefined;
+    this.#lamportBound = Math.max(this.#lamportBound, lamport);
+    if (this.#lamportBound >= this.#firstIgnoredLamport) this.#evaluated = undefined;
   }
 
-  #heardOf(facts: readonly MembershipFact[]): readonly MembershipFact[] {
-    this.#unheardFrom = Number.POSITIVE_INFINITY;
+  #withinBound(facts: readonly MembershipFact[]): readonly MembershipFact[] {
+    this.#firstIgnoredLamport = Number.POSITIVE_INFINITY;
     const ends = new Map<ReplicaId, number>();
     for (const fact of facts) {
       const { id, lamport } = fact;
-      if (lamport <= this.#heardTo) continue;
-      this.#unheardFrom = Math.min(lamport, this.#unheardFrom);
+      if (lamport <= this.#lamportBound) continue;
+      this.#firstIgnoredLamport = Math.min(lamport, this.#firstIgnoredLamport);
       // A register has no position in the log. With seq 0, it would hide the whole log.
       if (!isOfRegister(fact))
         ends.set(id.replica, Math.min(id.seq, ends.get(id.replica) ?? id.seq));
     }
-    const isHeard = ({ id, lamport }: Stamp) =>
-      lamport <= this.#heardTo && id.seq < (ends.get(id.replica) ?? Number.POSITIVE_INFINITY);
-    return facts.filter((fact) => isHeard(fact) || fact.op.kind === "deviceRevoked");
+    const isWithinBound = ({ id, lamport }: Stamp) =>
+      lamport <= this.#lamportBound && id.seq < (ends.get(id.replica) ?? Number.POSITIVE_INFINITY);
+    return facts.filter((fact) => isWithinBound(fact) || fact.op.kind === "deviceRevoked");
   }
 
   get #facts(): readonly MembershipFact[] {

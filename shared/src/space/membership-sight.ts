@@ -27,23 +27,25 @@ export function withSight(
   const witness = "member" in operation ? witnessOf(operation.member, theirs, actEntries) : [];
   if (operation.kind === "remove") {
     for (const log of theirs.keys()) seen.delete(log);
-    return [{ ...operation, cut: listOf(theirs) }, ...sight(seen), ...witness];
+    return [{ ...operation, cut: listOf(theirs) }, ...seenOperation(seen), ...witness];
   }
   if (operation.kind === "seen") {
     // In a blocked log, rulings are read beyond the applied position.
     for (const { replica, seq } of operation.logs) {
       seen.set(replica, Math.max(seq, seen.get(replica) ?? 0));
     }
-    return sight(seen);
+    return seenOperation(seen);
   }
   if (operation.kind === "policy") {
     // The empty `close` makes 0.2.0 name and witness this entry like any ruling.
-    return [operation, { kind: "close", invites: [], members: [] }, ...sight(seen)];
+    return [operation, { kind: "close", invites: [], members: [] }, ...seenOperation(seen)];
   }
   const isJudged = ["invite", "revoke", "role", "name", "close", "revokeDevice"].includes(
     operation.kind,
   );
-  return isJudged ? [operation, ...sight(new Map([...seen, ...theirs])), ...witness] : [operation];
+  return isJudged
+    ? [operation, ...seenOperation(new Map([...seen, ...theirs])), ...witness]
+    : [operation];
 }
 
 /**
@@ -62,7 +64,7 @@ function witnessOf(
     : [{ kind: "witness", member, entries }];
 }
 
-const sight = (logs: ReadonlyMap<ReplicaId, number>): readonly MembershipOperation[] =>
+const seenOperation = (logs: ReadonlyMap<ReplicaId, number>): readonly MembershipOperation[] =>
   logs.size === 0 ? [] : [{ kind: "seen", logs: listOf(logs) }];
 
 const listOf = (logs: ReadonlyMap<ReplicaId, number>): SeenLog[] =>

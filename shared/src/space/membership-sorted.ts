@@ -15,7 +15,7 @@ export type SortedFacts = { readonly [Kind in MembershipClaim["kind"]]: FactOf<K
  * Groups facts by kind and sorts them by stamp, so that later steps do not depend on arrival order.
  */
 export function sortFacts(facts: Iterable<MembershipFact>): SortedFacts {
-  return byKind(inTime(facts).sort(compareStamps));
+  return byKind(withMonotonicTimes(facts).sort(compareStamps));
 }
 
 export const filterFacts = (
@@ -55,7 +55,7 @@ function byKind(facts: readonly MembershipFact[]): SortedFacts {
  * the previous one. Registers are exempt, because they have no position: a member demoted to reader
  * writes one after all their entries.
  */
-function inTime(facts: Iterable<MembershipFact>): MembershipFact[] {
+function withMonotonicTimes(facts: Iterable<MembershipFact>): MembershipFact[] {
   const inLogs = [...facts].sort((a, b) => compareIds(a.id, b.id));
   let before: Stamp | undefined;
   return inLogs.map((fact) => {
@@ -185,13 +185,13 @@ export class Sights {
     return (
       earlier.lamport < later.lamport &&
       this.#names(later, earlier) &&
-      !this.#leavesOut(later, earlier)
+      !this.#witnessOmits(later, earlier)
     );
   }
 
   /** Whether `later` had seen that position of the log, but with a different entry. */
   disowns(later: Stamp, earlier: Stamp): boolean {
-    return this.#names(later, earlier) && this.#leavesOut(later, earlier);
+    return this.#names(later, earlier) && this.#witnessOmits(later, earlier);
   }
 
   #names({ id }: Stamp, { id: other }: Stamp): boolean {
@@ -199,7 +199,7 @@ export class Sights {
     return (this.#seen.get(keyOf(id))?.get(signer) ?? 0) >= other.seq;
   }
 
-  #leavesOut({ id }: Stamp, { id: other }: Stamp): boolean {
+  #witnessOmits({ id }: Stamp, { id: other }: Stamp): boolean {
     const witnessed = this.#witnessed.get(
       `${keyOf(id)} ${this.#authorship.authorOf(other.replica)}`,
     );

@@ -200,22 +200,22 @@ export function invitableRole(membership: Membership, by: MemberId, role: Role):
 }
 
 /** Whether `by` may remove another member. This does not cover leaving. */
-export const mayRemove = (membership: Membership, by: MemberId, whom: MemberId): boolean =>
-  mayGiveRole(membership, by, whom) && membership.members.get(whom)?.removedBy === undefined;
+export const mayRemove = (membership: Membership, by: MemberId, target: MemberId): boolean =>
+  mayGiveRole(membership, by, target) && membership.members.get(target)?.removedBy === undefined;
 
 /** Whether `by` may change a member's role. A role change also readmits a removed member. */
 export function mayGiveRole(
   membership: Membership,
   by: MemberId,
-  whom: MemberId,
+  target: MemberId,
   role?: Role,
 ): boolean {
   const { members } = membership;
   return (
-    by !== whom &&
+    by !== target &&
     isOwner(members.get(by)) &&
-    members.has(whom) &&
-    outranks(membership, by, whom, role)
+    members.has(target) &&
+    outranks(membership, by, target, role)
   );
 }
 
@@ -223,11 +223,11 @@ export function mayGiveRole(
 export const outranks = (
   membership: Membership,
   by: MemberId,
-  whom: MemberId,
+  target: MemberId,
   role?: Role,
 ): boolean =>
   managesOwners(membership, by) ||
-  (role !== "owner" && membership.members.get(whom)?.role !== "owner");
+  (role !== "owner" && membership.members.get(target)?.role !== "owner");
 
 /** Whether ranks let the owner `by` appoint and remove owners, and end owner links. */
 export const managesOwners = ({ ranks }: Pick<Membership, "ranks">, by: MemberId): boolean =>

@@ -14,7 +14,7 @@ export class NoteTree {
   readonly notes: readonly CatalogNote[];
   readonly #notes: ReadonlyMap<DocumentId, CatalogNote>;
   /** One note from each parent cycle, which is shown at the top level to break the cycle. */
-  readonly #tops: ReadonlySet<DocumentId>;
+  readonly #cycleRoots: ReadonlySet<DocumentId>;
   readonly #children = new Map<DocumentId | undefined, CatalogNote[]>();
   readonly #flagged = { archived: new Set<DocumentId>(), trashed: new Set<DocumentId>() };
 
@@ -22,7 +22,7 @@ export class NoteTree {
   constructor(notes: readonly CatalogNote[]) {
     this.notes = notes;
     this.#notes = new Map(notes.map((note) => [note.id, note]));
-    this.#tops = new Set(this.#circles().map((circle) => this.topOf(circle)));
+    this.#cycleRoots = new Set(this.#cycles().map((cycle) => this.topOf(cycle)));
     for (const note of notes) {
       const parent = this.parentOf(note.id);
       getOrInsert(this.#children, parent, () => []).push(note);
@@ -48,7 +48,7 @@ export class NoteTree {
    */
   parentOf(id: DocumentId): DocumentId | undefined {
     const parent = this.#notes.get(id)?.parent;
-    return parent === undefined || this.#tops.has(id) || !this.#notes.has(parent)
+    return parent === undefined || this.#cycleRoots.has(id) || !this.#notes.has(parent)
       ? undefined
       : parent;
   }
@@ -99,19 +99,19 @@ export class NoteTree {
   heldUpBy(id: DocumentId): DocumentId | undefined {
     let top = id;
     for (let at = this.parentOf(id); at !== undefined; at = this.parentOf(at)) top = at;
-    const said = this.#notes.get(top)?.parent;
-    if (top === id || !this.#tops.has(top) || said === undefined) return undefined;
-    return this.isWithin(said, id) ? top : undefined;
+    const storedParent = this.#notes.get(top)?.parent;
+    if (top === id || !this.#cycleRoots.has(top) || storedParent === undefined) return undefined;
+    return this.isWithin(storedParent, id) ? top : undefined;
   }
 
   /** Chooses the note of a cycle to show at the top level: the one with the smallest id. */
-  topOf(circle: readonly DocumentId[]): DocumentId {
-    return circle.reduce((least, id) => (id < least ? id : least));
+  topOf(cycle: readonly DocumentId[]): DocumentId {
+    return cycle.reduce((least, id) => (id < least ? id : least));
   }
 
   /** Finds parent cycles, which arise when notes are moved under each other concurrently. */
-  #circles(): DocumentId[][] {
-    const circles: DocumentId[][] = [];
+  #cycles(): DocumentId[][] {
+    const cycles: DocumentId[][] = [];
     /** For each visited note, the start of the walk that reached it. */
     const passed = new Map<DocumentId, DocumentId>();
     for (const start of this.#notes.keys()) {
@@ -121,13 +121,13 @@ export class NoteTree {
         at = at.parent === undefined ? undefined : this.#notes.get(at.parent);
       }
       if (at === undefined || passed.get(at.id) !== start) continue;
-      const circle = [at.id];
+      const cycle = [at.id];
       for (let next = at.parent; next !== undefined && next !== at.id;) {
-        circle.push(next);
+        cycle.push(next);
         next = this.#notes.get(next)?.parent;
       }
-      circles.push(circle);
+      cycles.push(cycle);
     }
-    return circles;
+    return cycles;
   }
 }

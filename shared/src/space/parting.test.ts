@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { after, isLetGo, type Listed, nextStep, type Stay } from "./parting.ts";
+import { after, isDeletedLocally, type Listed, nextStep, type Stay } from "./parting.ts";
 
 /** The list as one device has it; the greater time wins, then the greater writer. */
 interface Written {
@@ -108,7 +108,9 @@ it("1, 2: devices agree on what the person wished last, in whichever order thing
     const next = [...byItself(world)];
     if (next.length === 0) {
       const are = new Set(world.devices.map((device) => (isIn(device) ? "in" : "out")));
-      const isOver = world.devices.every(({ held }) => held?.left === undefined || isLetGo(held));
+      const isOver = world.devices.every(
+        ({ held }) => held?.left === undefined || isDeletedLocally(held),
+      );
       const isRight = isOver && are.size === 1 && (world.wish === undefined || are.has(world.wish));
       if (!isRight) throw new Error(`${way}\n${key}`);
       ends.add(`${world.wish} ${world.devices.map(({ held }) => held?.left).join()}`);

@@ -66,7 +66,7 @@ const transitions: Readonly<Record<Left, Readonly<Record<Parting, Left>>>> = {
 };
 
 /** Whether the space's data has been deleted from this device. */
-export const isLetGo = ({ left }: Stay): boolean => left === "gone" || left === "away";
+export const isDeletedLocally = ({ left }: Stay): boolean => left === "gone" || left === "away";
 
 export type Listed = "nothing" | "in" | "left";
 
@@ -121,3 +121,6 @@ const steps: Readonly<Record<Standing, Readonly<Record<Listed, Step>>>> = {
   "leaving, told": { nothing: "list as left", in: "rest",         left: "rest" },
   "gone, told":    { nothing: "list as left", in: "enter",        left: "rest" },
 };
+
+/** @public Former names, for programs written against earlier releases. */
+export { isDeletedLocally as isLetGo };

@@ -33,7 +33,7 @@ export const encodeUnheardWord = ({ seq, lamport, operations }: UnheardWord): Ra
 /** Returns undefined for another kind of operation or a malformed payload. */
 export function decodeUnheardWord({ kind, payload }: RawOperation): UnheardWord | undefined {
   if (kind !== unheardWordKind) return undefined;
-  const word = decode(payload, (reader) => ({
+  const ruling = decode(payload, (reader) => ({
     seq: reader.varint(),
     lamport: reader.varint(),
     operations: reader.list(operationsMax, (from) => ({
@@ -41,5 +41,5 @@ export function decodeUnheardWord({ kind, payload }: RawOperation): UnheardWord 
       payload: from.bytes(plainBytesMax),
     })),
   }));
-  return isMalformed(word) ? undefined : word;
+  return isMalformed(ruling) ? undefined : ruling;
 }

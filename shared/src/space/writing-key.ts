@@ -43,8 +43,8 @@ export function writingKey(
   const held = known.map(({ epoch }) => epoch);
   const vouched = known.filter(({ epoch }) => isVouchedFor(membership, epoch, held));
   // Keys known only through a relay may be older than those of an owner who has left.
-  const isSaid = vouched.some(({ epoch }) => epoch.authors.size > 0);
-  const heads = endsOf(isSaid ? vouched : known, epochs);
+  const isAnnounced = vouched.some(({ epoch }) => epoch.authors.size > 0);
+  const heads = leavesOf(isAnnounced ? vouched : known, epochs);
   // Only the newest keys qualify. Earlier ones may since have been given to any member
   // (client/src/runtime/keys/lacking-keys.ts).
   const clean = heads.find(
@@ -61,7 +61,7 @@ export function writingKey(
     ...againstRevoked(membership, known, newest),
   ];
   const candidates = [...new Set([...against, ...newest])];
-  const ends = endsOf(candidates, epochs);
+  const ends = leavesOf(candidates, epochs);
   const ancestors = joinsAncestors ? neededAncestors(membership, candidates, ends) : [];
   // Keys that exclude someone come first, because that person may know all the others, even newer
   // ones.
@@ -76,9 +76,9 @@ export function writingKey(
  */
 function neededAncestors(
   membership: Membership,
-  candidates: readonly Held[],
-  ends: readonly Held[],
-): readonly Held[] {
+  candidates: readonly EpochKey[],
+  ends: readonly EpochKey[],
+): readonly EpochKey[] {
   const requirements = [
     ...standingRemovals(membership).map(
       (removal) => (epoch: Epoch) =>
@@ -109,9 +109,9 @@ const standingRemovals = ({ events, members }: Membership): readonly MembershipE
  */
 function againstWhoKnows(
   membership: Membership,
-  known: readonly Held[],
-  others: readonly Held[],
-): readonly Held[] {
+  known: readonly EpochKey[],
+  others: readonly EpochKey[],
+): readonly EpochKey[] {
   const gone = others.map(({ epoch }) => ({ epoch, ids: holdingOf(membership, epoch).gone }));
   const removals = standingRemovals(membership).filter((event) =>
     gone.every(
@@ -138,17 +138,17 @@ function againstWhoKnows(
  */
 function againstRevoked(
   membership: Membership,
-  known: readonly Held[],
-  others: readonly Held[],
-): readonly Held[] {
-  const isSafe = ({ epoch }: Held): boolean => !isExposed(membership, epoch);
+  known: readonly EpochKey[],
+  others: readonly EpochKey[],
+): readonly EpochKey[] {
+  const isSafe = ({ epoch }: EpochKey): boolean => !isExposed(membership, epoch);
   return others.some(isSafe) ? [] : known.filter(isSafe).slice(-1);
 }
 
 const entryOf = ({ id }: Stamp): string => `${id.replica}:${id.seq}`;
 
 /** Returns the keys that have no direct or indirect descendant in `known`, newest first. */
-function endsOf(known: readonly Held[], epochs: readonly Epoch[]): readonly Held[] {
+function leavesOf(known: readonly EpochKey[], epochs: readonly Epoch[]): readonly EpochKey[] {
   const previous = new Map(epochs.map((epoch) => [epoch.hash, epoch.previous]));
   const followed = new Set<string>();
   for (const { epoch } of known) {
@@ -257,10 +257,11 @@ export function joinedKeys(
   membership?: Membership,
 ): readonly Uint8Array[] {
   const known = withKeys(suite, epochs, contentKeys);
-  const isApart = apartFrom(known);
-  const rank = ({ epoch }: Held) => Number(!membership || isVouchedFor(membership, epoch, epochs));
-  const apart = known.filter((each) => isApart(each)).toSorted((a, b) => rank(a) - rank(b));
-  return combinations(suite, apart.slice(-countMax), isApart);
+  const isConcurrent = concurrencyTest(known);
+  const rank = ({ epoch }: EpochKey) =>
+    Number(!membership || isVouchedFor(membership, epoch, epochs));
+  const apart = known.filter((each) => isConcurrent(each)).toSorted((a, b) => rank(a) - rank(b));
+  return combinations(suite, apart.slice(-countMax), isConcurrent);
 }
 
 /** The combinations of the newest keys, including those of a key with its descendants. */
@@ -276,10 +277,10 @@ export function allJoinedKeys(
 
 function combinations(
   suite: VerifyingSuite,
-  parts: readonly Held[],
-  fits: (one: Held, other: Held) => boolean,
+  parts: readonly EpochKey[],
+  fits: (one: EpochKey, other: EpochKey) => boolean,
 ): readonly Uint8Array[] {
-  let sets: (readonly Held[])[] = [[]];
+  let sets: (readonly EpochKey[])[] = [[]];
   for (const each of parts) {
     const fitting = sets.filter(
       (set) => set.length < joinedMax && set.every((other) => fits(each, other)),
@@ -294,7 +295,7 @@ function combinations(
   return [...new Map(joined.map((key) => [toHex(key), key])).values()];
 }
 
-interface Held {
+interface EpochKey {
   readonly epoch: Epoch;
   readonly key: Uint8Array;
 }
@@ -303,7 +304,7 @@ const withKeys = (
   suite: VerifyingSuite,
   epochs: readonly Epoch[],
   contentKeys: readonly Uint8Array[],
-): readonly Held[] => {
+): readonly EpochKey[] => {
   const bySalt = new Map(contentKeys.map((key) => [toHex(saltOf(suite, key)), key]));
   return epochs.flatMap((epoch) => {
     const key = epoch.n === 0 ? contentKeys[0] : bySalt.get(epoch.salt);
@@ -317,7 +318,7 @@ const withKeys = (
  * each one's descendants as an interval. This takes linear time, since a space may have thousands
  * of rotations.
  */
-function apartFrom(known: readonly Held[]): (one: Held, other?: Held) => boolean {
+function concurrencyTest(known: readonly EpochKey[]): (one: EpochKey, other?: EpochKey) => boolean {
   const hashes = new Set(known.map(({ epoch }) => epoch.hash));
   const following = Map.groupBy(known, ({ epoch }) => epoch.previous);
   const places = new Map<string, { from: number; to: number; depth: number }>();
@@ -338,7 +339,7 @@ function apartFrom(known: readonly Held[]): (one: Held, other?: Held) => boolean
       due.push({ epoch: later.epoch, depth: depth + 1 });
     }
   }
-  const placeOf = ({ epoch }: Held) => places.get(epoch.hash) ?? { from: 0, to: 0, depth: 0 };
+  const placeOf = ({ epoch }: EpochKey) => places.get(epoch.hash) ?? { from: 0, to: 0, depth: 0 };
   return (one, other) => {
     const { from, to, depth } = placeOf(one);
     // Check for an epoch other than this one, its ancestors and its descendants.

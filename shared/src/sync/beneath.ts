@@ -72,7 +72,7 @@ export class Beneath {
   readonly #tries = new WeakMap<Offerer, Map<string, number>>();
   /** The bytes received, by peer and log. */
   readonly #spent = new WeakMap<Offerer, Map<ReplicaId, number>>();
-  readonly #shown = new SparseMap<string, Place & Pick<Question, "base">>();
+  readonly #proven = new SparseMap<string, Place & Pick<Question, "base">>();
 
   constructor(suite: VerifyingSuite, space: SpaceTag) {
     this.#suite = suite;
@@ -81,7 +81,7 @@ export class Beneath {
 
   /** Returns the verified hashes at `seq`, if they were checked against this `base`. */
   place({ log, seq, base }: Pick<Question, "log" | "seq" | "base">): Place | undefined {
-    const shown = this.#shown.get(`${log}/${seq}`);
+    const shown = this.#proven.get(`${log}/${seq}`);
     return shown !== undefined && equalBytes(shown.base, base) ? shown : undefined;
   }
 
@@ -103,7 +103,7 @@ export class Beneath {
     this.#tries.set(offerer, tries.set(nameOf(question), times + 1));
     const search = { ...question, askedTo: 0, next: seq, hash: before, found: undefined };
     this.#searches.set(offerer, search);
-    lendNext(offerer, search);
+    requestNextRange(offerer, search);
   }
 
   /** Whether this run was requested for a search. */
@@ -130,21 +130,21 @@ export class Beneath {
     const bytes = (spent.get(log) ?? 0) + flowBytes(run);
     this.#spent.set(offerer, spent.set(log, bytes));
     if (search.next < from && bytes < bytesMax) {
-      if (search.next > search.askedTo) lendNext(offerer, search);
+      if (search.next > search.askedTo) requestNextRange(offerer, search);
       return false;
     }
     this.#searches.delete(offerer);
     this.#tries.get(offerer)?.set(nameOf(search), triesMax);
     if (search.next < from || search.found === undefined) return false;
     if (!equalBytes(search.hash, base)) return false;
-    if (this.#shown.size >= placesMax) this.#shown.clear();
-    this.#shown.set(`${log}/${seq}`, { before, hash: search.found, base });
+    if (this.#proven.size >= placesMax) this.#proven.clear();
+    this.#proven.set(`${log}/${seq}`, { before, hash: search.found, base });
     return true;
   }
 }
 
 /** Requests at most one run's worth at a time, so that new entries are not held up. */
-function lendNext(offerer: Offerer, search: Search): void {
+function requestNextRange(offerer: Offerer, search: Search): void {
   const { log, next, from } = search;
   search.askedTo = Math.min(from, next + runEntriesMax) - 1;
   offerer.lend(log, next, search.askedTo);

@@ -24,7 +24,7 @@ export interface BlobAnswersOptions {
 
 export class BlobAnswers {
   readonly #options: BlobAnswersOptions;
-  #underway = 0;
+  #pending = 0;
 
   constructor(options: BlobAnswersOptions) {
     this.#options = options;
@@ -32,10 +32,10 @@ export class BlobAnswers {
 
   answer(frame: BlobFrame): void {
     const { effects, isClosed, send, onTooMany, onFailed } = this.#options;
-    if (this.#underway >= limits.blobRequestsMax) return onTooMany();
-    this.#underway++;
+    if (this.#pending >= limits.blobRequestsMax) return onTooMany();
+    this.#pending++;
     const answered = (then: () => void): void => {
-      this.#underway--;
+      this.#pending--;
       if (!isClosed()) then();
     };
     effects.start(

@@ -38,19 +38,19 @@ interface Waiting {
 /** The timeout allows for a 200 KB frame on the slowest usable connection. */
 const answerWithinMs = 60_000;
 
-export interface BlobLineOptions {
+export interface BlobRequestQueueOptions {
   readonly nowMs: () => number;
   readonly send: (request: BlobRequest, number: number) => void;
 }
 
-export class BlobLine {
-  readonly #options: BlobLineOptions;
+export class BlobRequestQueue {
+  readonly #options: BlobRequestQueueOptions;
   readonly #waiting: Waiting[] = [];
   readonly #open = new SparseMap<number, Waiting & { readonly deadlineMs: number }>();
   #next = 0;
   #closed = false;
 
-  constructor(options: BlobLineOptions) {
+  constructor(options: BlobRequestQueueOptions) {
     this.#options = options;
   }
 
@@ -128,3 +128,6 @@ export const noShelf: BlobShelf = {
   get: () => Promise.resolve(undefined),
   put: () => Promise.resolve(codes.forbidden),
 };
+
+/** @public Former names, for programs written against earlier releases. */
+export { BlobRequestQueue as BlobLine, type BlobRequestQueueOptions as BlobLineOptions };

@@ -23,12 +23,12 @@ export interface TheirBranch {
   readonly start: LogStart | undefined;
 }
 
-export class BranchWords {
+export class BranchAnnouncements {
   readonly #session: Session;
   readonly #owner: SessionOwner;
   readonly #theirs = new SparseMap<ReplicaId, TheirBranch>();
   /** For each branch that we announced, the first sequence number that we gave. */
-  readonly #told = new SparseMap<ReplicaId, number>();
+  readonly #announced = new SparseMap<ReplicaId, number>();
 
   constructor(session: Session, owner: SessionOwner) {
     this.#session = session;
@@ -47,10 +47,10 @@ export class BranchWords {
 
   /** Announces the log if it is a branch. Call it before sending any frame about the log. */
   tell(head: LogHead | undefined): void {
-    if (head?.branch === undefined || this.#told.get(head.replica) === head.from) return;
+    if (head?.branch === undefined || this.#announced.get(head.replica) === head.from) return;
     const { publicKey, from, branch } = head;
     const { seq, hash, base } = branch;
-    this.#told.set(head.replica, from);
+    this.#announced.set(head.replica, from);
     const { connection, mySpace } = this.#session;
     connection.send({ type: "branch", space: mySpace, publicKey, seq, hash, from, base });
   }
@@ -67,6 +67,9 @@ export class BranchWords {
 
   clear(): void {
     this.#theirs.clear();
-    this.#told.clear();
+    this.#announced.clear();
   }
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { BranchAnnouncements as BranchWords };

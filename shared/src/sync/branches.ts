@@ -13,7 +13,7 @@
 import { SparseMap, SparseSet } from "../bytes/sparse.ts";
 import { equalBytes } from "../bytes/bytes.ts";
 import type { ReplicaId, SpaceTag } from "../id/id.ts";
-import { type Branch, branchIdOf, holdsItsFirst, signerOf, staysInLog } from "../log/branch.ts";
+import { type Branch, branchIdOf, containsForkEntry, signerOf, staysInLog } from "../log/branch.ts";
 import { zeroHash } from "../log/chain.ts";
 import { DamagedEntries } from "../log/damage.ts";
 import type { Run } from "../log/entry.ts";
@@ -49,10 +49,10 @@ export interface BranchesOptions {
 export class Branches {
   readonly #options: BranchesOptions;
   /** The branches that were admitted but are not committed yet. */
-  readonly #taken = new SparseSet<ReplicaId>();
+  readonly #admitted = new SparseSet<ReplicaId>();
   #admitting: Promise<unknown> = Promise.resolve();
   /** The branches that no stored entry proves yet, with the session that last offered each. */
-  readonly #unshown = new SparseMap<ReplicaId, Session>();
+  readonly #unproven = new SparseMap<ReplicaId, Session>();
   readonly #beneath: Beneath;
 
   constructor(options: BranchesOptions) {
@@ -67,7 +67,7 @@ export class Branches {
       if (branch === undefined) continue;
       // A branch of a branch may start with entries of its parent.
       if ((run.branch?.seq ?? 0) > branch.seq) continue;
-      if (!holdsItsFirst(branch, run.first, run.hashes)) continue;
+      if (!containsForkEntry(branch, run.first, run.hashes)) continue;
       // The proof was stored with the branch, so another relay may have written it to our store.
       if (holdings.to(run.replica) < branch.seq) stale(branch.signer);
       return branch;
@@ -82,7 +82,7 @@ export class Branches {
     // Admissions run in sequence, so that each counts the earlier ones against the limit.
     const admitting = this.#admitting.then(() => this.#admits(run, session));
     this.#admitting = admitting.then(
-      (admitted) => admitted && this.#taken.add(run.replica),
+      (admitted) => admitted && this.#admitted.add(run.replica),
       () => {},
     );
     return admitting;
@@ -94,7 +94,7 @@ export class Branches {
    */
   onHeld(run: VerifiedRun): void {
     const { suite, merge, effects, onFailed } = this.#options;
-    this.#taken.delete(run.replica);
+    this.#admitted.delete(run.replica);
     const within = this.within(run);
     if (within !== undefined) {
       merge({ replica: run.replica, branch: within, into: branchIdOf(suite, within) });
@@ -111,14 +111,14 @@ export class Branches {
   }
 
   onStoreFailed(): void {
-    this.#taken.clear();
+    this.#admitted.clear();
   }
 
   /** Requests this signer's unproven branches again, because a proof may now exist. */
   #askAgain(signer: ReplicaId): void {
-    for (const [branch, session] of this.#unshown.rows) {
+    for (const [branch, session] of this.#unproven.rows) {
       if (!session.isClosed && session.signerOf(branch) !== signer) continue;
-      this.#unshown.delete(branch);
+      this.#unproven.delete(branch);
       const start = session.startOf(branch);
       const isHeld = this.#options.holdings.head(branch) !== undefined;
       if (start === undefined || isHeld || session.isClosed) continue;
@@ -129,25 +129,25 @@ export class Branches {
   async #admits(run: VerifiedRun, session: Session | undefined): Promise<boolean> {
     const { branch, replica } = run;
     if (branch === undefined) return true;
-    const kin = this.#options.holdings.kinOf(run);
-    if (kin.length + this.#taken.size > limits.branchesMax) return false;
+    const siblings = this.#options.holdings.kinOf(run);
+    if (siblings.length + this.#admitted.size > limits.branchesMax) return false;
     const before = run.hashes[branch.seq - run.first - 1] ?? run.previous;
-    let isShown = false;
-    for (const head of kin) {
+    let isProven = false;
+    for (const head of siblings) {
       const place = await this.#placeIn(head, branch);
       if (place === undefined || !equalBytes(place.before, before)) continue;
-      if (staysInLog(place.hash, branch.hash)) isShown = true;
+      if (staysInLog(place.hash, branch.hash)) isProven = true;
       if (!equalBytes(place.hash, branch.hash)) continue;
       // We store this branch under another id. The peer that lists it has the entry that proves the
       // fork.
       if (session !== undefined) this.#options.suspect(session, head.replica);
       return false;
     }
-    if (!isShown && session !== undefined) {
-      this.#unshown.set(replica, session);
-      for (const head of kin) await this.#askBeneath(session, head, branch, before);
+    if (!isProven && session !== undefined) {
+      this.#unproven.set(replica, session);
+      for (const head of siblings) await this.#askBeneath(session, head, branch, before);
     }
-    return isShown;
+    return isProven;
   }
 
   /** Requests a proof from the peer if the fork point is below the local log's base. */

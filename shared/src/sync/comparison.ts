@@ -10,7 +10,7 @@ import { SparseMap } from "../bytes/sparse.ts";
 import { equalBytes } from "../bytes/bytes.ts";
 import type { RegisterName, ReplicaId } from "../id/id.ts";
 import type { Frame, HeadRow, VersionRow } from "../protocol/messages.ts";
-import type { BranchWords } from "./branch-words.ts";
+import type { BranchAnnouncements } from "./branch-words.ts";
 import type { Cursors } from "./cursors.ts";
 import { pages, Pages } from "./pages.ts";
 import type { Sending } from "./sending.ts";
@@ -34,7 +34,7 @@ export interface ComparisonOptions {
   readonly owner: SessionOwner;
   readonly cursors: Cursors;
   readonly sending: Sending;
-  readonly branches: BranchWords;
+  readonly branches: BranchAnnouncements;
 }
 
 /** The minimum interval between rounds that the peer starts. */
@@ -59,7 +59,7 @@ export class Comparison {
   #hearsRegisters = false;
   #sentVersions = false;
   /** Whether the peer's complete list of registers was handled in this round. */
-  #heardVersions = false;
+  #receivedVersions = false;
   readonly #headsPages = new Pages();
   readonly #versionsPages = new Pages();
   /**
@@ -133,7 +133,7 @@ export class Comparison {
     this.#dueAtMs = Number.POSITIVE_INFINITY;
     this.#sentHeads = false;
     this.#sentVersions = false;
-    this.#heardVersions = false;
+    this.#receivedVersions = false;
   }
 
   onDigest(frame: Of<"digest">): void {
@@ -146,7 +146,7 @@ export class Comparison {
     if (now >= this.#roundAtMs + roundMs) this.#beginRound(now);
     else this.#dueAtMs = this.#roundAtMs + roundMs;
     if (equalBytes(frame.logs, holdings.logDigest())) {
-      this.#allAgree();
+      this.#markAllInSync();
       session.follow();
       owner.onListed(session, { kind: "equal", what: "heads" });
     } else if (this.#sentDigest !== undefined && equalBytes(frame.logs, this.#sentDigest)) {
@@ -159,11 +159,11 @@ export class Comparison {
     } else this.#sendVersions();
   }
 
-  #allAgree(): void {
+  #markAllInSync(): void {
     const { owner, cursors, sending } = this.#options;
     const { holdings } = owner;
     for (const replica of cursors.logs) {
-      if (holdings.head(replica) === undefined) this.#theyList(replica, 0, 0);
+      if (holdings.head(replica) === undefined) this.#setRemoteHead(replica, 0, 0);
     }
     for (const { replica, to } of holdings.logs.values()) {
       this.forget(replica);
@@ -223,7 +223,7 @@ export class Comparison {
     for (const row of rows) this.#onHead(row);
     // A log that a complete list omits is absent from the peer, whatever was sent before.
     for (const replica of cursors.logs) {
-      if (!listed.has(replica) && inPage(replica)) this.#theyList(replica, 0, 0);
+      if (!listed.has(replica) && inPage(replica)) this.#setRemoteHead(replica, 0, 0);
     }
     const more = rows.filter(({ replica, to }) => to > owner.holdings.to(replica));
     const isComplete = this.#headsPages.complete;
@@ -239,7 +239,7 @@ export class Comparison {
     const { replica, from, to, hash } = row;
     const { session, owner, cursors } = this.#options;
     const ours = owner.holdings.head(replica);
-    this.#theyList(replica, to, Math.min(to, ours?.to ?? 0));
+    this.#setRemoteHead(replica, to, Math.min(to, ours?.to ?? 0));
     cursors.of(replica).theirFrom = from;
     if (ours?.to === to) {
       if (equalBytes(ours.hash, hash)) cursors.agree(replica, to);
@@ -250,7 +250,7 @@ export class Comparison {
     }
   }
 
-  #theyList(replica: ReplicaId, to: number, sent: number): void {
+  #setRemoteHead(replica: ReplicaId, to: number, sent: number): void {
     this.forget(replica);
     this.#options.cursors.listed(replica);
     this.#options.sending.theyHold(replica, to, sent);
@@ -320,11 +320,11 @@ export class Comparison {
   onVersions(rows: readonly VersionRow[]): void {
     const { session, owner } = this.#options;
     this.#sendVersions();
-    if (this.#heardVersions) return;
+    if (this.#receivedVersions) return;
     const theirs = new Map(rows.map((row) => [byRegister(row), row]));
     const inPage = this.#versionsPages.next(rows, byRegister);
-    this.#heardVersions = this.#versionsPages.complete;
-    owner.onListed(session, { kind: "versions", rows, isComplete: this.#heardVersions });
+    this.#receivedVersions = this.#versionsPages.complete;
+    owner.onListed(session, { kind: "versions", rows, isComplete: this.#receivedVersions });
     for (const register of owner.holdings.registers) {
       const key = byRegister(register);
       if (!inPage(key)) continue;

@@ -168,15 +168,15 @@ export class Connection {
   readonly #leftTheirSpaces = new SparseSet<number>();
   readonly #aliases = new SparseMap<number, Alias>();
   /** The log numbers of spaces that were just left. Frames still in flight for them are ignored. */
-  readonly #unheardLogs = new SparseSet<number>();
+  readonly #ignoredLogs = new SparseSet<number>();
   readonly #announced = new SparseMap<number, { session: Session; replica: ReplicaId }>();
   #proven = false;
   #unprovenBytes = 0;
   #hellos = 0;
   /** The number of hellos that await a response. Each may become a session. */
-  #answering = 0;
+  #pendingHellos = 0;
   readonly #openedAtMs: number;
-  #heardAtMs: number;
+  #receivedAtMs: number;
   #pingedAtMs: number | undefined;
   /** The next ping token. Token 0 is reserved for liveness checks. */
   #nextProbe = 1;
@@ -187,7 +187,7 @@ export class Connection {
     this.#wire = options.wire;
     this.nonce = options.env.random.bytes(16);
     this.#openedAtMs = options.env.clock.now();
-    this.#heardAtMs = this.#openedAtMs;
+    this.#receivedAtMs = this.#openedAtMs;
     this.#write({
       type: "greet",
       versionMin: protocolVersion,
@@ -237,8 +237,8 @@ export class Connection {
   accept(hello: Hello, session: Session, certificate: number, present: readonly ReplicaId[]): void {
     if (this.ended) return;
     this.#proven = true;
-    this.#answering--;
-    this.#makeWay(session.mySpace, hello.space);
+    this.#pendingHellos--;
+    this.#closeSessionsUsing(session.mySpace, hello.space);
     this.#write({
       type: "welcome",
       yourSpace: hello.space,
@@ -255,7 +255,7 @@ export class Connection {
    */
   prove(own: Hello): void {
     this.#proven = true;
-    this.#answering--;
+    this.#pendingHellos--;
     this.#write(own);
   }
 
@@ -276,7 +276,7 @@ export class Connection {
     // A device with many spaces goes on to request the next one, and must not hit the byte limit
     // for that.
     if (code === codes.unavailable || code === codes.unknownSpace) this.#unprovenBytes = 0;
-    this.#answering--;
+    this.#pendingHellos--;
     // A peer with keys of another epoch may send frames for the space before it sees this refusal.
     this.#leftTheirSpaces.add(hello.space);
     this.#write({ type: "leave", yourSpace: hello.space, code, retryAfterMs, detail });
@@ -285,7 +285,7 @@ export class Connection {
   /** Opens a session after the peer's `welcome`. */
   open(session: Session, theirSpace: number): void {
     if (this.ended) return;
-    this.#makeWay(session.mySpace, theirSpace);
+    this.#closeSessionsUsing(session.mySpace, theirSpace);
     this.#register(session, theirSpace);
   }
 
@@ -352,7 +352,7 @@ export class Connection {
 
   receive(bytes: Uint8Array): void {
     if (this.ended) return;
-    this.#heardAtMs = this.env.clock.now();
+    this.#receivedAtMs = this.env.clock.now();
     this.#pingedAtMs = undefined;
     if (bytes.length > limits.frameBytesMax) {
       this.end(
@@ -381,14 +381,14 @@ export class Connection {
 
   /** When the last frame was received. */
   get heardAtMs(): number {
-    return this.#heardAtMs;
+    return this.#receivedAtMs;
   }
 
   /** When `tick` must next be called, in ms on the clock of `env`. */
   wakeAtMs(): number {
     if (this.ended) return Number.POSITIVE_INFINITY;
-    let wake = (this.#pingedAtMs ?? this.#heardAtMs) + limits.pingAfterMs;
-    wake = Math.min(wake, this.#heardAtMs + limits.deadAfterMs);
+    let wake = (this.#pingedAtMs ?? this.#receivedAtMs) + limits.pingAfterMs;
+    wake = Math.min(wake, this.#receivedAtMs + limits.deadAfterMs);
     if (!this.#proven && !this.#options.initiator) {
       wake = Math.min(wake, this.#openedAtMs + limits.proofDeadlineMs);
     }
@@ -407,11 +407,11 @@ export class Connection {
       this.end(codes.deadline, "no valid proof of access in time");
       return;
     }
-    if (now >= this.#heardAtMs + limits.deadAfterMs) {
+    if (now >= this.#receivedAtMs + limits.deadAfterMs) {
       this.end(codes.deadline, `silent for ${limits.deadAfterMs / 1000} s`);
       return;
     }
-    if (now >= (this.#pingedAtMs ?? this.#heardAtMs) + limits.pingAfterMs) {
+    if (now >= (this.#pingedAtMs ?? this.#receivedAtMs) + limits.pingAfterMs) {
       this.#pingedAtMs = now;
       this.#write({ type: "ping", token: 0 });
     }
@@ -440,7 +440,7 @@ export class Connection {
       case "ping":
         return this.#write({ type: "pong", token: frame.token });
       case "pong":
-        return this.#read(frame.token);
+        return this.#onPong(frame.token);
       case "done":
         return host.onDone(this, frame.request, frame.code, frame.detail);
       case "rotation":
@@ -452,7 +452,7 @@ export class Connection {
       case "entries": {
         const alias = this.#aliases.get(frame.log);
         if (alias === undefined) {
-          if (this.#unheardLogs.has(frame.log)) return;
+          if (this.#ignoredLogs.has(frame.log)) return;
           return this.end(codes.outOfTurn, "log number never announced");
         }
         return alias.session.onEntries(alias.replica, alias.epoch, alias.publicKey, frame);
@@ -495,8 +495,8 @@ export class Connection {
     }
     if (this.#byTheirSpace(hello.space) !== undefined)
       return this.end(codes.outOfTurn, "space number in use");
-    this.#answering++;
-    if (this.#sessions.length + this.#answering > limits.spacesMax) {
+    this.#pendingHellos++;
+    if (this.#sessions.length + this.#pendingHellos > limits.spacesMax) {
       return this.refuse(hello, codes.tooLarge, 0, `${limits.spacesMax} spaces are the most`);
     }
     if (this.#leftTheirSpaces.size >= limits.aliasesMax) {
@@ -516,17 +516,17 @@ export class Connection {
 
   #alias(frame: Extract<Frame, { type: "alias" }>): void {
     const session = this.#byTheirSpace(frame.space);
-    if (this.#aliases.size + this.#unheardLogs.size >= limits.aliasesMax) {
+    if (this.#aliases.size + this.#ignoredLogs.size >= limits.aliasesMax) {
       return this.end(codes.tooLarge, "too many logs");
     }
     if (session === undefined) {
       if (!this.#leftTheirSpaces.has(frame.space)) {
         return this.end(codes.outOfTurn, "space number never announced");
       }
-      this.#unheardLogs.add(frame.log);
+      this.#ignoredLogs.add(frame.log);
       return;
     }
-    this.#unheardLogs.delete(frame.log);
+    this.#ignoredLogs.delete(frame.log);
     if (this.#aliases.has(frame.log)) {
       return this.end(codes.outOfTurn, "log number announced twice");
     }
@@ -551,7 +551,7 @@ export class Connection {
    * Closes any session that still uses either space number, because reusing a number abandons its
    * previous use.
    */
-  #makeWay(mySpace: number, theirSpace: number): void {
+  #closeSessionsUsing(mySpace: number, theirSpace: number): void {
     for (const before of [this.#byMySpace(mySpace), this.#byTheirSpace(theirSpace)]) {
       if (before !== undefined) this.leave(before, codes.closed, 0, "opened again");
     }
@@ -571,7 +571,7 @@ export class Connection {
     for (const [log, alias] of this.#aliases.rows) {
       if (alias.session !== session) continue;
       this.#aliases.delete(log);
-      this.#unheardLogs.add(log);
+      this.#ignoredLogs.add(log);
     }
   }
 
@@ -580,7 +580,7 @@ export class Connection {
   }
 
   /** Handles a pong. Unknown tokens are ignored. */
-  #read(token: number): void {
+  #onPong(token: number): void {
     const done = this.#probes.get(token);
     this.#probes.delete(token);
     done?.();

@@ -50,16 +50,16 @@ export interface DivergenceOptions {
  */
 const contradictionsMax = 3;
 /** The limit on hashes in one reply, which is the length of a run. */
-const hashesTold = 1_024;
+const hashesPerReplyMax = 1_024;
 
 export class Divergence {
   readonly #options: DivergenceOptions;
   /** For each log with a pending hash request, the requested sequence number. */
-  readonly #asked = new SparseMap<ReplicaId, number>();
+  readonly #hashRequests = new SparseMap<ReplicaId, number>();
   /** For each log, how many of the peer's runs failed to continue an entry that both sides have. */
   readonly #contradictions = new SparseMap<ReplicaId, number>();
   /** The number of the peer's hash requests that are being read from the store. */
-  #telling = 0;
+  #pendingHashReads = 0;
   /** The number of reported forks that are being checked against local entries. */
   #comparing = 0;
 
@@ -68,7 +68,7 @@ export class Divergence {
   }
 
   clear(): void {
-    this.#asked.clear();
+    this.#hashRequests.clear();
     this.#contradictions.clear();
   }
 
@@ -77,16 +77,16 @@ export class Divergence {
    * that entry.
    */
   diverges(replica: ReplicaId, heldTo: number): void {
-    if (this.#asked.has(replica) || this.#asked.size >= limits.wantsMax) return;
-    this.#asked.set(replica, heldTo);
+    if (this.#hashRequests.has(replica) || this.#hashRequests.size >= limits.wantsMax) return;
+    this.#hashRequests.set(replica, heldTo);
     const { mySpace: space, send } = this.#options;
     send({ type: "want", space, replica, first: heldTo, last: heldTo, form: "hashes" });
   }
 
   onHashes({ replica, first, hashes }: Of<"hashes">): void {
-    const asked = this.#asked.get(replica);
+    const asked = this.#hashRequests.get(replica);
     if (asked === undefined || asked !== first) return;
-    this.#asked.delete(replica);
+    this.#hashRequests.delete(replica);
     const ours = this.#options.holdings.head(replica);
     const theirs = hashes[0];
     if (theirs === undefined || ours === undefined || ours.to !== first) {
@@ -105,7 +105,7 @@ export class Divergence {
     const times = (this.#contradictions.get(replica) ?? 0) + 1;
     this.#contradictions.set(replica, times);
     // A log with known branches is suspended until both sides list it again.
-    if (hasForked(ours)) this.#setAside(replica);
+    if (hasForked(ours)) this.#suspend(replica);
     else if (times < contradictionsMax) compare();
     else onWrong(replica);
   }
@@ -113,13 +113,13 @@ export class Divergence {
   /** Replies to the peer's request for hashes. */
   tell({ replica, first, last }: Of<"want">): void {
     const { mySpace: space, effects, hashes, isClosed, send, onTooMany } = this.#options;
-    if (this.#telling >= limits.wantsMax) return onTooMany();
-    this.#telling++;
+    if (this.#pendingHashReads >= limits.wantsMax) return onTooMany();
+    this.#pendingHashReads++;
     const tell = (found: readonly Uint8Array[]): void => {
-      this.#telling--;
+      this.#pendingHashReads--;
       if (!isClosed()) send({ type: "hashes", space, replica, first, hashes: found });
     };
-    const end = Math.min(last, first + hashesTold - 1);
+    const end = Math.min(last, first + hashesPerReplyMax - 1);
     // If the read fails, reply with no hashes. The peer then compares again.
     effects.start(hashes(replica, first, end), tell, () => tell([]));
   }
@@ -131,7 +131,7 @@ export class Divergence {
   forked(replica: ReplicaId, seq: number, theirHash: Uint8Array): void {
     const { mySpace: space, cursors, holdings, send, onFork } = this.#options;
     if (cursors.of(replica).forked) return;
-    this.#setAside(replica);
+    this.#suspend(replica);
     const ours = holdings.head(replica);
     if (ours !== undefined) send({ type: "fork", space, replica, seq: ours.to, hash: ours.hash });
     onFork(replica, seq, theirHash);
@@ -140,7 +140,7 @@ export class Divergence {
   /** Called when the peer's log continues along a branch that is stored here as a separate log. */
   isOfBranch(replica: ReplicaId, { seq, hash }: Branch): void {
     if (this.#options.cursors.of(replica).forked) return;
-    this.#setAside(replica);
+    this.#suspend(replica);
     this.#options.send({ type: "fork", space: this.#options.mySpace, replica, seq, hash });
   }
 
@@ -149,7 +149,7 @@ export class Divergence {
     const { cursors, effects, hashes, holdings, isClosed, onFork } = this.#options;
     const cursor = cursors.of(replica);
     const theirs = hash.slice();
-    this.#setAside(replica);
+    this.#suspend(replica);
     onFork(replica, seq, theirs);
     const isHeld = holdings.head(replica) !== undefined;
     if (!isHeld || seq <= cursor.theirs || this.#comparing >= limits.wantsMax) return;
@@ -169,13 +169,13 @@ export class Divergence {
 
   /** Called when the log is split locally. */
   takenApart(replica: ReplicaId): void {
-    this.#setAside(replica);
+    this.#suspend(replica);
     // The reply to a pending request would refer to the log before the split.
-    this.#asked.delete(replica);
+    this.#hashRequests.delete(replica);
   }
 
   /** Suspends normal sync of the log in both directions, until both sides have listed it again. */
-  #setAside(replica: ReplicaId): void {
+  #suspend(replica: ReplicaId): void {
     const cursor = this.#options.cursors.of(replica);
     cursor.forked = true;
     cursor.stored = 0;

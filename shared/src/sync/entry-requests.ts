@@ -49,11 +49,11 @@ export class EntryRequests {
   #nextToAsk(session: Session, replica: ReplicaId, first: number): Session {
     const asked = this.#asked.get(replica) ?? new WeakSet();
     this.#asked.set(replica, asked);
-    const able = [...this.#exchange.sessions].filter(
+    const candidates = [...this.#exchange.sessions].filter(
       (other) => other === session || (!other.withRelay && other.mayLend(replica, first)),
     );
-    const next = able.find((other) => !asked.has(other)) ?? session;
-    if (asked.has(next)) for (const other of able) asked.delete(other);
+    const next = candidates.find((other) => !asked.has(other)) ?? session;
+    if (asked.has(next)) for (const other of candidates) asked.delete(other);
     asked.add(next);
     return next;
   }

@@ -44,15 +44,15 @@ import { Branches } from "./branches.ts";
 import { Forks, type Suspect } from "./forks.ts";
 import { Holdings } from "./holdings.ts";
 import { Intake, type IntakeHost, type IntakeOptions } from "./intake.ts";
-import { type Hole, Mending } from "./mending.ts";
+import { type Hole, LogRepair } from "./mending.ts";
 import type { BlobShelf } from "./blob-line.ts";
 import type { Listed } from "./comparison.ts";
 import type { RunSource } from "./run-source.ts";
 import { Parcel } from "./sending.ts";
-import type { InboxEnd } from "./inbox-end.ts";
+import type { InboxEnd } from "./inbox-handler.ts";
 import { Session, type SessionOwner } from "./session.ts";
 import { RegisterIntake } from "./register-intake.ts";
-import { reachingBack } from "./fork-proof.ts";
+import { extendForkProof } from "./fork-proof.ts";
 import { HeadReloader } from "./head-reloader.ts";
 import { EntryRequests } from "./entry-requests.ts";
 
@@ -152,11 +152,11 @@ export class Exchange implements SessionOwner, IntakeHost {
    * For each log, the last entry requested again because its body was erased here while a peer
    * still has it.
    */
-  readonly #hollow = new SparseMap<ReplicaId, number>();
+  readonly #erasedTo = new SparseMap<ReplicaId, number>();
   readonly #requests: EntryRequests;
   readonly #options: ExchangeOptions;
   readonly #intake: Intake;
-  readonly #mending: Mending;
+  readonly #repair: LogRepair;
   readonly #forks: Forks | undefined;
   readonly #branches: Branches;
   readonly #reloader: HeadReloader;
@@ -185,7 +185,7 @@ export class Exchange implements SessionOwner, IntakeHost {
     this.#requests = new EntryRequests(this, this.#intake);
     this.#reloader = new HeadReloader(this, this.#intake, options);
     const { store } = options;
-    this.#mending = new Mending({
+    this.#repair = new LogRepair({
       suite: options.suite,
       space: options.tag,
       holders: () => this.sessions,
@@ -193,9 +193,9 @@ export class Exchange implements SessionOwner, IntakeHost {
       repair: (run) => store.repair?.(run) ?? Promise.resolve("unfit"),
       readSpares: (replica, first, last) =>
         store.readSpares?.(replica, first, last) ?? Promise.resolve(undefined),
-      onUnlooked: (replica, hole) => this.#lookAtHole(replica, hole),
+      onUnlooked: (replica, hole) => this.#inspectHole(replica, hole),
       onHole: (replica) => options.host.onHole(replica),
-      onMended: (replica) => this.#onMended(replica),
+      onMended: (replica) => this.#onRepaired(replica),
     });
     const { suite, tag: space, effects } = options;
     const { holdings } = this;
@@ -208,7 +208,7 @@ export class Exchange implements SessionOwner, IntakeHost {
       effects,
       hashes,
       suspect: (session, replica) => this.#forks?.suspect(session, replica),
-      merge: (split) => this.#takeApart(split, undefined),
+      merge: (split) => this.#splitLog(split, undefined),
       stale: (signer) => {
         if (store.heads !== undefined) this.splitElsewhere(signer);
       },
@@ -216,7 +216,7 @@ export class Exchange implements SessionOwner, IntakeHost {
     });
     if (store.split === undefined) return;
     const split = (apart: Split, proof: VerifiedRun) => {
-      if (this.isWithheld?.(apart.replica) !== true) this.#takeApart(apart, proof);
+      if (this.isWithheld?.(apart.replica) !== true) this.#splitLog(apart, proof);
     };
     const common = (suspect: Suspect, publicKey: Uint8Array, run: Run) => {
       if (suspect instanceof Session && !suspect.isClosed) {
@@ -246,8 +246,8 @@ export class Exchange implements SessionOwner, IntakeHost {
     this.holdings.setHead(head);
     this.#intake.reset(head.replica);
     const isAwaited = [...this.sessions].some(({ isFollowing }) => isFollowing);
-    const mayLeave = isAwaited && this.#options.host.beforeLending?.() === undefined;
-    const parcel = mayLeave && newest ? new Parcel(newest, head.publicKey) : undefined;
+    const maySend = isAwaited && this.#options.host.beforeLending?.() === undefined;
+    const parcel = maySend && newest ? new Parcel(newest, head.publicKey) : undefined;
     for (const session of this.sessions) {
       if (parcel === undefined) session.offerFromStore(head.replica);
       else session.offer(parcel);
@@ -335,12 +335,12 @@ export class Exchange implements SessionOwner, IntakeHost {
 
   /** The ranges of stored but unreadable entries, by log. */
   get holes(): ReadonlyMap<ReplicaId, readonly Hole[]> {
-    return this.#mending.holes;
+    return this.#repair.holes;
   }
 
   /** Requests entries whose bodies are erased here but intact on the peer. */
   askAgain(session: Session, replica: ReplicaId, first: number, last: number): void {
-    this.#hollow.set(replica, last);
+    this.#erasedTo.set(replica, last);
     session.lend(replica, first, last);
   }
 
@@ -378,7 +378,7 @@ export class Exchange implements SessionOwner, IntakeHost {
 
   async read(replica: ReplicaId, first: number, bytesMax: number): Promise<Run | undefined> {
     const { store } = this.#options;
-    const run = await this.#mending.watch(store.read(replica, first, bytesMax));
+    const run = await this.#repair.watch(store.read(replica, first, bytesMax));
     const head = this.holdings.head(replica);
     const isMissed = run === undefined && head !== undefined && first >= head.from;
     // The database was restored from an older backup. Reload the heads, so that peers resend the
@@ -390,7 +390,7 @@ export class Exchange implements SessionOwner, IntakeHost {
   }
 
   hashes(replica: ReplicaId, first: number, last: number): Promise<readonly Uint8Array[]> {
-    return this.#mending.watch(this.#options.store.hashes(replica, first, last));
+    return this.#repair.watch(this.#options.store.hashes(replica, first, last));
   }
 
   onRun(session: Session, publicKey: Uint8Array, run: Run): void {
@@ -409,14 +409,14 @@ export class Exchange implements SessionOwner, IntakeHost {
   mendsWith(session: Session, publicKey: Uint8Array, run: Run, over?: () => void): boolean {
     const { replica } = run;
     const heldTo = this.holdings.to(replica);
-    const isHollow = run.first <= (this.#hollow.get(replica) ?? 0) && lastSeq(run) <= heldTo;
-    if (!isHollow && !this.#mending.wants(run, heldTo)) return false;
+    const isErased = run.first <= (this.#erasedTo.get(replica) ?? 0) && lastSeq(run) <= heldTo;
+    if (!isErased && !this.#repair.wants(run, heldTo)) return false;
     const mended = (isWhole: boolean): void => {
       if (isWhole) session.runMended(replica, lastSeq(run));
-      this.#afterMending(replica);
+      this.#afterRepair(replica);
       over?.();
     };
-    this.effects.start(this.#mending.mend(publicKey, run), mended, (error) => {
+    this.effects.start(this.#repair.mend(publicKey, run), mended, (error) => {
       over?.();
       this.#options.host.onStoreFailed(error);
     });
@@ -427,22 +427,22 @@ export class Exchange implements SessionOwner, IntakeHost {
    * Requests the entries that are still corrupted, and resumes any fork search that the corruption
    * blocked.
    */
-  #afterMending(replica: ReplicaId): void {
-    this.#mending.ask();
+  #afterRepair(replica: ReplicaId): void {
+    this.#repair.ask();
     for (const session of this.sessions) {
       if (session.isForked(replica)) this.#forks?.suspect(session, replica);
     }
   }
 
-  #lookAtHole(replica: ReplicaId, hole: Hole): void {
+  #inspectHole(replica: ReplicaId, hole: Hole): void {
     this.effects.start(
-      this.#mending.look(this.publicKeyOf(replica), replica, hole),
-      () => this.#afterMending(replica),
+      this.#repair.look(this.publicKeyOf(replica), replica, hole),
+      () => this.#afterRepair(replica),
       (error) => this.#options.host.onStoreFailed(error),
     );
   }
 
-  #onMended(replica: ReplicaId): void {
+  #onRepaired(replica: ReplicaId): void {
     if (this.effects.closed) return;
     this.#options.host.onMended(replica);
     for (const session of this.sessions) session.mended(replica);
@@ -461,14 +461,14 @@ export class Exchange implements SessionOwner, IntakeHost {
   }
 
   onCompared(session: Session): void {
-    this.#mending.ask();
+    this.#repair.ask();
     // Search the forks that were found before the peer's list was complete.
     for (const replica of session.forkedLogs) this.#forks?.suspect(session, replica);
     this.#options.host.onCompared(session);
   }
 
   onNotLent(session: Session): void {
-    this.#mending.ask();
+    this.#repair.ask();
     // The peer's copy may be corrupted too. Try the other peers in order, and this one last.
     const all = [...this.sessions];
     const after = all.indexOf(session) + 1;
@@ -522,18 +522,18 @@ export class Exchange implements SessionOwner, IntakeHost {
    * @param proof the run from the other branch that proves the fork. Undefined when merging a
    * branch that is stored twice.
    */
-  #takeApart(split: Split, proof: VerifiedRun | undefined): void {
+  #splitLog(split: Split, proof: VerifiedRun | undefined): void {
     const { store } = this.#options;
     this.#intake.pause(split.replica, async () => {
       if (this.isOwn(split.replica)) this.#splitting.add(split.replica);
       try {
-        const reaching = proof && (await reachingBack(this, proof));
+        const reaching = proof && (await extendForkProof(this, proof));
         const taking = store.split?.({ ...split, ...(reaching && { proof: reaching }) });
-        const off = await this.#mending.watch(taking ?? Promise.resolve(moved));
+        const off = await this.#repair.watch(taking ?? Promise.resolve(moved));
         if (this.effects.closed) return;
         if (off.kind === "moved") return this.splitElsewhere(split.branch.signer);
         this.tookApart(split.replica, off);
-        if (reaching !== undefined && off.proven !== undefined) this.#holdsProof(off, reaching);
+        if (reaching !== undefined && off.proven !== undefined) this.#onProofStored(off, reaching);
       } catch (error) {
         // Corrupted entries are already being requested, and a later comparison retries.
         if (!(error instanceof DamagedEntries)) this.#options.host.onStoreFailed(error);
@@ -558,7 +558,7 @@ export class Exchange implements SessionOwner, IntakeHost {
     this.#reloader.reload(signer);
   }
 
-  #holdsProof({ rest, proven }: LogsSplit, proof: VerifiedRun): void {
+  #onProofStored({ rest, proven }: LogsSplit, proof: VerifiedRun): void {
     if (proven === undefined || proven.to <= this.holdings.to(proof.replica)) return;
     this.holdings.setHead(proven);
     const skip = Math.max(0, (rest?.to ?? 0) + 1 - proof.first);
@@ -614,7 +614,7 @@ export class Exchange implements SessionOwner, IntakeHost {
     // A tab that gives up leadership closes all its sessions in a row, so do not retry on the
     // others.
     if (this.effects.closed) return;
-    this.#mending.ask();
+    this.#repair.ask();
     this.onNotSent(session);
   }
 

@@ -17,15 +17,15 @@ const receivedBytesMax = 3 * limits.windowBytes;
 const confirmRelayAfterMs = 1_000;
 
 /** A run that was sent but not yet acknowledged. */
-export interface Passage {
+export interface InFlightRun {
   readonly replica: ReplicaId;
   /** The sequence number of its last entry. */
   readonly seq: number;
   readonly bytes: number;
 }
 
-export class Underway {
-  #runs: Passage[] = [];
+export class InFlightRuns {
+  #runs: InFlightRun[] = [];
   #bytes = 0;
 
   get bytes(): number {
@@ -41,7 +41,7 @@ export class Underway {
   }
 
   /** @param run stored by reference, so that all sessions share one object. */
-  begin(run: Passage): void {
+  begin(run: InFlightRun): void {
     this.#runs.push(run);
     this.#bytes += run.bytes;
   }
@@ -70,22 +70,22 @@ export class Underway {
 
 /** The receiver's state: uncommitted runs and pending acknowledgements. */
 export class Received {
-  readonly #underway = new Underway();
+  readonly #inFlight = new InFlightRuns();
   /** The bytes released since the last `stored` frame was sent. */
   #freedBytes = 0;
   readonly #toConfirm = new SparseMap<ReplicaId, number>();
   #confirmAtMs = Number.POSITIVE_INFINITY;
 
   get bytes(): number {
-    return this.#underway.bytes;
+    return this.#inFlight.bytes;
   }
 
   get isEmpty(): boolean {
-    return this.#underway.isEmpty;
+    return this.#inFlight.isEmpty;
   }
 
   get logs(): Iterable<ReplicaId> {
-    return this.#underway.logs;
+    return this.#inFlight.logs;
   }
 
   /** When the pending acknowledgements must be sent. */
@@ -95,14 +95,14 @@ export class Received {
 
   /** Returns false if the peer has exceeded the window. */
   begin(replica: ReplicaId, seq: number, bytes: number): boolean {
-    if (this.#underway.bytes + bytes > receivedBytesMax) return false;
-    this.#underway.begin({ replica, seq, bytes });
+    if (this.#inFlight.bytes + bytes > receivedBytesMax) return false;
+    this.#inFlight.begin({ replica, seq, bytes });
     return true;
   }
 
   /** Removes runs from the window, whether they were stored or dropped. */
   release(replica: ReplicaId, seq: number): void {
-    this.#freedBytes += this.#underway.end(replica, seq);
+    this.#freedBytes += this.#inFlight.end(replica, seq);
   }
 
   /**
@@ -126,11 +126,14 @@ export class Received {
 
   /** Treats the uncommitted runs as never received. */
   forget(): void {
-    this.#underway.clear();
+    this.#inFlight.clear();
   }
 
   clear(): void {
-    this.#underway.clear();
+    this.#inFlight.clear();
     this.take();
   }
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { type InFlightRun as Passage, InFlightRuns as Underway };

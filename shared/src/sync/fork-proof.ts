@@ -15,13 +15,13 @@ type Logs = Pick<Exchange, "holdings" | "read" | "hashes">;
  * between, up to the size of one run. If they are unreadable or too large, they arrive later from
  * the peer.
  */
-export async function reachingBack(logs: Logs, proof: VerifiedRun): Promise<VerifiedRun> {
+export async function extendForkProof(logs: Logs, proof: VerifiedRun): Promise<VerifiedRun> {
   const { replica, first } = proof;
   const { from = first } = logs.holdings.head(replica) ?? {};
   const earliest = Math.max(from, lastSeq(proof) + 1 - limits.runEntriesMax);
   if (earliest >= first) return proof;
   try {
-    const piece = await behindHead(logs, replica, earliest, first);
+    const piece = await entriesSinceLastHead(logs, replica, earliest, first);
     if (piece === undefined) return proof;
     const entries = [...piece.entries, ...proof.entries];
     if (bodyBytes({ entries }) > limits.runBytesMax) return proof;
@@ -41,7 +41,7 @@ export async function reachingBack(logs: Logs, proof: VerifiedRun): Promise<Veri
  * Reads the entries between the last signed head before `end` and `end`, going back no further than
  * `earliest`.
  */
-async function behindHead(
+async function entriesSinceLastHead(
   logs: Logs,
   replica: ReplicaId,
   earliest: number,

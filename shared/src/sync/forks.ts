@@ -124,7 +124,7 @@ export class Forks {
     const search = this.#searches.get(replica);
     if (search?.suspect !== suspect) return;
     search.isLooking = true;
-    const verdict = await this.#judge(publicKey, run).catch((error: unknown) => {
+    const verdict = await this.#checkRun(publicKey, run).catch((error: unknown) => {
       // Local entries are corrupted. The peer's next runs repair them, and the next comparison
       // restarts the search.
       if (this.#searches.get(replica) === search) this.#searches.delete(replica);
@@ -184,7 +184,7 @@ export class Forks {
     search.suspect.lend(replica, search.seq, search.seq);
   }
 
-  async #judge(publicKey: Uint8Array, run: Run): Promise<Verdict> {
+  async #checkRun(publicKey: Uint8Array, run: Run): Promise<Verdict> {
     const { suite, space, hashes, holdings } = this.#options;
     const { replica, first } = run;
     const before = first === 1 ? [zeroHash] : await hashes(replica, first - 1, first - 1);

@@ -16,7 +16,7 @@ const version = 1;
 /**
  * Enough for the largest connection offer, with room to grow. Users sometimes paste whole pages.
  */
-const lettersMax = 16_384;
+const charactersMax = 16_384;
 
 export interface HandCode {
   readonly publicKey: Uint8Array;
@@ -37,12 +37,12 @@ export type HandCodeFault = "not a code" | "damaged" | "newer version";
 
 export function parseHandCode(text: string): HandCode | HandCodeFault {
   // Mail clients and messengers wrap long strings.
-  const pasted = text.slice(0, 4 * lettersMax).replaceAll(/\s+/g, "");
-  const letters = /skein-([\w-]+)/.exec(pasted)?.[1];
-  if (letters === undefined) return "not a code";
-  if (letters.length > lettersMax) return "damaged";
+  const pasted = text.slice(0, 4 * charactersMax).replaceAll(/\s+/g, "");
+  const encoded = /skein-([\w-]+)/.exec(pasted)?.[1];
+  if (encoded === undefined) return "not a code";
+  if (encoded.length > charactersMax) return "damaged";
   try {
-    return decodeHandCode(fromBase64Url(letters));
+    return decodeHandCode(fromBase64Url(encoded));
   } catch (error) {
     if (error instanceof Malformed) return "damaged";
     throw error;

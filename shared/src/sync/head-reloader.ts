@@ -30,13 +30,13 @@ export class HeadReloader {
       return;
     }
     this.#rereading.set(signer, "once");
-    const over = (): void => {
+    const finish = (): void => {
       const again = this.#rereading.get(signer) === "again";
       this.#rereading.delete(signer);
       if (again) this.reload(signer);
     };
-    this.#exchange.effects.start(this.#reread(signer), over, (error) => {
-      over();
+    this.#exchange.effects.start(this.#reread(signer), finish, (error) => {
+      finish();
       this.#options.host.onStoreFailed(error);
     });
   }

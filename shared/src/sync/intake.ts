@@ -18,7 +18,7 @@ import { SparseSet } from "../bytes/sparse.ts";
 import type { ReplicaId, SpaceTag } from "../id/id.ts";
 import { equalBytes } from "../bytes/bytes.ts";
 import { chainHashes, checkRun, verifyHead, zeroHash } from "../log/chain.ts";
-import { type Branch, holdsItsFirst, signerOf } from "../log/branch.ts";
+import { type Branch, containsForkEntry, signerOf } from "../log/branch.ts";
 import { lastSeq, type Run } from "../log/entry.ts";
 import { type Appended, isSameHead, type VerifiedRun } from "../log/store.ts";
 import type { VerifyingSuite } from "../log/suite.ts";
@@ -109,7 +109,7 @@ export class Intake {
   /**
    * Logs that had a run rejected after it was forwarded. Their runs are now always verified first.
    */
-  readonly #doubted = new SparseSet<ReplicaId>();
+  readonly #verifyFirst = new SparseSet<ReplicaId>();
 
   constructor(options: IntakeOptions) {
     this.#options = options;
@@ -166,7 +166,7 @@ export class Intake {
   reset(replica: ReplicaId): void {
     const log = this.#logs.get(replica);
     if (log !== undefined && log.to < this.#options.holdings.to(replica)) {
-      this.#goOnFromHoldings(replica, log);
+      this.#resetToStoredHead(replica, log);
     }
   }
 
@@ -176,13 +176,13 @@ export class Intake {
    */
   rewound(replica: ReplicaId): void {
     const log = this.#logs.get(replica);
-    if (log !== undefined && log.committing === 0) this.#goOnFromHoldings(replica, log);
+    if (log !== undefined && log.committing === 0) this.#resetToStoredHead(replica, log);
   }
 
   #next(replica: ReplicaId, log: LogIntake): void {
     for (;;) {
       const next = log.queue[0];
-      if (next !== undefined && this.#goesAhead(log, next)) {
+      if (next !== undefined && this.#forwardUnverified(log, next)) {
         log.queue.shift();
         continue;
       }
@@ -190,7 +190,7 @@ export class Intake {
       const { ahead } = log;
       if (ahead !== undefined) {
         const isWaitedFor = next !== undefined || log.pause !== undefined;
-        if (!isWaitedFor && !this.#isTurn(replica, log, ahead)) return;
+        if (!isWaitedFor && !this.#mayCheckNow(replica, log, ahead)) return;
         this.#checkAhead(replica, log, ahead);
         continue;
       }
@@ -220,13 +220,13 @@ export class Intake {
    * Forwards a run before its signature check if it comes from its author and continues the hash
    * chain. Returns whether it did.
    */
-  #goesAhead(log: LogIntake, arrival: Arrival): boolean {
+  #forwardUnverified(log: LogIntake, arrival: Arrival): boolean {
     const { suite, space, host, turnToCheck } = this.#options;
     const { source, run, publicKey } = arrival;
     if (turnToCheck === undefined || log.pause !== undefined || run.branch !== undefined)
       return false;
     if (log.ahead === undefined) {
-      if (log.verifying || this.#doubted.has(run.replica)) return false;
+      if (log.verifying || this.#verifyFirst.has(run.replica)) return false;
       if (!this.#isOfAuthor(log, arrival) || host.hasForked(run)) return false;
     }
     const ahead = log.ahead ?? new Ahead(arrival, log.to, log.hash);
@@ -249,7 +249,7 @@ export class Intake {
    * Whether to check the signature of the forwarded runs now. If not, `#next` is called when it is
    * time.
    */
-  #isTurn(replica: ReplicaId, log: LogIntake, ahead: Ahead): boolean {
+  #mayCheckNow(replica: ReplicaId, log: LogIntake, ahead: Ahead): boolean {
     if (ahead.isFull || ahead.turn === "come") return true;
     if (ahead.turn === "awaited") return false;
     const turn = this.#options.turnToCheck?.();
@@ -270,17 +270,17 @@ export class Intake {
     const { suite, space, host } = this.#options;
     const { run, arrivals } = ahead.take();
     const isContinued = (): boolean => log.to === run.first - 1 && log.hash === run.previous;
-    const goBack = (): void => {
+    const requeue = (): void => {
       log.ahead = undefined;
       log.queue.unshift(...arrivals, ...ahead.giveUp());
     };
-    if (!isContinued()) return goBack();
+    if (!isContinued()) return requeue();
     const checking = verifyHead(suite, space, run, run.hashes, run.publicKey);
     this.#whileVerifying(replica, log, checking, (isSigned) => {
-      if (!isContinued()) return goBack();
+      if (!isContinued()) return requeue();
       if (!isSigned || host.branchWithin(run) !== undefined) {
-        this.#doubted.add(replica);
-        return goBack();
+        this.#verifyFirst.add(replica);
+        return requeue();
       }
       if (ahead.isEmpty) log.ahead = undefined;
       this.#accept(log, run, ahead.source, true);
@@ -297,7 +297,7 @@ export class Intake {
 
   #change(replica: ReplicaId, log: LogIntake, change: () => Promise<void>): void {
     log.pause = undefined;
-    const changed = (): void => this.#goOnFromHoldings(replica, log);
+    const changed = (): void => this.#resetToStoredHead(replica, log);
     this.#whileVerifying(replica, log, change(), changed, changed);
   }
 
@@ -377,7 +377,7 @@ export class Intake {
 
   #admit(replica: ReplicaId, log: LogIntake, run: VerifiedRun, source: RunSource): void {
     const { branch, first, hashes } = run;
-    if (branch === undefined || !holdsItsFirst(branch, first, hashes)) {
+    if (branch === undefined || !containsForkEntry(branch, first, hashes)) {
       return source.runRefused(replica, log.to, "a branch without its own first entry");
     }
     const before = log.hash;
@@ -444,7 +444,7 @@ export class Intake {
       },
       (error) => {
         this.#persisting = false;
-        this.#forgetUndurable();
+        this.#discardUncommitted();
         host.onStoreFailed(error);
         if (!this.busy) host.onIdle();
       },
@@ -477,12 +477,12 @@ export class Intake {
     const log = this.#logs.get(replica);
     if (log === undefined) return;
     log.committing--;
-    if (outcome.kind !== "held") this.#goOnFromHoldings(replica, log);
+    if (outcome.kind !== "held") this.#resetToStoredHead(replica, log);
     log.queue.unshift(...log.repeats.splice(0));
     this.#next(replica, log);
   }
 
-  #goOnFromHoldings(replica: ReplicaId, log: LogIntake): void {
+  #resetToStoredHead(replica: ReplicaId, log: LogIntake): void {
     const head = this.#options.holdings.head(replica);
     log.to = head?.to ?? 0;
     log.hash = head?.hash ?? zeroHash;
@@ -490,7 +490,7 @@ export class Intake {
   }
 
   /** Discards all uncommitted state after a failed commit. The sources then compare again. */
-  #forgetUndurable(): void {
+  #discardUncommitted(): void {
     this.#generation++;
     this.#batch = [];
     this.#logs.clear();

@@ -33,7 +33,7 @@ export interface Holder {
   refresh?(): void;
 }
 
-export interface MendingOptions {
+export interface LogRepairOptions {
   readonly suite: VerifyingSuite;
   readonly space: SpaceTag;
   readonly holders: () => Iterable<Holder>;
@@ -66,7 +66,7 @@ export interface Hole {
   readonly last: number;
 }
 
-interface Known extends Hole {
+interface KnownHole extends Hole {
   readonly asked: WeakSet<Holder>;
   readonly refreshed: WeakSet<Holder>;
   /**
@@ -76,14 +76,14 @@ interface Known extends Hole {
   readonly look: "due" | "underway" | "done";
 }
 
-export class Mending {
-  readonly #options: MendingOptions;
+export class LogRepair {
+  readonly #options: LogRepairOptions;
   /** The holes of each log, least recently requested first. */
-  readonly #holes = new SparseMap<ReplicaId, readonly Known[]>();
+  readonly #holes = new SparseMap<ReplicaId, readonly KnownHole[]>();
   /** The last queued repair of each log. */
-  readonly #turns = new SparseMap<ReplicaId, Promise<unknown>>();
+  readonly #pendingRepairs = new SparseMap<ReplicaId, Promise<unknown>>();
 
-  constructor(options: MendingOptions) {
+  constructor(options: LogRepairOptions) {
     this.#options = options;
   }
 
@@ -120,7 +120,7 @@ export class Mending {
     for (const [replica, holes] of this.#holes.rows) this.#askFor(replica, holes);
   }
 
-  #askFor(replica: ReplicaId, holes: readonly Known[]): void {
+  #askFor(replica: ReplicaId, holes: readonly KnownHole[]): void {
     const holders = [...this.#options.holders()];
     if (holders.some((holder) => holder.isLending(replica))) return;
     if (holes.some(({ look }) => look === "underway")) return;
@@ -133,8 +133,8 @@ export class Mending {
         this.#holes.set(replica, [...others, { ...hole, look: "underway" }]);
         return this.#options.onUnlooked(replica, hole);
       }
-      const able = holders.filter((holder) => holder.mayLend(replica, first));
-      const next = able.find((holder) => !asked.has(holder)) ?? able[0];
+      const candidates = holders.filter((holder) => holder.mayLend(replica, first));
+      const next = candidates.find((holder) => !asked.has(holder)) ?? candidates[0];
       if (next === undefined) {
         for (const holder of holders) {
           if (!hole.refreshed.has(holder)) holder.refresh?.();
@@ -142,7 +142,7 @@ export class Mending {
         }
         continue;
       }
-      if (asked.has(next)) for (const holder of able) asked.delete(holder);
+      if (asked.has(next)) for (const holder of candidates) asked.delete(holder);
       asked.add(next);
       this.#holes.set(replica, [...holes.filter((other) => other !== hole), hole]);
       return next.lend(replica, first, last);
@@ -173,7 +173,7 @@ export class Mending {
     }
   }
 
-  #looked(replica: ReplicaId, look: Known["look"]): void {
+  #looked(replica: ReplicaId, look: KnownHole["look"]): void {
     const holes = this.#holes.get(replica)?.map((hole) => ({
       ...hole,
       look: hole.look === "underway" ? look : hole.look,
@@ -196,22 +196,22 @@ export class Mending {
    */
   mend(publicKey: Uint8Array, run: Run): Promise<boolean> {
     const { replica } = run;
-    const mending = (this.#turns.get(replica) ?? Promise.resolve()).then(() =>
-      this.#mend(publicKey, run),
+    const repairing = (this.#pendingRepairs.get(replica) ?? Promise.resolve()).then(() =>
+      this.#repair(publicKey, run),
     );
-    const turn: Promise<void> = mending.then(
-      () => this.#endTurn(replica, turn),
-      () => this.#endTurn(replica, turn),
+    const turn: Promise<void> = repairing.then(
+      () => this.#endRepair(replica, turn),
+      () => this.#endRepair(replica, turn),
     );
-    this.#turns.set(replica, turn);
-    return mending;
+    this.#pendingRepairs.set(replica, turn);
+    return repairing;
   }
 
-  #endTurn(replica: ReplicaId, turn: Promise<void>): void {
-    if (this.#turns.get(replica) === turn) this.#turns.delete(replica);
+  #endRepair(replica: ReplicaId, turn: Promise<void>): void {
+    if (this.#pendingRepairs.get(replica) === turn) this.#pendingRepairs.delete(replica);
   }
 
-  async #mend(publicKey: Uint8Array, run: Run): Promise<boolean> {
+  async #repair(publicKey: Uint8Array, run: Run): Promise<boolean> {
     const { suite, space, repair } = this.#options;
     const previous = await this.#hashBefore(run.replica, run.first);
     if (previous === undefined) return false;
@@ -219,7 +219,7 @@ export class Mending {
     if (!(await verifyHead(suite, space, run, hashes, publicKey))) return false;
     const outcome = await repair({ ...run, publicKey, previous, hashes });
     if (outcome === "unfit") return false;
-    this.#mended(run);
+    this.#onRepaired(run);
     return true;
   }
 
@@ -235,10 +235,10 @@ export class Mending {
     }
   }
 
-  #mended(run: Run): void {
+  #onRepaired(run: Run): void {
     const { replica } = run;
     const last = lastSeq(run);
-    const holes = (this.#holes.get(replica) ?? []).flatMap((hole): Known[] => {
+    const holes = (this.#holes.get(replica) ?? []).flatMap((hole): KnownHole[] => {
       if (hole.last < run.first || hole.first > last + 1) return [hole];
       // A spare copy that lacked the preceding hash may fit now.
       const look = "due";
@@ -251,3 +251,6 @@ export class Mending {
     this.#options.onMended(replica);
   }
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { LogRepair as Mending, type LogRepairOptions as MendingOptions };

@@ -14,7 +14,7 @@ import type { RegisterName, ReplicaId } from "../id/id.ts";
 import type { StoredRegister } from "../log/store.ts";
 import { limits } from "../protocol/limits.ts";
 import type { Frame, HeadRow, VersionRow } from "../protocol/messages.ts";
-import type { BranchWords } from "./branch-words.ts";
+import type { BranchAnnouncements } from "./branch-words.ts";
 import type { Cursors } from "./cursors.ts";
 import type { Session, SessionOwner } from "./session.ts";
 
@@ -22,22 +22,22 @@ export interface NewsOptions {
   readonly session: Session;
   readonly owner: SessionOwner;
   readonly cursors: Cursors;
-  readonly branches: BranchWords;
+  readonly branches: BranchAnnouncements;
 }
 
 /** How long announcements are batched. Typing produces entries more often than this. */
-const gatherMs = 250;
+const batchMs = 250;
 /**
  * The delay before contacting a relay, which usually gets the data from its author. If it did not,
  * a digest shows it the gap.
  */
-const relayPatienceMs = 3_000;
+const relayDelayMs = 3_000;
 /**
  * The delay before requesting announced data, which is usually already in flight from its author.
  * It is random, so that one device asks first.
  */
-const patienceMsMin = 300;
-const patienceMsMax = 900;
+const requestDelayMsMin = 300;
+const requestDelayMsMax = 900;
 /** The retry interval, in case the data was requested from another peer that never sends it. */
 const askAgainMs = 5_000;
 /** The limit on remembered announcements. The next comparison finds any others. */
@@ -50,10 +50,10 @@ export class News {
   /** The logs and registers that have changed since the last announcement. */
   readonly #grown = new Set<ReplicaId>();
   readonly #renewed = new Map<string, RegisterKey>();
-  #tellAtMs = Number.POSITIVE_INFINITY;
+  #announceAtMs = Number.POSITIVE_INFINITY;
   /** The announced logs and registers that were missing here at the time. */
-  readonly #lackedLogs = new Map<ReplicaId, HeadRow>();
-  readonly #lackedRegisters = new Map<string, VersionRow>();
+  readonly #missingLogs = new Map<ReplicaId, HeadRow>();
+  readonly #missingRegisters = new Map<string, VersionRow>();
   #askAtMs = Number.POSITIVE_INFINITY;
 
   constructor(options: NewsOptions) {
@@ -64,7 +64,7 @@ export class News {
   grew(replica: ReplicaId): void {
     if (this.#options.session.proven.has(replica)) return;
     this.#grown.add(replica);
-    this.#tellSoon();
+    this.#announceSoon();
   }
 
   /** Called when a newer version of another replica's register was committed. */
@@ -72,7 +72,7 @@ export class News {
     const { session } = this.#options;
     if (session.proven.has(replica)) return;
     this.#renewed.set(keyOf({ replica, name }), { replica, name });
-    this.#tellSoon();
+    this.#announceSoon();
   }
 
   /** Cancels the announcement of a register, because the peer sent the same version. */
@@ -81,8 +81,8 @@ export class News {
   }
 
   hear({ heads, versions }: Extract<Frame, { type: "news" }>): void {
-    for (const row of heads) this.#hearHead(row);
-    for (const row of versions) this.#hearVersion(row);
+    for (const row of heads) this.#onHead(row);
+    for (const row of versions) this.#onVersion(row);
   }
 
   /** Remembers listed entries that could not be requested yet because of the request limit. */
@@ -91,41 +91,41 @@ export class News {
     // A relay pushes everything, and each device its own log.
     if (session.withRelay) return;
     for (const row of rows) if (!session.proven.has(row.replica)) this.#lack(row);
-    if (this.#lackedLogs.size > 0)
-      this.#askAtMs = Math.min(this.#askAtMs, this.#nowMs() + gatherMs);
+    if (this.#missingLogs.size > 0)
+      this.#askAtMs = Math.min(this.#askAtMs, this.#nowMs() + batchMs);
   }
 
   wakeAtMs(): number {
-    return Math.min(this.#tellAtMs, this.#askAtMs);
+    return Math.min(this.#announceAtMs, this.#askAtMs);
   }
 
   tick(nowMs: number): void {
     // Until the peer's heads are known, the comparison covers everything. Announce later changes
     // after it.
     if (!this.#options.session.isFollowing) {
-      if (nowMs >= this.#tellAtMs) this.#tellAtMs = nowMs + gatherMs;
-    } else if (nowMs >= this.#tellAtMs) this.#tell();
+      if (nowMs >= this.#announceAtMs) this.#announceAtMs = nowMs + batchMs;
+    } else if (nowMs >= this.#announceAtMs) this.#announce();
     if (nowMs >= this.#askAtMs) this.#ask();
   }
 
-  #tellSoon(): void {
-    const waitMs = this.#options.session.withRelay ? relayPatienceMs : gatherMs;
-    this.#tellAtMs = Math.min(this.#tellAtMs, this.#nowMs() + waitMs);
+  #announceSoon(): void {
+    const waitMs = this.#options.session.withRelay ? relayDelayMs : batchMs;
+    this.#announceAtMs = Math.min(this.#announceAtMs, this.#nowMs() + waitMs);
   }
 
   #askSoon(): void {
     const { random } = this.#options.session.connection.env;
-    const patienceMs = patienceMsMin + random.fraction() * (patienceMsMax - patienceMsMin);
-    this.#askAtMs = Math.min(this.#askAtMs, this.#nowMs() + patienceMs);
+    const delayMs = requestDelayMsMin + random.fraction() * (requestDelayMsMax - requestDelayMsMin);
+    this.#askAtMs = Math.min(this.#askAtMs, this.#nowMs() + delayMs);
   }
 
-  #tell(): void {
-    this.#tellAtMs = Number.POSITIVE_INFINITY;
-    if (this.#options.session.withRelay) this.#tellRelay();
-    else this.#tellDevice();
+  #announce(): void {
+    this.#announceAtMs = Number.POSITIVE_INFINITY;
+    if (this.#options.session.withRelay) this.#announceToRelay();
+    else this.#announceToDevice();
   }
 
-  #tellRelay(): void {
+  #announceToRelay(): void {
     const { session, owner } = this.#options;
     const grown = [...this.#grown];
     this.#grown.clear();
@@ -137,7 +137,7 @@ export class News {
     if (grown.some((log) => owner.holdings.to(log) > session.holdsTo(log))) session.compare();
   }
 
-  #tellDevice(): void {
+  #announceToDevice(): void {
     const { owner, cursors, branches } = this.#options;
     const heads: HeadRow[] = [];
     for (const replica of this.#grown) {
@@ -157,7 +157,7 @@ export class News {
       const held = owner.holdings.register(replica, name);
       if (held !== undefined) versions.push(versionOf(held));
     }
-    if (this.#grown.size + this.#renewed.size > 0) this.#tellSoon();
+    if (this.#grown.size + this.#renewed.size > 0) this.#announceSoon();
     this.#send(heads, versions);
   }
 
@@ -167,7 +167,7 @@ export class News {
     connection.send({ type: "news", space: mySpace, heads, versions });
   }
 
-  #hearHead(row: HeadRow): void {
+  #onHead(row: HeadRow): void {
     const { session, owner, cursors } = this.#options;
     const { replica, from, to } = row;
     const cursor = cursors.of(replica);
@@ -186,19 +186,19 @@ export class News {
   }
 
   #lack(row: HeadRow): void {
-    if (this.#lackedLogs.size >= lackedMax) return;
-    this.#lackedLogs.set(row.replica, { ...row, hash: row.hash.slice() });
+    if (this.#missingLogs.size >= lackedMax) return;
+    this.#missingLogs.set(row.replica, { ...row, hash: row.hash.slice() });
   }
 
-  #hearVersion(row: VersionRow): void {
+  #onVersion(row: VersionRow): void {
     const { session, owner } = this.#options;
     const held = owner.holdings.register(row.replica, row.name);
     const key = keyOf(row);
     const order = held === undefined ? -1 : compareVersions(versionOf(held), row);
     if (order >= 0) this.#renewed.delete(key);
     if (order > 0 && held !== undefined) session.sendRegister(held);
-    if (order >= 0 || this.#lackedRegisters.size >= lackedMax) return;
-    this.#lackedRegisters.set(key, { ...row, hash8: row.hash8.slice() });
+    if (order >= 0 || this.#missingRegisters.size >= lackedMax) return;
+    this.#missingRegisters.set(key, { ...row, hash8: row.hash8.slice() });
     this.#askSoon();
   }
 
@@ -209,26 +209,26 @@ export class News {
   #ask(): void {
     const { session, owner } = this.#options;
     this.#askAtMs = Number.POSITIVE_INFINITY;
-    for (const replica of [...this.#lackedLogs.keys()]) {
+    for (const replica of [...this.#missingLogs.keys()]) {
       // The entries have arrived, or the peer has since reported a shorter log.
       const isOver = session.holdsTo(replica) <= owner.holdings.to(replica);
-      if (isOver || session.isForked(replica)) this.#lackedLogs.delete(replica);
+      if (isOver || session.isForked(replica)) this.#missingLogs.delete(replica);
     }
-    if (this.#lackedLogs.size > 0) {
-      owner.onTheyHoldMore(session, [...this.#lackedLogs.values()]);
+    if (this.#missingLogs.size > 0) {
+      owner.onTheyHoldMore(session, [...this.#missingLogs.values()]);
       // Pending requests may soon finish and make room for others.
-      const isAsking = [...this.#lackedLogs.keys()].some((log) => session.isWanting(log));
-      this.#askAtMs = this.#nowMs() + (isAsking ? gatherMs : askAgainMs);
+      const isAsking = [...this.#missingLogs.keys()].some((log) => session.isWanting(log));
+      this.#askAtMs = this.#nowMs() + (isAsking ? batchMs : askAgainMs);
     }
     const versions: VersionRow[] = [];
-    for (const [key, row] of this.#lackedRegisters) {
+    for (const [key, row] of this.#missingRegisters) {
       if (versions.length === limits.newsMax) break;
-      this.#lackedRegisters.delete(key);
+      this.#missingRegisters.delete(key);
       const held = owner.holdings.register(row.replica, row.name);
       const ours = held === undefined ? { ...row, number: 0, hash8: noHash } : versionOf(held);
       if (compareVersions(ours, row) < 0) versions.push(ours);
     }
-    if (this.#lackedRegisters.size > 0) this.#askSoon();
+    if (this.#missingRegisters.size > 0) this.#askSoon();
     this.#send([], versions);
   }
 

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { epochId, replicaId, type ReplicaId, spaceTag } from "../id/id.ts";
 import { encodeWhisper } from "../protocol/whisper.ts";
-import { PassingOn } from "./passing-on.ts";
+import { MessageForwarder } from "./passing-on.ts";
 
 const id = (byte: number): ReplicaId => replicaId(new Uint8Array(16).fill(byte));
 const [self, ana, ben, eva] = [id(1), id(2), id(3), id(4)];
@@ -27,7 +27,7 @@ function room() {
     { ...neighbour(eva), proven: new Set<ReplicaId>(), withRelay: true },
   ];
   const random = { bytes: (length: number) => new Uint8Array(length), fraction: () => 0 };
-  const passing = new PassingOn({ clock: { now: () => nowMs }, random }, self);
+  const passing = new MessageForwarder({ clock: { now: () => nowMs }, random }, self);
   const sessions = [toAna, toBen, relay];
   const take = (source: (typeof sessions)[number], bytes: Uint8Array) =>
     passing.take(sessions, source, new Uint8Array(32), bytes);

@@ -25,16 +25,16 @@ interface NewWhisper {
 }
 
 /** Connection setup takes a handful of messages, and gossip an occasional one. */
-const whispers = { atOnce: 100, perSecond: 20 };
+const addressedRate = { atOnce: 100, perSecond: 20 };
 /**
  * A moving cursor sends twenty per second. A dozen neighbours together stay below one device's
  * limit.
  */
-const whispersForAll = { atOnce: 100, perSecond: 40 };
+const broadcastRate = { atOnce: 100, perSecond: 40 };
 /** With this few peers, redundant forwarding costs almost nothing. */
 const fewOthers = 3;
 
-export class PassingOn {
+export class MessageForwarder {
   readonly #env: Env;
   readonly #self: ReplicaId;
   readonly #allowances = new WeakMap<Neighbour, Allowance>();
@@ -62,7 +62,7 @@ export class PassingOn {
     if (!source.proven.has(from)) return true;
     for (const session of sessions) {
       if (session === source || !session.proven.has(to)) continue;
-      if (this.#mayPass(source)) session.sendWhisper(publicKey, whisper);
+      if (this.#mayForward(source)) session.sendWhisper(publicKey, whisper);
     }
     return true;
   }
@@ -81,8 +81,7 @@ export class PassingOn {
     const all = [...sessions];
     if (all.some(({ withRelay }) => withRelay)) return;
     if (all.length >= hereCount && hereCount > fewOthers) return;
-    const allowance =
-      this.#allowancesForAll.get(source) ?? new Allowance(this.#env, whispersForAll);
+    const allowance = this.#allowancesForAll.get(source) ?? new Allowance(this.#env, broadcastRate);
     this.#allowancesForAll.set(source, allowance);
     if (allowance.take() === 0) return;
     for (const session of all) {
@@ -90,9 +89,12 @@ export class PassingOn {
     }
   }
 
-  #mayPass(source: Neighbour): boolean {
-    const allowance = this.#allowances.get(source) ?? new Allowance(this.#env, whispers);
+  #mayForward(source: Neighbour): boolean {
+    const allowance = this.#allowances.get(source) ?? new Allowance(this.#env, addressedRate);
     this.#allowances.set(source, allowance);
     return allowance.take() > 0;
   }
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { MessageForwarder as PassingOn };

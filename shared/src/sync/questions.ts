@@ -8,14 +8,14 @@ import type { ReplicaId } from "../id/id.ts";
 import { limits } from "../protocol/limits.ts";
 
 /** The request timeout, after which digests are compared again. */
-const againAfterMs = 10_000;
+const requestTimeoutMs = 10_000;
 /**
  * After this many invalid runs in a row, the sender must have stored them and not just forwarded
  * them.
  */
 const refusedMax = 3;
 
-export class Questions {
+export class PendingEntryRequests {
   readonly #wants = new SparseMap<
     ReplicaId,
     { readonly first: number; readonly askedAtMs: number }
@@ -51,7 +51,7 @@ export class Questions {
    */
   want(replica: ReplicaId, first: number, nowMs: number): boolean {
     const asked = this.#wants.get(replica);
-    if (asked !== undefined && asked.first >= first && nowMs < asked.askedAtMs + againAfterMs) {
+    if (asked !== undefined && asked.first >= first && nowMs < asked.askedAtMs + requestTimeoutMs) {
       return false;
     }
     if (asked === undefined && !this.mayAsk) return false;
@@ -85,9 +85,9 @@ export class Questions {
 
   wakeAtMs(): number {
     let wake = Number.POSITIVE_INFINITY;
-    for (const questions of [this.#wants, this.#borrows]) {
-      for (const { askedAtMs } of questions.rows.values()) {
-        wake = Math.min(wake, askedAtMs + againAfterMs);
+    for (const requests of [this.#wants, this.#borrows]) {
+      for (const { askedAtMs } of requests.rows.values()) {
+        wake = Math.min(wake, askedAtMs + requestTimeoutMs);
       }
     }
     return wake;
@@ -106,14 +106,17 @@ export class Questions {
 }
 
 function expired(
-  questions: SparseMap<ReplicaId, { readonly askedAtMs: number }>,
+  requests: SparseMap<ReplicaId, { readonly askedAtMs: number }>,
   nowMs: number,
 ): number {
   let count = 0;
-  for (const [replica, { askedAtMs }] of questions.rows) {
-    if (nowMs < askedAtMs + againAfterMs) continue;
-    questions.delete(replica);
+  for (const [replica, { askedAtMs }] of requests.rows) {
+    if (nowMs < askedAtMs + requestTimeoutMs) continue;
+    requests.delete(replica);
     count++;
   }
   return count;
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { PendingEntryRequests as Questions };

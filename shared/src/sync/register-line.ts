@@ -11,7 +11,7 @@ import { limits } from "../protocol/limits.ts";
 /** Sending pauses once this many bytes are unread. The last register may exceed the limit. */
 const bytesOutMax = limits.windowBytes / 4;
 
-export interface RegisterLineOptions {
+export interface RegisterSendQueueOptions {
   readonly send: (register: StoredRegister) => void;
   readonly newest: (replica: ReplicaId, name: RegisterName) => StoredRegister | undefined;
   /**
@@ -21,15 +21,15 @@ export interface RegisterLineOptions {
   readonly whenRead: (done: () => void) => () => void;
 }
 
-export class RegisterLine {
-  readonly #options: RegisterLineOptions;
+export class RegisterSendQueue {
+  readonly #options: RegisterSendQueueOptions;
   /** The bytes sent since the peer was last known to have read everything. */
   #bytesOut = 0;
-  #forget = (): void => {};
+  #cancelWait = (): void => {};
   /** The queued registers. Each appears once, however often it changes. */
   readonly #due = new SparseMap<string, Pick<StoredRegister, "replica" | "name">>();
 
-  constructor(options: RegisterLineOptions) {
+  constructor(options: RegisterSendQueueOptions) {
     this.#options = options;
   }
 
@@ -41,15 +41,16 @@ export class RegisterLine {
     }
     this.#bytesOut += register.bytes.length;
     this.#options.send(register);
-    if (this.#bytesOut >= bytesOutMax) this.#forget = this.#options.whenRead(() => this.#read());
+    if (this.#bytesOut >= bytesOutMax)
+      this.#cancelWait = this.#options.whenRead(() => this.#onRead());
   }
 
   close(): void {
     this.#due.clear();
-    this.#forget();
+    this.#cancelWait();
   }
 
-  #read(): void {
+  #onRead(): void {
     this.#bytesOut = 0;
     for (const [key, { replica, name }] of this.#due.rows) {
       if (this.#bytesOut >= bytesOutMax) return;
@@ -59,3 +60,6 @@ export class RegisterLine {
     }
   }
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { RegisterSendQueue as RegisterLine, type RegisterSendQueueOptions as RegisterLineOptions };

@@ -15,7 +15,7 @@ import type { Ending } from "./connection.ts";
  * balancer already has another. Users would notice a longer delay, and a shorter one would not
  * spread out thousands of clients.
  */
-const returnDelayMsMax = 100;
+const reconnectDelayMsMax = 100;
 const firstDelayMsMax = 500;
 const delayMsMax = 30_000;
 const minuteMs = 60_000;
@@ -23,7 +23,7 @@ const minuteMs = 60_000;
  * A connection that lasts this long resets the backoff. It is short because the relays of a cluster
  * restart in sequence. A client that is repeatedly dropped right after connecting still backs off.
  */
-const lastedMs = 1_500;
+const stableAfterMs = 1_500;
 
 export type RetryState =
   | { readonly kind: "ready" }
@@ -62,14 +62,14 @@ export class Retry {
   ended(end: Pick<Ending, "code" | "retryAfterMs" | "detail">): void {
     const { code, retryAfterMs, detail } = end;
     const now = this.#env.clock.now();
-    const hasLasted = this.#state.kind === "up" && now - this.#state.sinceMs >= lastedMs;
+    const hasLasted = this.#state.kind === "up" && now - this.#state.sinceMs >= stableAfterMs;
     if (hasLasted) this.#failures = 0;
     if (retryAfterMs === 0 && returnAfter[code] === "when something changed") {
       this.#state = { kind: "refused", code, detail };
       return;
     }
     const backoffMs = Math.min(delayMsMax, firstDelayMsMax * 2 ** Math.min(this.#failures, 16));
-    const ceiling = hasLasted ? returnDelayMsMax : backoffMs;
+    const ceiling = hasLasted ? reconnectDelayMsMax : backoffMs;
     if (!hasLasted) this.#failures++;
     const least =
       retryAfterMs > 0 ? retryAfterMs : returnAfter[code] === "after a minute" ? minuteMs : 0;

@@ -10,7 +10,7 @@ import { frameOfRun } from "../protocol/codec.ts";
 import { limits } from "../protocol/limits.ts";
 import type { LogNumber } from "./connection.ts";
 import type { Cursor, Cursors } from "./cursors.ts";
-import { flowBytes, type Passage, runFlowBytesMax, Underway } from "./flow.ts";
+import { flowBytes, type InFlightRun, runFlowBytesMax, InFlightRuns } from "./flow.ts";
 import type { Session, SessionOwner } from "./session.ts";
 
 /** A run prepared for sending. Derived data is computed once and shared by all recipients. */
@@ -19,7 +19,7 @@ export class Parcel {
   readonly publicKey: Uint8Array;
   readonly epoch: EpochId;
   /** The only part that is retained until the peer acknowledges the run. */
-  readonly passage: Passage;
+  readonly passage: InFlightRun;
   #frame: Uint8Array | undefined;
   #number: LogNumber | undefined;
 
@@ -53,7 +53,7 @@ export interface SendingOptions {
 /**
  * A range that the peer already has but requests again, for example because its copy is corrupted.
  */
-interface Lent {
+interface ResendRange {
   readonly replica: ReplicaId;
   next: number;
   readonly last: number;
@@ -69,16 +69,16 @@ export class Sending {
   readonly #owner: SessionOwner;
   readonly #cursors: Cursors;
   readonly #pushes: SendingOptions["pushes"];
-  readonly #underway = new Underway();
+  readonly #inFlight = new InFlightRuns();
   #reading = false;
   #closed = false;
   /** The logs whose read failed. They are retried at `#readAgainAtMs`. */
-  readonly #unread = new SparseSet<ReplicaId>();
+  readonly #failedReads = new SparseSet<ReplicaId>();
   #readAgainAtMs = Number.POSITIVE_INFINITY;
   /** The logs that may have unsent entries. They take turns, so that none starves. */
   readonly #behind = new SparseSet<ReplicaId>();
   /** The ranges to resend. They are short, so they go first. */
-  #lent: Lent[] = [];
+  #resends: ResendRange[] = [];
   #framesSent = 0;
 
   constructor(options: SendingOptions) {
@@ -90,7 +90,7 @@ export class Sending {
 
   /** The bytes sent but not yet acknowledged. */
   get underwayBytes(): number {
-    return this.#underway.bytes;
+    return this.#inFlight.bytes;
   }
 
   /** The number of entry frames sent. */
@@ -99,7 +99,7 @@ export class Sending {
   }
 
   get lentCount(): number {
-    return this.#lent.length;
+    return this.#resends.length;
   }
 
   wakeAtMs(): number {
@@ -109,17 +109,17 @@ export class Sending {
   tick(nowMs: number): void {
     if (nowMs < this.#readAgainAtMs) return;
     this.#readAgainAtMs = Number.POSITIVE_INFINITY;
-    for (const replica of this.#unread.items) this.#behind.add(replica);
-    this.#unread.clear();
+    for (const replica of this.#failedReads.items) this.#behind.add(replica);
+    this.#failedReads.clear();
     this.pump();
   }
 
   close(): void {
     this.#closed = true;
     this.#behind.clear();
-    this.#unread.clear();
-    this.#underway.clear();
-    this.#lent = [];
+    this.#failedReads.clear();
+    this.#inFlight.clear();
+    this.#resends = [];
   }
 
   offer(parcel: Parcel): void {
@@ -149,7 +149,7 @@ export class Sending {
   offerAll(): void {
     for (const replica of this.#owner.holdings.logs.keys()) {
       // A log that could not be read is retried by its timer.
-      if (this.#pushesLog(replica) && !this.#unread.has(replica)) this.#behind.add(replica);
+      if (this.#pushesLog(replica) && !this.#failedReads.has(replica)) this.#behind.add(replica);
     }
     this.pump();
   }
@@ -157,9 +157,9 @@ export class Sending {
   /** Queues a range that the peer already has for resending, without rewinding the log's cursor. */
   lend(replica: ReplicaId, first: number, last: number): "lending" | "too many" {
     // A new request replaces the previous one for the same log.
-    this.#lent = this.#lent.filter((lent) => lent.replica !== replica);
-    if (this.#lent.length >= limits.wantsMax) return "too many";
-    this.#lent.push({ replica, next: first, last, bytes: 0 });
+    this.#resends = this.#resends.filter((lent) => lent.replica !== replica);
+    if (this.#resends.length >= limits.wantsMax) return "too many";
+    this.#resends.push({ replica, next: first, last, bytes: 0 });
     this.pump();
     return "lending";
   }
@@ -177,18 +177,18 @@ export class Sending {
 
   /** Releases the log's entries up to `seq` from the flow-control window. */
   landed(replica: ReplicaId, seq: number): void {
-    this.#underway.end(replica, seq);
+    this.#inFlight.end(replica, seq);
   }
 
   /** Sends pending entries from the store, one read at a time, taking the logs in turn. */
   pump(): void {
     if (this.#closed || !this.#session.isFollowing || this.#reading || !this.#windowOpen()) return;
-    const lent = this.#lent[0];
-    if (lent !== undefined) return this.#sendLent(lent);
+    const lent = this.#resends[0];
+    if (lent !== undefined) return this.#resend(lent);
     for (const replica of this.#behind.items) {
       this.#behind.delete(replica);
       const cursor = this.#cursors.of(replica);
-      const { from, to, branch } = this.#owner.holdings.head(replica) ?? nothing;
+      const { from, to, branch } = this.#owner.holdings.head(replica) ?? emptyLog;
       // A stored branch can start anywhere before its fork point.
       if (branch !== undefined && from <= branch.seq) cursor.sent = Math.max(cursor.sent, from - 1);
       this.#skipSnapshotted(replica, cursor);
@@ -211,7 +211,7 @@ export class Sending {
    */
   #skipSnapshotted(replica: ReplicaId, cursor: Cursor): void {
     if (cursor.forked || cursor.sent >= cursor.theirs) return;
-    const { from } = this.#owner.holdings.head(replica) ?? nothing;
+    const { from } = this.#owner.holdings.head(replica) ?? emptyLog;
     cursor.sent = Math.max(cursor.sent, Math.min(cursor.theirs, from - 1));
   }
 
@@ -234,7 +234,7 @@ export class Sending {
     this.#reading = false;
     if (this.#closed) return;
     this.#behind.delete(replica);
-    this.#unread.add(replica);
+    this.#failedReads.add(replica);
     this.#readAgainAtMs = Math.min(
       this.#readAgainAtMs,
       this.#session.connection.env.clock.now() + readAgainMs,
@@ -243,7 +243,7 @@ export class Sending {
   }
 
   /** Resends one stored run at a time, so that it stops where the corrupted range ends. */
-  #sendLent(lent: Lent): void {
+  #resend(lent: ResendRange): void {
     const { replica, next, last } = lent;
     const sent = (run: Run | undefined): void => {
       this.#reading = false;
@@ -262,7 +262,7 @@ export class Sending {
       const isEnough = cursor.forked && lent.bytes >= limits.runBytesMax;
       // If the range is unreadable here too, the peer asks someone else.
       if (!isSent || isEnough || lent.next > last) {
-        this.#lent = this.#lent.filter((each) => each !== lent);
+        this.#resends = this.#resends.filter((each) => each !== lent);
       }
       this.pump();
     };
@@ -281,7 +281,7 @@ export class Sending {
     cursor.sent = Math.max(cursor.sent, seq);
     cursor.sentMost = Math.max(cursor.sentMost, seq);
     // The peer never acknowledges entries from another branch. It only inspects them.
-    if (!cursor.forked) this.#underway.begin(passage);
+    if (!cursor.forked) this.#inFlight.begin(passage);
     this.#session.connection.sendEncoded(parcel.frame(cursor.announced));
   }
 
@@ -294,8 +294,8 @@ export class Sending {
   /** Reserves room for the run that is being read, because it will be sent regardless. */
   #windowOpen(): boolean {
     const reservedBytes = this.#reading ? runFlowBytesMax : 0;
-    return this.#underway.bytes + reservedBytes < limits.windowBytes;
+    return this.#inFlight.bytes + reservedBytes < limits.windowBytes;
   }
 }
 
-const nothing = { from: 1, to: 0, branch: undefined } as const;
+const emptyLog = { from: 1, to: 0, branch: undefined } as const;

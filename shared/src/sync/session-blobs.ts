@@ -2,7 +2,7 @@
 import { codes } from "../protocol/codes.ts";
 import type { Frame } from "../protocol/messages.ts";
 import { BlobAnswers } from "./blob-answers.ts";
-import { type BlobAnswer, BlobLine, type BlobRequest } from "./blob-line.ts";
+import { type BlobAnswer, BlobRequestQueue, type BlobRequest } from "./blob-line.ts";
 import type { Session, SessionOwner } from "./session.ts";
 
 type Of<Type extends Frame["type"]> = Extract<Frame, { type: Type }>;
@@ -15,16 +15,16 @@ interface SessionBlobsOptions {
 
 export class SessionBlobs {
   readonly #options: SessionBlobsOptions;
-  #madeLine: BlobLine | undefined;
-  #madeAnswers: BlobAnswers | undefined;
+  #lazyRequests: BlobRequestQueue | undefined;
+  #lazyAnswers: BlobAnswers | undefined;
 
   constructor(options: SessionBlobsOptions) {
     this.#options = options;
   }
 
-  get #line(): BlobLine {
+  get #requests(): BlobRequestQueue {
     const { session } = this.#options;
-    return (this.#madeLine ??= new BlobLine({
+    return (this.#lazyRequests ??= new BlobRequestQueue({
       nowMs: () => session.connection.env.clock.now(),
       send: (request, number) => this.#askForBlob(request, number),
     }));
@@ -32,7 +32,7 @@ export class SessionBlobs {
 
   get #answers(): BlobAnswers {
     const { session, owner, mayKeep } = this.#options;
-    return (this.#madeAnswers ??= new BlobAnswers({
+    return (this.#lazyAnswers ??= new BlobAnswers({
       mySpace: session.mySpace,
       shelf: owner.shelf,
       effects: owner.effects,
@@ -45,7 +45,7 @@ export class SessionBlobs {
   }
 
   ask(request: BlobRequest): Promise<BlobAnswer> {
-    return this.#line.ask(request);
+    return this.#requests.ask(request);
   }
 
   onFrame(frame: Of<"keep" | "get" | "blob" | "lacking" | "kept">): void {
@@ -62,15 +62,15 @@ export class SessionBlobs {
   }
 
   wakeAtMs(): number {
-    return this.#madeLine?.wakeAtMs() ?? Number.POSITIVE_INFINITY;
+    return this.#lazyRequests?.wakeAtMs() ?? Number.POSITIVE_INFINITY;
   }
 
   expired(nowMs: number): boolean {
-    return this.#madeLine?.expired(nowMs) === true;
+    return this.#lazyRequests?.expired(nowMs) === true;
   }
 
   close(): void {
-    this.#madeLine?.close();
+    this.#lazyRequests?.close();
   }
 
   #askForBlob(request: BlobRequest, number: number): void {
@@ -84,7 +84,7 @@ export class SessionBlobs {
   #onBlobAnswer(frame: Of<"lacking"> | Of<"kept"> | Of<"blob">): void {
     // The transport owns the frame's buffer, so retained bytes must be copied.
     const own = frame.type === "blob" ? { ...frame, bytes: frame.bytes.slice() } : frame;
-    if (this.#madeLine?.answered(own) === true) return;
+    if (this.#lazyRequests?.answered(own) === true) return;
     this.#options.session.connection.end(codes.outOfTurn, "an answer to no question");
   }
 }

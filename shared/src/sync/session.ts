@@ -26,7 +26,7 @@ import { type Code, codeOfFault, codes } from "../protocol/codes.ts";
 import { limits } from "../protocol/limits.ts";
 import { capabilities, type Frame, type HeadRow, type Mode } from "../protocol/messages.ts";
 import type { BlobAnswer, BlobRequest, BlobsAside, BlobShelf } from "./blob-line.ts";
-import { BranchWords } from "./branch-words.ts";
+import { BranchAnnouncements } from "./branch-words.ts";
 import { Comparison, type Listed } from "./comparison.ts";
 import type { Connection, Ending, LogNumber, LogNumbers } from "./connection.ts";
 import { Cursors } from "./cursors.ts";
@@ -37,10 +37,10 @@ import type { Holdings } from "./holdings.ts";
 import type { Suspect } from "./forks.ts";
 import type { LogStart, RunSource } from "./run-source.ts";
 import { News } from "./news.ts";
-import { Questions } from "./questions.ts";
-import { RegisterLine } from "./register-line.ts";
+import { PendingEntryRequests } from "./questions.ts";
+import { RegisterSendQueue } from "./register-line.ts";
 import { type Parcel, Sending } from "./sending.ts";
-import type { InboxEnd } from "./inbox-end.ts";
+import type { InboxEnd } from "./inbox-handler.ts";
 import { SessionBlobs } from "./session-blobs.ts";
 
 type Of<Type extends Frame["type"]> = Extract<Frame, { type: Type }>;
@@ -176,21 +176,21 @@ export class Session implements RunSource, Suspect {
   readonly #owner: SessionOwner;
   readonly #mayAppend: boolean;
   readonly #isHeeded: SessionOptions["isHeeded"];
-  #hasPassedOver = false;
+  #hasDroppedEntries = false;
   reader?: LogReader | undefined;
   readonly #cursors = new Cursors();
   readonly #sending: Sending;
   readonly #received = new Received();
-  readonly #questions = new Questions();
-  readonly #branches: BranchWords;
+  readonly #requests = new PendingEntryRequests();
+  readonly #branches: BranchAnnouncements;
   readonly #comparison: Comparison;
   readonly #news: News | undefined;
   #state: "open" | "following" | "closed" = "open";
 
   readonly #blobsAside: BlobsAside | undefined;
-  #madeRegisters: RegisterLine | undefined;
-  #madeBlobs: SessionBlobs | undefined;
-  #madeDivergence: Divergence | undefined;
+  #lazyRegisters: RegisterSendQueue | undefined;
+  #lazyBlobs: SessionBlobs | undefined;
+  #lazyDivergence: Divergence | undefined;
 
   #lastEntryAtMs: number;
   /** Early comparisons left. Undefined until a fork is seen; only a split renews them. */
@@ -209,7 +209,11 @@ export class Session implements RunSource, Suspect {
     this.#isHeeded = options.isHeeded;
     this.#lastEntryAtMs = options.connection.env.clock.now();
     const { owner, pushes } = options;
-    const [session, cursors, branches] = [this, this.#cursors, new BranchWords(this, owner)];
+    const [session, cursors, branches] = [
+      this,
+      this.#cursors,
+      new BranchAnnouncements(this, owner),
+    ];
     const sending = new Sending({ session, owner, cursors, pushes });
     this.#branches = branches;
     this.#sending = sending;
@@ -222,7 +226,7 @@ export class Session implements RunSource, Suspect {
   // them.
 
   get #blobs(): SessionBlobs {
-    return (this.#madeBlobs ??= new SessionBlobs({
+    return (this.#lazyBlobs ??= new SessionBlobs({
       session: this,
       owner: this.#owner,
       mayKeep: this.#mayAppend,
@@ -233,7 +237,7 @@ export class Session implements RunSource, Suspect {
     const { connection } = this;
     const owner = this.#owner;
     this.#forkRetries ??= forkRetriesMax;
-    return (this.#madeDivergence ??= new Divergence({
+    return (this.#lazyDivergence ??= new Divergence({
       mySpace: this.mySpace,
       holdings: owner.holdings,
       cursors: this.#cursors,
@@ -246,12 +250,12 @@ export class Session implements RunSource, Suspect {
       compare: () => this.compare(),
       onFork: (replica, seq, theirHash) => owner.onFork(this, replica, seq, theirHash),
       onWrong: () => connection.end(codes.entryRefused, "chain or signature is wrong"),
-      onTooMany: () => this.#tooManyQuestions(),
+      onTooMany: () => this.#tooManyRequests(),
     }));
   }
 
-  get #registers(): RegisterLine {
-    return (this.#madeRegisters ??= new RegisterLine({
+  get #registers(): RegisterSendQueue {
+    return (this.#lazyRegisters ??= new RegisterSendQueue({
       send: ({ publicKey, bytes: register }) =>
         this.connection.send({ type: "register", space: this.mySpace, publicKey, register }),
       newest: (replica, name) => this.#owner.holdings.register(replica, name),
@@ -301,7 +305,7 @@ export class Session implements RunSource, Suspect {
 
   /** Whether entries were dropped here that the peer considers sent. */
   get hasPassedOver(): boolean {
-    return this.#hasPassedOver;
+    return this.#hasDroppedEntries;
   }
 
   /** Whether the peer accepts runs whose signatures have not been verified. */
@@ -379,7 +383,7 @@ export class Session implements RunSource, Suspect {
     return {
       sentBytes: this.#sending.underwayBytes,
       receivedBytes: this.#received.bytes,
-      wants: this.#questions.count + this.#sending.lentCount,
+      wants: this.#requests.count + this.#sending.lentCount,
       logs: this.#cursors.size,
     };
   }
@@ -474,7 +478,7 @@ export class Session implements RunSource, Suspect {
   /** Requests missing entries. At most one request per log is pending. */
   want(replica: ReplicaId, first: number, last: number): void {
     if (this.isClosed) return;
-    if (!this.#questions.want(replica, first, this.connection.env.clock.now())) return;
+    if (!this.#requests.want(replica, first, this.connection.env.clock.now())) return;
     this.#ask(replica, first, last, "entries");
   }
 
@@ -484,7 +488,7 @@ export class Session implements RunSource, Suspect {
 
   /** Whether another request may be sent without exceeding the peer's limit. */
   get mayWant(): boolean {
-    return this.isSource && this.#questions.mayAsk;
+    return this.isSource && this.#requests.mayAsk;
   }
 
   // Holder: fetching replacements for corrupted entries from the peer
@@ -498,7 +502,7 @@ export class Session implements RunSource, Suspect {
     // peer distinguishes a resend from a request for new entries.
     this.confirm();
     const last = Math.min(lastLacked, this.#theirTo(replica));
-    this.#questions.borrow(replica, last, this.connection.env.clock.now());
+    this.#requests.borrow(replica, last, this.connection.env.clock.now());
     this.#ask(replica, first, last, "entries");
   }
 
@@ -507,16 +511,16 @@ export class Session implements RunSource, Suspect {
   }
 
   isLending(replica: ReplicaId): boolean {
-    return this.#questions.isBorrowed(replica);
+    return this.#requests.isBorrowed(replica);
   }
 
   /** Called when the peer's run that ends at `seq` has replaced corrupted entries. */
   runMended(replica: ReplicaId, seq: number): void {
-    this.#questions.mended(replica, seq);
+    this.#requests.mended(replica, seq);
   }
 
   isWanting(replica: ReplicaId): boolean {
-    return this.#questions.isWanted(replica);
+    return this.#requests.isWanted(replica);
   }
 
   sendRegister(register: StoredRegister): void {
@@ -549,11 +553,11 @@ export class Session implements RunSource, Suspect {
     this.#cursors.clear();
     this.#sending.close();
     this.#received.clear();
-    this.#questions.clear();
+    this.#requests.clear();
     this.#comparison.close();
-    this.#madeRegisters?.close();
-    this.#madeBlobs?.close();
-    this.#madeDivergence?.clear();
+    this.#lazyRegisters?.close();
+    this.#lazyBlobs?.close();
+    this.#lazyDivergence?.clear();
     this.#branches.clear();
     this.theirLogNumbers.clear();
     this.reader?.onClosed();
@@ -589,8 +593,8 @@ export class Session implements RunSource, Suspect {
       this.#received.dueAtMs,
       this.#comparison.dueAtMs,
       this.#sending.wakeAtMs(),
-      this.#questions.wakeAtMs(),
-      this.#madeBlobs?.wakeAtMs() ?? Number.POSITIVE_INFINITY,
+      this.#requests.wakeAtMs(),
+      this.#lazyBlobs?.wakeAtMs() ?? Number.POSITIVE_INFINITY,
       this.#news?.wakeAtMs() ?? Number.POSITIVE_INFINITY,
       this.#compareAtMs,
     );
@@ -599,10 +603,10 @@ export class Session implements RunSource, Suspect {
   tick(now: number): void {
     if (this.isClosed) return;
     this.confirmIfDue(now);
-    if (this.#madeBlobs?.expired(now) === true) {
+    if (this.#lazyBlobs?.expired(now) === true) {
       return this.connection.end(codes.deadline, "a request for a blob was not answered");
     }
-    const unanswered = this.#questions.expire(now);
+    const unanswered = this.#requests.expire(now);
     if (unanswered.borrows > 0) this.#owner.onNotLent(this);
     if (unanswered.wants > 0) this.#owner.onNotSent?.(this);
     // After a timed-out request or a long idle period, compare again instead of guessing.
@@ -650,7 +654,7 @@ export class Session implements RunSource, Suspect {
   runRefused(replica: ReplicaId, heldTo: number, detail: string): void {
     // A relay forwards unverified runs, so ask once more. By then it has verified or dropped the
     // run.
-    const isFinal = !this.withRelay || this.#questions.isRefusedAgain(replica);
+    const isFinal = !this.withRelay || this.#requests.isRefusedAgain(replica);
     if (isFinal) this.connection.end(codes.entryRefused, detail);
     else this.runMissing(replica, heldTo + 1);
   }
@@ -701,7 +705,7 @@ export class Session implements RunSource, Suspect {
 
   #noteHeld(replica: ReplicaId, seq: number): void {
     this.#cursors.came(replica, seq);
-    this.#questions.came(replica, seq);
+    this.#requests.came(replica, seq);
     this.#received.release(replica, seq);
     this.#confirmSoon(replica, seq);
   }
@@ -780,7 +784,7 @@ export class Session implements RunSource, Suspect {
 
   runIgnored(replica: ReplicaId, seq: number): void {
     this.#received.release(replica, seq);
-    this.#questions.came(replica, seq);
+    this.#requests.came(replica, seq);
   }
 
   /** Called when the log is split locally. Both sides must list it again. */
@@ -809,7 +813,7 @@ export class Session implements RunSource, Suspect {
     if (this.isClosed) return;
     if (!this.#mayAppend) return this.leave(codes.forbidden, 0, "readers append nothing");
     if (!this.isSource) {
-      this.#hasPassedOver = true;
+      this.#hasDroppedEntries = true;
       return;
     }
     const read = runOfFrame(replica, epoch, frame);
@@ -826,7 +830,7 @@ export class Session implements RunSource, Suspect {
     cursor.theirs = Math.max(cursor.theirs, seq);
     const isRead = this.reader?.takes?.(run) === true;
     const isLookedAt = this.#owner.looksForFork(this, publicKey, run);
-    if (isLookedAt || isRead) this.#questions.mended(replica, seq);
+    if (isLookedAt || isRead) this.#requests.mended(replica, seq);
     if (cursor.forked || isLookedAt) {
       // The shared entries that reveal the fork point may be corrupted here, so use the run for
       // repair.
@@ -922,7 +926,7 @@ export class Session implements RunSource, Suspect {
     const isSearch = cursor.forked && first === last && last <= this.#owner.holdings.to(replica);
     if (last <= cursor.theirs || isSearch) {
       if (this.#sending.lend(replica, first, last) === "lending") return;
-      return this.#tooManyQuestions();
+      return this.#tooManyRequests();
     }
     // A peer on another branch is sent only positions that it also has.
     if (cursor.forked) return;
@@ -933,7 +937,7 @@ export class Session implements RunSource, Suspect {
     this.#sending.offerFromStore(replica);
   }
 
-  #tooManyQuestions(): void {
+  #tooManyRequests(): void {
     this.connection.end(codes.tooLarge, `${limits.wantsMax} questions at a time`);
   }
 }

@@ -7,7 +7,7 @@ import { newPerson } from "@skein/client/runtime/devices/beginnings.ts";
 import { draftPost } from "@skein/shared/chat/post.ts";
 import { introductionPayload } from "@skein/shared/crypto/identity.ts";
 import { beginningWith } from "@skein/shared/device/key.ts";
-import { RegisterDesk } from "@skein/shared/device/register-desk.ts";
+import { OwnRegisterStore } from "@skein/shared/device/register-desk.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import { Writer } from "@skein/shared/device/writer.ts";
 import { replicaIdOf } from "@skein/shared/log/replica-key.ts";
@@ -54,7 +54,7 @@ export async function addMember(
   const { head } = await writer.append(documents.general, () => [draft.operation]);
 
   const seen = new Map(host.vector.get()).set(replica, head.to);
-  const desk = new RegisterDesk(env, sealer);
+  const desk = new OwnRegisterStore(env, sealer);
   desk.setProfile(name);
   desk.clockMoved(seen);
   desk.markRead({ kind: "read", document: documents.general }, seen);

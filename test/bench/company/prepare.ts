@@ -1,6 +1,6 @@
 /** Builds a device in Node and copies its database into a browser. The interface takes seconds for each conversation. */
 import type { BrowserContext } from "@playwright/test";
-import { foundSpace } from "@skein/client/features/spaces/found-space.ts";
+import { createSpaceWithWelcome } from "@skein/client/features/spaces/found-space.ts";
 import { pathOf } from "@skein/client/model/places/place.ts";
 import { nodePlatform } from "@skein/client/node/node-platform.ts";
 import { type LiveApp, openApp } from "@skein/client/runtime/compose/app.ts";
@@ -50,7 +50,7 @@ async function fill(disk: MemoryDisk, origin: string, company: Company): Promise
   const kv = disk.open();
   let app = await start(disk, origin);
   await app.introduce("Ana");
-  const { space: tag } = await foundSpace(app, "Garden");
+  const { space: tag } = await createSpaceWithWelcome(app, "Garden");
   for (let count = 0; count < company.conversations;) {
     const name = `bed ${count++}`;
     await say(spaceOf(app, await app.converse(tag, { kind: "private", name, others: [] })), [

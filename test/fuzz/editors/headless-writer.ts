@@ -3,9 +3,9 @@ import { Editor, type JSONContent } from "@tiptap/core";
 import { yUndoPluginKey, yXmlFragmentToProseMirrorRootNode } from "@tiptap/y-tiptap";
 import * as Y from "yjs";
 import { newDocument, remoteOrigin } from "@skein/shared/crdt/engine/yjs-document.ts";
-import { defineNote, keepSchema, noteContent } from "@skein/shared/note/note-schema.ts";
+import { defineNote, trackSchemaVersion, noteContent } from "@skein/shared/note/note-schema.ts";
 import { noteExtensions } from "../../../client/src/features/notes/editor/extensions.ts";
-import { makePatient } from "../../../client/src/features/notes/editor/patient-schema.ts";
+import { makeSchemaTolerant } from "../../../client/src/features/notes/editor/patient-schema.ts";
 import { noteKit } from "../../../client/src/model/note/note-kit.ts";
 
 type View = Editor["view"];
@@ -24,7 +24,7 @@ export class Writer {
     defineNote(this.doc);
     if (saved) this.receive(saved);
     this.doc.clientID = client;
-    keepSchema(this.doc);
+    trackSchemaVersion(this.doc);
     const extensions = noteExtensions({ fragment: noteContent(this.doc) } as never);
     this.editor = new Editor({
       element: null,
@@ -34,7 +34,7 @@ export class Writer {
       enableInputRules: false,
       enableCoreExtensions: { delete: false },
     });
-    makePatient(this.editor.schema, () => {
+    makeSchemaTolerant(this.editor.schema, () => {
       throw new Error("the editor met something from a newer version");
     });
     mount(this.editor);

@@ -2,7 +2,7 @@ import { Megaphone, MegaphoneOff } from "lucide-react";
 import type { ChannelRow } from "../../runtime/api/chat.ts";
 import { attempt } from "../../ui/attempt.ts";
 import type { MenuEntry } from "../../ui/menu.tsx";
-import { tell } from "../../ui/notices.tsx";
+import { showNotice } from "../../ui/notices.tsx";
 import { useSpace } from "../common/app-context.ts";
 import { useMayModerate } from "../common/moderating.tsx";
 import { requireModeration } from "../../runtime/api/moderation.ts";
@@ -17,7 +17,9 @@ export function useAnnouncementEntries({
   if (!useMayModerate()) return [];
   const toggle = async (): Promise<void> => {
     await (await requireModeration(space)).setAnnouncementOnly(id, !isAnnouncementOnly);
-    tell(`${isAnnouncementOnly ? "Owners and editors" : "Only owners"} can post in #${name} now.`);
+    showNotice(
+      `${isAnnouncementOnly ? "Owners and editors" : "Only owners"} can post in #${name} now.`,
+    );
   };
   return [
     {

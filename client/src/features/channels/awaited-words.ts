@@ -4,10 +4,10 @@
  */
 import type { ConversationRow } from "../../runtime/api/chat.ts";
 import type { MemberRow } from "../../runtime/api/members.ts";
-import { namesInWords } from "../../model/text/list-words.ts";
+import { formatNames } from "../../model/text/list-words.ts";
 
 /** Returns the warning, or undefined if every invitee who is still in `members` has joined. */
-export function awaitedWords(
+export function pendingMembersWarning(
   conversations: readonly Pick<ConversationRow, "others" | "awaited">[],
   members: readonly Pick<MemberRow, "id">[],
 ): string | undefined {
@@ -22,6 +22,9 @@ export function awaitedWords(
     ),
   );
   if (awaited.size === 0) return undefined;
-  const who = namesInWords([...awaited.values()]);
+  const who = formatNames([...awaited.values()]);
   return `Some private messages have not reached ${who} yet and may be lost if you leave now.`;
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { pendingMembersWarning as awaitedWords };

@@ -2,24 +2,24 @@
 import { useState, type ReactNode } from "react";
 import type { DocumentId, MemberId, SpaceTag } from "@skein/shared/id/id.ts";
 import { foldedName } from "../../model/chat/channel-names.ts";
-import { useSpace, useWays } from "../common/app-context.ts";
+import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { Switch, TextField } from "../../ui/field.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { useObservable } from "../../ui/observable.ts";
-import { isAway } from "../common/away.ts";
+import { isArchivedOrLeft } from "../common/away.ts";
 import { MemberPicker } from "./member-picker.tsx";
 import { Form } from "../../ui/form.tsx";
 import { SubmitAction } from "../../ui/dialog-actions.tsx";
 
-interface Closes {
+interface CloseProps {
   readonly onClose: () => void;
 }
 
 const notSaved = "The channel could not be saved. Please try again.";
 
-export function NewChannelDialog({ onClose }: Closes) {
+export function NewChannelDialog({ onClose }: CloseProps) {
   const space = useSpace();
-  const { app, go } = useWays();
+  const { app, go } = useAppNavigation();
   const [isPrivate, setPrivate] = useState(false);
   const [chosen, setChosen] = useState<ReadonlySet<MemberId>>(new Set());
   const create = async (name: string, topic: string): Promise<[SpaceTag, DocumentId]> => {
@@ -60,7 +60,7 @@ export function NewChannelDialog({ onClose }: Closes) {
 export function DescribeChannelDialog({
   channel,
   onClose,
-}: Closes & { readonly channel: DocumentId }) {
+}: CloseProps & { readonly channel: DocumentId }) {
   const space = useSpace();
   const isDirect = useObservable(space.conversation)?.kind === "direct";
   // The values from when the dialog opened. Only edited fields are saved, so concurrent changes are
@@ -126,7 +126,7 @@ function ChannelForm({
           : undefined;
         if (same !== undefined) {
           return setProblem(
-            `#${same.name} already exists${isAway(same) ? ", under Archived" : ""}.`,
+            `#${same.name} already exists${isArchivedOrLeft(same) ? ", under Archived" : ""}.`,
           );
         }
         setBusy(true);

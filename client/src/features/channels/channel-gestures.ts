@@ -4,10 +4,10 @@ import { levelKey, levelValue, type NotifyLevel } from "../../model/settings/not
 import type { ChannelRow } from "../../runtime/api/chat.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import { attempt } from "../../ui/attempt.ts";
-import { tell } from "../../ui/notices.tsx";
+import { showNotice } from "../../ui/notices.tsx";
 import { useObservable } from "../../ui/observable.ts";
-import { useSpace, useWays, type Ways } from "../common/app-context.ts";
-import { bringBack } from "../common/bring-back.ts";
+import { useSpace, useAppNavigation, type AppNavigation } from "../common/app-context.ts";
+import { restoreChannel } from "../common/bring-back.ts";
 import { focusChannels } from "./focus-channels.ts";
 
 /**
@@ -33,7 +33,7 @@ export const mayMoveIn = ({ myRole, within }: Space): boolean =>
 export const isLockedFor = ({ myRole }: Space, { isAnnouncementOnly }: ChannelRow): boolean =>
   isAnnouncementOnly === true && myRole.get() !== "owner";
 
-export interface ChannelGestures {
+export interface ChannelActions {
   readonly describe: () => void;
   readonly pin: () => void;
   /** Undefined for the general channel, which cannot be archived, and for an archived channel. */
@@ -46,19 +46,19 @@ export interface ChannelGestures {
   readonly leave: (() => void) | undefined;
 }
 
-export function useChannelGestures(channel: ChannelRow, isCurrent: boolean): ChannelGestures {
+export function useChannelActions(channel: ChannelRow, isCurrent: boolean): ChannelActions {
   const space = useSpace();
   // Re-render when the role changes, because the actions depend on it.
   useObservable(space.myRole);
-  return channelGestures(useWays(), space, channel, isCurrent);
+  return channelActions(useAppNavigation(), space, channel, isCurrent);
 }
 
-export function channelGestures(
-  { app, go, show }: Ways,
+export function channelActions(
+  { app, go, show }: AppNavigation,
   space: Space,
   channel: ChannelRow,
   isCurrent: boolean,
-): ChannelGestures {
+): ChannelActions {
   const { id, name, pinned, archived, general, notify } = channel;
   const { tag, within } = space;
   const toList = () => {
@@ -67,29 +67,29 @@ export function channelGestures(
   };
   const setLevel = (level: NotifyLevel) =>
     attempt(app.setSetting(levelKey(tag, id), levelValue(level)), "That could not be saved.");
-  const put = (away: boolean) =>
-    attempt(space.archiveChannel(id, away), "The channel could not be moved. Try again.");
+  const setArchived = (isArchived: boolean) =>
+    attempt(space.archiveChannel(id, isArchived), "The channel could not be moved. Try again.");
   const mayWrite = space.myRole.get() !== "reader" && !isLockedFor(space, channel);
   const mayMove = mayMoveIn(space) && !isLockedFor(space, channel);
-  const stays = general && within === undefined;
+  const isGeneral = general && within === undefined;
   return {
     describe: () => {
       if (mayWrite) show({ kind: "channel", space: tag, channel: id });
     },
     pin: () => attempt(space.pinChannel(id, !pinned), "The channel could not be moved. Try again."),
     bringBack: () =>
-      attempt(bringBack(app, space, id), "The channel could not be restored. Try again."),
+      attempt(restoreChannel(app, space, id), "The channel could not be restored. Try again."),
     archive:
-      stays || archived || !mayMove
+      isGeneral || archived || !mayMove
         ? undefined
         : () => {
-            put(true);
+            setArchived(true);
             toList();
-            tell(
+            showNotice(
               within === undefined
                 ? `#${name} was archived for everyone.`
                 : `${name} was archived for you only.`,
-              { label: "Undo", run: () => put(false) },
+              { label: "Undo", run: () => setArchived(false) },
             );
           },
     leave:
@@ -98,10 +98,17 @@ export function channelGestures(
         : () => {
             setLevel("left");
             toList();
-            tell(`You left #${name}. You can rejoin it from Archived.`, {
+            showNotice(`You left #${name}. You can rejoin it from Archived.`, {
               label: "Undo",
               run: () => setLevel(notify),
             });
           },
   };
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export {
+  type ChannelActions as ChannelGestures,
+  channelActions as channelGestures,
+  useChannelActions as useChannelGestures,
+};

@@ -2,11 +2,11 @@
 import { BellOff, Hash, Lock, Pin, Users } from "lucide-react";
 import { memo, type ReactNode } from "react";
 import type { ChannelRow, ConversationRow } from "../../runtime/api/chat.ts";
-import { useApp, useSpace, useWays } from "../common/app-context.ts";
+import { useApp, useSpace, useAppNavigation } from "../common/app-context.ts";
 import { Avatar } from "../../ui/avatar.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { levelKey, levelOf } from "../../model/settings/notify-settings.ts";
-import { channelGestures, type ChannelTarget } from "./channel-gestures.ts";
+import { channelActions, type ChannelTarget } from "./channel-gestures.ts";
 import { ChannelOptions } from "./channel-menu.tsx";
 import { pathOf, type Place } from "../../model/places/place.ts";
 import { Unread } from "../unread/unread.tsx";
@@ -67,13 +67,13 @@ interface RowProps extends ChannelTarget, Pick<ChannelRow, "notify"> {
 }
 
 const Row = memo(function Row({ shown, conversation, notify, ...target }: RowProps): ReactNode {
-  const ways = useWays();
+  const ways = useAppNavigation();
   const { tag, id, isCurrent } = target;
   const { name, unread, wanted, pinned } = shown;
   const act = (gesture: "describe" | "archive"): void => {
     const space = ways.app.space(tag);
     const channel = space?.channels.get().find((each) => each.id === id);
-    if (space && channel) channelGestures(ways, space, channel, isCurrent)[gesture]?.();
+    if (space && channel) channelActions(ways, space, channel, isCurrent)[gesture]?.();
   };
   return (
     <li className="row">

@@ -9,7 +9,7 @@ import { Opener } from "../../ui/menu.tsx";
 import type { ChannelTarget } from "./channel-gestures.ts";
 
 /** @public */
-export { type ChannelGestures, useChannelGestures } from "./channel-gestures.ts";
+export { type ChannelActions, useChannelActions } from "./channel-gestures.ts";
 
 const ChannelPopover = later(async () => (await import("./channel-popover.tsx")).ChannelPopover);
 
@@ -47,3 +47,9 @@ export function ChannelOptions({
     </Opener>
   );
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export {
+  type ChannelActions as ChannelGestures,
+  useChannelActions as useChannelGestures,
+} from "./channel-gestures.ts";

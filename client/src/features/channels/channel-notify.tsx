@@ -8,10 +8,10 @@ import {
   levelValue,
   type NotifyLevel,
 } from "../../model/settings/notify-settings.ts";
-import { useSpace, useWays } from "../common/app-context.ts";
+import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
 import type { MenuEntry } from "../../ui/menu.tsx";
-import { tell } from "../../ui/notices.tsx";
+import { showNotice } from "../../ui/notices.tsx";
 import { partsOf } from "../../runtime/api/conversations.ts";
 
 const levels: readonly { readonly level: Exclude<NotifyLevel, "left">; readonly label: string }[] =
@@ -25,7 +25,7 @@ const icons = { all: Bell, mentions: AtSign, none: BellOff };
 
 export function useNotifyEntries({ id, notify }: ChannelRow): readonly MenuEntry[] {
   const space = useSpace();
-  const { app, show } = useWays();
+  const { app, show } = useAppNavigation();
   const choose = (level: NotifyLevel) => {
     attempt(
       Promise.all(
@@ -39,7 +39,7 @@ export function useNotifyEntries({ id, notify }: ChannelRow): readonly MenuEntry
     const isOff =
       me !== undefined && deviceNotifiesOf(app.setting(deviceKey(me.device)).get()) === "off";
     if (level !== "none" && isOff)
-      tell("Notifications are off on this device.", {
+      showNotice("Notifications are off on this device.", {
         label: "Settings",
         run: () => show({ kind: "settings", section: "notifications" }),
       });

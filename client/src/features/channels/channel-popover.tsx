@@ -20,14 +20,14 @@ import type { ChannelRow } from "../../runtime/api/chat.ts";
 import type { MenuEntry, Opened } from "../../ui/menu.tsx";
 import { useMaybeObservable, useObservable } from "../../ui/observable.ts";
 import { MenuPopover } from "../../ui/popovers.tsx";
-import { SpaceContext, useApp, useSpace, useWays } from "../common/app-context.ts";
+import { SpaceContext, useApp, useSpace, useAppNavigation } from "../common/app-context.ts";
 import { useMayPost } from "../common/moderating.tsx";
 import { markAllRead, markNewestUnread } from "../common/writing.ts";
 import {
   type ChannelTarget,
   isLockedFor,
   mayMoveIn,
-  useChannelGestures,
+  useChannelActions,
 } from "./channel-gestures.ts";
 import { useNotifyEntries } from "./channel-notify.tsx";
 import { useAnnouncementEntries } from "./announcement-entries.tsx";
@@ -55,11 +55,11 @@ function Entries({
   ...popover
 }: PopoverProps & { readonly channel: ChannelRow }): ReactNode {
   const space = useSpace();
-  const ways = useWays();
+  const ways = useAppNavigation();
   const { go, show, setSide } = ways;
   const conversation = useObservable(space.conversation);
   const { id, unread, pinned, archived } = channel;
-  const { describe, pin, archive, bringBack, leave } = useChannelGestures(channel, isCurrent);
+  const { describe, pin, archive, bringBack, leave } = useChannelActions(channel, isCurrent);
   const parts = useParts(id);
   const notify = useNotifyEntries(channel);
   const announcements = useAnnouncementEntries(channel);

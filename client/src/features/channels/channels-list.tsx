@@ -1,10 +1,10 @@
 /** The list of a space's channels, with unread counts. */
 import { Archive, Plus } from "lucide-react";
-import { useSpace, useWays } from "../common/app-context.ts";
+import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { IconButton } from "../../ui/button.tsx";
 import { useMayWrite } from "../common/may-write.ts";
 import { useObservable } from "../../ui/observable.ts";
-import { isAway } from "../common/away.ts";
+import { isArchivedOrLeft } from "../common/away.ts";
 import { ChannelItem, ConversationItem } from "./channel-item.tsx";
 import { pathOf } from "../../model/places/place.ts";
 import { Unread } from "../unread/unread.tsx";
@@ -12,10 +12,10 @@ import type { ListProps } from "../common/list-props.ts";
 
 export function ChannelsList({ place, heading = false }: ListProps) {
   const space = useSpace();
-  const { show } = useWays();
+  const { show } = useAppNavigation();
   const channels = useObservable(space.channels);
   const conversations = useObservable(space.conversations).filter((row) => !row.isDuplicate);
-  const archived = [...channels, ...conversations].filter(isAway);
+  const archived = [...channels, ...conversations].filter(isArchivedOrLeft);
   const listed = [
     ...channels.map((channel) => ({
       ...channel,
@@ -42,7 +42,7 @@ export function ChannelsList({ place, heading = false }: ListProps) {
       </div>
       <ul>
         {listed
-          .filter((each) => !isAway(each))
+          .filter((each) => !isArchivedOrLeft(each))
           .toSorted((a, b) => Number(b.pinned) - Number(a.pinned))
           .map(({ item }) => item)}
         {archived.length > 0 && (

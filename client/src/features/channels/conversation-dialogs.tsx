@@ -1,21 +1,21 @@
 /** Dialogs to start a conversation, add members to one, and leave one. */
 import { useState } from "react";
 import type { MemberId, SpaceTag } from "@skein/shared/id/id.ts";
-import { useSpace, useWays } from "../common/app-context.ts";
+import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { OfflineHostWarning } from "../common/offline-host-warning.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { useMaybeObservable, useObservable } from "../../ui/observable.ts";
-import { awaitedWords } from "./awaited-words.ts";
+import { pendingMembersWarning } from "./awaited-words.ts";
 import { focusChannels } from "./focus-channels.ts";
 import { MemberPicker } from "./member-picker.tsx";
 import { Form } from "../../ui/form.tsx";
 import { SubmitAction } from "../../ui/dialog-actions.tsx";
 import { useAction } from "../../ui/use-action.ts";
 import { useBlocked } from "../common/moderating.tsx";
-import { counted, namesInWords } from "../../model/text/list-words.ts";
+import { counted, formatNames } from "../../model/text/list-words.ts";
 
-interface Closes {
+interface CloseProps {
   readonly onClose: () => void;
 }
 
@@ -23,8 +23,8 @@ interface Closes {
 export function ConverseDialog({
   conversation,
   onClose,
-}: Closes & { readonly conversation: SpaceTag | undefined }) {
-  const { app, go } = useWays();
+}: CloseProps & { readonly conversation: SpaceTag | undefined }) {
+  const { app, go } = useAppNavigation();
   const space = useSpace();
   const [chosen, setChosen] = useState<ReadonlySet<MemberId>>(new Set());
   const known = useObservable(space.conversations).find((row) => row.space === conversation);
@@ -81,7 +81,7 @@ export function ConverseDialog({
         {notes.length > 0 && (
           <p>
             They will also see {counted(notes.length, "note")}, with history and comments:{" "}
-            <bdi>{namesInWords(titles, 20)}</bdi>.
+            <bdi>{formatNames(titles, 20)}</bdi>.
           </p>
         )}
         {failed && (
@@ -103,8 +103,8 @@ export function ConverseDialog({
 export function LeaveDialog({
   conversation,
   onClose,
-}: Closes & { readonly conversation: SpaceTag }) {
-  const { app, go } = useWays();
+}: CloseProps & { readonly conversation: SpaceTag }) {
+  const { app, go } = useAppNavigation();
   const space = useSpace();
   const listed = useObservable(space.conversations).find((each) => each.space === conversation);
   // Remember the row, because leaving removes it from the list before the dialog closes.
@@ -115,7 +115,7 @@ export function LeaveDialog({
   const noteCount = (row?.parts ?? [{ space: conversation }]).flatMap(
     (part) => app.space(part.space)?.notes.get() ?? [],
   ).length;
-  const awaited = awaitedWords(row ? [row] : [], useObservable(space.members));
+  const awaited = pendingMembersWarning(row ? [row] : [], useObservable(space.members));
   const { busy, failed, run } = useAction(async () => {
     for (const part of row?.parts ?? [{ space: conversation }]) await app.leave(part.space);
     onClose();

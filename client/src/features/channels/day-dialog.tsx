@@ -2,8 +2,8 @@
 import { useState } from "react";
 import { Input, Label, TextField } from "react-aria-components";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import { soughtMessage } from "../common/sought-message.ts";
-import { useSpace, useWays } from "../common/app-context.ts";
+import { messageJumpRequest } from "../common/sought-message.ts";
+import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { Dialog } from "../../ui/dialog.tsx";
 import { beginningOfDay, isoDay } from "../../ui/time-words.ts";
 import { Form } from "../../ui/form.tsx";
@@ -18,7 +18,7 @@ export interface DayDialogProps {
 
 export function DayDialog({ channel, atMs, onClose }: DayDialogProps) {
   const space = useSpace();
-  const { go } = useWays();
+  const { go } = useAppNavigation();
   const [today] = useState(() => isoDay(Date.now()));
   const [day, setDay] = useState(() => (atMs === undefined ? today : isoDay(atMs)));
   const beginsMs = beginningOfDay(day);
@@ -30,7 +30,7 @@ export function DayDialog({ channel, atMs, onClose }: DayDialogProps) {
           if (beginsMs === undefined) return;
           onClose();
           go({ kind: "channel", space: space.tag, channel });
-          soughtMessage.set({ channel, sinceMs: beginsMs });
+          messageJumpRequest.set({ channel, sinceMs: beginsMs });
         }}
       >
         {/* The native date input handles local formats and has a touch-friendly calendar. */}

@@ -1,6 +1,6 @@
 /** The list of the user's direct conversations in a space. */
 import { Plus } from "lucide-react";
-import { useSpace, useWays } from "../common/app-context.ts";
+import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { IconButton } from "../../ui/button.tsx";
 import { useMembers } from "../common/members.ts";
 import { useMaybeObservable, useObservable } from "../../ui/observable.ts";
@@ -12,7 +12,7 @@ const RequestList = later(async () => (await import("./request-list.tsx")).Reque
 
 export function DirectList({ place }: { readonly place: Place }) {
   const space = useSpace();
-  const { show } = useWays();
+  const { show } = useAppNavigation();
   const rows = useObservable(space.conversations).filter(
     ({ kind, archived, isDuplicate }) => kind === "direct" && !archived && !isDuplicate,
   );

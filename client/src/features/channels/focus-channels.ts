@@ -1,10 +1,10 @@
 /** Keeps the keyboard focus in the channel list when the focused channel is removed from it. */
 import { focusWhenFree } from "../../ui/focus-when-free.ts";
-import { isLedByPointer } from "../../ui/pointer.ts";
+import { wasFocusedByPointer } from "../../ui/pointer.ts";
 
 /** @param leaving an id that occurs in the link of the removed channel. */
 export function focusChannels(leaving: string): void {
-  if (isLedByPointer()) return;
+  if (wasFocusedByPointer()) return;
   // Prefer the header button. With another channel focused, a second Delete would archive that
   // channel too.
   const other = `[aria-label="Channels"] :is(.list-head button, .row-link:not([href*="${leaving}"]))`;

@@ -6,11 +6,11 @@ import { Avatar } from "../../ui/avatar.tsx";
 import { TextField } from "../../ui/field.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { findIn } from "../../model/search/palette-search.ts";
-import { toldApart } from "../../runtime/api/members.ts";
+import { disambiguatedName } from "../../runtime/api/members.ts";
 import "./member-picker.css";
 
 /** The number of members at which a search field is shown. */
-const soughtMin = 9;
+const searchThreshold = 9;
 
 export interface MemberPickerProps {
   readonly label: string;
@@ -31,7 +31,7 @@ export function MemberPicker({
   const [typed, setTyped] = useState("");
   const members = useObservable(useSpace().members)
     .filter(({ id, isMe }) => !isMe && without?.has(id) !== true)
-    .map((member) => ({ id: member.id, name: member.name, label: toldApart(member) }))
+    .map((member) => ({ id: member.id, name: member.name, label: disambiguatedName(member) }))
     .toSorted((a, b) => a.name.localeCompare(b.name));
   const toggle = (id: MemberId) => {
     const next = new Set(chosen);
@@ -43,7 +43,7 @@ export function MemberPicker({
       <p className="panel-quiet">No one else to choose yet. Invite someone to the space first.</p>
     );
   }
-  const isLong = members.length >= soughtMin;
+  const isLong = members.length >= searchThreshold;
   return (
     <fieldset className="picker">
       <legend className="field-label">{label}</legend>

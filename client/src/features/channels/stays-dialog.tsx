@@ -2,42 +2,42 @@
 import { useState } from "react";
 import { expiryDaysMax } from "@skein/shared/crdt/op/expiry.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import { daysWords } from "../common/stays-words.ts";
+import { retentionText } from "../common/stays-words.ts";
 import { useSpace } from "../common/app-context.ts";
 import { Dialog } from "../../ui/dialog.tsx";
 import { Choice, TextField } from "../../ui/field.tsx";
 import { focusWhenFree } from "../../ui/focus-when-free.ts";
-import { isLedByPointer } from "../../ui/pointer.ts";
+import { wasFocusedByPointer } from "../../ui/pointer.ts";
 import { Form, FormError } from "../../ui/form.tsx";
 import { SubmitAction } from "../../ui/dialog-actions.tsx";
 import { useParts } from "../common/use-parts.ts";
 
-const offered = [0, 1, 7, 30, 90];
-const own = "own";
+const presetDays = [0, 1, 7, 30, 90];
+const custom = "own";
 
 const forEverHint =
   "Choose a time limit to make new messages disappear for everyone. Messages already set to disappear still will.";
 const daysHint =
   "After this time, messages and their files are deleted from all devices and the relay, even if someone has not seen them. New members and devices may see only the most recent ones. Earlier messages are not affected. People can still copy a message before it disappears.";
 
-export interface StaysDialogProps {
+export interface RetentionDialogProps {
   readonly channel: DocumentId;
   readonly onClose: () => void;
 }
 
-export function StaysDialog({ channel, onClose }: StaysDialogProps) {
+export function RetentionDialog({ channel, onClose }: RetentionDialogProps) {
   const space = useSpace();
   const parts = useParts(channel);
   const [before] = useState(
     () => space.channels.get().find(({ id }) => id === channel)?.stays?.days ?? 0,
   );
   const [isFromHint] = useState(() => document.activeElement?.matches(".stays-hint") === true);
-  const [choice, setChoice] = useState(offered.includes(before) ? `${before}` : own);
+  const [choice, setChoice] = useState(presetDays.includes(before) ? `${before}` : custom);
   const [typed, setTyped] = useState(`${before || 14}`);
   const [busy, setBusy] = useState(false);
   const [problem, setProblem] = useState<string>();
-  const days = Number(choice === own ? typed.trim() : choice);
-  const isDays = Number.isInteger(days) && days <= expiryDaysMax && (days > 0 || choice !== own);
+  const days = Number(choice === custom ? typed.trim() : choice);
+  const isDays = Number.isInteger(days) && days <= expiryDaysMax && (days > 0 || choice !== custom);
   const save = () => {
     if (busy) return;
     if (!isDays) return setProblem(`Enter a whole number of days from 1 to ${expiryDaysMax}.`);
@@ -47,7 +47,7 @@ export function StaysDialog({ channel, onClose }: StaysDialogProps) {
       onClose();
       // Turning expiry off removes the button beside the composer, so the focus cannot return to
       // it.
-      if (isFromHint && days === 0 && !isLedByPointer()) {
+      if (isFromHint && days === 0 && !wasFocusedByPointer()) {
         focusWhenFree(() => document.querySelector(".composer-field"));
       }
     };
@@ -63,15 +63,15 @@ export function StaysDialog({ channel, onClose }: StaysDialogProps) {
           label="Keep new messages"
           value={choice}
           options={[
-            ...offered.map((each) => ({ value: `${each}`, label: daysWords(each) })),
-            { value: own, label: "Custom" },
+            ...presetDays.map((each) => ({ value: `${each}`, label: retentionText(each) })),
+            { value: custom, label: "Custom" },
           ]}
           onChange={(next) => {
             setChoice(next);
             setProblem(undefined);
           }}
         />
-        {choice === own && (
+        {choice === custom && (
           <TextField
             label="Days"
             value={typed}
@@ -85,9 +85,12 @@ export function StaysDialog({ channel, onClose }: StaysDialogProps) {
           />
         )}
         <p className="field-hint">{choice === "0" ? forEverHint : daysHint}</p>
-        {choice !== own && problem !== undefined && <FormError>{problem}</FormError>}
+        {choice !== custom && problem !== undefined && <FormError>{problem}</FormError>}
         <SubmitAction isBusy={busy}>Save</SubmitAction>
       </Form>
     </Dialog>
   );
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { RetentionDialog as StaysDialog, type RetentionDialogProps as StaysDialogProps };

@@ -5,15 +5,15 @@
 import { Timer } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { ChannelStays } from "@skein/shared/space/catalog-view.ts";
-import { useSpace, useWays } from "../common/app-context.ts";
+import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
 import { counted } from "../../model/text/list-words.ts";
 import { useMayPost } from "../common/moderating.tsx";
 import { useObservable, useShown } from "../../ui/observable.ts";
-import { setWords } from "../common/stays-words.ts";
+import { retentionChangeText } from "../common/stays-words.ts";
 import "./channel-stays.css";
 
-export function useStays(channel: DocumentId): ChannelStays | undefined {
+export function useChannelRetention(channel: DocumentId): ChannelStays | undefined {
   return useShown(useSpace().channels, (all) => all.find(({ id }) => id === channel)?.stays);
 }
 
@@ -21,18 +21,18 @@ export function useStays(channel: DocumentId): ChannelStays | undefined {
  * The placeholder for a missing parent message. An expired message leaves no trace, so it looks the
  * same as one that has not synced.
  */
-export function NotHere({ channel }: { readonly channel: DocumentId }) {
-  return useStays(channel) === undefined
+export function MissingMessageText({ channel }: { readonly channel: DocumentId }) {
+  return useChannelRetention(channel) === undefined
     ? "A message that is not on this device"
     : "A message that has disappeared, or is not on this device";
 }
 
-export function StaysLine({ stays: { days, setBy } }: { readonly stays: ChannelStays }) {
+export function RetentionLine({ stays: { days, setBy } }: { readonly stays: ChannelStays }) {
   const by = useObservable(useSpace().members).find(({ id }) => id === setBy);
   return (
     <p className="log-stays">
       <Timer aria-hidden />
-      <bdi>{setWords(by?.isMe === true ? "You" : by?.name || "Somebody", days)}</bdi>
+      <bdi>{retentionChangeText(by?.isMe === true ? "You" : by?.name || "Somebody", days)}</bdi>
     </p>
   );
 }
@@ -51,25 +51,33 @@ export function Disappears() {
 }
 
 /** Shows the retention period by the composer. Renders nothing if messages do not expire. */
-export function StaysHint({ channel }: { readonly channel: DocumentId }) {
-  const { show } = useWays();
+export function RetentionHint({ channel }: { readonly channel: DocumentId }) {
+  const { show } = useAppNavigation();
   const space = useSpace();
-  const days = useStays(channel)?.days ?? 0;
+  const days = useChannelRetention(channel)?.days ?? 0;
   const mayChange = useMayPost(channel);
   if (days === 0) return null;
-  const words = (
+  const label = (
     <>
       <Timer aria-hidden />
       Disappears after {counted(days, "day")}
     </>
   );
-  if (!mayChange) return <span className="stays-sign">{words}</span>;
+  if (!mayChange) return <span className="stays-sign">{label}</span>;
   return (
     <BareButton
       className="stays-sign stays-hint"
       onPress={() => show({ kind: "stays", channel, space: space.tag })}
     >
-      {words}
+      {label}
     </BareButton>
   );
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export {
+  useChannelRetention as useStays,
+  RetentionLine as StaysLine,
+  RetentionHint as StaysHint,
+  MissingMessageText as NotHere,
+};

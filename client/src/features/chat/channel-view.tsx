@@ -3,8 +3,8 @@ import { memo, useCallback, useEffect, useMemo, useState } from "react";
 import { ChevronLeft, Hash, Megaphone, Paperclip, Users } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { ChannelRow, Message, OpenChannel } from "../../runtime/api/chat.ts";
-import { bringBack } from "../common/bring-back.ts";
-import { isAway } from "../common/away.ts";
+import { restoreChannel } from "../common/bring-back.ts";
+import { isArchivedOrLeft } from "../common/away.ts";
 import { ConversationIcon } from "../channels/channel-item.tsx";
 import { ChannelMenu } from "../channels/channel-menu.tsx";
 import { BareButton } from "../../ui/bare-button.tsx";
@@ -12,22 +12,27 @@ import { useMayWrite } from "../common/may-write.ts";
 import { usePhone } from "../../ui/media.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Button, IconButton } from "../../ui/button.tsx";
-import { tell } from "../../ui/notices.tsx";
-import { useApp, useSpace, useWays } from "../common/app-context.ts";
+import { showNotice } from "../../ui/notices.tsx";
+import { useApp, useSpace, useAppNavigation } from "../common/app-context.ts";
 import { later, Meanwhile } from "../../ui/later.tsx";
 import { useLate, useObservable, useShown } from "../../ui/observable.ts";
 import { useOpen } from "../../ui/use-open.ts";
 import { bringsFiles, choose } from "./choosing.ts";
-import { StaysHint } from "./channel-stays.tsx";
+import { RetentionHint } from "./channel-stays.tsx";
 import { Composer } from "./composer.tsx";
-import { MessageList, type Sought } from "./message-list.tsx";
+import { MessageList, type MessageJump } from "./message-list.tsx";
 import { MentionContext, useMentionable } from "./message-words.tsx";
 import { openChannels } from "../common/open-channels.ts";
 import { takeAhead } from "./opened-ahead.ts";
 import { placeIn } from "../common/reading-place.ts";
-import { soughtMessage } from "../common/sought-message.ts";
-import { typingWords } from "./typing-words.ts";
-import { answerWanted, ConversingContext, turnTo, type WritingKind } from "../common/writing.ts";
+import { messageJumpRequest } from "../common/sought-message.ts";
+import { typingText } from "./typing-words.ts";
+import {
+  replyRequest,
+  ConversingContext,
+  startReplyOrEdit,
+  type WritingKind,
+} from "../common/writing.ts";
 import { useBlocked, useMayPost } from "../common/moderating.tsx";
 import { useParts } from "../common/use-parts.ts";
 import { derived } from "../../platform/observable.ts";
@@ -41,7 +46,7 @@ const DesertedLine = later(async () => (await import("./deserted-line.tsx")).Des
 
 export function ChannelView({ id }: { readonly id: DocumentId }) {
   const space = useSpace();
-  const { go, show, side, setSide } = useWays();
+  const { go, show, side, setSide } = useAppNavigation();
   const phone = usePhone();
   const mayChange = useMayPost(id);
   const channels = useObservable(space.channels);
@@ -50,7 +55,7 @@ export function ChannelView({ id }: { readonly id: DocumentId }) {
   const name = row?.name;
   const conversation = useObservable(space.conversation);
   const parts = useParts(id);
-  const open = useCallback(() => openTimeline(parts).then(whereItWasLeft), [parts]);
+  const open = useCallback(() => openTimeline(parts).then(restorePosition), [parts]);
   const channel = useOpen(open, close, () => {
     const ahead = takeAhead(id);
     if (parts.length === 1) return ahead;
@@ -63,13 +68,13 @@ export function ChannelView({ id }: { readonly id: DocumentId }) {
   const [last, setLast] = useState({ channel: opened, parts });
   if (opened !== undefined && opened !== last.channel) setLast({ channel: opened, parts });
   const openChannel = last.channel;
-  const [sought, setSought] = useState<Sought>();
-  const lead = useCallback((found: Promise<string | undefined>, nowhere: string) => {
-    const led = found.then((key) => {
-      if (key === undefined) tell(nowhere);
-      else setSought({ message: key });
+  const [jumpTarget, setJumpTarget] = useState<MessageJump>();
+  const jumpTo = useCallback((found: Promise<string | undefined>, notFoundText: string) => {
+    const jumping = found.then((key) => {
+      if (key === undefined) showNotice(notFoundText);
+      else setJumpTarget({ message: key });
     });
-    attempt(led, "Those messages could not be loaded. Try again.");
+    attempt(jumping, "Those messages could not be loaded. Try again.");
   }, []);
   // An expired message leaves no trace, so it looks the same as one that has not synced.
   const notHere =
@@ -79,9 +84,9 @@ export function ChannelView({ id }: { readonly id: DocumentId }) {
   const seek = useCallback(
     (message: string) => {
       if (openChannel === undefined) return;
-      lead(openChannel.reach(message), notHere);
+      jumpTo(openChannel.reach(message), notHere);
     },
-    [openChannel, lead, notHere],
+    [openChannel, jumpTo, notHere],
   );
   const filesOf = side?.kind === "files" ? side.channel : id;
   useEffect(() => {
@@ -94,23 +99,23 @@ export function ChannelView({ id }: { readonly id: DocumentId }) {
   useEffect(() => {
     if (isElsewhere) setSide(undefined);
   }, [isElsewhere, setSide]);
-  const wanted = useObservable(soughtMessage);
+  const wanted = useObservable(messageJumpRequest);
   useEffect(() => {
     if (openChannel === undefined || opened === undefined || wanted?.channel !== openChannel.id)
       return;
-    soughtMessage.set(undefined);
+    messageJumpRequest.set(undefined);
     if ("mayBeLate" in wanted) {
-      return lead(
+      return jumpTo(
         import("./late-message.ts").then((late) => late.reach(openChannel, wanted.message)),
         notHere,
       );
     }
     if ("message" in wanted) return seek(wanted.message);
-    lead(
+    jumpTo(
       openChannel.reachDay(wanted.sinceMs),
       "Messages from that date are not on this device yet.",
     );
-  }, [openChannel, opened, wanted, seek, lead, notHere]);
+  }, [openChannel, opened, wanted, seek, jumpTo, notHere]);
   return (
     <>
       <header className="bar">
@@ -171,7 +176,7 @@ export function ChannelView({ id }: { readonly id: DocumentId }) {
         </IconButton>
         {row !== undefined && <ChannelMenu channel={row} isCurrent />}
       </header>
-      {row !== undefined && isAway(row) && <AwayLine channel={row} />}
+      {row !== undefined && isArchivedOrLeft(row) && <ArchivedBanner channel={row} />}
       {row?.hasRestrictions === true && (
         <Meanwhile>
           <RefusedChanges key={id} channel={row} />
@@ -182,7 +187,7 @@ export function ChannelView({ id }: { readonly id: DocumentId }) {
           parts={last.parts}
           channel={openChannel}
           name={name ?? "channel"}
-          sought={sought}
+          sought={jumpTarget}
           seek={seek}
         />
       )}
@@ -212,7 +217,7 @@ function Pinned({ channel, seek }: PinnedProps) {
  * The banner of an archived or left channel. Posting stays allowed, because other members may not
  * know of the archiving yet and their messages must not be lost.
  */
-function AwayLine({ channel }: { readonly channel: ChannelRow }) {
+function ArchivedBanner({ channel }: { readonly channel: ChannelRow }) {
   const app = useApp();
   const space = useSpace();
   const mayWrite = useMayPost(channel.id);
@@ -232,7 +237,7 @@ function AwayLine({ channel }: { readonly channel: ChannelRow }) {
           size="small"
           onPress={() =>
             attempt(
-              bringBack(app, space, channel.id),
+              restoreChannel(app, space, channel.id),
               "The channel could not be restored. Try again.",
             )
           }
@@ -244,7 +249,7 @@ function AwayLine({ channel }: { readonly channel: ChannelRow }) {
   );
 }
 
-async function whereItWasLeft(channel: OpenChannel): Promise<OpenChannel> {
+async function restorePosition(channel: OpenChannel): Promise<OpenChannel> {
   const place = placeIn(channel.id);
   // If the saved position cannot be loaded, the channel opens at its default position.
   if (place !== undefined) await channel.reach(place.message).catch(() => undefined);
@@ -263,7 +268,7 @@ interface ConversationProps {
   readonly parts: readonly ChannelPart[];
   readonly channel: OpenChannel;
   readonly name: string;
-  readonly sought: Sought | undefined;
+  readonly sought: MessageJump | undefined;
   readonly seek: (message: string) => void;
 }
 
@@ -271,7 +276,7 @@ const Conversation = memo(function Conversation({
   parts,
   channel,
   name,
-  sought,
+  sought: jumpTarget,
   seek,
 }: ConversationProps) {
   const conversation = useObservable(useSpace().conversation);
@@ -283,21 +288,21 @@ const Conversation = memo(function Conversation({
   const hasComposer = mayPost && (conversation?.isDeserted !== true || edited !== undefined);
   const write = useCallback(
     (kind: WritingKind, message: string) => {
-      turnTo(channel, kind, message);
+      startReplyOrEdit(channel, kind, message);
       setAsked((count) => count + 1);
     },
     [channel],
   );
   useEffect(() => {
-    const look = () => {
-      const wanted = answerWanted.get();
+    const checkReplyRequest = () => {
+      const wanted = replyRequest.get();
       if (wanted?.channel !== channel.id) return;
-      answerWanted.set(undefined);
+      replyRequest.set(undefined);
       write("answer", wanted.name);
     };
     // A reply may have been requested before the channel was open.
-    const timer = setTimeout(look);
-    const undo = answerWanted.subscribe(look);
+    const timer = setTimeout(checkReplyRequest);
+    const undo = replyRequest.subscribe(checkReplyRequest);
     return () => {
       clearTimeout(timer);
       undo();
@@ -337,7 +342,7 @@ const Conversation = memo(function Conversation({
         >
           <MessageList
             key={parts.map(({ id }) => id).join()}
-            {...{ channel, name, conversation, sent, sought }}
+            {...{ channel, name, conversation, sent, sought: jumpTarget }}
           />
           <TypingLine channel={channel.id} parts={parts} />
           {!hasComposer && (
@@ -408,9 +413,9 @@ function TypingLine({
   return (
     <div className="typing">
       <p className="typing-names" aria-live="polite">
-        {typingWords(names)}
+        {typingText(names)}
       </p>
-      <StaysHint channel={channel} />
+      <RetentionHint channel={channel} />
     </div>
   );
 }

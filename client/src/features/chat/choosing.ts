@@ -9,7 +9,7 @@ import type { Space } from "../../runtime/api/space.ts";
 import { Cell } from "../../platform/observable.ts";
 import { attempt } from "../../ui/attempt.ts";
 import type { Work } from "../../runtime/api/work.ts";
-import { namesInWords } from "../../model/text/list-words.ts";
+import { formatNames } from "../../model/text/list-words.ts";
 import { openChannels } from "../common/open-channels.ts";
 import { beginWork } from "../common/work.ts";
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
@@ -34,9 +34,9 @@ export async function choose(
   const list = [...files];
   if (list.length === 0) return;
   const title = channelTitle(space, channel);
-  const notAttached = (left: readonly File[]): string =>
-    `Not attached in ${title}: ${namesInWords(
-      left.map(({ name }) => `“${name}”`),
+  const notAttached = (remaining: readonly File[]): string =>
+    `Not attached in ${title}: ${formatNames(
+      remaining.map(({ name }) => `“${name}”`),
       10,
     )}.`;
   const work = beginWork(app, space, notAttached(list));
@@ -52,12 +52,12 @@ export async function choose(
     });
   const chosen = chosenFor(channel, () => new Opened(opened, channel));
   chosen.keepsLocation = app.setting(photoLocationSetting).get() === "keep";
-  const left = new Set(list);
+  const remaining = new Set(list);
   const unseen: string[] = [];
   chosen.add(list, largestOf(app.setting(largestSetting).get()) * 1e6, (file, problem) => {
-    left.delete(file);
+    remaining.delete(file);
     if (problem !== undefined && !isShown(channel)) unseen.push(problem);
-    if (left.size > 0) work.update([notAttached([...left]), ...unseen].join(" "));
+    if (remaining.size > 0) work.update([notAttached([...remaining]), ...unseen].join(" "));
     else work.end(unseen.length > 0 ? `Not attached in ${title}: ${unseen.join(" ")}` : undefined);
   });
 }
@@ -105,7 +105,7 @@ export async function followChosen(space: Space, channel: DocumentId): Promise<v
     await chosenFor(channel, () => new Opened(files, channel)).bringBack();
   };
   const stop = files.onDraft.on((changed) => {
-    if (changed === channel) attempt(bringBack(), unreadableWords);
+    if (changed === channel) attempt(bringBack(), unreadableAttachmentsText);
   });
   await bringBack().catch((error: unknown) => {
     stop();
@@ -114,7 +114,7 @@ export async function followChosen(space: Space, channel: DocumentId): Promise<v
   });
 }
 
-export const unreadableWords = "Your attachments could not be read. Attach them again.";
+export const unreadableAttachmentsText = "Your attachments could not be read. Attach them again.";
 
 /**
  * Returns the pasted files, unless the user meant to paste text. Copying from a document or
@@ -122,8 +122,11 @@ export const unreadableWords = "Your attachments could not be read. Attach them 
  * HTML too, but with no plain text.
  */
 export function pastedFiles(pasted: DataTransfer): FileList | undefined {
-  const hasWords = pasted.types.includes("text/html") && pasted.getData("text/plain").trim() !== "";
-  return pasted.files.length > 0 && !hasWords ? pasted.files : undefined;
+  const hasText = pasted.types.includes("text/html") && pasted.getData("text/plain").trim() !== "";
+  return pasted.files.length > 0 && !hasText ? pasted.files : undefined;
 }
 
 export const bringsFiles = ({ types }: DataTransfer): boolean => types.includes("Files");
+
+/** @public Former names, for programs written against earlier releases. */
+export { unreadableAttachmentsText as unreadableWords };

@@ -14,14 +14,14 @@ import { Cell } from "../../platform/observable.ts";
 import { browserPlatform } from "../../runtime/compose/platform.ts";
 import type { LiveSpace } from "../../runtime/compose/space.ts";
 import { Outbox } from "../sync/outbox.tsx";
-import { SpaceContext, WaysContext } from "../common/app-context.ts";
+import { SpaceContext, AppNavigationContext } from "../common/app-context.ts";
 import { Notices } from "../../ui/notices.tsx";
 import { watchPointer } from "../../ui/pointer.ts";
 import "../../ui/theme.css";
 import "../../ui/base.css";
 import { ChannelView } from "./channel-view.tsx";
 import { choose } from "./choosing.ts";
-import { soughtMessage } from "../common/sought-message.ts";
+import { messageJumpRequest } from "../common/sought-message.ts";
 import type { FilePlace } from "../../runtime/api/files.ts";
 
 // The first of them loads most of the app, file by file.
@@ -75,13 +75,13 @@ afterEach(() => {
 async function show(channel: DocumentId | undefined, beside?: ReactNode): Promise<void> {
   const ways = { app, go: () => {}, show: () => {}, side: undefined, setSide: () => {} };
   root.render(
-    <WaysContext value={ways}>
+    <AppNavigationContext value={ways}>
       <SpaceContext value={space}>
         {channel && <ChannelView id={channel} />}
         {beside}
       </SpaceContext>
       <Notices />
-    </WaysContext>,
+    </AppNavigationContext>,
   );
   const fields = () => page.getByRole("textbox").elements().length;
   await expect.poll(fields, eventually).toBe(channel === undefined ? 0 : 1);
@@ -150,7 +150,7 @@ it("who looks elsewhere comes back to where they were reading, unless that was t
   const below = () => log().scrollHeight - log().scrollTop - log().clientHeight;
   const top = () => message("plum 20.").query()?.getBoundingClientRect().top ?? Number.NaN;
   await expect.element(message("plum 149."), eventually).toBeVisible();
-  soughtMessage.set({ channel: general, message: name });
+  messageJumpRequest.set({ channel: general, message: name });
   await expect.element(message("plum 20."), eventually).toHaveFocus();
   await still();
   const before = top();

@@ -16,7 +16,7 @@ import { BareButton } from "../../ui/bare-button.tsx";
 import { IconButton } from "../../ui/button.tsx";
 import { useGrowing } from "../../ui/growing.ts";
 import { isComposing, isPlain, isSending } from "../../ui/keys.ts";
-import { bytesInWords, bytesOverInWords } from "../../model/text/list-words.ts";
+import { formatBytes, formatBytesOverLimit } from "../../model/text/list-words.ts";
 import { Failure } from "../../ui/failure.tsx";
 import { focusWhenFree } from "../../ui/focus-when-free.ts";
 import { later, Meanwhile } from "../../ui/later.tsx";
@@ -26,7 +26,7 @@ import {
   beginRecording,
   beginSending,
   followChosen,
-  unreadableWords,
+  unreadableAttachmentsText,
   choose as chooseFiles,
   chosenIn,
   pastedFiles,
@@ -35,10 +35,15 @@ import { EmojiPanel } from "./emoji-panel.tsx";
 import { type Completion, completed, completionAt } from "../../model/chat/mentions.ts";
 import { MemberNames, nameId, pressInNames } from "./member-names.tsx";
 import { MentionContext } from "./message-words.tsx";
-import { saidNotes, spaceOfNotes, titlesOf, writtenNotes } from "../../runtime/api/note-links.ts";
+import {
+  toStoredNoteLinks,
+  spaceOfNotes,
+  titlesOf,
+  toTypedNoteLinks,
+} from "../../runtime/api/note-links.ts";
 import { mayEdit, useConversing } from "../common/writing.ts";
 import { useStrayKeys } from "./stray-keys.ts";
-import { WritingAbout } from "./writing-about.tsx";
+import { ComposerContextBar } from "./writing-about.tsx";
 import { editableText } from "../../model/chat/member-mentions.ts";
 import { linkableNotes } from "../../runtime/api/audiences.ts";
 import "./composer.css";
@@ -74,13 +79,13 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
   const { write } = useConversing();
   const draft = useObservable(channel.draft);
   const about = useObservable(channel.draftAbout);
-  const { edit: edited, answers: answered } = draft;
-  const isAbout = edited !== undefined || answered !== undefined;
+  const { edit: edited, answers: parentMessage } = draft;
+  const isAbout = edited !== undefined || parentMessage !== undefined;
   const { notes, tree } = linkableNotes(space, spaceOfNotes(app, space));
   const [before, setBefore] = useState<string>();
   // An edit started in another tab can arrive before its message has loaded.
   if (before === undefined && edited && about)
-    setBefore(writtenNotes(editableText(about, roster), notes.get(), tree.get()));
+    setBefore(toTypedNoteLinks(editableText(about, roster), notes.get(), tree.get()));
   const text = edited === undefined ? draft.text : (edited.text ?? before ?? "");
   const [completion, setCompletion] = useState<Completion>();
   const [chosen, setChosen] = useState(0);
@@ -96,15 +101,15 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
   const attached = edited === undefined ? chosenFiles : undefined;
   const hasFiles = (useMaybeObservable(attached?.all)?.length ?? 0) > 0;
   const isEmpty = text.trim() === "" && !(edited ? about?.files.length : hasFiles);
-  const take = (files: Iterable<File>) =>
+  const attachFiles = (files: Iterable<File>) =>
     attempt(chooseFiles(app, space, channel.id, files), "The file could not be read.");
-  const goOn = () => {
+  const focusField = () => {
     if (hasMouse()) field.current?.focus();
   };
 
   useEffect(() => {
     const back = app.shown.then(() => followChosen(space, channel.id));
-    attempt(back, unreadableWords);
+    attempt(back, unreadableAttachmentsText);
   }, [app, space, channel]);
 
   useStrayKeys(field);
@@ -171,9 +176,9 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
     field.current?.focus();
   };
 
-  const post = async (said: string) => {
+  const post = async (content: string) => {
     // Validate the text first, because the next step starts uploading the files.
-    const drafted = said.trim() === "" ? undefined : draftPost(said, 0);
+    const drafted = content.trim() === "" ? undefined : draftPost(content, 0);
     if (drafted?.kind === "refused") return drafted;
     setWaiting(channel.id, true);
     const end = beginSending(app, space, channel.id);
@@ -182,7 +187,7 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
       const files = await attached?.say().finally(() => setWaiting(channel.id, false));
       // A file could not be stored. The attachment list shows the error.
       if (files === undefined) return undefined;
-      result = await channel.post(said, answered, files);
+      result = await channel.post(content, parentMessage, files);
       if (result.kind === "posted") attached?.sent(files);
       return result;
     } finally {
@@ -198,13 +203,13 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
     const focused = document.activeElement;
     attached?.problem.set(undefined);
     setCompletion(undefined);
-    const said = saidNotes(text, notes.get(), tree.get());
-    const saying = edited
-      ? channel.edit(edited.message, said)
+    const content = toStoredNoteLinks(text, notes.get(), tree.get());
+    const sending = edited
+      ? channel.edit(edited.message, content)
       : hasFiles
-        ? post(said)
-        : channel.post(said, answered);
-    saying
+        ? post(content)
+        : channel.post(content, parentMessage);
+    sending
       .then((result) => {
         if (result === undefined) return;
         if (result.kind === "posted" && edited !== undefined) return leave();
@@ -213,13 +218,13 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
           const now = channel.draft.get();
           channel.changeDraft({
             text: typedAfter(text, now.text),
-            answers: now.answers === answered ? undefined : now.answers,
+            answers: now.answers === parentMessage ? undefined : now.answers,
           });
           setProblem(undefined);
           onSent();
           firstEdit(app);
         } else {
-          setProblem(problemWords(result));
+          setProblem(postErrorText(result));
         }
       })
       .catch((error: unknown) => {
@@ -274,7 +279,7 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
       )}
       {isWaiting && <WaitingForFiles />}
       {isAbout && (
-        <WritingAbout
+        <ComposerContextBar
           channel={channel.id}
           isEdit={edited !== undefined}
           message={about}
@@ -284,7 +289,11 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
       {chosenFiles && (
         <Failure what="Your attachments">
           <Meanwhile>
-            <ChosenList chosen={chosenFiles} isEditing={edited !== undefined} onRemoved={goOn} />
+            <ChosenList
+              chosen={chosenFiles}
+              isEditing={edited !== undefined}
+              onRemoved={focusField}
+            />
           </Meanwhile>
         </Failure>
       )}
@@ -308,11 +317,11 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
               hidden
               aria-label="Files to send"
               onChange={({ target }) => {
-                take(target.files ?? []);
+                attachFiles(target.files ?? []);
                 // Reset the input so that the same file can be picked again.
                 target.value = "";
                 // Focus the field, so that Enter sends instead of reopening the file picker.
-                goOn();
+                focusField();
               }}
             />
             <IconButton label="Attach files" onPress={() => picker.current?.click()}>
@@ -347,7 +356,7 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
             const files = pastedFiles(event.clipboardData);
             if (!files) return;
             event.preventDefault();
-            take(files);
+            attachFiles(files);
           }}
           onKeyDown={(event) => {
             if (isComposing(event.nativeEvent)) return;
@@ -394,7 +403,7 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
           <Meanwhile>
             <VoiceDialog
               onStarted={() => beginRecording(app, space, channel.id)}
-              onRecorded={take}
+              onRecorded={attachFiles}
               onClose={() => setRecording(false)}
             />
           </Meanwhile>
@@ -423,7 +432,7 @@ function WaitingForFiles() {
   );
 }
 
-function problemWords(result: Exclude<PostResult, { kind: "posted" }>): string {
+function postErrorText(result: Exclude<PostResult, { kind: "posted" }>): string {
   if (result.kind === "failed") {
     const { title, advice } = troubleWords(result.trouble, undefined);
     return `${title}. ${advice}`;
@@ -432,7 +441,7 @@ function problemWords(result: Exclude<PostResult, { kind: "posted" }>): string {
     case "empty":
       return "There is nothing to send.";
     case "too long":
-      return `This message is ${bytesOverInWords(result.bytes, result.bytesMax)}; the limit is ${bytesInWords(result.bytesMax)}. Send it in parts or put it in a note.`;
+      return `This message is ${formatBytesOverLimit(result.bytes, result.bytesMax)}; the limit is ${formatBytes(result.bytesMax)}. Send it in parts or put it in a note.`;
     case "not text":
       return "This message contains invalid characters. Remove them and try again.";
   }

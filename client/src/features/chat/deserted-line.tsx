@@ -1,6 +1,6 @@
 /** Takes the place of the composer in a direct conversation that everyone else has left. */
 import type { ReactNode } from "react";
-import { namesInWords } from "../../model/text/list-words.ts";
+import { formatNames } from "../../model/text/list-words.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Button } from "../../ui/button.tsx";
@@ -32,7 +32,7 @@ export function DesertedLine({ channel }: { readonly channel: DocumentId }): Rea
       </p>
       {returning.length > 0 && (
         <Button size="small" onPress={add}>
-          {`Add ${namesInWords(returning.map(({ name }) => name))} again`}
+          {`Add ${formatNames(returning.map(({ name }) => name))} again`}
         </Button>
       )}
     </div>

@@ -21,8 +21,8 @@ const tones: readonly (readonly [SkinTone, hand: string, words: string])[] = [
 
 export function Picker({ onPick }: { readonly onPick: (emoji: string) => void }) {
   const app = useApp();
-  const kept = useObservable(app.setting(toneSetting));
-  const [tone] = tones.find(([each]) => each === kept) ?? ["none"];
+  const storedTone = useObservable(app.setting(toneSetting));
+  const [tone] = tones.find(([each]) => each === storedTone) ?? ["none"];
   return (
     <EmojiPicker.Root
       className="emoji-picker"
@@ -61,12 +61,12 @@ export function Picker({ onPick }: { readonly onPick: (emoji: string) => void })
         />
       </EmojiPicker.Viewport>
       <fieldset className="emoji-tones" aria-label="Skin tone">
-        {tones.map(([each, hand, words]) => (
+        {tones.map(([each, hand, label]) => (
           <button
             key={each}
             type="button"
             className="emoji"
-            aria-label={words}
+            aria-label={label}
             aria-pressed={each === tone}
             onClick={() =>
               attempt(app.setSetting(toneSetting, each), "The skin tone could not be saved.")

@@ -20,8 +20,8 @@ export function useFocusKept(
     const keys = new Set(rows.flatMap(({ kind, key }) => (kind === "message" ? [key] : [])));
     const at = before.findIndex(({ key }) => key === active);
     if (at < 0 || keys.has(active ?? "")) return;
-    const stays = ({ key }: Row) => keys.has(key);
-    const neighbour = before.slice(0, at).findLast(stays) ?? before.slice(at).find(stays);
+    const remains = ({ key }: Row) => keys.has(key);
+    const neighbour = before.slice(0, at).findLast(remains) ?? before.slice(at).find(remains);
     if (neighbour !== undefined) onGone(neighbour.key);
   }, [rows, active, onGone]);
   // Removing the focused element fires no blur event, so `hasFocus` stays true in that case.

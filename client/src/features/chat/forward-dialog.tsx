@@ -4,8 +4,8 @@ import { plainName } from "../../model/files/file-words.ts";
 import { forward } from "../../runtime/api/forward.ts";
 import { Choice, Switch } from "../../ui/field.tsx";
 import { Form, FormError } from "../../ui/form.tsx";
-import { tell } from "../../ui/notices.tsx";
-import { useWays } from "../common/app-context.ts";
+import { showNotice } from "../../ui/notices.tsx";
+import { useAppNavigation } from "../common/app-context.ts";
 import { CopyActions, copyWarning } from "./copy-form.tsx";
 import { type Destination, destinationsIn } from "./destinations.ts";
 import { excerpt } from "./message-quote.tsx";
@@ -28,7 +28,7 @@ const problems = {
 } as const;
 
 function ForwardForm({ place, from, message, onClose }: MessageFormProps): ReactNode {
-  const { app, go } = useWays();
+  const { app, go } = useAppNavigation();
   const [destinations] = useState(() => destinationsIn(app));
   const [chosen, setChosen] = useState<Destination>();
   const [isConfirmed, setConfirmed] = useState(false);
@@ -60,7 +60,7 @@ function ForwardForm({ place, from, message, onClose }: MessageFormProps): React
     setBusy(false);
     if (result !== "posted") return setProblem(problems[result]);
     if (!signal.aborted) onClose();
-    tell(`Forwarded to ${label}.`, {
+    showNotice(`Forwarded to ${label}.`, {
       label: "View",
       run: () => go({ kind: "channel", space, channel }),
     });

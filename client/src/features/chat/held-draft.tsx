@@ -4,11 +4,11 @@ import type { Draft, OpenChannel } from "../../runtime/api/chat.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Button } from "../../ui/button.tsx";
 import { copyText } from "../../ui/clipboard.ts";
-import { tell } from "../../ui/notices.tsx";
+import { showNotice } from "../../ui/notices.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { useSpace } from "../common/app-context.ts";
 import { ChosenList } from "../files/chosen-list.tsx";
-import { chosenIn, followChosen, unreadableWords } from "./choosing.ts";
+import { chosenIn, followChosen, unreadableAttachmentsText } from "./choosing.ts";
 import "./held-draft.css";
 
 export function HeldDraft({ channel }: { readonly channel: OpenChannel }): ReactNode {
@@ -16,11 +16,11 @@ export function HeldDraft({ channel }: { readonly channel: OpenChannel }): React
   const { text, answers, edit } = useObservable(channel.draft);
   const files = useObservable(chosenIn(channel.id));
   useEffect(() => {
-    attempt(followChosen(space, channel.id), unreadableWords);
+    attempt(followChosen(space, channel.id), unreadableAttachmentsText);
   }, [space, channel]);
   const discard = (cleared: Partial<Draft>, before: Partial<Draft>): void => {
     channel.changeDraft(cleared);
-    tell("Discarded.", { label: "Undo", run: () => channel.changeDraft(before) });
+    showNotice("Discarded.", { label: "Undo", run: () => channel.changeDraft(before) });
   };
   return (
     <div className="held-drafts">
@@ -48,7 +48,7 @@ interface HeldTextProps {
 function HeldText({ label, text, onDiscard }: HeldTextProps): ReactNode {
   if (text.trim() === "") return null;
   const copy = async (): Promise<void> =>
-    tell((await copyText(text)) ? "Copied." : "The text could not be copied.");
+    showNotice((await copyText(text)) ? "Copied." : "The text could not be copied.");
   return (
     <section className="held-draft" aria-label={label}>
       <label>

@@ -5,7 +5,7 @@
 import type { Place } from "../../model/places/place.ts";
 import type { App } from "../../runtime/api/app.ts";
 import type { OpenChannel } from "../../runtime/api/chat.ts";
-import { tell } from "../../ui/notices.tsx";
+import { showNotice } from "../../ui/notices.tsx";
 
 const waitMs = 10_000;
 const pollMs = 200;
@@ -28,5 +28,5 @@ export async function goWhenOpen(
 ): Promise<void> {
   if (await poll(() => app.space(place.space)?.conversation.get())) go(place);
   else if (app.space(place.space) === undefined)
-    tell("That message is in a space or conversation that is not on this device.");
+    showNotice("That message is in a space or conversation that is not on this device.");
 }

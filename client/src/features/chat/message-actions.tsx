@@ -17,7 +17,7 @@ import {
 } from "lucide-react";
 import { bareEmoji } from "@skein/shared/crdt/op/amendment.ts";
 import type { Message, OpenChannel } from "../../runtime/api/chat.ts";
-import { useApp, useWays } from "../common/app-context.ts";
+import { useApp, useAppNavigation } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
 import { IconButton } from "../../ui/button.tsx";
@@ -48,7 +48,7 @@ export interface MessageActionsProps {
 
 export function MessageActions({ channel, message, onOpenChange }: MessageActionsProps) {
   const app = useApp();
-  const { setSide } = useWays();
+  const { setSide } = useAppNavigation();
   const { write } = useConversing();
   const mayWrite = useMayWrite();
   const frequent = frequentEmoji(useObservable(useMemo(() => emojiSetting(app), [app])));
@@ -62,7 +62,7 @@ export function MessageActions({ channel, message, onOpenChange }: MessageAction
     attempt(channel.react(message.key, emoji, !isGiven), "The reaction could not be saved.");
     attempt(rememberEmoji(app, emoji), "Your recent emoji could not be saved.");
   };
-  const mine: MenuEntry[] = [
+  const ownEntries: MenuEntry[] = [
     ...(mayPost && mayEdit(message)
       ? [
           {
@@ -88,7 +88,7 @@ export function MessageActions({ channel, message, onOpenChange }: MessageAction
       icon: <MessageSquareDot aria-hidden />,
       onAction: () => markUnread(channel, message),
     },
-    ...(mayModerate ? mine.filter(({ id }) => id === "delete") : []),
+    ...(mayModerate ? ownEntries.filter(({ id }) => id === "delete") : []),
   ];
   const pin: MenuEntry = {
     id: "pin",
@@ -97,7 +97,7 @@ export function MessageActions({ channel, message, onOpenChange }: MessageAction
     onAction: () =>
       attempt(channel.pin(message.key, !message.isPinned), "The pin could not be saved."),
   };
-  const anybodys: MenuEntry[] = [
+  const commonEntries: MenuEntry[] = [
     ...(mayPost ? [pin] : []),
     ...(message.text === ""
       ? []
@@ -155,7 +155,10 @@ export function MessageActions({ channel, message, onOpenChange }: MessageAction
         label="More actions"
         placement="bottom end"
         onOpenChange={onOpenChange}
-        groups={[anybodys, !message.isMine ? others : mayWrite && mayChange(message) ? mine : []]}
+        groups={[
+          commonEntries,
+          !message.isMine ? others : mayWrite && mayChange(message) ? ownEntries : [],
+        ]}
       >
         <IconButton label="More actions">
           <Ellipsis aria-hidden />

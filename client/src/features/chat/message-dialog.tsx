@@ -6,7 +6,7 @@ import type { Space } from "../../runtime/api/space.ts";
 import { Dialog } from "../../ui/dialog.tsx";
 import { useMaybeObservable } from "../../ui/observable.ts";
 import { useOpen } from "../../ui/use-open.ts";
-import { useWays } from "../common/app-context.ts";
+import { useAppNavigation } from "../common/app-context.ts";
 
 export interface MessageDialogProps {
   readonly place: MessagePlace;
@@ -26,7 +26,7 @@ interface Props extends MessageDialogProps {
 const close = (thread: OpenThread | undefined): void => thread?.close();
 
 export function MessageDialog({ place, onClose, title, form: MessageForm }: Props): ReactNode {
-  const from = useWays().app.space(place.space);
+  const from = useAppNavigation().app.space(place.space);
   // The thread is live, so a message that is deleted or expires meanwhile is not copied.
   const open = useCallback(
     async () => from?.openThread(place.channel, place.message),

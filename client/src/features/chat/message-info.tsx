@@ -6,24 +6,24 @@ import { useEffect, useMemo } from "react";
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
 import type { Message, MessageInfo, OpenChannel } from "../../runtime/api/chat.ts";
 import { storageCaution } from "../../runtime/api/trouble-words.ts";
-import { useApp, useSpace, useWays } from "../common/app-context.ts";
+import { useApp, useSpace, useAppNavigation } from "../common/app-context.ts";
 import { Avatar } from "../../ui/avatar.tsx";
-import { counted, namesInWords } from "../../model/text/list-words.ts";
+import { counted, formatNames } from "../../model/text/list-words.ts";
 import { pollResults, reactionsBesideVotes } from "../../model/chat/poll-results.ts";
 import { useMembers } from "../common/members.ts";
 import { useNow, useObservable } from "../../ui/observable.ts";
 import { Shape } from "../../ui/shape.tsx";
-import { byWords, momentWords, untilWords } from "../../ui/time-words.ts";
-import { wordsOrFiles } from "./message-quote.tsx";
+import { formatByTime, formatDateTime, formatTimeUntil } from "../../ui/time-words.ts";
+import { textOrFileNames } from "./message-quote.tsx";
 import { withoutNoteLinks } from "../../runtime/api/note-links.ts";
 import { openChannels } from "../common/open-channels.ts";
 import { tickOf } from "../common/tick.ts";
-import { toldApart } from "../../runtime/api/members.ts";
+import { disambiguatedName } from "../../runtime/api/members.ts";
 import { PanelHead } from "../common/panel-head.tsx";
 import "./message-info.css";
 
 export function MessageInfoPanel({ message }: { readonly message: string }) {
-  const { setSide } = useWays();
+  const { setSide } = useAppNavigation();
   const channels = useObservable(openChannels);
   const channel = channels.find((open) => open.messages.get().some(({ key }) => key === message));
   useEffect(() => {
@@ -60,9 +60,9 @@ function Details({
         <blockquote className="info-quote" dir="auto">
           {shown.isDeleted
             ? "Message deleted"
-            : withoutNoteLinks(shown.poll?.question ?? wordsOrFiles(shown))}
+            : withoutNoteLinks(shown.poll?.question ?? textOrFileNames(shown))}
           <footer className="info-when">
-            {momentWords(shown.atMs, nowMs)}
+            {formatDateTime(shown.atMs, nowMs)}
             {shown.expiresMs !== undefined && `. Disappears in ${timeLeft(shown.expiresMs, nowMs)}`}
           </footer>
         </blockquote>
@@ -87,7 +87,7 @@ function Votes({ message }: { readonly message: Message }) {
         {pollResults(message).map(({ emoji, text, names }) => (
           <li key={emoji} className="sync-words">
             <bdi>{text}</bdi>
-            <bdi className="sync-aside">{namesInWords(names, Infinity) || "No votes"}</bdi>
+            <bdi className="sync-aside">{formatNames(names, Infinity) || "No votes"}</bdi>
           </li>
         ))}
       </ul>
@@ -97,7 +97,7 @@ function Votes({ message }: { readonly message: Message }) {
 
 function Members({ info }: { readonly info: MessageInfo }) {
   const nowMs = useNow(30_000);
-  const names = new Map(useMembers().map((member) => [member.id, toldApart(member)]));
+  const names = new Map(useMembers().map((member) => [member.id, disambiguatedName(member)]));
   return (
     <>
       {groups.map(({ level, title, shape }) => {
@@ -116,12 +116,12 @@ function Members({ info }: { readonly info: MessageInfo }) {
                   <span className="sync-words">
                     <bdi className="truncated">{names.get(member.member) ?? member.name}</bdi>
                     <span className="sync-aside">
-                      {memberWords(member, names.has(member.member), nowMs)}
+                      {memberStatusText(member, names.has(member.member), nowMs)}
                     </span>
                     {member.devices.length > 1 &&
                       member.devices.map((device, at) => (
                         <span key={device.replica} className="sync-aside">
-                          Device {at + 1}: {deviceWords(device, nowMs)}
+                          Device {at + 1}: {deviceStatusText(device, nowMs)}
                         </span>
                       ))}
                   </span>
@@ -131,7 +131,7 @@ function Members({ info }: { readonly info: MessageInfo }) {
           </section>
         );
       })}
-      <Unseen />
+      <ReceiptsOffNotice />
       {info.members.length === 0 && (
         <p className="panel-quiet">
           No recipients: there were no other members, or they left before it arrived.
@@ -142,7 +142,7 @@ function Members({ info }: { readonly info: MessageInfo }) {
 }
 
 /** Explains that read receipts are off. Without this, it would look as if nobody reads anything. */
-function Unseen() {
+function ReceiptsOffNotice() {
   const shares = useObservable(useSpace().sharesReads);
   if (shares) return null;
   return (
@@ -170,7 +170,7 @@ function Changes({ message }: { readonly message: Message }) {
             {reactions.slice(0, reactionsMax).map(({ emoji, names }) => (
               <li key={emoji} className="sync-line">
                 <span>{emoji}</span>
-                <bdi className="sync-words">{namesInWords(names, Infinity)}</bdi>
+                <bdi className="sync-words">{formatNames(names, Infinity)}</bdi>
               </li>
             ))}
           </ul>
@@ -186,7 +186,7 @@ function Changes({ message }: { readonly message: Message }) {
               // Versions are only ever appended, so the position is a stable key.
               <blockquote key={message.earlier.length - at} className="info-quote" dir="auto">
                 {withoutNoteLinks(text)}
-                <footer className="info-when">{momentWords(timeMs, nowMs)}</footer>
+                <footer className="info-when">{formatDateTime(timeMs, nowMs)}</footer>
               </blockquote>
             ))}
         </section>
@@ -218,7 +218,7 @@ function Level({
         {sentence}
         {caution !== undefined && <span className="sync-aside">{caution}</span>}
         {info.sentByMs !== undefined && receipt.level !== "failed" && (
-          <span className="sync-aside">Sent {byWords(info.sentByMs, nowMs)}</span>
+          <span className="sync-aside">Sent {formatByTime(info.sentByMs, nowMs)}</span>
         )}
         {info.myOtherDevices.length > 0 && (
           <span className="sync-aside">
@@ -232,28 +232,28 @@ function Level({
 
 const timeLeft = (untilMs: number, nowMs: number): string =>
   untilMs < nowMs + 2 * dayMs
-    ? untilWords(untilMs, nowMs)
+    ? formatTimeUntil(untilMs, nowMs)
     : counted(Math.round((untilMs - nowMs) / dayMs), "day");
 
-function memberWords(
+function memberStatusText(
   member: MessageInfo["members"][number],
-  isHere: boolean,
+  isMember: boolean,
   nowMs: number,
 ): string {
-  const when = member.byMs === undefined ? "" : byWords(member.byMs, nowMs);
+  const when = member.byMs === undefined ? "" : formatByTime(member.byMs, nowMs);
   // Say when a member has read receipts off, so that the sender does not wait for one.
   const isSilent = member.level === "delivered" && !member.sharesReads;
   const silent = isSilent ? "read receipts off" : "";
-  const words = [when, isHere ? silent : "no longer a member"]
+  const text = [when, isMember ? silent : "no longer a member"]
     .filter((part) => part !== "")
     .join(", ");
-  return words || (member.level === "waiting" ? "not delivered yet" : "");
+  return text || (member.level === "waiting" ? "not delivered yet" : "");
 }
 
 type OnDevice = MessageInfo["members"][number]["devices"][number];
 
-function deviceWords({ level, byMs }: OnDevice, nowMs: number): string {
+function deviceStatusText({ level, byMs }: OnDevice, nowMs: number): string {
   if (level === "waiting") return "not delivered yet";
-  const when = byMs === undefined ? "" : ` ${byWords(byMs, nowMs)}`;
+  const when = byMs === undefined ? "" : ` ${formatByTime(byMs, nowMs)}`;
   return `${level === "read" ? "read" : "delivered"}${when}`;
 }

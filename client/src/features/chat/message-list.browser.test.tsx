@@ -7,11 +7,16 @@ import type { App } from "../../runtime/api/app.ts";
 import type { ChannelRow, Message, OpenChannel, Receipt } from "../../runtime/api/chat.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import { Cell } from "../../platform/observable.ts";
-import { type Side, SpaceContext, type Ways, WaysContext } from "../common/app-context.ts";
+import {
+  type Side,
+  SpaceContext,
+  type AppNavigation,
+  AppNavigationContext,
+} from "../common/app-context.ts";
 import { attention } from "../../ui/attention.ts";
 import "../../ui/theme.css";
 import "../../ui/base.css";
-import { MessageList, type Sought } from "./message-list.tsx";
+import { MessageList, type MessageJump } from "./message-list.tsx";
 import { ConversingContext } from "../common/writing.ts";
 
 const startMs = new Date(2026, 10, 18, 8, 0).getTime();
@@ -165,8 +170,8 @@ function show(channel: OpenChannel): HTMLElement {
   return frame;
 }
 
-function draw(channel: OpenChannel, wanted?: Sought): void {
-  const ways: Ways = {
+function draw(channel: OpenChannel, wanted?: MessageJump): void {
+  const ways: AppNavigation = {
     app: { setting: () => new Cell(undefined) } as unknown as App,
     go: () => {},
     show: () => {},
@@ -180,7 +185,7 @@ function draw(channel: OpenChannel, wanted?: Sought): void {
     myRole: new Cell("owner"),
   } as unknown as Space;
   root?.render(
-    <WaysContext value={ways}>
+    <AppNavigationContext value={ways}>
       <SpaceContext value={space}>
         <ConversingContext
           value={{ write: () => {}, seek: (message) => void sought.push(message) }}
@@ -188,7 +193,7 @@ function draw(channel: OpenChannel, wanted?: Sought): void {
           <MessageList channel={channel} name="general" sent={0} sought={wanted} />
         </ConversingContext>
       </SpaceContext>
-    </WaysContext>,
+    </AppNavigationContext>,
   );
 }
 

@@ -7,17 +7,17 @@ import { ArrowDown, ArrowUp } from "lucide-react";
 import { Virtualizer, type VirtualizerHandle } from "virtua";
 import type { ConversationRow, OpenChannel } from "../../runtime/api/chat.ts";
 import { announce } from "../../ui/announce.tsx";
-import { SpaceContext, useSpace, useWays } from "../common/app-context.ts";
+import { SpaceContext, useSpace, useAppNavigation } from "../common/app-context.ts";
 import { attention } from "../../ui/attention.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
 import { Button } from "../../ui/button.tsx";
 import { isDelete, letterOf } from "../../ui/keys.ts";
-import { counted, namesInWords } from "../../model/text/list-words.ts";
+import { counted, formatNames } from "../../model/text/list-words.ts";
 import { useMayWrite } from "../common/may-write.ts";
 import { useLate, useNow, useObservable } from "../../ui/observable.ts";
-import { dayWords } from "../../ui/time-words.ts";
-import { StaysLine, useStays } from "./channel-stays.tsx";
+import { formatDay } from "../../ui/time-words.ts";
+import { RetentionLine, useChannelRetention } from "./channel-stays.tsx";
 import { useFocusKept } from "./focus-kept.ts";
 import { MessageRow } from "./message-row.tsx";
 import { placeIn, watchPlace } from "../common/reading-place.ts";
@@ -39,14 +39,14 @@ export interface MessageListProps {
   /** The number of messages that the user has sent here. Each increase scrolls to the bottom. */
   readonly sent: number;
   /** The message to scroll to and highlight. */
-  readonly sought: Sought | undefined;
+  readonly sought: MessageJump | undefined;
 }
 
 /**
  * A request to jump to a message. It is an object so that a second jump to the same message is a
  * new value.
  */
-export interface Sought {
+export interface MessageJump {
   readonly message: string;
 }
 
@@ -66,7 +66,7 @@ const nearPx = 800;
 const aheadPx = 2_400;
 
 export function MessageList({ channel, name, conversation, sent, sought }: MessageListProps) {
-  const { show, setSide } = useWays();
+  const { show, setSide } = useAppNavigation();
   const { tag: space } = useSpace();
   const { write, seek } = useConversing();
   const mayWrite = useMayWrite();
@@ -77,8 +77,8 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
   const hasNewer = useObservable(channel.hasNewer);
   const olderComing = useObservable(channel.olderComing);
   const firstUnread = useObservable(channel.firstUnread);
-  const stays = useStays(channel.id);
-  const [setAtMs, isForEver] = [stays?.setMs, stays?.days === 0];
+  const retention = useChannelRetention(channel.id);
+  const [setAtMs, isForEver] = [retention?.setMs, retention?.days === 0];
   const rows = useMemo(() => {
     const set =
       setAtMs === undefined ? undefined : { atMs: setAtMs, isForEver, hasOlder, hasNewer };
@@ -92,7 +92,7 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
   /**
    * The offset of the last programmatic scroll, or "pending" while waiting for a new row's height.
    */
-  const ownTop = useRef<number | "pending">(undefined);
+  const autoScrollTop = useRef<number | "pending">(undefined);
   const { part, shift } = useMoves(rows, () =>
     atBottom.current ? undefined : list.current?.findItemIndex(list.current.scrollOffset),
   );
@@ -116,7 +116,7 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
     if (element === null) return;
     atBottom.current = true;
     element.scrollTop = element.scrollHeight;
-    ownTop.current = element.scrollTop;
+    autoScrollTop.current = element.scrollTop;
   }, []);
   const keepBottom = useCallback(() => {
     if (atBottom.current) toBottom();
@@ -173,9 +173,9 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
     const last = messages.at(-1);
     if (atBottom.current && attention.get() && last?.pending && rowIn(scroller.current, last.key)) {
       // `onResize` scrolls before the next paint. Scrolling to the estimated height first would cost an extra layout.
-      ownTop.current = "pending";
+      autoScrollTop.current = "pending";
       // A row that was measured before causes no resize.
-      void afterFrames(2).then(() => ownTop.current === "pending" && keepBottom());
+      void afterFrames(2).then(() => autoScrollTop.current === "pending" && keepBottom());
     } else if (atBottom.current) {
       toBottom();
       const missedPx = missedLine();
@@ -202,7 +202,7 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
     if (!mayLoad.current || loading.current || element === null) return;
     const withinPx = atBottom.current ? nearPx : aheadPx;
     const toOlderPx = channel.hasOlder.get() ? element.scrollTop : Infinity;
-    const toNewerPx = channel.hasNewer.get() ? belowIn(element) : Infinity;
+    const toNewerPx = channel.hasNewer.get() ? distanceToBottom(element) : Infinity;
     if (Math.min(toOlderPx, toNewerPx) >= withinPx) return;
     // Load at the nearer end, because the other end may have nothing available yet.
     const isNearTop = toOlderPx <= toNewerPx;
@@ -218,8 +218,9 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
     if (element === null) return;
     // The event for a programmatic scroll arrives a frame later. If the list has grown since, the
     // user still counts as being at the bottom.
-    if (ownTop.current === "pending" || ownTop.current === element.scrollTop) keepBottom();
-    const below = belowIn(element);
+    if (autoScrollTop.current === "pending" || autoScrollTop.current === element.scrollTop)
+      keepBottom();
+    const below = distanceToBottom(element);
     atBottom.current = below <= bottomPx && !channel.hasNewer.get();
     setAway(!atBottom.current);
     setFar(below > element.clientHeight);
@@ -242,28 +243,28 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
   // Keyboard navigation
 
   const [active, setActive] = useState<string>();
-  const isThere = (key: string | undefined) =>
+  const hasRow = (key: string | undefined) =>
     key !== undefined && rows.some((row) => row.key === key);
   // Tabbing into the list must not skip past unread messages.
-  const activeKey = [active, away ? firstUnread : undefined].find(isThere) ?? lastKey;
+  const activeKey = [active, away ? firstUnread : undefined].find(hasRow) ?? lastKey;
   const activeIndex = rows.findIndex(({ key }) => key === activeKey);
   /**
    * The message to focus once it is rendered. It is also the active row, which keeps it mounted.
    */
-  const [wanted, setWanted] = useState<string>();
+  const [pendingFocus, setPendingFocus] = useState<string>();
   const focusRow = useCallback(
     (index: number, align: "nearest" | "center" = "nearest") => {
       const row = rows[index];
       if (row === undefined || row.kind !== "message") return;
       setActive(row.key);
-      setWanted(row.key);
+      setPendingFocus(row.key);
       list.current?.scrollToIndex(index, { align });
     },
     [rows],
   );
   const onFocusGone = useCallback((key: string) => {
     setActive(key);
-    setWanted(key);
+    setPendingFocus(key);
   }, []);
   const focusWatch = useFocusKept(rows, active, onFocusGone);
   const toNewest = () => {
@@ -274,31 +275,31 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
     const arriving = (hasNewer ? channel.toNewest() : Promise.resolve()).then(() => {
       if (!isByKeys) return;
       setActive(undefined);
-      setWanted(channel.messages.get().at(-1)?.key);
+      setPendingFocus(channel.messages.get().at(-1)?.key);
     });
     attempt(arriving, newestNotRead);
   };
-  const led = useRef<Sought>(undefined);
+  const handledJump = useRef<MessageJump>(undefined);
   useEffect(() => {
     const index = rows.findIndex(({ key }) => key === sought?.message);
-    if (index < 0 || led.current === sought) return;
-    led.current = sought;
+    if (index < 0 || handledJump.current === sought) return;
+    handledJump.current = sought;
     atBottom.current = false;
     focusRow(index, "center");
   }, [sought, rows, focusRow]);
   useEffect(() => {
-    if (wanted === undefined) return;
+    if (pendingFocus === undefined) return;
     let frame = 0;
     // Retry, because a distant message is rendered and made visible a few frames after the scroll.
     const focus = (triesLeft: number) => {
-      const row = rowIn(scroller.current, wanted);
+      const row = rowIn(scroller.current, pendingFocus);
       row?.focus({ preventScroll: true });
-      if (triesLeft === 0 || (row && row === document.activeElement)) setWanted(undefined);
+      if (triesLeft === 0 || (row && row === document.activeElement)) setPendingFocus(undefined);
       else frame = requestAnimationFrame(() => focus(triesLeft - 1));
     };
     focus(30);
     return () => cancelAnimationFrame(frame);
-  }, [wanted]);
+  }, [pendingFocus]);
   /** True after Page Up or Page Down, which scroll without moving the focus. */
   const isPaged = useRef(false);
   const onKeyDown = (event: React.KeyboardEvent) => {
@@ -396,7 +397,7 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
                         show({ kind: "day", space, channel: channel.id, atMs: row.atMs })
                       }
                     >
-                      {dayWords(row.atMs, nowMs)}
+                      {formatDay(row.atMs, nowMs)}
                       <span className="visually-hidden">. Jump to date</span>
                     </BareButton>
                   </div>
@@ -408,7 +409,11 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
                   </div>
                 );
               case "stays":
-                return stays ? <StaysLine key={row.key} stays={stays} /> : <div key={row.key} />;
+                return retention ? (
+                  <RetentionLine key={row.key} stays={retention} />
+                ) : (
+                  <div key={row.key} />
+                );
               case "message":
                 return (
                   <RowOfPart
@@ -442,7 +447,7 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
 
 /** In a merged timeline, a message's files, thread and actions belong to the space that stores it. */
 function RowOfPart(props: React.ComponentProps<typeof MessageRow>): React.ReactNode {
-  const [{ app }, shown] = [useWays(), useSpace()];
+  const [{ app }, shown] = [useAppNavigation(), useSpace()];
   const channel = props.channel.partOf?.(props.message.key);
   if (channel === undefined) return <MessageRow {...props} />;
   const part = partsOf(app, shown, props.channel.id).find(({ id }) => id === channel.id);
@@ -472,7 +477,7 @@ function Beginning({
       </p>
       {others !== undefined && (
         <p>
-          Only you{others.length > 0 && <bdi> and {namesInWords(others)}</bdi>} can read it, on your
+          Only you{others.length > 0 && <bdi> and {formatNames(others)}</bdi>} can read it, on your
           own devices.
         </p>
       )}
@@ -520,7 +525,7 @@ function intoView(list: VirtualizerHandle, index: number, step: number): number 
 const rowIn = (list: HTMLElement | null, key: string): HTMLElement | null | undefined =>
   list?.querySelector<HTMLElement>(`[data-message="${CSS.escape(key)}"]`);
 
-const belowIn = ({ scrollHeight, scrollTop, clientHeight }: HTMLElement): number =>
+const distanceToBottom = ({ scrollHeight, scrollTop, clientHeight }: HTMLElement): number =>
   scrollHeight - scrollTop - clientHeight;
 
 /** Returns the height of an element (0 while it is unmounted) and the ref to attach to it. */
@@ -538,3 +543,6 @@ function useHeight(): readonly [number, React.RefCallback<HTMLElement>] {
   }, []);
   return [heightPx, ref];
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export type { MessageJump as Sought };

@@ -3,13 +3,13 @@ import type { ReactNode } from "react";
 import { Circle, CircleCheck } from "lucide-react";
 import type { Poll } from "@skein/shared/chat/poll.ts";
 import { pollResults } from "../../model/chat/poll-results.ts";
-import { counted, namesInWords } from "../../model/text/list-words.ts";
+import { counted, formatNames } from "../../model/text/list-words.ts";
 import type { Message, OpenChannel } from "../../runtime/api/chat.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
-import { useWays } from "../common/app-context.ts";
+import { useAppNavigation } from "../common/app-context.ts";
 import { useMayWrite } from "../common/may-write.ts";
-import { MessageWords } from "./message-words.tsx";
+import { MessageText } from "./message-words.tsx";
 import "./message-poll.css";
 
 interface MessagePollProps {
@@ -21,14 +21,14 @@ interface MessagePollProps {
 }
 
 export function MessagePoll({ id, channel, message, poll, isStop }: MessagePollProps): ReactNode {
-  const { setSide } = useWays();
+  const { setSide } = useAppNavigation();
   const mayVote = useMayWrite() && !message.pending;
   const options = pollResults({ ...message, poll });
   const total = options.reduce((sum, { names }) => sum + names.length, 0);
   const heading = message.text.slice(0, message.text.indexOf("\n"));
   return (
     <div className="poll" id={id}>
-      <MessageWords
+      <MessageText
         text={heading}
         mentions={message.mentions?.filter(({ to }) => to <= heading.length)}
       />
@@ -40,7 +40,7 @@ export function MessagePoll({ id, channel, message, poll, isStop }: MessagePollP
           aria-pressed={isMine}
           isDisabled={!mayVote}
           excludeFromTabOrder={!isStop}
-          {...(names.length > 0 && { tip: { words: namesInWords(names, 12) } })}
+          {...(names.length > 0 && { tip: { words: formatNames(names, 12) } })}
           onPress={() =>
             attempt(channel.react(message.key, emoji, !isMine), "The vote could not be saved.")
           }

@@ -1,10 +1,10 @@
 import { expect, it } from "vitest";
 import type { Message } from "../../runtime/api/chat.ts";
-import { excerpt, wordsOrFiles } from "./message-quote.tsx";
+import { excerpt, textOrFileNames } from "./message-quote.tsx";
 
 it("a file that stands for its message cannot read as another name", () => {
   const files = [{ name: "bees\u202Egpj.exe" }] as unknown as Message["files"];
-  expect(wordsOrFiles({ text: "", files })).toBe("beesgpj.exe");
+  expect(textOrFileNames({ text: "", files })).toBe("beesgpj.exe");
 });
 
 it("a link with a long address is quoted by its words", () => {

@@ -3,8 +3,8 @@ import type { ReactNode } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { plainName } from "../../model/files/file-words.ts";
 import type { Message, Quote } from "../../runtime/api/chat.ts";
-import { NotHere } from "./channel-stays.tsx";
-import { plainWords } from "../../model/chat/markdown.ts";
+import { MissingMessageText } from "./channel-stays.tsx";
+import { messagePlainText } from "../../model/chat/markdown.ts";
 import { useConversing } from "../common/writing.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
 import "./message-quote.css";
@@ -33,12 +33,12 @@ export function MessageQuote({
     >
       <span className="visually-hidden">Reply to </span>
       {quote.authorName !== "" && <bdi className="truncated quote-author">{quote.authorName}</bdi>}
-      <bdi className="truncated quote-words">{quotedWords(quote, channel)}</bdi>
+      <bdi className="truncated quote-words">{quotedText(quote, channel)}</bdi>
     </BareButton>
   );
 }
 
-function quotedWords({ state, text }: Quote, channel: DocumentId): ReactNode {
+function quotedText({ state, text }: Quote, channel: DocumentId): ReactNode {
   switch (state) {
     case "here":
       return excerpt(text);
@@ -47,14 +47,17 @@ function quotedWords({ state, text }: Quote, channel: DocumentId): ReactNode {
     case "awaited":
       return "…";
     case "not here":
-      return <NotHere channel={channel} />;
+      return <MissingMessageText channel={channel} />;
   }
 }
 
 /** Returns the message's text, or its file names if it has no text. */
-export const wordsOrFiles = ({ text, files }: Pick<Message, "text" | "files">): string =>
+export const textOrFileNames = ({ text, files }: Pick<Message, "text" | "files">): string =>
   text || files.map(({ name }) => plainName(name)).join(", ");
 
 /** Returns the start of a message as one line of plain text. */
 export const excerpt = (text: string): string =>
-  plainWords(text.slice(0, readMax)).slice(0, unitsMax).toWellFormed();
+  messagePlainText(text.slice(0, readMax)).slice(0, unitsMax).toWellFormed();
+
+/** @public Former names, for programs written against earlier releases. */
+export { textOrFileNames as wordsOrFiles };

@@ -1,9 +1,9 @@
 /** The reactions below a message. Pressing one adds or removes the user's own reaction. */
 import type { Message, OpenChannel, Reaction } from "../../runtime/api/chat.ts";
-import { useWays } from "../common/app-context.ts";
+import { useAppNavigation } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
-import { namesInWords } from "../../model/text/list-words.ts";
+import { formatNames } from "../../model/text/list-words.ts";
 import { useMayWrite } from "../common/may-write.ts";
 import "./message-reactions.css";
 
@@ -17,7 +17,7 @@ export interface MessageReactionsProps {
 export const reactionsMax = 24;
 
 export function MessageReactions({ channel, message, isStop }: MessageReactionsProps) {
-  const { setSide } = useWays();
+  const { setSide } = useAppNavigation();
   const mayWrite = useMayWrite();
   const info = () => setSide({ kind: "message", message: message.key });
   const others = message.reactions.length - reactionsMax;
@@ -29,7 +29,7 @@ export function MessageReactions({ channel, message, isStop }: MessageReactionsP
             className={`reaction${reaction.isMine ? " reaction-mine" : ""}`}
             {...(mayWrite && { "aria-pressed": reaction.isMine })}
             excludeFromTabOrder={!isStop}
-            tip={{ words: reactedWords(reaction) }}
+            tip={{ words: reactorNames(reaction) }}
             onPress={() => {
               if (!mayWrite) return info();
               attempt(
@@ -40,7 +40,7 @@ export function MessageReactions({ channel, message, isStop }: MessageReactionsP
           >
             <span className="reaction-emoji">{reaction.emoji}</span>
             {reaction.names.length}
-            <span className="visually-hidden">, {reactedWords(reaction)}</span>
+            <span className="visually-hidden">, {reactorNames(reaction)}</span>
           </BareButton>
         </li>
       ))}
@@ -56,4 +56,4 @@ export function MessageReactions({ channel, message, isStop }: MessageReactionsP
 }
 
 /** Lists up to 12 names. The message info panel lists all of them. */
-const reactedWords = ({ names }: Reaction): string => namesInWords(names, 12);
+const reactorNames = ({ names }: Reaction): string => formatNames(names, 12);

@@ -5,7 +5,7 @@
 import { memo, useContext, useEffect, useId, useMemo, useRef, useState } from "react";
 import { reactionsBesideVotes } from "../../model/chat/poll-results.ts";
 import type { Message, OpenChannel } from "../../runtime/api/chat.ts";
-import { useWays } from "../common/app-context.ts";
+import { useAppNavigation } from "../common/app-context.ts";
 import { Avatar } from "../../ui/avatar.tsx";
 import { BareButton } from "../../ui/bare-button.tsx";
 import { hueClass } from "../../ui/hue.ts";
@@ -18,9 +18,9 @@ import { clockTime } from "../../ui/time-words.ts";
 import { Disappears } from "./channel-stays.tsx";
 import { MessageActions } from "./message-actions.tsx";
 import { MessagePoll } from "./message-poll.tsx";
-import { MessageQuote, wordsOrFiles } from "./message-quote.tsx";
+import { MessageQuote, textOrFileNames } from "./message-quote.tsx";
 import { MessageReactions } from "./message-reactions.tsx";
-import { MentionContext, MessageWords } from "./message-words.tsx";
+import { MentionContext, MessageText } from "./message-words.tsx";
 import { removeMessage, showThread } from "../common/writing.ts";
 import type { ReadWatch } from "./read-watch.ts";
 import { tickOf } from "../common/tick.ts";
@@ -58,7 +58,7 @@ export const MessageRow = memo(function MessageRow({
     if (isMine || element.current === null) return;
     return watch.watch(element.current, key);
   }, [watch, key, isMine]);
-  const [isNear, setNear] = useState(false);
+  const [isHoveredOrFocused, setHoveredOrFocused] = useState(false);
   const [isOpen, setOpen] = useState(false);
   const hasFocus = useRef(false);
   const hasMouse = useRef(false);
@@ -70,21 +70,21 @@ export const MessageRow = memo(function MessageRow({
     }
   }, [message]);
   useEffect(() => {
-    if (!isNear || isOpen) return;
+    if (!isHoveredOrFocused || isOpen) return;
     // React treats the menu's portal as part of the row, and a closing menu fires no leave or blur
     // event. Check the real state instead.
-    const look = () => {
+    const checkFocus = () => {
       const isHeld = element.current?.matches(
         hasMouse.current ? ":hover, :focus-within" : ":focus-within",
       );
       // If the body has the focus, it is about to return to the menu's button.
-      if (isHeld === false && document.activeElement !== document.body) setNear(false);
+      if (isHeld === false && document.activeElement !== document.body) setHoveredOrFocused(false);
     };
-    look();
-    document.addEventListener("focusin", look);
-    return () => document.removeEventListener("focusin", look);
-  }, [isNear, isOpen]);
-  const { setSide, show } = useWays();
+    checkFocus();
+    document.addEventListener("focusin", checkFocus);
+    return () => document.removeEventListener("focusin", checkFocus);
+  }, [isHoveredOrFocused, isOpen]);
+  const { setSide, show } = useAppNavigation();
   const { namesakes } = useContext(MentionContext);
   const time = clockTime(atMs);
   const textId = useId();
@@ -103,34 +103,34 @@ export const MessageRow = memo(function MessageRow({
       data-message={key}
       aria-label={`${isFirstUnread ? "First unread. " : ""}${isMine ? "You" : authorName}, ${time}`}
       {...(message.text === "" && !message.isDeleted && message.isBlocked !== true
-        ? { "aria-description": wordsOrFiles(message) }
+        ? { "aria-description": textOrFileNames(message) }
         : { "aria-describedby": textId })}
       // The row is focusable, as in the ARIA feed pattern.
       // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
       tabIndex={isStop ? 0 : -1}
       onFocus={() => {
         hasFocus.current = true;
-        setNear(true);
+        setHoveredOrFocused(true);
         onFocus(key);
       }}
       onBlur={({ currentTarget, relatedTarget }) => {
         hasFocus.current = false;
         const isUnderMouse = hasMouse.current && currentTarget.matches(":hover");
-        if (!isUnderMouse && !currentTarget.contains(relatedTarget)) setNear(false);
+        if (!isUnderMouse && !currentTarget.contains(relatedTarget)) setHoveredOrFocused(false);
       }}
       onPointerEnter={({ pointerType }) => {
         hasMouse.current = pointerType === "mouse";
-        if (hasMouse.current) setNear(true);
+        if (hasMouse.current) setHoveredOrFocused(true);
       }}
       onPointerLeave={({ currentTarget, pointerType }) => {
         hasMouse.current = false;
         if (pointerType === "mouse" && !currentTarget.contains(document.activeElement)) {
-          setNear(false);
+          setHoveredOrFocused(false);
         }
       }}
     >
       {opensRun && <Avatar id={author} name={authorName} size={36} />}
-      {!opensRun && isNear && (
+      {!opensRun && isHoveredOrFocused && (
         <time
           className="message-time message-time-aside"
           aria-live="off"
@@ -170,7 +170,7 @@ export const MessageRow = memo(function MessageRow({
           <MessagePoll id={textId} {...{ channel, message, poll, isStop }} />
         ) : (
           message.text !== "" && (
-            <MessageWords id={textId} text={message.text} mentions={message.mentions} />
+            <MessageText id={textId} text={message.text} mentions={message.mentions} />
           )
         )}
         {message.files.length > 0 && (
@@ -228,7 +228,7 @@ export const MessageRow = memo(function MessageRow({
         )}
       </UnlessBlocked>
       {isMine && <TickButton channel={channel} message={key} isStop={isStop} />}
-      {(isNear || isOpen) && !message.isDeleted && !message.pending && (
+      {(isHoveredOrFocused || isOpen) && !message.isDeleted && !message.pending && (
         <MessageActions channel={channel} message={message} onOpenChange={setOpen} />
       )}
     </article>
@@ -289,7 +289,7 @@ function OnlyHere() {
 }
 
 function TickButton({ channel, message, isStop }: TickButtonProps) {
-  const { setSide } = useWays();
+  const { setSide } = useAppNavigation();
   const receipt = useReceipt(channel, message);
   if (receipt.isUnknown) return null;
   const { glyph, label, sentence } = tickOf(receipt);

@@ -2,8 +2,8 @@
 import { createContext, memo, useContext, useMemo } from "react";
 import { useApp, useSpace } from "../common/app-context.ts";
 import { useShown } from "../../ui/observable.ts";
-import { calls, type Inline, slotName } from "../../model/chat/inlines.ts";
-import { linkWords } from "../../model/text/linkify.ts";
+import { isMentionOf, type Inline, slotName } from "../../model/chat/inlines.ts";
+import { linkLabel } from "../../model/text/linkify.ts";
 import { type Block, blocksOf } from "../../model/chat/markdown.ts";
 import { NoteLink } from "./note-link.tsx";
 import { noteAt, spaceOfNotes } from "../../runtime/api/note-links.ts";
@@ -63,7 +63,7 @@ const SlotContext = createContext<
   ReadonlyMap<string, MemberMention & { readonly name: string }> | undefined
 >(undefined);
 
-export const MessageWords = memo(function MessageWords({
+export const MessageText = memo(function MessageText({
   text,
   mentions,
   id,
@@ -162,7 +162,7 @@ function MentionOf({ name }: { readonly name: string }) {
   if (slots === undefined) return `@${name}`;
   const bound = slots.get(name);
   const members = bound?.members.flatMap((id) => roster?.get(id) ?? []);
-  const isMe = members?.some((member) => member.isMe) ?? calls(name, mine);
+  const isMe = members?.some((member) => member.isMe) ?? isMentionOf(name, mine);
   const only = members?.length === 1 ? members[0] : undefined;
   return (
     <bdi
@@ -182,13 +182,16 @@ function WebLink({ href, text }: { readonly href: string; readonly text: string 
   if (place.kind === "channel" && place.message !== undefined) {
     return (
       <a href={`#${pathOf(place)}`}>
-        <bdi>{text === href ? "Link to a message" : linkWords(text, href)}</bdi>
+        <bdi>{text === href ? "Link to a message" : linkLabel(text, href)}</bdi>
       </a>
     );
   }
   return (
     <a href={href} target="_blank" rel="noopener noreferrer nofollow">
-      <bdi>{linkWords(text, href)}</bdi>
+      <bdi>{linkLabel(text, href)}</bdi>
     </a>
   );
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { MessageText as MessageWords };

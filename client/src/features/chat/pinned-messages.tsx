@@ -5,8 +5,8 @@ import { BareButton } from "../../ui/bare-button.tsx";
 import { IconButton } from "../../ui/button.tsx";
 import { useNow, useObservable } from "../../ui/observable.ts";
 import { Panel } from "../../ui/menu.tsx";
-import { momentWords } from "../../ui/time-words.ts";
-import { excerpt, wordsOrFiles } from "./message-quote.tsx";
+import { formatDateTime } from "../../ui/time-words.ts";
+import { excerpt, textOrFileNames } from "./message-quote.tsx";
 import "./pinned-messages.css";
 
 export interface PinnedMessagesProps {
@@ -33,10 +33,12 @@ export function PinnedMessages({ channel, seek }: PinnedMessagesProps) {
               >
                 <span className="text-caption">
                   <bdi className="row-author">{message.authorName}</bdi>{" "}
-                  {momentWords(message.atMs, nowMs)}
+                  {formatDateTime(message.atMs, nowMs)}
                 </span>
                 <bdi className="pinned-words">
-                  {message.isBlocked === true ? "Blocked message" : excerpt(wordsOrFiles(message))}
+                  {message.isBlocked === true
+                    ? "Blocked message"
+                    : excerpt(textOrFileNames(message))}
                 </bdi>
               </BareButton>
             </li>

@@ -10,12 +10,16 @@ import { ReadTimer } from "./read-timer.ts";
  * A message counts as in view when this fraction of it is visible, or when it fills half of the
  * list.
  */
-const shareMin = 0.6;
+const visibleRatioMin = 0.6;
 /**
  * The observer fires only at these ratios. For a message of any height, one of them falls between
  * filling half of the list and all of it.
  */
-const thresholds = [0, shareMin, ...Array.from({ length: 24 }, (_, step) => Math.SQRT1_2 ** step)];
+const thresholds = [
+  0,
+  visibleRatioMin,
+  ...Array.from({ length: 24 }, (_, step) => Math.SQRT1_2 ** step),
+];
 
 export class ReadWatch {
   readonly #onRead: (key: string) => void;
@@ -48,7 +52,7 @@ export class ReadWatch {
   #open(): void {
     if (this.#observer !== undefined) return;
     // The list clips rows that are scrolled out, so the viewport works as the root.
-    this.#observer = new IntersectionObserver((entries) => this.#look(entries), {
+    this.#observer = new IntersectionObserver((entries) => this.#onIntersection(entries), {
       threshold: thresholds,
     });
     const attend = () => {
@@ -66,14 +70,14 @@ export class ReadWatch {
     clearTimeout(this.#wake);
   }
 
-  #look(entries: readonly IntersectionObserverEntry[]): void {
+  #onIntersection(entries: readonly IntersectionObserverEntry[]): void {
     for (const { target, isIntersecting, intersectionRatio, intersectionRect } of entries) {
       const key = this.#keyByMessage.get(target);
       if (key === undefined) continue;
       // Comments are not in a message list. Their panel is about as high as the window.
       const listPx = target.closest("[role=log]")?.clientHeight ?? innerHeight;
       const fills = intersectionRect.height >= listPx / 2;
-      if (isIntersecting && (intersectionRatio >= shareMin || fills)) {
+      if (isIntersecting && (intersectionRatio >= visibleRatioMin || fills)) {
         this.#timer.appear(key, performance.now());
       } else {
         this.#timer.disappear(key);

@@ -3,7 +3,7 @@
  * announcement-only.
  */
 import { type ReactNode, useEffect, useState } from "react";
-import { namesInWords } from "../../model/text/list-words.ts";
+import { formatNames } from "../../model/text/list-words.ts";
 import type { ChannelRow } from "../../runtime/api/chat.ts";
 import { type RefusedChange, requireModeration } from "../../runtime/api/moderation.ts";
 import { attempt } from "../../ui/attempt.ts";
@@ -43,7 +43,7 @@ export function RefusedChanges({ channel }: { readonly channel: ChannelRow }): R
     <div className="channel-archived">
       <p role="alert">
         An owner made this channel announcement-only, so this was not applied:{" "}
-        <bdi>{namesInWords(unseen.map(describe), Infinity)}</bdi>.
+        <bdi>{formatNames(unseen.map(describe), Infinity)}</bdi>.
       </p>
       <Button size="small" onPress={dismiss}>
         Dismiss

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { MemberId } from "@skein/shared/id/id.ts";
 import type { Message } from "../../runtime/api/chat.ts";
-import { rowsOf, runPauseMsMax, type Row } from "./rows.ts";
+import { rowsOf, groupPauseMsMax, type Row } from "./rows.ts";
 
 const noon = new Date(2026, 10, 18, 12, 0).getTime();
 const minute = 60_000;
@@ -56,8 +56,8 @@ describe("the rows of a channel", () => {
       message("b", "ana", noon + minute),
       message("c", "ben", noon + 2 * minute),
       message("d", "ana", noon + 3 * minute),
-      message("e", "ana", noon + 3 * minute + runPauseMsMax),
-      message("f", "ana", noon + 4 * minute + 2 * runPauseMsMax),
+      message("e", "ana", noon + 3 * minute + groupPauseMsMax),
+      message("f", "ana", noon + 4 * minute + 2 * groupPauseMsMax),
     ];
     expect(drawn(rowsOf(messages, undefined))).toBe("|AbCDeF");
   });

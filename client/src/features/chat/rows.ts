@@ -20,9 +20,9 @@ export type Row =
     };
 
 /** A longer pause between an author's messages starts a new group. */
-export const runPauseMsMax = 5 * 60_000;
+export const groupPauseMsMax = 5 * 60_000;
 
-export interface SetStays {
+export interface RetentionChange {
   readonly atMs: number;
   /** True if the change turned disappearing messages off. */
   readonly isForEver?: boolean;
@@ -35,7 +35,7 @@ export interface SetStays {
 export function rowsOf(
   messages: readonly Message[],
   firstUnread: string | undefined,
-  set?: SetStays,
+  set?: RetentionChange,
 ): Row[] {
   const rows: Row[] = [];
   let before: Message | undefined;
@@ -47,8 +47,8 @@ export function rowsOf(
     if (newDay) rows.push({ kind: "day", key: `day ${message.key}`, atMs: message.atMs });
     if (at === setBefore) rows.push(line);
     if (unread) rows.push({ kind: "unread", key: "unread" });
-    const isBehindLine = newDay || unread || at === setBefore;
-    const opensRun = isBehindLine || before === undefined || !continues(before, message);
+    const isAfterSeparator = newDay || unread || at === setBefore;
+    const opensRun = isAfterSeparator || before === undefined || !continues(before, message);
     rows.push({ kind: "message", key: message.key, message, opensRun });
     before = message;
   }
@@ -60,7 +60,10 @@ export function rowsOf(
  * Returns the index of the message that follows the change, or undefined if the change is outside
  * the loaded range.
  */
-function placeOf({ atMs, isForEver, hasOlder, hasNewer }: SetStays, messages: readonly Message[]) {
+function placeOf(
+  { atMs, isForEver, hasOlder, hasNewer }: RetentionChange,
+  messages: readonly Message[],
+) {
   // If clocks disagree, avoid placing a permanent message among the disappearing ones.
   const first = isForEver === true ? messages.findIndex((message) => message.atMs > atMs) : -1;
   const next = first >= 0 ? first : messages.findLastIndex((message) => message.atMs <= atMs) + 1;
@@ -74,5 +77,8 @@ function continues(before: Message, message: Message): boolean {
   // expiry is not known yet.
   const isAlike = (before.expiresMs === undefined) === (message.expiresMs === undefined);
   if (!isAlike && !before.pending && !message.pending) return false;
-  return Math.abs(message.atMs - before.atMs) <= runPauseMsMax;
+  return Math.abs(message.atMs - before.atMs) <= groupPauseMsMax;
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { type RetentionChange as SetStays, groupPauseMsMax as runPauseMsMax };

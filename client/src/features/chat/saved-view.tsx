@@ -8,18 +8,18 @@ import { Avatar } from "../../ui/avatar.tsx";
 import { BareButton } from "../../ui/bare-button.tsx";
 import { IconButton } from "../../ui/button.tsx";
 import { useMaybeObservable, useNow, useObservable } from "../../ui/observable.ts";
-import { momentWords } from "../../ui/time-words.ts";
+import { formatDateTime } from "../../ui/time-words.ts";
 import { useOpen } from "../../ui/use-open.ts";
-import { useSpace, useWays } from "../common/app-context.ts";
-import { whereWords } from "../unread/inbox.ts";
-import { excerpt, wordsOrFiles } from "./message-quote.tsx";
+import { useSpace, useAppNavigation } from "../common/app-context.ts";
+import { mentionLocationText } from "../unread/inbox.ts";
+import { excerpt, textOrFileNames } from "./message-quote.tsx";
 import "../unread/while-away.css";
 import "./saved-view.css";
 
 const close = (list: SavedList | undefined): void => list?.close();
 
 export function SavedView(): ReactNode {
-  const { app, go } = useWays();
+  const { app, go } = useAppNavigation();
   const space = useSpace();
   const channels = useObservable(space.channels);
   const conversations = useObservable(space.conversations);
@@ -30,7 +30,7 @@ export function SavedView(): ReactNode {
   if (list.kind === "failed") throw list.error;
   const where = (channel: string): string => {
     const row = conversations.find((each) => each.channel === channel);
-    return whereWords(
+    return mentionLocationText(
       row?.name ?? `#${channels.find(({ id }) => id === channel)?.name ?? ""}`,
       row,
     );
@@ -56,9 +56,9 @@ export function SavedView(): ReactNode {
                 <span className="away-words">
                   <span className="text-aside">
                     <bdi className="away-name">{message.authorName}</bdi>{" "}
-                    <bdi>{where(place.channel)}</bdi>, {momentWords(message.atMs, nowMs)}
+                    <bdi>{where(place.channel)}</bdi>, {formatDateTime(message.atMs, nowMs)}
                   </span>
-                  <bdi className="away-excerpt">{excerpt(wordsOrFiles(message))}</bdi>
+                  <bdi className="away-excerpt">{excerpt(textOrFileNames(message))}</bdi>
                 </span>
               </BareButton>
               <IconButton

@@ -5,9 +5,9 @@ import { attempt } from "../../ui/attempt.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { Choice } from "../../ui/field.tsx";
-import { tell } from "../../ui/notices.tsx";
+import { showNotice } from "../../ui/notices.tsx";
 import { useNow } from "../../ui/observable.ts";
-import { useWays } from "../common/app-context.ts";
+import { useAppNavigation } from "../common/app-context.ts";
 import { choose } from "./choosing.ts";
 import { type Destination, destinationsIn } from "./destinations.ts";
 import "./share-dialog.css";
@@ -22,7 +22,7 @@ export function ShareDialog({ shared }: { readonly shared: Promise<Response> }) 
   useEffect(() => {
     shared
       .then(contentOf)
-      .then(setContent, () => tell("The shared content could not be read. Share it again."));
+      .then(setContent, () => showNotice("The shared content could not be read. Share it again."));
   }, [shared]);
   return content && <Chooser content={content} onClose={() => setContent(undefined)} />;
 }
@@ -34,7 +34,7 @@ function Chooser({
   readonly content: Content;
   readonly onClose: () => void;
 }) {
-  const { app, go } = useWays();
+  const { app, go } = useAppNavigation();
   // Re-render periodically, because the app has just started and its spaces may still be opening.
   useNow(500);
   const destinations = destinationsIn(app);
@@ -43,7 +43,8 @@ function Chooser({
   const destination = destinations.find(({ value }) => value === chosen) ?? destinations[0];
   const add = async ({ space: tag, value: id }: Destination) => {
     const space = app.space(tag);
-    if (space === undefined || space.isRemoved.get()) return tell("You can no longer write there.");
+    if (space === undefined || space.isRemoved.get())
+      return showNotice("You can no longer write there.");
     setBusy(true);
     await choose(app, space, id, files);
     const channel = await space.openChannel(id);

@@ -8,12 +8,12 @@ import type { Message, OpenChannel } from "../../runtime/api/chat.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { copyText } from "../../ui/clipboard.ts";
 import type { MenuEntry } from "../../ui/menu.tsx";
-import { tell } from "../../ui/notices.tsx";
+import { showNotice } from "../../ui/notices.tsx";
 import { useObservable } from "../../ui/observable.ts";
-import { useSpace, useWays } from "../common/app-context.ts";
+import { useSpace, useAppNavigation } from "../common/app-context.ts";
 
 export function useSharingActions(channel: OpenChannel, { key }: Message): MenuEntry[] {
-  const { app, show } = useWays();
+  const { app, show } = useAppNavigation();
   const space = useSpace();
   const place = { space: space.tag, channel: channel.id, message: channel.nameOf(key) ?? key };
   const setting = bookmarkKey(place);
@@ -21,7 +21,7 @@ export function useSharingActions(channel: OpenChannel, { key }: Message): MenuE
   const copyLink = async (): Promise<void> => {
     const { origin, pathname } = location;
     const link = `${origin}${pathname}#${pathOf({ kind: "channel", ...place })}`;
-    tell(
+    showNotice(
       (await copyText(link))
         ? `Link copied. It works for members of this ${space.within ? "conversation" : "space"}.`
         : "The link could not be copied.",
@@ -29,7 +29,7 @@ export function useSharingActions(channel: OpenChannel, { key }: Message): MenuE
   };
   const toggleSaved = async (): Promise<void> => {
     await app.setSetting(setting, isSaved ? "" : bookmarkValue(clock.now()));
-    tell(isSaved ? "Removed from Saved." : "Added to Saved. Only you can see that list.");
+    showNotice(isSaved ? "Removed from Saved." : "Added to Saved. Only you can see that list.");
   };
   return [
     { id: "link", label: "Copy link", icon: <Link aria-hidden />, onAction: () => void copyLink() },

@@ -5,7 +5,7 @@
  */
 import { type RefObject, useEffect } from "react";
 import { hasMod, isInOverlay, isTyping, letterOf } from "../../ui/keys.ts";
-import { isLedByPointer } from "../../ui/pointer.ts";
+import { wasFocusedByPointer } from "../../ui/pointer.ts";
 
 /** Focuses the field during keydown, so that the browser types or pastes into it. */
 export function useStrayKeys(field: RefObject<HTMLElement | null>): void {
@@ -16,7 +16,7 @@ export function useStrayKeys(field: RefObject<HTMLElement | null>): void {
       const isNowhere = target === document.body || target.matches('main, [role="log"]');
       if (!isNowhere && field.current?.closest(".conversation")?.contains(target) !== true) return;
       const isPasting = hasMod(event) && letterOf(event) === "v";
-      if (!isPasting && !(isWriting(event) && (isNowhere || isLedByPointer()))) return;
+      if (!isPasting && !(isWriting(event) && (isNowhere || wasFocusedByPointer()))) return;
       field.current?.focus({ preventScroll: true });
       // Focusing fails while a dialog is open. Leave the event alone in that case.
       if (document.activeElement === field.current) event.stopPropagation();

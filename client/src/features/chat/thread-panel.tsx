@@ -8,19 +8,19 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import { reactionsBesideVotes, textWithResults } from "../../model/chat/poll-results.ts";
 import { MessageFiles } from "../files/message-files.tsx";
 import type { Message, OpenThread } from "../../runtime/api/chat.ts";
-import { useSpace, useWays } from "../common/app-context.ts";
+import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { Avatar } from "../../ui/avatar.tsx";
 import { Button, IconButton } from "../../ui/button.tsx";
 import { deletedText, UnlessBlocked, useMayPost } from "../common/moderating.tsx";
 import { useNarrow } from "../../ui/media.ts";
 import { useNow, useObservable } from "../../ui/observable.ts";
-import { momentWords } from "../../ui/time-words.ts";
+import { formatDateTime } from "../../ui/time-words.ts";
 import { useOpen } from "../../ui/use-open.ts";
 import { Meanwhile } from "../../ui/later.tsx";
 import { reactionsMax } from "./message-reactions.tsx";
-import { MentionContext, MessageWords, useMentionable } from "./message-words.tsx";
-import { soughtMessage } from "../common/sought-message.ts";
-import { answerWanted } from "../common/writing.ts";
+import { MentionContext, MessageText, useMentionable } from "./message-words.tsx";
+import { messageJumpRequest } from "../common/sought-message.ts";
+import { replyRequest } from "../common/writing.ts";
 import { PanelHead } from "../common/panel-head.tsx";
 import "./thread-panel.css";
 
@@ -33,7 +33,7 @@ export interface ThreadPanelProps {
 export function ThreadPanel({ channel, message }: ThreadPanelProps) {
   const space = useSpace();
   const open = useCallback(
-    async () => (await space.openThread(channel, message)) ?? nowhere,
+    async () => (await space.openThread(channel, message)) ?? notFound,
     [space, channel, message],
   );
   const thread = useOpen(open, close);
@@ -46,7 +46,7 @@ export function ThreadPanel({ channel, message }: ThreadPanelProps) {
           <p className="panel-quiet">The thread could not be loaded. Close it and try again.</p>
         )}
         {thread.kind === "open" &&
-          (thread.value === nowhere ? (
+          (thread.value === notFound ? (
             <p className="panel-quiet">That message is not on this device.</p>
           ) : (
             <Messages channel={channel} thread={thread.value} chosen={message} />
@@ -56,10 +56,10 @@ export function ThreadPanel({ channel, message }: ThreadPanelProps) {
   );
 }
 
-const nowhere = "nowhere";
+const notFound = "nowhere";
 
-function close(thread: OpenThread | typeof nowhere): void {
-  if (thread !== nowhere) thread.close();
+function close(thread: OpenThread | typeof notFound): void {
+  if (thread !== notFound) thread.close();
 }
 
 interface MessagesProps {
@@ -71,13 +71,13 @@ interface MessagesProps {
 
 function Messages({ channel, thread, chosen }: MessagesProps) {
   const space = useSpace();
-  const { go, setSide } = useWays();
+  const { go, setSide } = useAppNavigation();
   const isNarrow = useNarrow();
   const mayPost = useMayPost(channel);
   const messages = useObservable(thread.messages);
   const isCut = useObservable(thread.isCut);
   const [first] = messages;
-  const lead = useCallback(() => {
+  const goToChannel = useCallback(() => {
     go({ kind: "channel", space: space.tag, channel });
     // On narrow screens the panel covers the channel.
     if (isNarrow) setSide(undefined);
@@ -85,17 +85,17 @@ function Messages({ channel, thread, chosen }: MessagesProps) {
   const seek = useCallback(
     (key: string) => {
       const name = thread.nameOf(key);
-      if (name !== undefined) soughtMessage.set({ channel, message: name });
-      lead();
+      if (name !== undefined) messageJumpRequest.set({ channel, message: name });
+      goToChannel();
     },
-    [thread, channel, lead],
+    [thread, channel, goToChannel],
   );
-  const answer = () => {
+  const reply = () => {
     const name = first && thread.nameOf(first.key);
     if (name === undefined) return;
     // Refer to the parent by name, because it may be outside the channel's loaded range.
-    answerWanted.set({ channel, name });
-    lead();
+    replyRequest.set({ channel, name });
+    goToChannel();
   };
   return (
     <>
@@ -111,7 +111,7 @@ function Messages({ channel, thread, chosen }: MessagesProps) {
       </ol>
       {isCut && <p className="panel-quiet">There may be more replies in the channel.</p>}
       {mayPost && first?.isDeleted === false && (
-        <Button icon={<Reply aria-hidden />} onPress={answer}>
+        <Button icon={<Reply aria-hidden />} onPress={reply}>
           Reply
         </Button>
       )}
@@ -143,14 +143,14 @@ const ThreadMessage = memo(function ThreadMessage({
       <div className="row-body">
         <p className="thread-head">
           <bdi className="row-author">{authorName}</bdi>{" "}
-          <span className="thread-moment">{momentWords(atMs, nowMs)}</span>
+          <span className="thread-moment">{formatDateTime(atMs, nowMs)}</span>
         </p>
         <UnlessBlocked message={message}>
           {isDeleted ? (
             <p className="message-gone">{deletedText(message)}</p>
           ) : (
             text !== "" && (
-              <MessageWords
+              <MessageText
                 text={text}
                 mentions={message.mentions?.filter(
                   ({ to }) => !message.poll || to <= text.indexOf("\n"),

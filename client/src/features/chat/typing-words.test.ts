@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { typingWords } from "./typing-words.ts";
+import { typingText } from "./typing-words.ts";
 
 it.each([
   [[], ""],
@@ -8,5 +8,5 @@ it.each([
   [["Ana", "Ben", "Cleo"], "Ana, Ben and Cleo are typing"],
   [["Ana", "Ben", "Cleo", "Dai"], "Several people are typing"],
 ])("of %j says %j", (names, words) => {
-  expect(typingWords(names)).toBe(words);
+  expect(typingText(names)).toBe(words);
 });

@@ -1,8 +1,11 @@
 /** Returns the one-line text of the typing indicator. */
-import { namesInWords } from "../../model/text/list-words.ts";
+import { formatNames } from "../../model/text/list-words.ts";
 
-export function typingWords(names: readonly string[]): string {
+export function typingText(names: readonly string[]): string {
   if (names.length === 0) return "";
   if (names.length > 3) return "Several people are typing";
-  return `${namesInWords(names)} ${names.length === 1 ? "is" : "are"} typing`;
+  return `${formatNames(names)} ${names.length === 1 ? "is" : "are"} typing`;
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { typingText as typingWords };

@@ -3,29 +3,29 @@ import { useEffect, useState } from "react";
 import type { ChannelNews, OpenChannel } from "../../runtime/api/chat.ts";
 import type { Observable } from "../../platform/observable.ts";
 import { useSpace } from "../common/app-context.ts";
-import type { Marking } from "../unread/marking.ts";
+import type { ReadMarker } from "../unread/marking.ts";
 import { ReadWatch } from "./read-watch.ts";
 
 /**
  * @param channel must not change while the list is mounted.
  * @param attention whether the user is looking at the list. It must not change either.
- * @param ledTo the name of a message that the user jumped to, possibly skipping unread ones.
+ * @param jumpedTo the name of a message that the user jumped to, possibly skipping unread ones.
  */
 export function useReadWatch(
   channel: OpenChannel,
   attention: Observable<boolean>,
-  ledTo: string | undefined,
+  jumpedTo: string | undefined,
 ): ReadWatch {
   const { news } = useSpace();
-  const [{ watch, lead, end }] = useState(() => reading(channel, news, attention));
+  const [{ watch, lead, end }] = useState(() => createReadTracker(channel, news, attention));
   useEffect(() => {
-    if (ledTo !== undefined) lead(ledTo);
-  }, [lead, ledTo]);
+    if (jumpedTo !== undefined) lead(jumpedTo);
+  }, [lead, jumpedTo]);
   useEffect(() => end, [end]);
   return watch;
 }
 
-function reading(
+function createReadTracker(
   channel: OpenChannel,
   news: Observable<readonly ChannelNews[]>,
   attention: Observable<boolean>,
@@ -34,23 +34,23 @@ function reading(
    * Loaded on the first jump, because no messages are skipped before that. If loading fails,
    * visible messages are marked as usual.
    */
-  let marking: Promise<Marking | undefined> | undefined;
+  let marking: Promise<ReadMarker | undefined> | undefined;
   const seen = new Set<string | undefined>();
   return {
     watch: new ReadWatch(attention, (key) => {
       seen.add(channel.nameOf(key));
       if (marking === undefined) channel.markRead(key);
-      else void marking.then((its) => (its ? its.saw(key) : channel.markRead(key)));
+      else void marking.then((loaded) => (loaded ? loaded.saw(key) : channel.markRead(key)));
     }),
     lead: (message: string) => {
       marking ??= import("../unread/marking.ts").then(
-        (part) => new part.Marking(channel, news, seen),
+        (part) => new part.ReadMarker(channel, news, seen),
         () => undefined,
       );
-      void marking.then((its) => its?.ledTo(message));
+      void marking.then((loaded) => loaded?.ledTo(message));
     },
     end: () => {
-      void marking?.then((its) => its?.close());
+      void marking?.then((loaded) => loaded?.close());
       marking = undefined;
     },
   };

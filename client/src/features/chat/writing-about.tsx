@@ -6,22 +6,22 @@ import { X } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { Message } from "../../runtime/api/chat.ts";
 import { IconButton } from "../../ui/button.tsx";
-import { NotHere } from "./channel-stays.tsx";
-import { excerpt, wordsOrFiles } from "./message-quote.tsx";
+import { MissingMessageText } from "./channel-stays.tsx";
+import { excerpt, textOrFileNames } from "./message-quote.tsx";
 
-export interface WritingAboutProps {
+export interface ComposerContextBarProps {
   readonly channel: DocumentId;
   readonly isEdit: boolean;
   readonly message: Message | undefined;
   readonly onLeave: () => void;
 }
 
-function wordsOf(message: Message): string {
+function previewText(message: Message): string {
   if (message.isDeleted) return "Message deleted";
-  return excerpt(wordsOrFiles(message));
+  return excerpt(textOrFileNames(message));
 }
 
-export function WritingAbout({ channel, isEdit, message, onLeave }: WritingAboutProps) {
+export function ComposerContextBar({ channel, isEdit, message, onLeave }: ComposerContextBarProps) {
   return (
     <div className="composer-about">
       <span className="truncated composer-about-what">
@@ -29,7 +29,7 @@ export function WritingAbout({ channel, isEdit, message, onLeave }: WritingAbout
         {!isEdit && message && <bdi>{message.authorName}</bdi>}
       </span>
       <bdi className="row-label">
-        {message === undefined ? <NotHere channel={channel} /> : wordsOf(message)}
+        {message === undefined ? <MissingMessageText channel={channel} /> : previewText(message)}
       </bdi>
       <IconButton label={isEdit ? "Cancel edit" : "Cancel reply"} keys="Esc" onPress={onLeave}>
         <X aria-hidden />
@@ -37,3 +37,6 @@ export function WritingAbout({ channel, isEdit, message, onLeave }: WritingAbout
     </div>
   );
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { ComposerContextBar as WritingAbout, type ComposerContextBarProps as WritingAboutProps };

@@ -71,7 +71,7 @@ export function CommentField({
         // Keep the text if the user changed it while sending.
         setText((now) => (now === text ? "" : now));
         setProblem(undefined);
-      } else setProblem(problemWords(result));
+      } else setProblem(postErrorText(result));
     } catch {
       setProblem("The comment could not be saved. Your text is still here.");
     } finally {
@@ -168,7 +168,7 @@ export function CommentField({
   );
 }
 
-function problemWords(result: Exclude<PostResult, { readonly kind: "posted" }>): string {
+function postErrorText(result: Exclude<PostResult, { readonly kind: "posted" }>): string {
   if (result.kind === "failed") return troubleWords(result.trouble, undefined).title;
   switch (result.reason) {
     case "too long":

@@ -4,7 +4,7 @@ import { page } from "vitest/browser";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import { Cell } from "../../platform/observable.ts";
-import { SpaceContext, type Ways, WaysContext } from "../common/app-context.ts";
+import { SpaceContext, type AppNavigation, AppNavigationContext } from "../common/app-context.ts";
 import { CommentsPanel } from "./comments-panel.tsx";
 
 const note = "00" as DocumentId;
@@ -40,11 +40,11 @@ it("a resolved comment that is unread is shown, and stays when it has been read"
     document.body.replaceChildren();
   });
   root.render(
-    <WaysContext value={{} as Ways}>
+    <AppNavigationContext value={{} as AppNavigation}>
       <SpaceContext value={space as unknown as Space}>
         <CommentsPanel note={note} />
       </SpaceContext>
-    </WaysContext>,
+    </AppNavigationContext>,
   );
   const shown = () => document.querySelectorAll(".comment-thread").length;
   await expect.poll(shown).toBe(2);

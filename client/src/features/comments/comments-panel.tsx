@@ -5,11 +5,11 @@ import { useCallback, useContext, useEffect, useRef, useState } from "react";
 import { Check, MoreHorizontal, Pencil, RotateCcw, Trash2 } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { CommentPlace } from "@skein/shared/note/comment-places.ts";
-import { MentionContext, MessageWords, useMentionable } from "../chat/message-words.tsx";
+import { MentionContext, MessageText, useMentionable } from "../chat/message-words.tsx";
 import type { ReadWatch } from "../chat/read-watch.ts";
 import { useReadWatch } from "../chat/use-read-watch.ts";
 import type { Message } from "../../runtime/api/chat.ts";
-import { useSpace, useWays } from "../common/app-context.ts";
+import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { attention, attentionInSheet } from "../../ui/attention.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Avatar } from "../../ui/avatar.tsx";
@@ -19,13 +19,13 @@ import { counted } from "../../model/text/list-words.ts";
 import { useMayWrite } from "../common/may-write.ts";
 import { useNarrow } from "../../ui/media.ts";
 import { Menu } from "../../ui/menu.tsx";
-import { tell } from "../../ui/notices.tsx";
+import { showNotice } from "../../ui/notices.tsx";
 import { useNow, useObservable, useShown } from "../../ui/observable.ts";
-import { momentWords } from "../../ui/time-words.ts";
+import { formatDateTime } from "../../ui/time-words.ts";
 import { useOpen } from "../../ui/use-open.ts";
 import {
-  commentedWords,
-  selectedWords,
+  commentedRange,
+  commentOnSelection,
   threadInList,
   threadInText,
   threadPlaces,
@@ -76,12 +76,12 @@ function Threads({ comments }: { readonly comments: NoteComments }) {
   const looking = useNarrow() ? attentionInSheet : attention;
   const watch = useReadWatch(channel, looking, newest && channel.nameOf(newest));
   useEffect(() => {
-    if (commentedWords.get() === undefined) selectedWords.get()?.();
+    if (commentedRange.get() === undefined) commentOnSelection.get()?.();
     return () => {
       threadInText.set(undefined);
       // Leave a request for another note to the panel that replaces this one.
       if (threadInList.get()?.note === note) threadInList.set(undefined);
-      commentedWords.set(undefined);
+      commentedRange.set(undefined);
     };
   }, [note]);
   useEffect(() => {
@@ -101,30 +101,32 @@ function Threads({ comments }: { readonly comments: NoteComments }) {
   const isSought = (thread: CommentThread) => thread.name === soughtName || has(thread, soughtName);
   // A search result can be in a resolved thread, so expand those, once per request. A thread that
   // is resolved later is hidden as usual.
-  const [ledTo, setLedTo] = useState<typeof sought>();
+  const [handledRequest, setHandledRequest] = useState<typeof sought>();
   const soughtThread = soughtName === undefined ? undefined : threads.find(isSought);
-  if (soughtThread !== undefined && ledTo !== sought) {
-    setLedTo(sought);
+  if (soughtThread !== undefined && handledRequest !== sought) {
+    setHandledRequest(sought);
     if (soughtThread.mark.isResolved) setShowsResolved(true);
   }
   // Resolved threads with unread comments are shown, and they stay visible once the comments become
   // read.
-  const [standsOut, setStandsOut] = useState<ReadonlyMap<string, boolean>>(new Map());
-  const letStandOut = (some: readonly CommentThread[], isSo: boolean) =>
-    setStandsOut(new Map([...standsOut, ...some.map(({ name }) => [name, isSo] as const)]));
+  const [keptVisible, setKeptVisible] = useState<ReadonlyMap<string, boolean>>(new Map());
+  const keepVisible = (some: readonly CommentThread[], isVisible: boolean) =>
+    setKeptVisible(
+      new Map([...keptVisible, ...some.map(({ name }) => [name, isVisible] as const)]),
+    );
   const unread = news ? [news.first, ...news.mentions.map(({ message }) => message)] : [];
   const unseen = resolved.filter(
-    (thread) => !standsOut.has(thread.name) && unread.some((name) => has(thread, name)),
+    (thread) => !keptVisible.has(thread.name) && unread.some((name) => has(thread, name)),
   );
-  if (unseen.length > 0) letStandOut(unseen, true);
-  const shownResolved = resolved.filter(({ name }) => showsResolved || standsOut.get(name));
+  if (unseen.length > 0) keepVisible(unseen, true);
+  const shownResolved = resolved.filter(({ name }) => showsResolved || keptVisible.get(name));
   // Resolving or reopening moves a thread, and its button, to the other list. The focus follows it,
   // or goes to the toggle if the thread is hidden.
   const moving = useRef<string>(undefined);
   const toggle = useRef<HTMLDivElement>(null);
   const onResolve = (thread: CommentThread) => {
     moving.current = thread.name;
-    letStandOut([thread], false);
+    keepVisible([thread], false);
     comments.resolve(thread, !thread.mark.isResolved);
   };
   useEffect(() => {
@@ -170,7 +172,7 @@ function Threads({ comments }: { readonly comments: NoteComments }) {
               size="small"
               look="quiet"
               onPress={() => {
-                if (showsResolved) letStandOut(resolved, false);
+                if (showsResolved) keepVisible(resolved, false);
                 setShowsResolved(!showsResolved);
               }}
             >
@@ -194,9 +196,9 @@ function Threads({ comments }: { readonly comments: NoteComments }) {
  */
 function NewComments({ comments }: { readonly comments: NoteComments }) {
   const { note, drafts } = comments;
-  const words = useObservable(commentedWords);
+  const range = useObservable(commentedRange);
   const begun = useObservable(drafts.places);
-  const selected = words?.note === note ? words.place : undefined;
+  const selected = range?.note === note ? range.place : undefined;
   const nameOfSelected = selected && draftName.words(selected);
   const isBegun = begun.some((place) => draftName.words(place) === nameOfSelected);
   const places = selected === undefined || isBegun ? begun : [selected, ...begun];
@@ -205,7 +207,7 @@ function NewComments({ comments }: { readonly comments: NoteComments }) {
       {places.map((place) => {
         const name = draftName.words(place);
         return (
-          <OnWords
+          <RangeCommentField
             key={name}
             comments={comments}
             place={place}
@@ -226,17 +228,17 @@ function NewComments({ comments }: { readonly comments: NoteComments }) {
   );
 }
 
-interface OnWordsProps {
+interface RangeCommentFieldProps {
   readonly comments: NoteComments;
   readonly place: CommentPlace;
   readonly startsFocused: boolean;
 }
 
-function OnWords({ comments, place, startsFocused }: OnWordsProps) {
+function RangeCommentField({ comments, place, startsFocused }: RangeCommentFieldProps) {
   const { note, drafts } = comments;
   const name = draftName.words(place);
   return (
-    <div className="comment-new" onFocus={() => commentedWords.set({ note, place })}>
+    <div className="comment-new" onFocus={() => commentedRange.set({ note, place })}>
       <p className="comment-quote">{place.quote}</p>
       <CommentField
         label="Comment on this text"
@@ -246,12 +248,12 @@ function OnWords({ comments, place, startsFocused }: OnWordsProps) {
         onText={(text) => drafts.keep(name, text, place)}
         onSend={async (text) => {
           const posted = await comments.add(text, place);
-          if (posted.kind === "posted") commentedWords.set(undefined);
+          if (posted.kind === "posted") commentedRange.set(undefined);
           return posted;
         }}
         onCancel={() => {
           drafts.forget(name);
-          commentedWords.set(undefined);
+          commentedRange.set(undefined);
         }}
       />
     </div>
@@ -274,7 +276,7 @@ const idOf = (thread: string): string => `thread-${thread}`;
 function Thread({ comments, thread, isSought, isGone, watch, onResolve }: ThreadProps) {
   const { name, mark, messages } = thread;
   const mayWrite = useMayWrite();
-  const { setSide } = useWays();
+  const { setSide } = useAppNavigation();
   const isNarrow = useNarrow();
   const box = useRef<HTMLLIElement>(null);
   useEffect(() => {
@@ -359,11 +361,11 @@ function Comment({ comments, thread, message, watch }: CommentProps) {
     return element === null ? undefined : watch.watch(element, key);
   }, [watch, key]);
   const remove = () => {
-    const takeBack = comments.remove(thread, key);
-    tell("Comment deleted.", {
+    const undo = comments.remove(thread, key);
+    showNotice("Comment deleted.", {
       label: "Undo",
       run: () => {
-        if (!takeBack()) tell("It is too late to undo.");
+        if (!undo()) showNotice("It is too late to undo.");
       },
     });
   };
@@ -372,13 +374,13 @@ function Comment({ comments, thread, message, watch }: CommentProps) {
       <Avatar id={author} name={authorName} size={24} />
       <div className="row-body">
         <p className="comment-head text-caption">
-          <bdi className="row-author">{authorName}</bdi> {momentWords(atMs, nowMs)}
+          <bdi className="row-author">{authorName}</bdi> {formatDateTime(atMs, nowMs)}
           {earlier.length > 0 && ", edited"}
         </p>
         {isDeleted && <p className="message-gone">{deletedText(message, "Comment")}</p>}
         {!isDeleted && editing === undefined && (
           <UnlessBlocked message={message}>
-            <MessageWords text={text} mentions={message.mentions} />
+            <MessageText text={text} mentions={message.mentions} />
           </UnlessBlocked>
         )}
         {!isDeleted && editing !== undefined && (

@@ -5,14 +5,14 @@
 import { type ReactNode, useCallback } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { guestNoteId } from "../../model/note/derived-ids.ts";
-import { namesInWords } from "../../model/text/list-words.ts";
+import { formatNames } from "../../model/text/list-words.ts";
 import type { NoteComments } from "../../runtime/api/comments.ts";
 import type { GuestLink } from "../../runtime/api/note-sharing.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import { Button } from "../../ui/button.tsx";
 import { useMaybeObservable } from "../../ui/observable.ts";
 import { useOpen } from "../../ui/use-open.ts";
-import { useApp, useWays } from "../common/app-context.ts";
+import { useApp, useAppNavigation } from "../common/app-context.ts";
 import { useSharing } from "../notes/sharing/use-sharing.ts";
 
 const close = (comments: NoteComments): void => comments.close();
@@ -32,7 +32,7 @@ export function GuestComments({ link }: { readonly link: GuestLink }): ReactNode
 }
 
 function CommentsOnCopy({ copy }: { readonly copy: Space }): ReactNode {
-  const { go, setSide } = useWays();
+  const { go, setSide } = useAppNavigation();
   const note = guestNoteId(copy.tag);
   const opening = useOpen(
     useCallback(() => copy.openComments(note), [copy, note]),
@@ -49,7 +49,7 @@ function CommentsOnCopy({ copy }: { readonly copy: Space }): ReactNode {
   return (
     <div className="stack">
       <p>
-        <bdi>{namesInWords([...names])}</bdi> commented on the guest copy.
+        <bdi>{formatNames([...names])}</bdi> commented on the guest copy.
       </p>
       <div className="button-row">
         <Button size="small" onPress={show}>

@@ -97,7 +97,7 @@ export type Side =
   /** `message` is the name (stable id) of any message in the thread. */
   | { readonly kind: "thread"; readonly channel: DocumentId; readonly message: string };
 
-export interface Ways {
+export interface AppNavigation {
   readonly app: App;
   readonly go: (place: Place, options?: { readonly replace?: boolean }) => void;
   readonly show: (overlay: Overlay | undefined) => void;
@@ -105,17 +105,17 @@ export interface Ways {
   readonly setSide: (side: Side | undefined) => void;
 }
 
-export const WaysContext = createContext<Ways | undefined>(undefined);
+export const AppNavigationContext = createContext<AppNavigation | undefined>(undefined);
 export const SpaceContext = createContext<Space | undefined>(undefined);
 
-export function useWays(): Ways {
-  const ways = useContext(WaysContext);
-  if (ways === undefined) throw new Error("This component must be rendered inside the app.");
-  return ways;
+export function useAppNavigation(): AppNavigation {
+  const navigation = useContext(AppNavigationContext);
+  if (navigation === undefined) throw new Error("This component must be rendered inside the app.");
+  return navigation;
 }
 
 export function useApp(): App {
-  return useWays().app;
+  return useAppNavigation().app;
 }
 
 export function useSpace(): Space {
@@ -123,3 +123,10 @@ export function useSpace(): Space {
   if (space === undefined) throw new Error("This component must be rendered inside a space.");
   return space;
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export {
+  type AppNavigation as Ways,
+  AppNavigationContext as WaysContext,
+  useAppNavigation as useWays,
+};

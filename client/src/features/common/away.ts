@@ -6,4 +6,8 @@ import type { ChannelRow, ConversationRow } from "../../runtime/api/chat.ts";
 type Row = Pick<ConversationRow, "archived"> & Partial<Pick<ChannelRow, "notify">>;
 
 /** True if anyone archived it or the user left it. */
-export const isAway = ({ archived, notify }: Row): boolean => archived || notify === "left";
+export const isArchivedOrLeft = ({ archived, notify }: Row): boolean =>
+  archived || notify === "left";
+
+/** @public Former names, for programs written against earlier releases. */
+export { isArchivedOrLeft as isAway };

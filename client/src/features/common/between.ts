@@ -7,7 +7,7 @@ import type { CommentPlace } from "@skein/shared/note/comment-places.ts";
 import { Cell } from "../../platform/observable.ts";
 
 /** The text range on which the user is writing a comment. */
-export const commentedWords = new Cell<
+export const commentedRange = new Cell<
   { readonly note: DocumentId; readonly place: CommentPlace } | undefined
 >(undefined);
 
@@ -15,15 +15,15 @@ export const commentedWords = new Cell<
  * A function, set by the editor, that starts a comment on its selection. The panel calls it when it
  * opens.
  */
-export const selectedWords = new Cell<(() => void) | undefined>(undefined);
+export const commentOnSelection = new Cell<(() => void) | undefined>(undefined);
 
 /**
  * A request to reveal a thread, by name: in the text (`threadInText`) or in the panel
  * (`threadInList`).
  */
-export type SoughtThread = { readonly note: DocumentId; readonly name: string } | undefined;
-export const threadInText = new Cell<SoughtThread>(undefined);
-export const threadInList = new Cell<SoughtThread>(undefined);
+export type ThreadRequest = { readonly note: DocumentId; readonly name: string } | undefined;
+export const threadInText = new Cell<ThreadRequest>(undefined);
+export const threadInList = new Cell<ThreadRequest>(undefined);
 
 /**
  * The position of each thread in the open note. It is undefined if the commented text was deleted.
@@ -31,3 +31,10 @@ export const threadInList = new Cell<SoughtThread>(undefined);
 export const threadPlaces = new Cell<
   { readonly note: DocumentId; readonly at: ReadonlyMap<string, number | undefined> } | undefined
 >(undefined);
+
+/** @public Former names, for programs written against earlier releases. */
+export {
+  commentedRange as commentedWords,
+  commentOnSelection as selectedWords,
+  type ThreadRequest as SoughtThread,
+};

@@ -7,7 +7,7 @@ import { levelKey, levelValue } from "../../model/settings/notify-settings.ts";
  * Returns a channel to the user's list. It can be both left and archived: rejoining always works,
  * but unarchiving needs permission.
  */
-export async function bringBack(app: App, space: Space, channel: DocumentId): Promise<void> {
+export async function restoreChannel(app: App, space: Space, channel: DocumentId): Promise<void> {
   const row = space.channels.get().find(({ id }) => id === channel);
   if (row?.notify === "left") await app.setSetting(levelKey(space.tag, channel), levelValue("all"));
   const role = space.myRole.get();
@@ -15,3 +15,6 @@ export async function bringBack(app: App, space: Space, channel: DocumentId): Pr
     space.within !== undefined || (row?.isAnnouncementOnly ? role === "owner" : role !== "reader");
   if (row?.archived === true && mayArchive) await space.archiveChannel(channel, false);
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { restoreChannel as bringBack };

@@ -5,7 +5,7 @@
 import { install } from "./install.ts";
 import { oncePerDevice } from "../../platform/once.ts";
 import type { App } from "../../runtime/api/app.ts";
-import { tell } from "../../ui/notices.tsx";
+import { showNotice } from "../../ui/notices.tsx";
 
 const asking = oncePerDevice("skein.first-edit");
 
@@ -19,7 +19,7 @@ async function ask(app: App): Promise<void> {
   if (!app.storage.get().persistent) await app.askToPersist().catch(() => false);
   const offer = install.get();
   if (offer === undefined) return;
-  tell("Install Skein to open it in its own window.", {
+  showNotice("Install Skein to open it in its own window.", {
     label: "Install",
     run: () => void offer(),
   });

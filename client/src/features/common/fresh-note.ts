@@ -1,7 +1,7 @@
 /** Opens a new note with the caret in its title. */
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
-import { tell } from "../../ui/notices.tsx";
-import type { Ways } from "./app-context.ts";
+import { showNotice } from "../../ui/notices.tsx";
+import type { AppNavigation } from "./app-context.ts";
 
 /** The note that was just created in this tab. Its title is focused once. */
 let fresh: DocumentId | undefined;
@@ -16,16 +16,16 @@ export function takeFresh(note: DocumentId): boolean {
  * Creates and opens a note in a conversation or, with `me`, among the user's private notes in that
  * space.
  */
-export function newNoteFor({ app, go }: Ways, tag: SpaceTag, audience?: "me"): void {
+export function newNoteFor({ app, go }: AppNavigation, tag: SpaceTag, audience?: "me"): void {
   const create = async (): Promise<void> => {
     const space = audience === "me" ? await app.onlyMe?.(tag) : tag;
     const note = space && (await app.space(space)?.createNote(""));
     if (space && note) openFresh(go, space, note);
   };
-  create().catch(() => tell("The note could not be created. Please try again."));
+  create().catch(() => showNotice("The note could not be created. Please try again."));
 }
 
-export function openFresh(go: Ways["go"], space: SpaceTag, note: DocumentId): void {
+export function openFresh(go: AppNavigation["go"], space: SpaceTag, note: DocumentId): void {
   fresh = note;
   go({ kind: "note", space, note });
 }

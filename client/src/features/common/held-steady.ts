@@ -29,12 +29,12 @@ export function heldSteady<T>(
   let unwatch: (() => void) | undefined;
   let cancel = () => {};
 
-  const look = () => {
+  const update = () => {
     const before = state?.shown;
     state = steady(state, source.get(), timer.now(), rules);
     cancel();
     const again = settlesAtMs(state, rules);
-    if (again !== undefined) cancel = timer.after(Math.max(0, again - timer.now()), look);
+    if (again !== undefined) cancel = timer.after(Math.max(0, again - timer.now()), update);
     if (state.shown !== before) for (const listener of [...listeners]) listener();
   };
 
@@ -44,8 +44,8 @@ export function heldSteady<T>(
       // Wrap the listener, so that subscribing the same function twice makes two subscriptions.
       const own = () => listener();
       if (listeners.size === 0) {
-        unwatch = source.subscribe(look);
-        look();
+        unwatch = source.subscribe(update);
+        update();
       }
       listeners.add(own);
       return () => {

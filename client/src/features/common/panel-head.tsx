@@ -1,11 +1,11 @@
 import type { ReactNode } from "react";
 import { X } from "lucide-react";
 import { IconButton } from "../../ui/button.tsx";
-import { useWays } from "./app-context.ts";
+import { useAppNavigation } from "./app-context.ts";
 
 /** A side panel's heading and close button. `children` replaces `title` in the heading. */
 export function PanelHead(props: { title: string; children?: ReactNode }): ReactNode {
-  const { setSide } = useWays();
+  const { setSide } = useAppNavigation();
   return (
     <div className="panel-head">
       <h2 className="panel-title">{props.children ?? props.title}</h2>

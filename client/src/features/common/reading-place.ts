@@ -13,11 +13,11 @@ export interface ReadingPlace {
 }
 
 /** After this time, the channel opens at the unread messages instead. */
-const keptMs = 10 * 60_000;
+const positionTtlMs = 10 * 60_000;
 const places = new Map<DocumentId, ReadingPlace & { readonly leftAtMs: number }>();
 
 /** Channels whose position must not be saved, so that they reopen at the unread messages. */
-const unkept = new Set<DocumentId>();
+const doNotSave = new Set<DocumentId>();
 
 /**
  * Call this when the user marks a channel read or unread. Restoring a later position would mark
@@ -25,7 +25,7 @@ const unkept = new Set<DocumentId>();
  */
 export function forgetPlace(channel: DocumentId): void {
   places.delete(channel);
-  unkept.add(channel);
+  doNotSave.add(channel);
 }
 
 /**
@@ -37,14 +37,14 @@ export function watchPlace(
   scroller: Element,
   isAtEnd: () => boolean,
 ): () => void {
-  unkept.delete(channel.id);
+  doNotSave.delete(channel.id);
   return () => {
     places.delete(channel.id);
-    if (!unkept.has(channel.id) && !isAtEnd()) keepPlace(channel, scroller);
+    if (!doNotSave.has(channel.id) && !isAtEnd()) savePosition(channel, scroller);
   };
 }
 
-function keepPlace(channel: OpenChannel, scroller: Element): void {
+function savePosition(channel: OpenChannel, scroller: Element): void {
   const { top } = scroller.getBoundingClientRect();
   const row = [...scroller.querySelectorAll<HTMLElement>("[data-message]")].find(
     (each) => each.getBoundingClientRect().bottom > top,
@@ -57,5 +57,5 @@ function keepPlace(channel: OpenChannel, scroller: Element): void {
 
 export function placeIn(channel: DocumentId): ReadingPlace | undefined {
   const place = places.get(channel);
-  return place !== undefined && Date.now() - place.leftAtMs < keptMs ? place : undefined;
+  return place !== undefined && Date.now() - place.leftAtMs < positionTtlMs ? place : undefined;
 }

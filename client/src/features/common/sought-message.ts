@@ -5,7 +5,7 @@
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { Cell } from "../../platform/observable.ts";
 
-export type SoughtMessage = { readonly channel: DocumentId } & (
+export type MessageJumpRequest = { readonly channel: DocumentId } & (
   | {
       /** The argument for `OpenChannel.reach`. */
       readonly message: string;
@@ -16,4 +16,7 @@ export type SoughtMessage = { readonly channel: DocumentId } & (
   | { readonly sinceMs: number }
 );
 
-export const soughtMessage = new Cell<SoughtMessage | undefined>(undefined);
+export const messageJumpRequest = new Cell<MessageJumpRequest | undefined>(undefined);
+
+/** @public Former names, for programs written against earlier releases. */
+export { type MessageJumpRequest as SoughtMessage, messageJumpRequest as soughtMessage };

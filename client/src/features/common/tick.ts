@@ -48,11 +48,11 @@ function tickOfMessage({ level, delivered, read, of, sharing, reason, waitsFor }
   if (level === "delivered") {
     // More recipients may be discovered later. The double tick stays, but the sentence gives the
     // exact count.
-    const whom = delivered < of ? `${delivered} of ${of}` : "everyone";
+    const recipients = delivered < of ? `${delivered} of ${of}` : "everyone";
     return {
       glyph: "double tick",
       label: read > 0 ? `read ${read}/${sharing}` : undefined,
-      sentence: `Delivered to ${whom}${readPart}`,
+      sentence: `Delivered to ${recipients}${readPart}`,
     };
   }
   if (delivered > 0) {

@@ -20,7 +20,7 @@ export function guardUnsaved(unsaved: Observable<boolean>, page: EventTarget): v
   const ask = (event: Event) => {
     if (!isDiscarded) event.preventDefault();
   };
-  const look = () => {
+  const updateListener = () => {
     if (unsaved.get()) {
       active.add(unsaved);
       page.addEventListener("beforeunload", ask);
@@ -29,6 +29,6 @@ export function guardUnsaved(unsaved: Observable<boolean>, page: EventTarget): v
       page.removeEventListener("beforeunload", ask);
     }
   };
-  unsaved.subscribe(look);
-  look();
+  unsaved.subscribe(updateListener);
+  updateListener();
 }

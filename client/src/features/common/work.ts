@@ -6,7 +6,7 @@ import { Cell } from "../../platform/observable.ts";
 import type { App } from "../../runtime/api/app.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import type { Work } from "../../runtime/api/work.ts";
-import { tell } from "../../ui/notices.tsx";
+import { showNotice } from "../../ui/notices.tsx";
 import { guardUnsaved } from "./unsaved.ts";
 
 /** @param message the text to show later if the tab closes before the task ends. */
@@ -21,7 +21,7 @@ export function beginWork(app: App, { tag }: Space, message: string): Work {
     end: (problem) =>
       void recorded.then((work) => {
         if (work !== undefined) work.end(problem);
-        else if (problem !== undefined) tell(problem);
+        else if (problem !== undefined) showNotice(problem);
         isRunning.set(false);
       }),
   };

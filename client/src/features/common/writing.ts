@@ -10,7 +10,7 @@ import { Cell } from "../../platform/observable.ts";
 import type { Side } from "./app-context.ts";
 import { announce } from "../../ui/announce.tsx";
 import { attempt } from "../../ui/attempt.ts";
-import { tell } from "../../ui/notices.tsx";
+import { showNotice } from "../../ui/notices.tsx";
 import { openChannels } from "./open-channels.ts";
 import { forgetPlace } from "./reading-place.ts";
 import { type ChannelPart, openTimeline } from "../../runtime/api/conversations.ts";
@@ -41,16 +41,16 @@ export const mayEdit = (message: Message): boolean => mayChange(message) && !mes
 
 export function removeMessage(channel: OpenChannel, message: Message): void {
   const undo = channel.remove(message.key);
-  tell("Message deleted.", {
+  showNotice("Message deleted.", {
     label: "Undo",
     run: () => {
-      if (!undo()) tell("Too late to undo. The message was deleted for everyone.");
+      if (!undo()) showNotice("Too late to undo. The message was deleted for everyone.");
     },
   });
 }
 
 /** A request from the side panel to reply to a message. The channel view consumes it. */
-export const answerWanted = new Cell<
+export const replyRequest = new Cell<
   { readonly channel: DocumentId; readonly name: string } | undefined
 >(undefined);
 
@@ -76,7 +76,7 @@ export function markNewestUnread(
       .get()
       .findLast(({ isMine, isDeleted, pending }) => !isMine && !isDeleted && !pending);
     if (newest !== undefined) return channel.markUnread(newest.key);
-    tell(`No one else has posted there ${channel.hasOlder.get() ? "lately" : "yet"}.`);
+    showNotice(`No one else has posted there ${channel.hasOlder.get() ? "lately" : "yet"}.`);
   });
 }
 
@@ -110,17 +110,17 @@ function inChannel(
  * Starts a reply to, or an edit of, the named message. If that discards an unfinished edit, a
  * notice offers to resume it.
  */
-export function turnTo(channel: OpenChannel, kind: WritingKind, message: string): void {
+export function startReplyOrEdit(channel: OpenChannel, kind: WritingKind, message: string): void {
   const { edit } = channel.draft.get();
   if (kind === "edit" && edit?.message === message) return;
   channel.changeDraft(
     kind === "edit" ? { edit: { message } } : { answers: message, edit: undefined },
   );
   if (edit?.text === undefined) return;
-  tell("Your edit was not saved.", {
+  showNotice("Your edit was not saved.", {
     label: "Resume editing",
     run: () => {
-      turnTo(channel, "edit", edit.message);
+      startReplyOrEdit(channel, "edit", edit.message);
       channel.changeDraft({ edit });
     },
   });
@@ -135,3 +135,6 @@ export function showThread(
   const name = channel.nameOf(message);
   if (name !== undefined) setSide({ kind: "thread", channel: channel.id, message: name });
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { replyRequest as answerWanted, startReplyOrEdit as turnTo };

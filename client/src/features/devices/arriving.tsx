@@ -4,7 +4,7 @@
  */
 import { useEffect, useState } from "react";
 import type { Observable } from "../../platform/observable.ts";
-import { useWays } from "../common/app-context.ts";
+import { useAppNavigation } from "../common/app-context.ts";
 import { Button } from "../../ui/button.tsx";
 import { useMaybeObservable, useObservable } from "../../ui/observable.ts";
 import type { Arrival } from "../../runtime/api/devices.ts";
@@ -15,7 +15,7 @@ export interface ArrivingProps {
 }
 
 export function Arriving({ onSkip }: ArrivingProps) {
-  const { app, go } = useWays();
+  const { app, go } = useAppNavigation();
   const [first] = useObservable(app.spaces);
   const [source, setSource] = useState<Observable<Arrival>>();
   useEffect(() => {
@@ -34,7 +34,7 @@ export function Arriving({ onSkip }: ArrivingProps) {
       <h1 className="first-title">
         {arrival.kind === "nothing" ? "No spaces found" : "Syncing your spaces"}
       </h1>
-      <output className="first-lead">{wordsOf(arrival)}</output>
+      <output className="first-lead">{statusText(arrival)}</output>
       {arrival.kind !== "coming" && (
         <Button wide look={arrival.kind === "nothing" ? "primary" : "plain"} onPress={onSkip}>
           Start fresh
@@ -44,7 +44,7 @@ export function Arriving({ onSkip }: ArrivingProps) {
   );
 }
 
-function wordsOf(arrival: Arrival): string {
+function statusText(arrival: Arrival): string {
   switch (arrival.kind) {
     case "coming":
       return `${arrival.names.join(", ")}: opening …`;

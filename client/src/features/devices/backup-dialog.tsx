@@ -8,12 +8,12 @@ import { TextField } from "../../ui/field.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { isoDay } from "../../ui/time-words.ts";
 import { Unlocked } from "./unlocked.tsx";
-import { damageWords } from "./backup-words.ts";
+import { backupDamageText } from "./backup-words.ts";
 import { Form, FormError } from "../../ui/form.tsx";
 import { DoneAction } from "../../ui/dialog-actions.tsx";
 
 /** The minimum passphrase length, about four short words. */
-const lettersMin = 12;
+const passphraseLengthMin = 12;
 
 const fileName = (): string => `skein-${isoDay(Date.now())}.backup`;
 
@@ -38,7 +38,7 @@ export function BackupDialog({ onClose }: { readonly onClose: () => void }) {
     const onSpace = (what: string) => setState({ kind: "writing", what });
     const backup = await app.backUp({ passphrase, onSpace }, secret);
     saveBlob(backup.file, fileName());
-    setState({ kind: "done", damage: damageWords(backup) });
+    setState({ kind: "done", damage: backupDamageText(backup) });
   };
   return (
     <Dialog title="Back up this device" onClose={onClose}>
@@ -57,7 +57,7 @@ export function BackupDialog({ onClose }: { readonly onClose: () => void }) {
             <Form
               className="dialog-content"
               onSubmit={() => {
-                if (isWriting || passphrase.trim().length < lettersMin) return;
+                if (isWriting || passphrase.trim().length < passphraseLengthMin) return;
                 make(secret).catch(() =>
                   setState({
                     kind: "asking",
@@ -92,7 +92,7 @@ export function BackupDialog({ onClose }: { readonly onClose: () => void }) {
                   submits
                   look="primary"
                   isBusy={isWriting}
-                  isDisabled={passphrase.trim().length < lettersMin}
+                  isDisabled={passphrase.trim().length < passphraseLengthMin}
                 >
                   Create backup
                 </Button>

@@ -1,15 +1,15 @@
 /** Interface text that explains why a backup cannot be opened or is incomplete. */
 import type { SpaceKind } from "@skein/shared/space/membership-operation.ts";
 import type { SealedFault } from "../../model/backup/sealed-file.ts";
-import { namesInWords } from "../../model/text/list-words.ts";
+import { formatNames } from "../../model/text/list-words.ts";
 import type { Backup } from "../../runtime/api/transfer.ts";
 
-const unnamedWords: Readonly<Partial<Record<SpaceKind, string>>> = {
+const unnamedSpaceLabels: Readonly<Partial<Record<SpaceKind, string>>> = {
   personal: "your settings",
   direct: "a direct conversation",
 };
 
-const faultWords: Readonly<Record<SealedFault, string>> = {
+const faultMessages: Readonly<Record<SealedFault, string>> = {
   "no backup": "This file is not a Skein backup.",
   "newer version": "This backup is from a newer version of Skein. Reload the page to update.",
   "wrong passphrase": "Incorrect passphrase.",
@@ -19,12 +19,15 @@ const faultWords: Readonly<Record<SealedFault, string>> = {
 /** Returns undefined if the error was not caused by the file. */
 export function faultOf(error: unknown): string | undefined {
   if (!(error instanceof Error) || !("fault" in error)) return undefined;
-  return faultWords[error.fault as SealedFault];
+  return faultMessages[error.fault as SealedFault];
 }
 
 /** Returns undefined if the backup is complete. */
-export function damageWords({ damaged }: Pick<Backup, "damaged">): string | undefined {
+export function backupDamageText({ damaged }: Pick<Backup, "damaged">): string | undefined {
   if (damaged.length === 0) return undefined;
-  const names = new Set(damaged.map(({ kind, name }) => unnamedWords[kind] ?? `“${name}”`));
-  return `This backup is incomplete. Part of the history of ${namesInWords([...names])} is damaged on this device and has not been recovered yet. Keep your earlier backups, and back up again when a device with that history is online.`;
+  const names = new Set(damaged.map(({ kind, name }) => unnamedSpaceLabels[kind] ?? `“${name}”`));
+  return `This backup is incomplete. Part of the history of ${formatNames([...names])} is damaged on this device and has not been recovered yet. Keep your earlier backups, and back up again when a device with that history is online.`;
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { backupDamageText as damageWords };

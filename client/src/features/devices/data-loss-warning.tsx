@@ -6,14 +6,14 @@ import type { OwnDevice } from "../../runtime/api/devices.ts";
 import { Button, IconButton } from "../../ui/button.tsx";
 import { useMaybeObservable, useObservable } from "../../ui/observable.ts";
 import { Shape } from "../../ui/shape.tsx";
-import { useWays } from "../common/app-context.ts";
+import { useAppNavigation } from "../common/app-context.ts";
 import { BarLine } from "../common/bar-line.tsx";
 import { installation, recoverySeenKey } from "./installation.ts";
 
 const dayMs = 86_400_000;
 
 export function DataLossWarning() {
-  const { app, show } = useWays();
+  const { app, show } = useAppNavigation();
   const { isWebKit, isInstalled } = installation();
   const [isInstallDue, postponeInstall] = useReminder("install", 0, 30);
   // Other browsers do not erase data, so the reminder waits a day there.

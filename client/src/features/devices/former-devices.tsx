@@ -4,8 +4,8 @@ import type { DeviceManager, FormerDevice, RevokedState } from "../../runtime/ap
 import { attempt } from "../../ui/attempt.ts";
 import { Button } from "../../ui/button.tsx";
 import { useMaybeObservable } from "../../ui/observable.ts";
-import { useApp, useWays } from "../common/app-context.ts";
-import { remainingRisk } from "./custody-words.ts";
+import { useApp, useAppNavigation } from "../common/app-context.ts";
+import { remainingRisk } from "./custody-text.ts";
 import { RevocationProgress } from "./revocation-progress.tsx";
 
 export function FormerDevices(): ReactNode {
@@ -43,7 +43,7 @@ interface LineProps {
 }
 
 function Line({ former, aside, action }: LineProps): ReactNode {
-  const { show } = useWays();
+  const { show } = useAppNavigation();
   return (
     <div className="own-device">
       <span className="own-device-words">

@@ -3,14 +3,14 @@ import { useState } from "react";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { useObservable } from "../../ui/observable.ts";
-import { useWays } from "../common/app-context.ts";
+import { useAppNavigation } from "../common/app-context.ts";
 import { install } from "../common/install.ts";
 import { installation } from "./installation.ts";
 import { RecoveryWords } from "./recovery-words.tsx";
 import "./install-dialog.css";
 
 export function InstallButton() {
-  const { show } = useWays();
+  const { show } = useAppNavigation();
   const prompt = useObservable(install);
   const { isWebKit, isInstalled } = installation();
   const isPossible = prompt !== undefined || isWebKit || navigator.userAgent.includes("Android");
@@ -23,7 +23,7 @@ export function InstallButton() {
 }
 
 export function InstallDialog({ onClose }: { readonly onClose: () => void }) {
-  const { show } = useWays();
+  const { show } = useAppNavigation();
   const [showsWords, setShowsWords] = useState(false);
   const { isWebKit, steps } = installation();
   if (showsWords) return <RecoveryWords onClose={() => setShowsWords(false)} />;

@@ -3,7 +3,7 @@
  * and would otherwise have to be linked.
  */
 import { Button } from "../../ui/button.tsx";
-import { tell } from "../../ui/notices.tsx";
+import { showNotice } from "../../ui/notices.tsx";
 import { installation } from "./installation.ts";
 
 export function InstallHint({ link }: { readonly link: string | undefined }) {
@@ -19,8 +19,8 @@ export function InstallHint({ link }: { readonly link: string | undefined }) {
   }
   const copy = (text: string) =>
     void navigator.clipboard.writeText(text).then(
-      () => tell("Link copied. Paste it in the installed app."),
-      () => tell("The link could not be copied."),
+      () => showNotice("Link copied. Paste it in the installed app."),
+      () => showNotice("The link could not be copied."),
     );
   return (
     <>

@@ -15,7 +15,7 @@ import { useObservable } from "../../ui/observable.ts";
 import { Unlocked } from "./unlocked.tsx";
 import { RestoreForm } from "./restore-form.tsx";
 import { SaveWordsPrompt } from "./save-words-prompt.tsx";
-import { endedWords, refusedWords } from "./linking-words.ts";
+import { linkingEndedMessages, linkingRefusalText } from "./linking-words.ts";
 import type { Linking } from "../../runtime/api/devices.ts";
 import { Form, FormError } from "../../ui/form.tsx";
 import { DoneAction } from "../../ui/dialog-actions.tsx";
@@ -51,29 +51,29 @@ function LinkingFlow({
   const [restores, setRestores] = useState(false);
   const [problem, setProblem] = useState<string>();
   const open = useRef<Linking>(undefined);
-  const isGone = useRef(false);
+  const isUnmounted = useRef(false);
 
   const follow = useCallback((beginning: ReturnType<App["link"]>) => {
     beginning
-      .then((answer) => {
-        if (answer === "restored") return;
-        if (answer.kind === "refusal") return setProblem(refusedWords(answer));
-        if (isGone.current) return answer.close();
-        open.current = answer;
-        setLinking(answer);
+      .then((result) => {
+        if (result === "restored") return;
+        if (result.kind === "refusal") return setProblem(linkingRefusalText(result));
+        if (isUnmounted.current) return result.close();
+        open.current = result;
+        setLinking(result);
       })
       .catch(() => setProblem("Linking failed in this browser. Please try again."))
       .finally(() => setBusy(false));
   }, []);
-  const begin = (carried: string | undefined) => {
+  const begin = (linkOrWords: string | undefined) => {
     setBusy(true);
     setProblem(undefined);
-    follow(app.link(carried, { secret, revocable: true }));
+    follow(app.link(linkOrWords, { secret, revocable: true }));
   };
   useEffect(() => {
-    isGone.current = false;
+    isUnmounted.current = false;
     return () => {
-      isGone.current = true;
+      isUnmounted.current = true;
       open.current?.close();
     };
   }, []);
@@ -133,7 +133,7 @@ function LinkingFlow({
 interface EntryProps {
   readonly busy: boolean;
   readonly problem: string | undefined;
-  readonly onBegin: (carried: string | undefined) => void;
+  readonly onBegin: (linkOrWords: string | undefined) => void;
   readonly onRestore: () => void;
   readonly onClose: () => void;
 }
@@ -259,7 +259,7 @@ function Steps({ linking, isNew, onAgain, onClose }: StepsProps) {
     case "ended":
       return (
         <div className="linking stack-loose">
-          <Problem words={endedWords[state.why]} />
+          <Problem words={linkingEndedMessages[state.why]} />
           <div className="dialog-actions">
             <Button look="quiet" onPress={onClose}>
               Close

@@ -2,7 +2,7 @@
 import type { WhyEnded } from "@skein/shared/space/linking.ts";
 import type { LinkingRefusal } from "../../runtime/api/devices.ts";
 
-export const endedWords: Readonly<Record<WhyEnded, string>> = {
+export const linkingEndedMessages: Readonly<Record<WhyEnded, string>> = {
   stopped: "Linking was cancelled. Nothing was shared.",
   "stopped there": "The other device cancelled linking. Nothing was shared.",
   "digits differ":
@@ -19,7 +19,7 @@ export const endedWords: Readonly<Record<WhyEnded, string>> = {
   "newer version": "One device has a newer version of Skein. Reload both pages and start over.",
 };
 
-export function refusedWords(refusal: LinkingRefusal): string {
+export function linkingRefusalText(refusal: LinkingRefusal): string {
   switch (refusal.reason) {
     case "neither":
       return "Enter the link or the twelve words from your other device.";
@@ -37,3 +37,6 @@ export function refusedWords(refusal: LinkingRefusal): string {
       return "Linking needs your recovery words or a managing device, usually the one you set up first.";
   }
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { linkingEndedMessages as endedWords, linkingRefusalText as refusedWords };

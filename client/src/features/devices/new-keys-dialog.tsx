@@ -5,24 +5,31 @@
 import { useState } from "react";
 import type { Space } from "../../runtime/api/space.ts";
 import { allAudiences } from "../../runtime/api/audiences.ts";
-import { useWays } from "../common/app-context.ts";
+import { useAppNavigation } from "../common/app-context.ts";
 import { Button } from "../../ui/button.tsx";
 import { copyText } from "../../ui/clipboard.ts";
 import { Dialog } from "../../ui/dialog.tsx";
-import { tell } from "../../ui/notices.tsx";
+import { showNotice } from "../../ui/notices.tsx";
 import { useObservable } from "../../ui/observable.ts";
-import { stepsWords, talksWords, type WayOut, wayOutWords } from "./new-keys-words.ts";
+import {
+  resetStepsText,
+  directConversationsText,
+  type ResetStep,
+  resetStepText,
+} from "./new-keys-words.ts";
 import { FormError } from "../../ui/form.tsx";
 import "./new-keys-dialog.css";
 
 export function NewKeysDialog({ onClose }: { readonly onClose: () => void }) {
-  const { app } = useWays();
+  const { app } = useAppNavigation();
   const spaces = useObservable(app.spaces).flatMap(({ tag }) => app.space(tag) ?? []);
   const away = useObservable(app.away);
   const [state, setState] = useState<"reading" | "asking" | "busy" | "failed">("reading");
   const copy = async () => {
-    const isCopied = await copyText(stepsWords(spaces.flatMap((space) => wayOutOf(space) ?? [])));
-    tell(isCopied ? "Steps copied." : "The steps could not be copied.");
+    const isCopied = await copyText(
+      resetStepsText(spaces.flatMap((space) => resetStepOf(space) ?? [])),
+    );
+    showNotice(isCopied ? "Steps copied." : "The steps could not be copied.");
   };
   const erase = () => {
     if (state === "reading") return setState("asking");
@@ -40,7 +47,7 @@ export function NewKeysDialog({ onClose }: { readonly onClose: () => void }) {
         <h3 className="new-keys-step">1. In each space, as soon as you can</h3>
         <ul className="new-keys-spaces stack">
           {spaces.map((space) => (
-            <Way key={space.tag} space={space} />
+            <ResetStepItem key={space.tag} space={space} />
           ))}
           {away.map(({ tag, name }) => (
             <li key={tag}>
@@ -51,7 +58,7 @@ export function NewKeysDialog({ onClose }: { readonly onClose: () => void }) {
             </li>
           ))}
         </ul>
-        <p>{talksWords}</p>
+        <p>{directConversationsText}</p>
         <h3 className="new-keys-step">2. Create a new identity</h3>
         <p>
           Sign out your other devices and erase this one. Then enter your name, join with the new
@@ -80,7 +87,7 @@ export function NewKeysDialog({ onClose }: { readonly onClose: () => void }) {
 }
 
 /** Returns undefined if the user has already been removed from the space. */
-function wayOutOf({ name, removers, members }: Space): WayOut | undefined {
+function resetStepOf({ name, removers, members }: Space): ResetStep | undefined {
   const names = removers.get();
   const count = members.get().length;
   return (
@@ -88,13 +95,13 @@ function wayOutOf({ name, removers, members }: Space): WayOut | undefined {
   );
 }
 
-function Way({ space }: { readonly space: Space }) {
-  const { go, show } = useWays();
+function ResetStepItem({ space }: { readonly space: Space }) {
+  const { go, show } = useAppNavigation();
   const name = useObservable(space.name);
   useObservable(space.removers);
   useObservable(space.members);
   const hasPrivate = useObservable(allAudiences(space)).length > 1;
-  const way = wayOutOf(space);
+  const step = resetStepOf(space);
   const exportIt = () => {
     go({ kind: "space", space: space.tag, list: undefined });
     show({ kind: "export" });
@@ -103,13 +110,13 @@ function Way({ space }: { readonly space: Space }) {
     <li>
       <p>
         <bdi className="new-keys-space">{name}</bdi>{" "}
-        {way === undefined
+        {step === undefined
           ? "You were removed from this space. Ask for a new link."
-          : wayOutWords(way)}
+          : resetStepText(step)}
         {hasPrivate &&
           " Your new identity cannot open your private notes. Include them in an export now, and import it afterwards."}
       </p>
-      {(hasPrivate || way?.removers.length === 0) && (
+      {(hasPrivate || step?.removers.length === 0) && (
         <Button size="small" label={`Export ${name}`} onPress={exportIt}>
           Export
         </Button>

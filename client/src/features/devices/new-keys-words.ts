@@ -1,5 +1,5 @@
 /** Interface text for the steps that a user with stolen keys must take in each space. */
-export interface WayOut {
+export interface ResetStep {
   readonly space: string;
   /** The names of the owners who can permanently remove the user. */
   readonly removers: readonly string[];
@@ -11,7 +11,7 @@ export interface WayOut {
 const anyOf = new Intl.ListFormat("en", { type: "disjunction" });
 const namedMax = 3;
 
-export function wayOutWords({ removers, isAlone, isLoading }: WayOut): string {
+export function resetStepText({ removers, isAlone, isLoading }: ResetStep): string {
   if (isLoading) return "Its members have not loaded yet. Check again before erasing this device.";
   if (removers.length > 0) {
     return `Ask ${anyOf.format(removers.slice(0, namedMax))}, in person or by phone, to remove you and anyone who has since joined with your links, and to send you a new link.`;
@@ -22,9 +22,19 @@ export function wayOutWords({ removers, isAlone, isLoading }: WayOut): string {
     : `No one here can remove you permanently. ${move}; messages stay in the export. Invite the others to the new space, and tell them in person or by phone to stop using this one.`;
 }
 
-export const talksWords =
+export const directConversationsText =
   "Also tell everyone you have a direct conversation with: your old keys can still read those.";
 
 /** All steps as text to copy elsewhere, because this device is about to be erased. */
-export const stepsWords = (ways: readonly WayOut[]): string =>
-  [...ways.map((way) => `${way.space}: ${wayOutWords(way)}`), talksWords].join("\n\n");
+export const resetStepsText = (steps: readonly ResetStep[]): string =>
+  [...steps.map((step) => `${step.space}: ${resetStepText(step)}`), directConversationsText].join(
+    "\n\n",
+  );
+
+/** @public Former names, for programs written against earlier releases. */
+export {
+  type ResetStep as WayOut,
+  resetStepText as wayOutWords,
+  directConversationsText as talksWords,
+  resetStepsText as stepsWords,
+};

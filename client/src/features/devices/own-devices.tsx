@@ -4,23 +4,23 @@
  */
 import { useEffect, useState } from "react";
 import type { Observable } from "../../platform/observable.ts";
-import { useWays } from "../common/app-context.ts";
+import { useAppNavigation } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Button } from "../../ui/button.tsx";
 import { TextField } from "../../ui/field.tsx";
 import { useMaybeObservable, useNow, useObservable } from "../../ui/observable.ts";
-import { agoWords } from "../../ui/time-words.ts";
+import { formatTimeAgo } from "../../ui/time-words.ts";
 import { outKey, deviceNameKey, type OwnDevice } from "../../runtime/api/devices.ts";
 import { Form } from "../../ui/form.tsx";
 import { later, Meanwhile } from "../../ui/later.tsx";
-import { custodyWords } from "./custody-words.ts";
+import { custodyText } from "./custody-text.ts";
 import { RevokedHere } from "./revoked-here.tsx";
 import "./own-devices.css";
 
 const FormerDevices = later(async () => (await import("./former-devices.tsx")).FormerDevices);
 
 export function OwnDevices() {
-  const { app, show } = useWays();
+  const { app, show } = useAppNavigation();
   const [source, setSource] = useState<Observable<readonly OwnDevice[]>>();
   useEffect(() => {
     attempt(
@@ -72,7 +72,7 @@ export function OwnDevices() {
 
 function Row({ device: own }: { readonly device: OwnDevice }) {
   const { device, name, isThis, isTold } = own;
-  const { app, show } = useWays();
+  const { app, show } = useAppNavigation();
   const nowMs = useNow(30_000);
   const [draft, setDraft] = useState<string>();
   if (draft !== undefined) {
@@ -81,9 +81,9 @@ function Row({ device: own }: { readonly device: OwnDevice }) {
         <Form
           onSubmit={() => {
             setDraft(undefined);
-            const words = draft.trim();
-            if (words === "" || words === name) return;
-            attempt(app.setSetting(deviceNameKey(device), words), "The name could not be saved.");
+            const trimmed = draft.trim();
+            if (trimmed === "" || trimmed === name) return;
+            attempt(app.setSetting(deviceNameKey(device), trimmed), "The name could not be saved.");
           }}
         >
           <TextField
@@ -103,8 +103,8 @@ function Row({ device: own }: { readonly device: OwnDevice }) {
     <li className="own-device">
       <span className="own-device-words">
         <bdi>{name}</bdi>
-        <span className="text-aside">{asideWords(own, nowMs)}</span>
-        <span className="text-aside">{custodyWords(own)}</span>
+        <span className="text-aside">{statusText(own, nowMs)}</span>
+        <span className="text-aside">{custodyText(own)}</span>
       </span>
       <Button size="small" label={`Rename ${name}`} onPress={() => setDraft(name)}>
         Rename
@@ -141,9 +141,9 @@ function Row({ device: own }: { readonly device: OwnDevice }) {
   );
 }
 
-function asideWords({ isThis, isHere, isTold, seenAtMs }: OwnDevice, nowMs: number): string {
+function statusText({ isThis, isHere, isTold, seenAtMs }: OwnDevice, nowMs: number): string {
   if (isThis) return "This device";
   if (isHere) return isTold ? "Signing out …" : "Online";
-  const seen = seenAtMs === undefined ? "Offline" : `Last seen ${agoWords(seenAtMs, nowMs)}`;
+  const seen = seenAtMs === undefined ? "Offline" : `Last seen ${formatTimeAgo(seenAtMs, nowMs)}`;
   return isTold ? `${seen}. Signs out when it is next online` : seen;
 }

@@ -9,8 +9,8 @@ import { Dialog } from "../../ui/dialog.tsx";
 import { Choice, Switch, TextField } from "../../ui/field.tsx";
 import { Form, FormError } from "../../ui/form.tsx";
 import { useObservable } from "../../ui/observable.ts";
-import { useWays } from "../common/app-context.ts";
-import { wrongWords } from "./custody-words.ts";
+import { useAppNavigation } from "../common/app-context.ts";
+import { wrongRecoveryWordsText } from "./custody-text.ts";
 
 const charactersMin = 12;
 const options = [
@@ -20,7 +20,7 @@ const options = [
 ] as const;
 
 export function ProtectDialog({ onClose }: { readonly onClose: () => void }): ReactNode {
-  const { app, show } = useWays();
+  const { app, show } = useAppNavigation();
   const custody = useObservable(app.custody);
   const [words, setWords] = useState("");
   const [kind, setKind] = useState<Protection["here"]["kind"]>(
@@ -56,7 +56,7 @@ export function ProtectDialog({ onClose }: { readonly onClose: () => void }): Re
           onChange={setWords}
           startsFocused
           hint="Type them from your paper copy. It may be the only one afterwards."
-          problem={state === "wrong" ? wrongWords : undefined}
+          problem={state === "wrong" ? wrongRecoveryWordsText : undefined}
         />
         <Choice label="On this device" value={kind} options={options} onChange={setKind} />
         {kind === "passphrase" && (

@@ -4,7 +4,7 @@
  */
 import { type ReactNode, useMemo, useState } from "react";
 import { X } from "lucide-react";
-import { namesInWords } from "../../model/text/list-words.ts";
+import { formatNames } from "../../model/text/list-words.ts";
 import type { RevocationState } from "../../runtime/api/revocation.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import { Button, IconButton } from "../../ui/button.tsx";
@@ -14,7 +14,7 @@ import { Shape } from "../../ui/shape.tsx";
 import { useAction } from "../../ui/use-action.ts";
 import { useApp } from "../common/app-context.ts";
 import { BarLine } from "../common/bar-line.tsx";
-import { waitWords } from "./revocation-words.ts";
+import { revocationStatusText } from "./revocation-text.ts";
 import { useRevocations } from "./use-revocations.ts";
 
 export function RevocationLine({ space }: { readonly space: Space }): ReactNode {
@@ -31,8 +31,8 @@ export function RevocationLine({ space }: { readonly space: Space }): ReactNode 
         <LateLine>
           <Shape of="alert" />
           <span className="trouble-words">
-            <b>Revocation pending.</b> A device that <bdi>{namesInWords(status.of)}</bdi> revoked
-            may still read what is written here. {waitWords(status)}
+            <b>Revocation pending.</b> A device that <bdi>{formatNames(status.of)}</bdi> revoked may
+            still read what is written here. {revocationStatusText(status)}
           </span>
           {isOwner && status.state === "outdated" && (
             <Button size="small" onPress={() => setExcluding(status.waitsFor)}>
@@ -79,7 +79,7 @@ function ExcludeDialog({ space, members, onClose }: ExcludeProps): ReactNode {
           Older versions of Skein pass keys to revoked devices. To finish the revocation now, change
           the keys without the older devices of{" "}
           <bdi>
-            {namesInWords(
+            {formatNames(
               members.map(({ name }) => name),
               Infinity,
             )}

@@ -8,8 +8,8 @@ import type { DeviceAct } from "../../runtime/api/revocation.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Switch } from "../../ui/field.tsx";
 import { useMaybeObservable, useNow } from "../../ui/observable.ts";
-import { agoWords } from "../../ui/time-words.ts";
-import { actWords, progressRows, waitWords } from "./revocation-words.ts";
+import { formatTimeAgo } from "../../ui/time-words.ts";
+import { deviceActionText, progressRows, revocationStatusText } from "./revocation-text.ts";
 import { useRevocations } from "./use-revocations.ts";
 import "./revocation-progress.css";
 
@@ -37,10 +37,10 @@ export function RevocationReview({ device }: { readonly device: DeviceId }): Rea
               onChange={(isOn) => attempt(choose(act.id, isOn), "That could not be saved.")}
             >
               <span className="revocation-row">
-                {actWords(act)}
+                {deviceActionText(act)}
                 <span className="text-aside">
                   <bdi>{act.where}</bdi>
-                  {act.atMs !== undefined && `, ${agoWords(act.atMs, nowMs)}`}
+                  {act.atMs !== undefined && `, ${formatTimeAgo(act.atMs, nowMs)}`}
                 </span>
               </span>
             </Switch>
@@ -64,7 +64,7 @@ export function RevocationProgress({ device }: { readonly device: DeviceId }): R
           <bdi>{row.name}</bdi>
           <span className="text-aside">
             {row.state !== "done" && <b>Revocation pending. </b>}
-            {waitWords(row)}
+            {revocationStatusText(row)}
           </span>
         </li>
       ))}

@@ -3,8 +3,8 @@ import { type ReactNode, useState } from "react";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { FormError } from "../../ui/form.tsx";
-import { type Overlay, useWays } from "../common/app-context.ts";
-import { remainingRisk } from "./custody-words.ts";
+import { type Overlay, useAppNavigation } from "../common/app-context.ts";
+import { remainingRisk } from "./custody-text.ts";
 import { Unlocked } from "./unlocked.tsx";
 import { RevocationReview } from "./revocation-progress.tsx";
 
@@ -19,7 +19,7 @@ const problems = {
 };
 
 export function RevokeDialog({ device, name, custody, onClose }: RevokeDialogProps): ReactNode {
-  const { app, show } = useWays();
+  const { app, show } = useAppNavigation();
   const [state, setState] = useState<"asking" | "busy" | keyof typeof problems>("asking");
   const back = (): void => show({ kind: "settings", section: "devices" });
   const revoke = (secret: string | undefined): void => {

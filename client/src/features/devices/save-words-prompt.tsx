@@ -2,11 +2,11 @@
 import type { ReactNode } from "react";
 import { Button } from "../../ui/button.tsx";
 import { useObservable } from "../../ui/observable.ts";
-import { useWays } from "../common/app-context.ts";
+import { useAppNavigation } from "../common/app-context.ts";
 import { recoverySeenKey } from "./installation.ts";
 
 export function SaveWordsPrompt(): ReactNode {
-  const { app, show } = useWays();
+  const { app, show } = useAppNavigation();
   const custody = useObservable(app.custody);
   const hasSeenWords = useObservable(app.setting(recoverySeenKey)) === "1";
   if (custody !== "words" || hasSeenWords) return null;

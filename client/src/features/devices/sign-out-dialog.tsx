@@ -3,7 +3,7 @@
  * against.
  */
 import { useState } from "react";
-import { type Overlay, useWays } from "../common/app-context.ts";
+import { type Overlay, useAppNavigation } from "../common/app-context.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { Unlocked } from "./unlocked.tsx";
@@ -14,7 +14,7 @@ export interface SignOutDialogProps extends Omit<Extract<Overlay, { kind: "sign 
 }
 
 export function SignOutDialog({ device, name, onClose }: SignOutDialogProps) {
-  const { app, show } = useWays();
+  const { app, show } = useAppNavigation();
   const [state, setState] = useState<"asking" | "busy" | "failed">("asking");
   const signOut = (secret: string | undefined) => {
     setState("busy");

@@ -8,7 +8,7 @@ import { TextField } from "../../ui/field.tsx";
 import { Form } from "../../ui/form.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { useApp } from "../common/app-context.ts";
-import { wrongWords } from "./custody-words.ts";
+import { wrongRecoveryWordsText } from "./custody-text.ts";
 
 interface UnlockedProps {
   /** Completes "To …", such as "link a device". */
@@ -34,7 +34,8 @@ export function Unlocked({ to, onClose, children }: UnlockedProps): ReactNode {
       .recoveryWords(text)
       .then((words) => {
         setSecret(words);
-        if (words === undefined) setProblem(isSealed ? "Incorrect passphrase." : wrongWords);
+        if (words === undefined)
+          setProblem(isSealed ? "Incorrect passphrase." : wrongRecoveryWordsText);
       })
       .catch(() => setProblem("That could not be checked. Try again with your recovery words."))
       .finally(() => setBusy(false));

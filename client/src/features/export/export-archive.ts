@@ -40,9 +40,9 @@ export async function exportArchive<T>(
 }
 
 /** Reads a whole file first, because a partly written zip entry cannot be undone. */
-async function blobOf(pieces: AsyncIterable<Uint8Array>): Promise<Blob> {
+async function blobOf(chunks: AsyncIterable<Uint8Array>): Promise<Blob> {
   const parts: Blob[] = [];
-  for await (const piece of pieces) parts.push(new Blob([piece.slice()]));
+  for await (const chunk of chunks) parts.push(new Blob([chunk.slice()]));
   return new Blob(parts);
 }
 

@@ -4,10 +4,10 @@ import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { useApp, useSpace } from "../common/app-context.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
-import { counted, namesInWords } from "../../model/text/list-words.ts";
+import { counted, formatNames } from "../../model/text/list-words.ts";
 import { useObservable } from "../../ui/observable.ts";
 import { saveBlob } from "../files/save-file.ts";
-import { bringer } from "../../runtime/api/bring-file.ts";
+import { createFileDownloader } from "../../runtime/api/bring-file.ts";
 import { exportArchive } from "./export-archive.ts";
 import { fileNames } from "../../model/export/file-names.ts";
 import { Switch } from "../../ui/field.tsx";
@@ -49,10 +49,10 @@ export function ExportDialog({ conversation, afterwards, onClose }: ExportDialog
     return withPrivate ? exportWithPrivate(app, space, to, options) : space.exportTo(to, options);
   };
   const [state, setState] = useState<State>({ kind: "asking" });
-  const quit = useRef(new AbortController());
-  useEffect(() => () => quit.current.abort(), []);
+  const abort = useRef(new AbortController());
+  useEffect(() => () => abort.current.abort(), []);
   const run = async () => {
-    const { signal } = (quit.current = new AbortController());
+    const { signal } = (abort.current = new AbortController());
     setState({ kind: "writing", what: "" });
     const folder = fileNames()(name);
     const { archive, exported } = await exportArchive(folder, (to) =>
@@ -65,7 +65,7 @@ export function ExportDialog({ conversation, afterwards, onClose }: ExportDialog
           },
         },
         {
-          bring: bringer(),
+          bring: createFileDownloader(),
           // Delete the local copy of a file that was downloaded only for the export, if a relay has
           // it.
           after: (files, object) => files.free([object]),
@@ -86,8 +86,7 @@ export function ExportDialog({ conversation, afterwards, onClose }: ExportDialog
             {state.exported.missing > 0 &&
               ` ${counted(state.exported.missing, "file")} could not be downloaded. The archive lists what is missing.`}
             {state.exported.isBehind && " Some changes were still syncing and are not included."}
-            {skipped.length > 0 &&
-              ` Still syncing, and not included: ${namesInWords(skipped, 10)}.`}
+            {skipped.length > 0 && ` Still syncing, and not included: ${formatNames(skipped, 10)}.`}
           </output>
         ) : (
           <p>
@@ -128,8 +127,8 @@ export function ExportDialog({ conversation, afterwards, onClose }: ExportDialog
               isBusy={state.kind === "writing"}
               onPress={() => {
                 run().catch((error: unknown) => {
-                  if (!quit.current.signal.aborted) {
-                    setState({ kind: "asking", problem: problemWords(error) });
+                  if (!abort.current.signal.aborted) {
+                    setState({ kind: "asking", problem: errorText(error) });
                   }
                 });
               }}
@@ -143,7 +142,7 @@ export function ExportDialog({ conversation, afterwards, onClose }: ExportDialog
   );
 }
 
-function problemWords(error: unknown): string {
+function errorText(error: unknown): string {
   if (error instanceof ExportRefused) return error.message;
   const isFull = error instanceof Error && "kind" in error && error.kind === "quota";
   return isFull

@@ -8,7 +8,7 @@ import { BareButton } from "../../ui/bare-button.tsx";
 import { copyText } from "../../ui/clipboard.ts";
 import { Dialog } from "../../ui/dialog.tsx";
 import { counted } from "../../model/text/list-words.ts";
-import { tell } from "../../ui/notices.tsx";
+import { showNotice } from "../../ui/notices.tsx";
 import {
   addressOfNote,
   copiedMarkdown,
@@ -32,9 +32,9 @@ export function SaveNoteDialog({ note, isShown, onClose }: SaveNoteDialogProps) 
   const [problem, setProblem] = useState<string>();
   const run = (work: () => Promise<string | undefined>) => () => {
     work().then(
-      (said) => {
+      (notice) => {
         onClose();
-        if (said !== undefined) tell(said);
+        if (notice !== undefined) showNotice(notice);
       },
       () => setProblem("The note could not be fully loaded. Please try again."),
     );
@@ -46,10 +46,10 @@ export function SaveNoteDialog({ note, isShown, onClose }: SaveNoteDialogProps) 
       if (missing === 0) return undefined;
       return `Saved “${name}” without ${counted(missing, "file")} missing from this device.`;
     });
-  const copy = (text: () => string | Promise<string>, said: string) =>
+  const copy = (text: () => string | Promise<string>, notice: string) =>
     run(async () => {
       const isCopied = await copyText(text());
-      return isCopied ? said : "The browser blocked clipboard access.";
+      return isCopied ? notice : "The browser blocked clipboard access.";
     });
   const print = () => {
     onClose();
@@ -60,37 +60,37 @@ export function SaveNoteDialog({ note, isShown, onClose }: SaveNoteDialogProps) 
     <Dialog title="Save, copy or print" onClose={onClose}>
       <div className="dialog-content">
         <div className="save-ways">
-          <Way
+          <SaveOption
             icon={<Link2 aria-hidden />}
             name="Copy link"
             hint="Opens this note for members of the space"
             onPress={copy(() => addressOfNote(space, note), "Link copied.")}
           />
-          <Way
+          <SaveOption
             icon={<ClipboardCopy aria-hidden />}
             name="Copy as Markdown"
             onPress={copy(() => copiedMarkdown(space, note), "Copied as Markdown.")}
           />
-          <Way
+          <SaveOption
             icon={<FileText aria-hidden />}
             name="Markdown"
             hint="Saved as a zip if the note has files"
             onPress={save(savedMarkdown)}
           />
-          <Way
+          <SaveOption
             icon={<Code aria-hidden />}
             name="Web page"
             hint="One file, including images"
             onPress={save(savedPage)}
           />
-          <Way
+          <SaveOption
             icon={<Type aria-hidden />}
             name="Plain text"
             hint="Without formatting"
             onPress={save(savedText)}
           />
           {isShown && (
-            <Way
+            <SaveOption
               icon={<Printer aria-hidden />}
               name="Print or PDF"
               hint="Opens your browser’s print dialog"
@@ -107,14 +107,14 @@ export function SaveNoteDialog({ note, isShown, onClose }: SaveNoteDialogProps) 
   );
 }
 
-interface WayProps {
+interface SaveOptionProps {
   readonly icon: React.ReactNode;
   readonly name: string;
   readonly hint?: string;
   readonly onPress: () => void;
 }
 
-function Way({ icon, name, hint, onPress }: WayProps) {
+function SaveOption({ icon, name, hint, onPress }: SaveOptionProps) {
   return (
     <BareButton className="save-way" onPress={onPress}>
       {icon}

@@ -5,7 +5,7 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { Content } from "../../model/content/content.ts";
 import { LiveContent } from "../../model/content/live-content.ts";
 import { headBytes, pictureKind } from "../../model/files/picture-kind.ts";
-import { letterColours, markerColours } from "../../model/note/colour-marks.ts";
+import { textColours, markerColours } from "../../model/note/colour-marks.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import { pathOf } from "../../model/places/place.ts";
 import { exportArchive } from "./export-archive.ts";
@@ -83,21 +83,21 @@ export async function copiedMarkdown(space: Space, id: DocumentId): Promise<stri
 /** Returns a Markdown file, or a zip that also holds the note's attachments. */
 export async function savedMarkdown(space: Space, id: DocumentId): Promise<SavedAs> {
   const { title, content, files } = await read(space, id);
-  const kept = await space.files();
+  const spaceFiles = await space.files();
   const nameFor = fileNames();
   const name = nameFor(title);
-  const here = new Map<string, { readonly path: string; readonly blob: Blob }>();
+  const localFiles = new Map<string, { readonly path: string; readonly blob: Blob }>();
   for (const [key, file] of files) {
-    const blob = await wholeOf(kept, file);
+    const blob = await wholeOf(spaceFiles, file);
     const [called, ending] = splitName(file.name);
-    if (blob) here.set(key, { path: `files/${nameFor(called, "files", ending)}`, blob });
+    if (blob) localFiles.set(key, { path: `files/${nameFor(called, "files", ending)}`, blob });
   }
   const addresses: Addresses = {
     self: id,
     wikiName: (other) => space.tree.get().get(other as DocumentId)?.title,
     note: (other) => addressOfNote(space, other),
     file: (key) => {
-      const path = here.get(key)?.path;
+      const path = localFiles.get(key)?.path;
       return path === undefined ? undefined : addressIn(path);
     },
   };
@@ -105,18 +105,18 @@ export async function savedMarkdown(space: Space, id: DocumentId): Promise<Saved
   const text = note
     ? noteFileText(note, content, addresses)
     : noteMarkdown(title, content, addresses);
-  const missing = files.size - here.size;
-  if (here.size === 0) {
+  const missing = files.size - localFiles.size;
+  if (localFiles.size === 0) {
     return { name: `${name}.md`, blob: new Blob([text], { type: "text/markdown" }), missing };
   }
   const { archive } = await exportArchive(name, async (target) => {
     await target.write(`${name}.md`, text);
-    for (const { path, blob } of here.values()) await target.write(path, piecesOf(blob));
+    for (const { path, blob } of localFiles.values()) await target.write(path, chunksOf(blob));
   });
   return { name: `${name}.zip`, blob: archive, missing };
 }
 
-async function* piecesOf(blob: Blob): AsyncGenerator<Uint8Array> {
+async function* chunksOf(blob: Blob): AsyncGenerator<Uint8Array> {
   yield new Uint8Array(await blob.arrayBuffer());
 }
 
@@ -139,30 +139,33 @@ const style = `body{max-width:42rem;margin:3rem auto;padding:0 1rem;font:1rem/1.
 img{max-width:100%}pre{overflow:auto;padding:1rem;background:#f4f4f4}blockquote,[data-callout]{margin:1rem 0;padding-left:1rem;border-left:3px solid #999}
 [data-callout]::before{content:attr(aria-label);font-weight:600}table{border-collapse:collapse}td,th{padding:.3rem .6rem;border:1px solid #999}figcaption{color:#555}
 ${[...markerColours.keys()].map((color) => `mark[data-color=${color}]{background:${color}}`).join("")}
-${[...letterColours.keys()].map((color) => `span[data-color=${color}]{color:${color}}`).join("")}`;
+${[...textColours.keys()].map((color) => `span[data-color=${color}]{color:${color}}`).join("")}`;
 
 /** Returns a self-contained HTML file with the images inlined. */
 export async function savedPage(space: Space, id: DocumentId): Promise<SavedAs> {
   const { title, content, files } = await read(space, id);
-  const kept = await space.files();
+  const spaceFiles = await space.files();
   const nodes = noteNodes(content, {
     note: (other) => addressOfNote(space, other),
     file: (key) => key,
   });
   const page = document.implementation.createHTMLDocument(title);
-  const words = documentOf(nodes);
+  const noteDocument = documentOf(nodes);
   const heading = page.createElement("h1");
   heading.textContent = title;
-  const body = DOMSerializer.fromSchema(words.type.schema).serializeFragment(words.content, {
-    document: page,
-  });
+  const body = DOMSerializer.fromSchema(noteDocument.type.schema).serializeFragment(
+    noteDocument.content,
+    {
+      document: page,
+    },
+  );
   page.body.append(heading, body);
   let missing = 0;
   for (const place of page.querySelectorAll<HTMLElement>("[data-file]")) {
     const { file: key = "", name = "", alt = "", caption = "" } = place.dataset;
     const file = files.get(key);
-    const blob = file && (await wholeOf(kept, file));
-    const picture = blob && (await pictureAddress(blob));
+    const blob = file && (await wholeOf(spaceFiles, file));
+    const picture = blob && (await imageDataUrl(blob));
     if (blob === undefined) missing++;
     const figure = page.createElement("figure");
     if (picture === undefined) figure.textContent = name;
@@ -183,7 +186,7 @@ export async function savedPage(space: Space, id: DocumentId): Promise<SavedAs> 
  * Returns a data URL, but only for image formats that browsers display and that cannot contain
  * scripts.
  */
-async function pictureAddress(blob: Blob): Promise<string | undefined> {
+async function imageDataUrl(blob: Blob): Promise<string | undefined> {
   const kind = pictureKind(new Uint8Array(await blob.slice(0, headBytes).arrayBuffer()));
   if (kind === undefined) return undefined;
   return new Promise((done, failed) => {

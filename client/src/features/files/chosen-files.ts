@@ -10,10 +10,10 @@ import {
   filesMax,
   nameOfObject,
 } from "@skein/shared/chat/file.ts";
-import { piecesOf } from "@skein/shared/crypto/sealed-object.ts";
+import { objectChunkCount } from "@skein/shared/crypto/sealed-object.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { Cell } from "../../platform/observable.ts";
-import { bytesInWords, bytesOverInWords, namesInWords } from "../../model/text/list-words.ts";
+import { formatBytes, formatBytesOverLimit, formatNames } from "../../model/text/list-words.ts";
 import { plainName } from "../../model/files/file-words.ts";
 import { previewPixelsMax } from "../../model/files/picture-kind.ts";
 import { previewOf } from "../../model/files/preview.ts";
@@ -71,7 +71,7 @@ export class ChosenFiles {
     const names = new Set(drafted.map(nameOf));
     this.sent(before.filter((file) => !names.has(nameOf(file))));
     const known = new Set([...before, ...readyIn(this.all.get())].map(nameOf));
-    const come = drafted
+    const added = drafted
       .filter((file) => !known.has(nameOf(file)))
       .map((file) => {
         const state = { kind: "ready", file } as const;
@@ -83,8 +83,8 @@ export class ChosenFiles {
           state,
         };
       });
-    this.all.set([...this.all.get(), ...come]);
-    for (const { id, state } of come) {
+    this.all.set([...this.all.get(), ...added]);
+    for (const { id, state } of added) {
       const { preview } = state.file;
       if (preview === undefined) continue;
       const picture = await pictureAt(this.#files, preview.object, previewPixelsMax);
@@ -102,17 +102,17 @@ export class ChosenFiles {
   ): void {
     // Files are rejected either immediately or while being read. Show the first reason of each
     // kind.
-    const whys: { atOnce?: string; later?: string } = {};
+    const reasons: { atOnce?: string; later?: string } = {};
     const refused: string[] = [];
-    const refuse = (when: keyof typeof whys, file: File, why: string) => {
+    const refuse = (when: keyof typeof reasons, file: File, why: string) => {
       const { name } = file;
       const isOnlyCopy = file instanceof Recording;
       if (isOnlyCopy) saveBlob(file, name);
       const reason = isOnlyCopy ? `${why} The recording is in your downloads.` : why;
-      whys[when] ??= reason;
+      reasons[when] ??= reason;
       refused.push(`“${plainName(name)}”`);
-      const all = refused.length > 1 ? ` Not attached: ${namesInWords(refused)}.` : "";
-      this.problem.set(Object.values(whys).join(" ") + all);
+      const all = refused.length > 1 ? ` Not attached: ${formatNames(refused)}.` : "";
+      this.problem.set(Object.values(reasons).join(" ") + all);
       onSettled?.(file, reason);
     };
     this.problem.set(undefined);
@@ -169,12 +169,15 @@ export class ChosenFiles {
         bytesMax < greatest
           ? " You can raise the limit in Settings, under Devices and recovery."
           : "";
-      return `“${name}” is ${bytesOverInWords(size, bytesMax)}; the maximum file size is ${bytesInWords(bytesMax)}.${more}`;
+      return `“${name}” is ${formatBytesOverLimit(size, bytesMax)}; the maximum file size is ${formatBytes(bytesMax)}.${more}`;
     }
     if (all.length >= filesMax)
       return `You can attach up to ${filesMax} files to a message. Send these first.`;
-    const pieces = [...all, { size }].reduce((sum, each) => sum + piecesOf(each.size) + 1, 0);
-    return pieces > filePiecesMax
+    const chunks = [...all, { size }].reduce(
+      (sum, each) => sum + objectChunkCount(each.size) + 1,
+      0,
+    );
+    return chunks > filePiecesMax
       ? `“${name}” does not fit in this message. Send the other files first.`
       : undefined;
   }
@@ -201,12 +204,12 @@ export class ChosenFiles {
       );
       return false;
     };
-    const isKept = this.#keep({ id, place, name }, file, quit.signal).then(() => true, fail);
+    const isKept = this.#store({ id, place, name }, file, quit.signal).then(() => true, fail);
     this.#work.set(id, { quit, isKept });
     return isKept;
   }
 
-  async #keep(
+  async #store(
     { id, place, name }: { readonly id: number; readonly place: number; readonly name: string },
     file: File,
     signal: AbortSignal,

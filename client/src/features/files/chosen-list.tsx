@@ -1,7 +1,7 @@
 /** The list of the next message's attachments, shown above the composer. */
 import { FileText, X } from "lucide-react";
 import { IconButton } from "../../ui/button.tsx";
-import { bytesInWords, counted } from "../../model/text/list-words.ts";
+import { formatBytes, counted } from "../../model/text/list-words.ts";
 import { useObservable } from "../../ui/observable.ts";
 import type { ChosenFile, ChosenFiles } from "./chosen-files.ts";
 import { plainName } from "../../model/files/file-words.ts";
@@ -43,7 +43,7 @@ export function ChosenList({ chosen, isEditing, onRemoved }: ChosenListProps) {
               )}
               <p className="chosen-about">
                 <bdi className="truncated">{plainName(file.name)}</bdi>
-                <span className="text-caption">{stateWords(file)}</span>
+                <span className="text-caption">{statusText(file)}</span>
               </p>
               <IconButton
                 label={`Do not send ${plainName(file.name)}`}
@@ -62,10 +62,10 @@ export function ChosenList({ chosen, isEditing, onRemoved }: ChosenListProps) {
   );
 }
 
-function stateWords({ size, state }: ChosenFile): string {
-  const words = bytesInWords(size);
+function statusText({ size, state }: ChosenFile): string {
+  const sizeText = formatBytes(size);
   if (state.kind === "keeping" && state.bytes > 0) {
-    return `${words}, preparing: ${Math.floor((100 * state.bytes) / size)} %`;
+    return `${sizeText}, preparing: ${Math.floor((100 * state.bytes) / size)} %`;
   }
-  return size > largeBytes ? `${words}: large files are slow to send and download` : words;
+  return size > largeBytes ? `${sizeText}: large files are slow to send and download` : sizeText;
 }

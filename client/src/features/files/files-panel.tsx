@@ -4,15 +4,15 @@
  */
 import { useCallback, useEffect, useState } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import { soughtMessage } from "../common/sought-message.ts";
-import { SpaceContext, useSpace, useWays } from "../common/app-context.ts";
+import { messageJumpRequest } from "../common/sought-message.ts";
+import { SpaceContext, useSpace, useAppNavigation } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
 import { Button } from "../../ui/button.tsx";
 import { useMayWrite } from "../common/may-write.ts";
 import { useNarrow } from "../../ui/media.ts";
 import { useNow, useObservable } from "../../ui/observable.ts";
-import { dayWords } from "../../ui/time-words.ts";
+import { formatDay } from "../../ui/time-words.ts";
 import { FileCard, Picture } from "./message-files.tsx";
 import { useSpaceFiles } from "./use-space-files.ts";
 import type { SpaceFiles, FilePage, ListedFile } from "../../runtime/api/files.ts";
@@ -24,7 +24,7 @@ export function FilesPanel({ channel }: { readonly channel: DocumentId }) {
   const space = useSpace();
   const parts = useParts(channel);
   const mayWrite = useMayWrite();
-  const { show } = useWays();
+  const { show } = useAppNavigation();
   const [isEmpty, setEmpty] = useState<Readonly<Record<DocumentId, boolean>>>({});
   const onListed = useCallback(
     (id: DocumentId, count: number) => setEmpty((before) => ({ ...before, [id]: count === 0 })),
@@ -65,7 +65,7 @@ interface FileListsProps {
 
 function FileLists({ channel, onListed }: FileListsProps): React.ReactNode {
   const files = useSpaceFiles(useSpace());
-  const lead = useLead();
+  const jumpToMessage = useJumpToMessage();
   const { listed, hasMore, more } = useFiles(files, channel);
   useEffect(() => listed && onListed(channel, listed.length), [channel, listed, onListed]);
   const pictures = listed?.filter(({ file }) => file.preview !== undefined) ?? [];
@@ -83,7 +83,7 @@ function FileLists({ channel, onListed }: FileListsProps): React.ReactNode {
                     {...{ files, file: each.file, preview: each.file.preview }}
                     isStop
                     isTile
-                    onMessage={() => lead(each)}
+                    onMessage={() => jumpToMessage(each)}
                   />
                 )}
               </li>
@@ -117,23 +117,23 @@ function FileLists({ channel, onListed }: FileListsProps): React.ReactNode {
  * Returns a function that jumps to a file's message, even if a note has been opened beside the
  * panel.
  */
-function useLead(): (listed: ListedFile) => void {
+function useJumpToMessage(): (listed: ListedFile) => void {
   const space = useSpace();
-  const { go, setSide } = useWays();
-  const isOver = useNarrow();
+  const { go, setSide } = useAppNavigation();
+  const isNarrow = useNarrow();
   return ({ channel, message }) => {
-    if (isOver) setSide(undefined);
-    soughtMessage.set({ channel, message });
+    if (isNarrow) setSide(undefined);
+    messageJumpRequest.set({ channel, message });
     go({ kind: "channel", space: space.tag, channel });
   };
 }
 
 function Origin({ listed }: { readonly listed: ListedFile }) {
   const nowMs = useNow(60_000);
-  const lead = useLead();
+  const jumpToMessage = useJumpToMessage();
   return (
-    <BareButton className="file-origin" onPress={() => lead(listed)}>
-      {dayWords(listed.atMs, nowMs)}, <bdi>{listed.authorName}</bdi>
+    <BareButton className="file-origin" onPress={() => jumpToMessage(listed)}>
+      {formatDay(listed.atMs, nowMs)}, <bdi>{listed.authorName}</bdi>
       <span className="visually-hidden">. Show the message</span>
     </BareButton>
   );
@@ -145,13 +145,13 @@ function useFiles(files: SpaceFiles, channel: DocumentId) {
   const [pages, setPages] = useState(1);
   const [read, setRead] = useState<FilePage>();
   useEffect(() => {
-    let isLeft = false;
+    let isCancelled = false;
     const reading = readPages(files, channel, pages).then((page) => {
-      if (!isLeft) setRead(page);
+      if (!isCancelled) setRead(page);
     });
     attempt(reading, "The file list could not be loaded.");
     return () => {
-      isLeft = true;
+      isCancelled = true;
     };
   }, [files, channel, pages, changes]);
   const more = useCallback(() => setPages((count) => count + 1), []);

@@ -6,12 +6,12 @@ import type { Transfer } from "@skein/shared/device/file-transfers.ts";
 import { useSpace } from "../common/app-context.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
 import { IconButton } from "../../ui/button.tsx";
-import { bytesInWords } from "../../model/text/list-words.ts";
+import { formatBytes } from "../../model/text/list-words.ts";
 import { Failure } from "../../ui/failure.tsx";
 import { Fleeting } from "../../ui/fleeting.tsx";
 import { later, Meanwhile } from "../../ui/later.tsx";
 import { useObservable } from "../../ui/observable.ts";
-import { plainName, transferWords } from "../../model/files/file-words.ts";
+import { plainName, describeTransfer } from "../../model/files/file-words.ts";
 import { previewPixelsMax } from "../../model/files/picture-kind.ts";
 import { saveFile } from "./save-file.ts";
 import { usePicture } from "./use-picture.ts";
@@ -86,7 +86,7 @@ export function Picture(props: PictureProps) {
   const [isOpen, setOpen] = useState(false);
   const name = plainName(file.name);
   const coming = place.kind === "away" ? place.transfer : undefined;
-  const why = coming?.stands && transferWords(coming);
+  const why = coming?.stands && describeTransfer(coming);
   if (isNone) return <FileCard files={files} file={file} isStop={isStop} />;
   return (
     <>
@@ -124,7 +124,7 @@ interface StateProps {
 export function PictureState(props: StateProps) {
   return (
     <p className="text-caption file-picture-state">
-      {transferWords(props.transfer)}
+      {describeTransfer(props.transfer)}
       <TryNow {...props} />
     </p>
   );
@@ -167,7 +167,7 @@ export function FileCard({ files, file, isStop }: FileProps) {
         <p className="file-about">
           <bdi className="file-name">{name}</bdi>
           <span className="text-caption">
-            {moving === undefined ? bytesInWords(file.object.size) : transferWords(moving)}
+            {moving === undefined ? formatBytes(file.object.size) : describeTransfer(moving)}
           </span>
         </p>
         {moving && <TryNow transfer={moving} {...{ name, isStop }} />}

@@ -5,10 +5,10 @@
 import { Download, ZoomIn, ZoomOut } from "lucide-react";
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import { Button } from "../../ui/button.tsx";
-import { bytesInWords } from "../../model/text/list-words.ts";
+import { formatBytes } from "../../model/text/list-words.ts";
 import { Dialog } from "../../ui/dialog.tsx";
 import { Fleeting } from "../../ui/fleeting.tsx";
-import { plainName, transferWords } from "../../model/files/file-words.ts";
+import { plainName, describeTransfer } from "../../model/files/file-words.ts";
 import { previewPixelsMax } from "../../model/files/picture-kind.ts";
 import { saveFile } from "./save-file.ts";
 import { usePicture } from "./use-picture.ts";
@@ -54,7 +54,7 @@ export function PictureDialog({ files, file, onMessage, onClose }: PictureDialog
         )}
         <div className="dialog-actions">
           <p className="picture-state" aria-live="polite">
-            {transfer === undefined ? bytesInWords(file.object.size) : transferWords(transfer)}
+            {transfer === undefined ? formatBytes(file.object.size) : describeTransfer(transfer)}
           </p>
           {tryNow && (
             <Fleeting>

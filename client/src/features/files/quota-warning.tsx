@@ -5,7 +5,7 @@ import { percentUsed, quotaKinds, warningLevel } from "../../model/files/quota.t
 import type { Space } from "../../runtime/api/space.ts";
 import { Button, IconButton } from "../../ui/button.tsx";
 import { Shape } from "../../ui/shape.tsx";
-import { useWays } from "../common/app-context.ts";
+import { useAppNavigation } from "../common/app-context.ts";
 import { BarLine } from "../common/bar-line.tsx";
 import { useRelayUsage } from "./use-relay-usage.ts";
 
@@ -14,7 +14,7 @@ const delayMs = 2_000;
 const subjects = { files: "files", data: "notes and messages" } as const;
 
 export function QuotaWarning({ space }: { readonly space: Space }): ReactNode {
-  const { show } = useWays();
+  const { show } = useAppNavigation();
   const usage = useRelayUsage(space, delayMs);
   const [dismissed, setDismissed] = useState<readonly string[]>([]);
   if (typeof usage !== "object") return null;

@@ -10,15 +10,15 @@ import {
   quotaLabels,
   quotaText,
 } from "../../model/files/quota.ts";
-import { bytesInWords } from "../../model/text/list-words.ts";
+import { formatBytes } from "../../model/text/list-words.ts";
 import type { ListedFile } from "../../runtime/api/files.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { useObservable } from "../../ui/observable.ts";
-import { useApp, useWays } from "../common/app-context.ts";
-import { soughtMessage } from "../common/sought-message.ts";
+import { useApp, useAppNavigation } from "../common/app-context.ts";
+import { messageJumpRequest } from "../common/sought-message.ts";
 import { placeOfFile } from "./file-place.ts";
 import { useRelayUsage } from "./use-relay-usage.ts";
 import { useSpaceFiles } from "./use-space-files.ts";
@@ -93,7 +93,7 @@ function LargestFiles({
   readonly space: Space;
   readonly onClose: () => void;
 }): ReactNode {
-  const { go, setSide } = useWays();
+  const { go, setSide } = useAppNavigation();
   const files = useSpaceFiles(space);
   const changes = useObservable(files.changes);
   const [largest, setLargest] = useState<readonly ListedFile[]>([]);
@@ -105,7 +105,7 @@ function LargestFiles({
     onClose();
     setSide(undefined);
     if (message === "") return go({ kind: "note", space: space.tag, note: channel });
-    soughtMessage.set({ channel, message });
+    messageJumpRequest.set({ channel, message });
     return go({ kind: "channel", space: space.tag, channel });
   };
   if (largest.length === 0) return null;
@@ -118,7 +118,7 @@ function LargestFiles({
             <div>
               <bdi>{plainName(listed.file.name)}</bdi>
               <p className="quota-hint">
-                {bytesInWords(listed.file.object.size)}, <bdi>{placeOfFile(space, listed)}</bdi>
+                {formatBytes(listed.file.object.size)}, <bdi>{placeOfFile(space, listed)}</bdi>
               </p>
             </div>
             <Button size="small" onPress={() => open(listed)}>

@@ -5,7 +5,7 @@
 import { type AttachedFile, nameOfObject } from "@skein/shared/chat/file.ts";
 import type { BlobId } from "@skein/shared/id/id.ts";
 import { attempt } from "../../ui/attempt.ts";
-import { tell } from "../../ui/notices.tsx";
+import { showNotice } from "../../ui/notices.tsx";
 import { plainName } from "../../model/files/file-words.ts";
 import type { SpaceFiles } from "../../runtime/api/files.ts";
 
@@ -48,7 +48,7 @@ export function saveFile(files: SpaceFiles, file: AttachedFile): void {
 async function save(files: SpaceFiles, file: AttachedFile): Promise<void> {
   const blob = await files.open(file.object, "application/octet-stream");
   const name = plainName(file.name);
-  if (blob === undefined) tell(`“${name}” is damaged on this device. Please try again.`);
+  if (blob === undefined) showNotice(`“${name}” is damaged on this device. Please try again.`);
   else saveBlob(blob, name);
 }
 

@@ -8,8 +8,8 @@ import { useApp, useSpace } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Button, IconButton } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
-import { bytesInWords, counted } from "../../model/text/list-words.ts";
-import { tell } from "../../ui/notices.tsx";
+import { formatBytes, counted } from "../../model/text/list-words.ts";
+import { showNotice } from "../../ui/notices.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { plainName } from "../../model/files/file-words.ts";
 import { type SpaceFiles, type ListedFile, roomOf } from "../../runtime/api/files.ts";
@@ -19,7 +19,7 @@ import "./storage-dialog.css";
 /** Only this many of the largest files are listed. */
 const listedMax = 100;
 
-interface KeptFile extends ListedFile {
+interface LocalFile extends ListedFile {
   /** The file store of the space that holds the file. */
   readonly files: SpaceFiles;
   readonly place: string;
@@ -37,25 +37,25 @@ export function StorageDialog({ onClose }: { readonly onClose: () => void }) {
     const within = tags.split(" ").flatMap((tag) => app.space(tag as SpaceTag) ?? []);
     return Promise.all([space, ...within].map(listOf));
   }, [app, space, tags]);
-  const [here, setHere] = useState<readonly KeptFile[]>();
-  const [looks, look] = useReducer((count: number) => count + 1, 0);
+  const [localFiles, setLocalFiles] = useState<readonly LocalFile[]>();
+  const [refreshCount, refresh] = useReducer((count: number) => count + 1, 0);
   const [isBusy, setBusy] = useState(false);
   useEffect(() => {
     const reading = lists.then((all) => Promise.all(all.map(({ read }) => read())));
-    const bySize = (a: KeptFile, b: KeptFile) => b.file.object.size - a.file.object.size;
-    const shown = reading.then((kept) => setHere(kept.flat().toSorted(bySize)));
+    const bySize = (a: LocalFile, b: LocalFile) => b.file.object.size - a.file.object.size;
+    const shown = reading.then((kept) => setLocalFiles(kept.flat().toSorted(bySize)));
     attempt(shown, "The file list could not be loaded.");
-  }, [lists, looks]);
+  }, [lists, refreshCount]);
   useEffect(() => {
     const watching = lists.then(
-      (all) => all.map(({ files }) => files.changes.subscribe(look)),
+      (all) => all.map(({ files }) => files.changes.subscribe(refresh)),
       // The effect above already reports this error.
       () => [],
     );
     return () => void watching.then((undo) => undo.forEach((stop) => stop()));
   }, [lists]);
 
-  const free = async (listed: readonly KeptFile[]) => {
+  const free = async (listed: readonly LocalFile[]) => {
     // Ignore the press instead of disabling the button, which would lose the focus.
     if (isBusy) return;
     setBusy(true);
@@ -65,10 +65,10 @@ export function StorageDialog({ onClose }: { readonly onClose: () => void }) {
           files.free(listed.flatMap((each) => (each.files === files ? each.file.object : []))),
         ),
       );
-      tell(freedWords(listed, freed));
-      look();
+      showNotice(freedText(listed, freed));
+      refresh();
     } catch {
-      tell("The files could not be removed.");
+      showNotice("The files could not be removed.");
     } finally {
       setBusy(false);
     }
@@ -78,16 +78,16 @@ export function StorageDialog({ onClose }: { readonly onClose: () => void }) {
     <Dialog title="Files on this device" size="wide" onClose={onClose}>
       <div className="dialog-content">
         <p>
-          {here === undefined || here.length === 0
-            ? `Files you send or view are stored on this device.${here ? " There are none at the moment." : ""}`
-            : `${counted(here.length, "file")} in ${name}, using ${bytesInWords(roomOf(here))}. You can remove files that are on the relay; they download again when you open them. “Storage on the relay” in the sync panel says how long it keeps them.`}
+          {localFiles === undefined || localFiles.length === 0
+            ? `Files you send or view are stored on this device.${localFiles ? " There are none at the moment." : ""}`
+            : `${counted(localFiles.length, "file")} in ${name}, using ${formatBytes(roomOf(localFiles))}. You can remove files that are on the relay; they download again when you open them. “Storage on the relay” in the sync panel says how long it keeps them.`}
         </p>
         <ul className="kept" aria-label="Files on this device">
-          {here?.slice(0, listedMax).map((listed) => (
+          {localFiles?.slice(0, listedMax).map((listed) => (
             <li key={nameOfObject(listed.file.object)}>
               <bdi className="row-label">{plainName(listed.file.name)}</bdi>
               <span className="row-detail">
-                {bytesInWords(listed.file.object.size)}, <bdi>{listed.place}</bdi>
+                {formatBytes(listed.file.object.size)}, <bdi>{listed.place}</bdi>
               </span>
               <IconButton
                 label={`Remove ${plainName(listed.file.name)} from this device`}
@@ -98,9 +98,9 @@ export function StorageDialog({ onClose }: { readonly onClose: () => void }) {
             </li>
           ))}
         </ul>
-        {here !== undefined && here.length > 0 && (
+        {localFiles !== undefined && localFiles.length > 0 && (
           <div className="dialog-actions">
-            <Button isBusy={isBusy} onPress={() => void free(here)}>
+            <Button isBusy={isBusy} onPress={() => void free(localFiles)}>
               Remove all local copies
             </Button>
           </div>
@@ -112,7 +112,7 @@ export function StorageDialog({ onClose }: { readonly onClose: () => void }) {
 
 async function listOf(space: Space) {
   const files = await space.files();
-  const read = async (): Promise<readonly KeptFile[]> =>
+  const read = async (): Promise<readonly LocalFile[]> =>
     (await files.here()).map((listed) => ({ ...listed, files, place: placeOfFile(space, listed) }));
   return { files, read };
 }
@@ -120,8 +120,8 @@ async function listOf(space: Space) {
 /**
  * @param freed for each space, the names of the removed files, or undefined if no relay replied.
  */
-function freedWords(
-  asked: readonly KeptFile[],
+function freedText(
+  asked: readonly LocalFile[],
   freed: readonly (readonly string[] | undefined)[],
 ): string {
   if (freed.every((names) => names === undefined)) {
@@ -132,5 +132,5 @@ function freedWords(
   const left = asked.length - gone.length;
   const stay = `Kept ${counted(left, "file")}: no one else is known to have ${left === 1 ? "it" : "them"}.`;
   if (gone.length === 0) return stay;
-  return `Freed ${bytesInWords(roomOf(gone))}.${left > 0 ? ` ${stay}` : ""}`;
+  return `Freed ${formatBytes(roomOf(gone))}.${left > 0 ? ` ${stay}` : ""}`;
 }

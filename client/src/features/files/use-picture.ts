@@ -23,17 +23,17 @@ export function usePicture(files: SpaceFiles, object: ObjectRef, pixelsMax?: num
   useEffect(() => {
     if (!isHere) return;
     let address: string | undefined;
-    let isLeft = false;
+    let isCancelled = false;
     const free = () => {
       if (address !== undefined) URL.revokeObjectURL(address);
     };
     void pictureAt(files, object, pixelsMax).then((found) => {
       address = found;
-      if (isLeft) free();
+      if (isCancelled) free();
       else setRead({ address });
     });
     return () => {
-      isLeft = true;
+      isCancelled = true;
       free();
     };
   }, [files, object, pixelsMax, isHere]);

@@ -27,7 +27,7 @@ import {
   LogOut,
   MonitorSmartphone,
 } from "lucide-react";
-import { useSpace, useWays, type Overlay } from "../common/app-context.ts";
+import { useSpace, useAppNavigation, type Overlay } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Avatar } from "../../ui/avatar.tsx";
 import { isComposing } from "../../ui/keys.ts";
@@ -35,9 +35,9 @@ import { useMayWrite } from "../common/may-write.ts";
 import { useNow, useObservable } from "../../ui/observable.ts";
 import { Dialog } from "../../ui/dialog.tsx";
 import { threadInList } from "../common/between.ts";
-import { soughtMessage } from "../common/sought-message.ts";
-import { agoWords } from "../../ui/time-words.ts";
-import { type Answer, Excerpt, SearchLimits, useFoundTexts } from "./found-texts.tsx";
+import { messageJumpRequest } from "../common/sought-message.ts";
+import { formatTimeAgo } from "../../ui/time-words.ts";
+import { type TextSearchResult, Excerpt, SearchLimits, useFoundTexts } from "./found-texts.tsx";
 import { ConversationIcon } from "../channels/channel-item.tsx";
 import { useNewNote } from "../notes/tree/new-note.ts";
 import { type Findable, foundApart } from "../../model/search/palette-search.ts";
@@ -74,17 +74,18 @@ interface FindDialogProps {
   readonly onClose: () => void;
 }
 
-export function FindDialog({ typed: begun = "", onClose }: FindDialogProps) {
+export function FindDialog({ typed: initialText = "", onClose }: FindDialogProps) {
   const entries = useEntries();
-  const [typed, setTyped] = useState(begun);
+  const [typed, setTyped] = useState(initialText);
   const [index, setIndex] = useState(0);
   const listId = useId();
-  const answer = useFoundTexts(typed);
-  const texts = useTextRows(answer);
+  const result = useFoundTexts(typed);
+  const texts = useTextRows(result);
   const isTyped = typed.trim() !== "";
   // A `tag:` query lists the notes with that tag instead of matching names.
   const tag = tagOf(/^\s*tag:(\S+)\s*$/iu.exec(typed)?.[1] ?? "");
-  const isTagged = (entry: Entry) => entry.tags?.some((its) => its.startsWith(tag ?? "")) === true;
+  const isTagged = (entry: Entry) =>
+    entry.tags?.some((noteTag) => noteTag.startsWith(tag ?? "")) === true;
   const { close, loose } =
     tag === undefined ? foundApart(entries, typed) : { close: entries.filter(isTagged), loose: [] };
   const named = [...close, ...loose]
@@ -152,14 +153,14 @@ export function FindDialog({ typed: begun = "", onClose }: FindDialogProps) {
         ))}
       </div>
       <output className="find-none">
-        {found.length === 0 && answer?.typed === typed && answer.found?.isReading === false && (
+        {found.length === 0 && result?.typed === typed && result.found?.isReading === false && (
           <span>
             No results. You can filter with <code>from:ana</code>, <code>in:general</code>,{" "}
             <code>tag:garden</code>, <code>before:2026-12-24</code>, <code>has:link</code> and{" "}
             <code>has:file</code>.
           </span>
         )}
-        {isTyped && answer !== undefined && <SearchLimits found={answer.found} />}
+        {isTyped && result !== undefined && <SearchLimits found={result.found} />}
       </output>
     </Dialog>
   );
@@ -169,15 +170,15 @@ function intoView(option: HTMLElement | null): void {
   option?.scrollIntoView({ block: "nearest" });
 }
 
-function useTextRows(answer: Answer | undefined): Row[] {
-  const { go, setSide } = useWays();
+function useTextRows(result: TextSearchResult | undefined): Row[] {
+  const { go, setSide } = useAppNavigation();
   const space = useSpace();
   const channels = useObservable(space.channels);
   const conversations = useObservable(space.conversations);
   const members = useObservable(space.members);
   const nowMs = useNow(60_000);
-  if (answer?.found === undefined) return [];
-  const { words, found } = answer;
+  if (result?.found === undefined) return [];
+  const { words, found } = result;
   return found.texts.flatMap((text): Row[] => {
     const { document, excerpt } = text;
     const holder = audienceWith(space, document)?.space ?? space;
@@ -187,7 +188,7 @@ function useTextRows(answer: Answer | undefined): Row[] {
         <span className="find-text">
           <Excerpt text={excerpt} typed={words} />
           <span className="text-caption truncated">
-            <bdi>{where}</bdi> · {who !== "" && <bdi>{who}</bdi>} {agoWords(atMs, nowMs)}
+            <bdi>{where}</bdi> · {who !== "" && <bdi>{who}</bdi>} {formatTimeAgo(atMs, nowMs)}
           </span>
         </span>
       ),
@@ -219,7 +220,7 @@ function useTextRows(answer: Answer | undefined): Row[] {
           kind: "Message",
           icon: <MessageSquare aria-hidden />,
           run: () => {
-            soughtMessage.set({ channel: document, message: text.message });
+            messageJumpRequest.set({ channel: document, message: text.message });
             const within = conversation?.space ?? space.tag;
             go({ kind: "channel", space: within, channel: document });
           },
@@ -241,7 +242,7 @@ function useTextRows(answer: Answer | undefined): Row[] {
 }
 
 function useEntries(): Entry[] {
-  const ways = useWays();
+  const ways = useAppNavigation();
   const { app, go, show, setSide } = ways;
   const space = useSpace();
   const audiences = useObservable(noteAudiences(space));

@@ -6,7 +6,7 @@ import { type Names, textQuery } from "../../model/search/text-query.ts";
 import { marked } from "../../model/text/words.ts";
 import { useSpace } from "../common/app-context.ts";
 import { useObservable } from "../../ui/observable.ts";
-import { namesInWords } from "../../model/text/list-words.ts";
+import { formatNames } from "../../model/text/list-words.ts";
 import { useBlocked } from "../common/moderating.tsx";
 import { noteAudiences } from "../../runtime/api/audiences.ts";
 
@@ -14,7 +14,7 @@ import { noteAudiences } from "../../runtime/api/audiences.ts";
 const askAfterMs = 60;
 const askAgainAfterMs = 400;
 
-export interface Answer {
+export interface TextSearchResult {
   readonly typed: string;
   /** The search terms without filters such as `from:`. */
   readonly words: string;
@@ -25,26 +25,26 @@ export interface Answer {
 /**
  * Returns the latest result, which may be for an earlier query. Undefined before the first result.
  */
-export function useFoundTexts(typed: string): Answer | undefined {
+export function useFoundTexts(typed: string): TextSearchResult | undefined {
   const space = useSpace();
-  const [answer, setAnswer] = useState<Answer>();
+  const [result, setResult] = useState<TextSearchResult>();
   useEffect(() => {
-    let left = false;
+    let isCancelled = false;
     let timer: ReturnType<typeof setTimeout> | undefined;
     const ask = async () => {
       const query = textQuery(typed, namesIn(space));
       const found = await space.search(query).catch(() => undefined);
-      if (left) return;
-      setAnswer({ typed, words: query.words, found });
+      if (isCancelled) return;
+      setResult({ typed, words: query.words, found });
       if (found?.isReading === true) timer = setTimeout(() => void ask(), askAgainAfterMs);
     };
     timer = setTimeout(() => void ask(), askAfterMs);
     return () => {
-      left = true;
+      isCancelled = true;
       clearTimeout(timer);
     };
   }, [space, typed]);
-  return answer;
+  return result;
 }
 
 const namesIn = (space: Space): Names => ({
@@ -63,9 +63,13 @@ const namesIn = (space: Space): Names => ({
 export function Excerpt({ text, typed }: { readonly text: string; readonly typed: string }) {
   return (
     <bdi className="find-excerpt truncated">
-      {marked(text, typed).map((piece, at) =>
+      {marked(text, typed).map((segment, at) =>
         // Segments have no id, so their position is the key.
-        piece.isMatch ? <mark key={at}>{piece.text}</mark> : <span key={at}>{piece.text}</span>,
+        segment.isMatch ? (
+          <mark key={at}>{segment.text}</mark>
+        ) : (
+          <span key={at}>{segment.text}</span>
+        ),
       )}
     </bdi>
   );
@@ -109,7 +113,7 @@ export function SearchLimits({ found }: { readonly found: FoundTexts | undefined
       )}
       {failed.length > 0 && (
         <span>
-          <bdi>{namesInWords(failed)}</bdi> cannot be searched right now. Keep typing to try again.
+          <bdi>{formatNames(failed)}</bdi> cannot be searched right now. Keep typing to try again.
         </span>
       )}
       {blocked.size > 0 && space.authors().some(({ id }) => blocked.has(id)) && (
@@ -117,9 +121,12 @@ export function SearchLimits({ found }: { readonly found: FoundTexts | undefined
       )}
       {names.length > 0 && (
         <span>
-          Part of <bdi>{namesInWords(names)}</bdi> is still syncing and was not searched.
+          Part of <bdi>{formatNames(names)}</bdi> is still syncing and was not searched.
         </span>
       )}
     </>
   );
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export type { TextSearchResult as Answer };

@@ -9,12 +9,12 @@ import { useSpace } from "../common/app-context.ts";
 import { Avatar } from "../../ui/avatar.tsx";
 import { BareButton } from "../../ui/bare-button.tsx";
 import { Button } from "../../ui/button.tsx";
-import { namesInWords } from "../../model/text/list-words.ts";
+import { formatNames } from "../../model/text/list-words.ts";
 import { useNow, useObservable } from "../../ui/observable.ts";
-import { dayWords, sameDay } from "../../ui/time-words.ts";
+import { formatDay, sameDay } from "../../ui/time-words.ts";
 import { useOpen } from "../../ui/use-open.ts";
-import { AwayView, VersionView } from "./version-view.tsx";
-import { peopleWords, spanWords } from "./version-words.ts";
+import { UnseenChangesView, VersionView } from "./version-view.tsx";
+import { authorsText, versionTimeText } from "./version-words.ts";
 import type { NoteHistory, NoteVersion } from "../../runtime/api/history.ts";
 import { PanelHead } from "../common/panel-head.tsx";
 import "./history-panel.css";
@@ -57,7 +57,7 @@ function Versions({ history, startsAway }: VersionsProps) {
   const named = useObservable(history.named);
   const [shown, setShown] = useState(startsAway ? allNew : undefined);
   /** The version whose row gets the focus when the user returns to the list. */
-  const [left, setLeft] = useState<string>();
+  const [focusKey, setLeft] = useState<string>();
   const version = [...versions, ...named].find(({ key }) => key === shown);
   const hasNew = versions.some(({ isNew }) => isNew);
   const isAway = shown === allNew && hasNew;
@@ -80,7 +80,7 @@ function Versions({ history, startsAway }: VersionsProps) {
           </Button>
         </div>
         {version === undefined ? (
-          <AwayView history={history} />
+          <UnseenChangesView history={history} />
         ) : (
           <VersionView
             key={version.key}
@@ -111,10 +111,10 @@ function Versions({ history, startsAway }: VersionsProps) {
           <h3 id="named-versions" className="panel-heading">
             Named versions
           </h3>
-          <List versions={named} left={left} onShow={setShown} />
+          <List versions={named} left={focusKey} onShow={setShown} />
         </section>
       )}
-      <Days versions={versions} left={left} onShow={setShown} />
+      <Days versions={versions} left={focusKey} onShow={setShown} />
       <p className="panel-quiet">
         This device keeps every version from the last day, and fewer older ones. Named versions are
         kept for everyone.
@@ -146,9 +146,9 @@ function Days({ versions, ...rest }: ListProps) {
 }
 
 const dayOf = ([first]: readonly NoteVersion[], nowMs: number): string =>
-  first === undefined ? "" : dayWords(first.toMs, nowMs);
+  first === undefined ? "" : formatDay(first.toMs, nowMs);
 
-function List({ versions, left, onShow }: ListProps) {
+function List({ versions, left: focusKey, onShow }: ListProps) {
   const nowMs = useNow(60_000);
   return (
     <ul className="row-list">
@@ -159,7 +159,7 @@ function List({ versions, left, onShow }: ListProps) {
             <BareButton
               className="version-row"
               // oxlint-disable-next-line jsx-a11y/no-autofocus -- refocuses the opened row
-              autoFocus={key === left}
+              autoFocus={key === focusKey}
               onPress={() => onShow(key)}
             >
               {name === undefined ? (
@@ -173,11 +173,11 @@ function List({ versions, left, onShow }: ListProps) {
               )}
               <span className="row-text">
                 <bdi className="row-title">
-                  {name ?? namesInWords(people.map((each) => each.name || "Somebody"))}
+                  {name ?? formatNames(people.map((each) => each.name || "Somebody"))}
                 </bdi>
                 <span className="text-aside">
-                  {spanWords(version, nowMs)}
-                  {name !== undefined && `, named by ${peopleWords(people)}`}
+                  {versionTimeText(version, nowMs)}
+                  {name !== undefined && `, named by ${authorsText(people)}`}
                 </span>
               </span>
               {isNew && <span className="version-new">New to you</span>}

@@ -4,7 +4,7 @@
  */
 import { type ReactNode, useState } from "react";
 import type { Attributes } from "../../model/content/content.ts";
-import { isTaken } from "../../model/note/attributes.ts";
+import { isAllowedAttribute } from "../../model/note/attributes.ts";
 import { hueClass } from "../../ui/hue.ts";
 import { counted } from "../../model/text/list-words.ts";
 import { type Change, isChanged, type Shown } from "../../model/history/compare.ts";
@@ -63,12 +63,12 @@ function One({ part }: { readonly part: Part | undefined }): ReactNode {
   if (part.kind === "element") return <Block part={part} />;
   const { run, change, author } = part;
   const marked = Object.entries(run.marks).reduce<ReactNode>(withMark, run.text);
-  const words = withChange(marked, change);
-  if (!("author" in part)) return words;
+  const content = withChange(marked, change);
+  if (!("author" in part)) return content;
   const name = author?.name || "Somebody";
   return (
     <span className={`by ${personClass(author)}`} title={name}>
-      {words}
+      {content}
     </span>
   );
 }
@@ -76,45 +76,45 @@ function One({ part }: { readonly part: Part | undefined }): ReactNode {
 export const personClass = (author: Author | undefined): string =>
   author?.id === undefined ? "by-unknown" : hueClass(author.id);
 
-const withChange = (words: ReactNode, change: Change): ReactNode => {
-  if (change === "added") return <ins>{words}</ins>;
-  return change === "gone" ? <del>{words}</del> : words;
+const withChange = (content: ReactNode, change: Change): ReactNode => {
+  if (change === "added") return <ins>{content}</ins>;
+  return change === "gone" ? <del>{content}</del> : content;
 };
 
-function withMark(words: ReactNode, [mark, value]: readonly [string, unknown]): ReactNode {
+function withMark(content: ReactNode, [mark, value]: readonly [string, unknown]): ReactNode {
   const { color } = (value ?? {}) as { readonly color?: unknown };
   switch (mark) {
     case "bold":
-      return <strong>{words}</strong>;
+      return <strong>{content}</strong>;
     case "italic":
-      return <em>{words}</em>;
+      return <em>{content}</em>;
     case "strike":
-      return <s>{words}</s>;
+      return <s>{content}</s>;
     case "code":
-      return <code>{words}</code>;
+      return <code>{content}</code>;
     case "underline":
-      return <u>{words}</u>;
+      return <u>{content}</u>;
     case "superscript":
-      return <sup>{words}</sup>;
+      return <sup>{content}</sup>;
     case "subscript":
-      return <sub>{words}</sub>;
+      return <sub>{content}</sub>;
     case "highlight":
-      return <mark data-color={wordsIn(color)}>{words}</mark>;
+      return <mark data-color={stringOrEmpty(color)}>{content}</mark>;
     case "textStyle":
-      return <span data-color={wordsIn(color)}>{words}</span>;
+      return <span data-color={stringOrEmpty(color)}>{content}</span>;
     case "link":
-      return <span className="version-link">{words}</span>;
+      return <span className="version-link">{content}</span>;
     default:
-      return words;
+      return content;
   }
 }
 
-const wordsIn = (value: unknown): string => (typeof value === "string" ? value : "");
+const stringOrEmpty = (value: unknown): string => (typeof value === "string" ? value : "");
 
 /** Returns a table cell's spans. They are validated, because other members can write any value. */
 function spansOf({ colspan, rowspan }: Attributes) {
   const spanOf = (name: string, value: unknown) =>
-    typeof value === "number" && isTaken(name, value, {}) ? value : undefined;
+    typeof value === "number" && isAllowedAttribute(name, value, {}) ? value : undefined;
   return { colSpan: spanOf("colspan", colspan), rowSpan: spanOf("rowspan", rowspan) };
 }
 
@@ -124,7 +124,7 @@ function Block({ part }: { readonly part: Extract<Part, { readonly kind: "elemen
   const inside = children.map((child, at) => <One key={at} part={child} />);
   const look = change === "same" ? undefined : `version-${change}`;
   const turned = change === "turned" && <span className="visually-hidden">Changed: </span>;
-  const words = (text: string) => withChange(text, change);
+  const content = (text: string) => withChange(text, change);
   switch (name) {
     case "paragraph":
     case "detailsSummary":
@@ -203,15 +203,15 @@ function Block({ part }: { readonly part: Extract<Part, { readonly kind: "elemen
     case "noteLink":
       return (
         <span className="version-link">
-          {words(wordsIn(attributes["label"] ?? attributes["title"]))}
+          {content(stringOrEmpty(attributes["label"] ?? attributes["title"]))}
         </span>
       );
     case "file":
-      return <p>{words(`File: ${wordsIn(attributes["name"])}`)}</p>;
+      return <p>{content(`File: ${stringOrEmpty(attributes["name"])}`)}</p>;
     case "footnote":
       return (
         <div className={look}>
-          [^{wordsIn(attributes["label"])}]: {inside}
+          [^{stringOrEmpty(attributes["label"])}]: {inside}
         </div>
       );
     case "callout":

@@ -5,7 +5,7 @@ import { Element, Text } from "../../model/content/content.ts";
 import { noteSizeMax } from "../../model/note/note-size.ts";
 import { Cell } from "../../platform/observable.ts";
 import type { NoteHistory, VersionContent } from "../../runtime/api/history.ts";
-import { AwayView } from "./version-view.tsx";
+import { UnseenChangesView } from "./version-view.tsx";
 
 const eventually = { timeout: 20_000 };
 
@@ -22,7 +22,9 @@ it.each(["new", "old"])("asks before comparing with an oversized %s version", as
   const host = document.createElement("div");
   const root = createRoot(host);
   onTestFinished(() => root.unmount());
-  root.render(createElement(AwayView, { history: { versions, read } as unknown as NoteHistory }));
+  root.render(
+    createElement(UnseenChangesView, { history: { versions, read } as unknown as NoteHistory }),
+  );
   await expect
     .poll(() => host.querySelector("button, .version-text") !== null, eventually)
     .toBe(true);

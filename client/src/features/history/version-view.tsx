@@ -5,12 +5,12 @@ import { attempt } from "../../ui/attempt.ts";
 import { Button } from "../../ui/button.tsx";
 import { Choice, TextField } from "../../ui/field.tsx";
 import { useMayWrite } from "../common/may-write.ts";
-import { tell } from "../../ui/notices.tsx";
+import { showNotice } from "../../ui/notices.tsx";
 import { useNow, useObservable } from "../../ui/observable.ts";
-import { momentWords } from "../../ui/time-words.ts";
+import { formatDateTime } from "../../ui/time-words.ts";
 import { compare, type Shown, withAuthors } from "../../model/history/compare.ts";
 import { personClass, ShownText } from "./shown-text.tsx";
-import { peopleWords, tellerWords } from "./version-words.ts";
+import { authorsText, recordingDeviceText } from "./version-words.ts";
 import type {
   Author,
   NoteHistory,
@@ -25,9 +25,9 @@ import { growsPastLimit } from "../../model/note/note-size.ts";
  * The view mode: a diff against the previous version (`before`) or the current text (`now`), text
  * coloured by author (`people`), or no markup (`plain`).
  */
-type Look = "before" | "now" | "people" | "plain";
+type ViewMode = "before" | "now" | "people" | "plain";
 
-const lookNames: Readonly<Record<Look, string>> = {
+const viewModeNames: Readonly<Record<ViewMode, string>> = {
   before: "Changes in this version",
   now: "Changes since",
   people: "Authors",
@@ -47,15 +47,15 @@ export function VersionView({ history, version, onGone }: VersionProps) {
   const mayWrite = useMayWrite();
   const at = versions.findIndex(({ key }) => key === version.key);
   const before = at < 0 ? undefined : versions[at + 1];
-  const looks: readonly Look[] = [
+  const modes: readonly ViewMode[] = [
     ...(at < 0 || version.fromMs === undefined ? [] : (["before"] as const)),
     ...(at === 0 ? [] : (["now"] as const)),
     ...(at < 0 ? [] : (["people"] as const)),
     "plain",
   ];
-  const [chosen, setChosen] = useState<Look>();
-  const look = chosen !== undefined && looks.includes(chosen) ? chosen : (looks[0] ?? "plain");
-  const moment = momentWords(version.toMs, nowMs);
+  const [chosen, setChosen] = useState<ViewMode>();
+  const look = chosen !== undefined && modes.includes(chosen) ? chosen : (modes[0] ?? "plain");
+  const moment = formatDateTime(version.toMs, nowMs);
   return (
     <article className="stack-loose" aria-labelledby="version-title">
       <header className="version-head">
@@ -64,21 +64,21 @@ export function VersionView({ history, version, onGone }: VersionProps) {
         </h3>
         <p className="text-aside">
           {version.name === undefined ? "By" : `${moment}, named by`}{" "}
-          <bdi>{peopleWords(version.people)}</bdi>
+          <bdi>{authorsText(version.people)}</bdi>
           {/* Name the source only if it is another member's device, whose record has to be taken on trust. */}
           {typeof version.toldBy === "object" && (
             <>
-              , as recorded by <bdi>{tellerWords(version.toldBy)}</bdi>
+              , as recorded by <bdi>{recordingDeviceText(version.toldBy)}</bdi>
             </>
           )}
         </p>
       </header>
-      {mayWrite && <Acts {...{ history, version, onGone, moment }} isNow={at === 0} />}
+      {mayWrite && <VersionActions {...{ history, version, onGone, moment }} isNow={at === 0} />}
       <Choice
         label="Show"
         value={look}
-        options={looks.map((value) => ({ value, label: lookNames[value] }))}
-        onChange={(value) => setChosen(looks.find((each) => each === value))}
+        options={modes.map((value) => ({ value, label: viewModeNames[value] }))}
+        onChange={(value) => setChosen(modes.find((each) => each === value))}
       />
       <Compared
         history={history}
@@ -91,7 +91,7 @@ export function VersionView({ history, version, onGone }: VersionProps) {
 }
 
 /** Shows, as one diff, everything that others changed since the user last viewed the note. */
-export function AwayView({ history }: Pick<VersionProps, "history">) {
+export function UnseenChangesView({ history }: Pick<VersionProps, "history">) {
   const versions = useObservable(history.versions);
   const news = versions.filter(({ isNew }) => isNew);
   const people = new Map(news.flatMap((each) => each.people).map((each) => [each.id, each]));
@@ -103,7 +103,7 @@ export function AwayView({ history }: Pick<VersionProps, "history">) {
           While you were away
         </h3>
         <p className="text-aside">
-          <bdi>{peopleWords([...people.values()])}</bdi> changed this note.
+          <bdi>{authorsText([...people.values()])}</bdi> changed this note.
         </p>
       </header>
       <Compared history={history} look="before" version={versions[0]?.key} other={seen?.key} />
@@ -113,7 +113,7 @@ export function AwayView({ history }: Pick<VersionProps, "history">) {
 
 interface ComparedProps {
   readonly history: NoteHistory;
-  readonly look: Look;
+  readonly look: ViewMode;
   readonly version: string | undefined;
   /**
    * The version to compare with: the previous or the newest. Undefined if there is no previous
@@ -126,9 +126,9 @@ function Compared({ history, look, version, other }: ComparedProps) {
   const one = useContent(history, version);
   const beside = useContent(history, look === "before" || look === "now" ? other : undefined);
   const [isConfirmed, setConfirmed] = useState(false);
-  const asks = !isConfirmed && [one, beside].some(isOversized);
+  const needsConfirmation = !isConfirmed && [one, beside].some(isOversized);
   const shown = useMemo((): readonly Shown<Author | undefined>[] | undefined => {
-    if (asks || one === "coming" || beside === "coming") return undefined;
+    if (needsConfirmation || one === "coming" || beside === "coming") return undefined;
     const content = one?.content ?? [];
     switch (look) {
       case "before":
@@ -140,11 +140,11 @@ function Compared({ history, look, version, other }: ComparedProps) {
       case "plain":
         return withAuthors(content, []);
     }
-  }, [asks, look, one, beside]);
+  }, [needsConfirmation, look, one, beside]);
   if (one === undefined) {
     return <p className="panel-quiet">This version is not on this device any more.</p>;
   }
-  if (asks) {
+  if (needsConfirmation) {
     return (
       <>
         <p>This text is very large, and may take minutes to show.</p>
@@ -175,13 +175,13 @@ function useContent(
   const [read, setRead] = useState<{ readonly of: string; readonly is?: VersionContent }>();
   useEffect(() => {
     if (key === undefined) return;
-    let isOver = false;
+    let isCancelled = false;
     const reading = history.read(key).then((content) => {
-      if (!isOver) setRead({ of: key, ...(content && { is: content }) });
+      if (!isCancelled) setRead({ of: key, ...(content && { is: content }) });
     });
     attempt(reading, "This version could not be read. Please try again.");
     return () => {
-      isOver = true;
+      isCancelled = true;
     };
     // Read again when `versions` changes, because the newest version grows while it is displayed.
   }, [history, key, versions]);
@@ -191,17 +191,20 @@ function useContent(
 
 /** The legend of authors. Each colour has a name beside it, so nothing depends on colour alone. */
 function People({ written }: { readonly written: NonNullable<VersionContent["written"]> }) {
-  const letters = new Map<string, { readonly author: Author | undefined; count: number }>();
+  const charactersByAuthor = new Map<
+    string,
+    { readonly author: Author | undefined; count: number }
+  >();
   for (const [count, author] of written) {
     const name = author?.name || "Somebody";
-    const known = letters.get(author?.id ?? name);
-    if (known === undefined) letters.set(author?.id ?? name, { author, count });
+    const known = charactersByAuthor.get(author?.id ?? name);
+    if (known === undefined) charactersByAuthor.set(author?.id ?? name, { author, count });
     else known.count += count;
   }
   const all = written.reduce((sum, [count]) => sum + count, 0);
   return (
     <ul className="version-legend" aria-label="Contributions by author">
-      {[...letters]
+      {[...charactersByAuthor]
         .toSorted(([, a], [, b]) => b.count - a.count)
         .map(([key, { author, count }]) => (
           <li key={key}>
@@ -213,12 +216,12 @@ function People({ written }: { readonly written: NonNullable<VersionContent["wri
   );
 }
 
-interface ActsProps extends VersionProps {
+interface VersionActionsProps extends VersionProps {
   readonly isNow: boolean;
   readonly moment: string;
 }
 
-function Acts({ history, version, isNow, moment, onGone }: ActsProps) {
+function VersionActions({ history, version, isNow, moment, onGone }: VersionActionsProps) {
   const [name, setName] = useState<string>();
   /** True once the name form has closed, to return the focus to its button. */
   const [hasNamed, setHasNamed] = useState(false);
@@ -229,10 +232,10 @@ function Acts({ history, version, isNow, moment, onGone }: ActsProps) {
   const isNamed = version.name !== undefined;
   const restore = async () => {
     const restored = await history.restore(version.key);
-    if (restored.kind === "refused") return tell("This note cannot be changed here.");
-    if (restored.kind === "same") return tell("The note already matches this version.");
+    if (restored.kind === "refused") return showNotice("This note cannot be changed here.");
+    if (restored.kind === "same") return showNotice("The note already matches this version.");
     const failed = "Undo failed. Please try again.";
-    tell(`Version restored: ${version.name ?? moment}.`, {
+    showNotice(`Version restored: ${version.name ?? moment}.`, {
       label: "Undo",
       run: () => attempt(restored.takeBack(), failed),
     });
@@ -241,14 +244,16 @@ function Acts({ history, version, isNow, moment, onGone }: ActsProps) {
     const isKept = await history.name(version.key, name ?? "");
     write(undefined);
     if (isNamed) return;
-    tell(isKept ? "Version saved for everyone." : "This note is too large for a named version.");
+    showNotice(
+      isKept ? "Version saved for everyone." : "This note is too large for a named version.",
+    );
   };
   const unname = async () => {
     onGone();
-    const takeBack = await history.unname(version.key);
-    tell(`The version name “${version.name}” was removed for everyone.`, {
+    const undo = await history.unname(version.key);
+    showNotice(`The version name “${version.name}” was removed for everyone.`, {
       label: "Undo",
-      run: () => attempt(takeBack(), "The name could not be restored. Please try again."),
+      run: () => attempt(undo(), "The name could not be restored. Please try again."),
     });
   };
   if (name !== undefined) {
@@ -320,3 +325,6 @@ function Acts({ history, version, isNow, moment, onGone }: ActsProps) {
     </div>
   );
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { UnseenChangesView as AwayView };

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { clockTime } from "../../ui/time-words.ts";
-import { peopleWords, spanWords } from "./version-words.ts";
+import { authorsText, versionTimeText } from "./version-words.ts";
 import type { NoteVersion } from "../../runtime/api/history.ts";
 
 const at = (day: number, hour: number, minute = 0) =>
@@ -9,7 +9,7 @@ const nowMs = at(23, 18);
 
 it("says from when to when, and nothing twice", () => {
   const span = (fromMs: number | undefined, toMs: number) =>
-    spanWords({ fromMs, toMs, name: undefined, toldBy: undefined }, nowMs);
+    versionTimeText({ fromMs, toMs, name: undefined, toldBy: undefined }, nowMs);
   expect(span(at(23, 14, 5), at(23, 14, 20))).toBe(
     `${clockTime(at(23, 14, 5))} to ${clockTime(at(23, 14, 20))}`,
   );
@@ -19,16 +19,16 @@ it("says from when to when, and nothing twice", () => {
   );
   expect(span(undefined, at(23, 14))).toBe("As first synced to this device");
   const named = { fromMs: 0, toMs: at(22, 9), name: "Draft", toldBy: undefined };
-  expect(spanWords(named, nowMs)).toBe(`Yesterday, ${clockTime(at(22, 9))}`);
+  expect(versionTimeText(named, nowMs)).toBe(`Yesterday, ${clockTime(at(22, 9))}`);
 });
 
 it("says on whose device a note was known first", () => {
   const span = (toldBy: NoteVersion["toldBy"]) =>
-    spanWords({ fromMs: undefined, toMs: nowMs, name: undefined, toldBy }, nowMs);
+    versionTimeText({ fromMs: undefined, toMs: nowMs, name: undefined, toldBy }, nowMs);
   expect(span("own")).toBe("As first synced to another device of yours");
   expect(span({ id: undefined, name: "Ana" })).toBe("As first synced to Ana’s device");
 });
 
 it("names who is known", () => {
-  expect(peopleWords([{ id: undefined, name: "" }])).toBe("somebody");
+  expect(authorsText([{ id: undefined, name: "" }])).toBe("somebody");
 });

@@ -6,7 +6,7 @@ import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { App } from "../../runtime/api/app.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import { Cell } from "../../platform/observable.ts";
-import { SpaceContext, type Ways, WaysContext } from "../common/app-context.ts";
+import { SpaceContext, type AppNavigation, AppNavigationContext } from "../common/app-context.ts";
 import { ImportDialog } from "./import-dialog.tsx";
 import type { Vault } from "../../model/import/vault-file.ts";
 import type { ImportOptions, ImportReport } from "../../runtime/api/transfer.ts";
@@ -30,7 +30,7 @@ beforeEach(async () => {
     });
   const app = { storage: new Cell({}), setting: () => new Cell(undefined) } as unknown as App;
   root.render(
-    <WaysContext value={{ app } as Ways}>
+    <AppNavigationContext value={{ app } as AppNavigation}>
       <SpaceContext
         value={
           { tag: "garden" as SpaceTag, name: new Cell("Garden"), importNotes } as unknown as Space
@@ -38,7 +38,7 @@ beforeEach(async () => {
       >
         <ImportDialog onClose={() => {}} />
       </SpaceContext>
-    </WaysContext>,
+    </AppNavigationContext>,
   );
   // As if somebody had chosen in the browser's own window.
   vi.spyOn(HTMLInputElement.prototype, "click").mockImplementation(function choose(

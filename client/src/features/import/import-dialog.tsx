@@ -1,7 +1,7 @@
 /** A dialog that imports notes and chats from other apps, from a local folder or archive. */
 import { useEffect, useState } from "react";
 import { FileArchive, Folder } from "lucide-react";
-import { useApp, useSpace, useWays } from "../common/app-context.ts";
+import { useApp, useSpace, useAppNavigation } from "../common/app-context.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { counted } from "../../model/text/list-words.ts";
@@ -18,7 +18,7 @@ import "./import-dialog.css";
 export function ImportDialog({ onClose }: { readonly onClose: () => void }) {
   const app = useApp();
   const space = useSpace();
-  const { go } = useWays();
+  const { go } = useAppNavigation();
   // The browser's Back button can change the space behind the dialog.
   const [job] = useState(() => ImportJob.of(app, space));
   useEffect(() => job.show(), [job]);
@@ -72,7 +72,7 @@ export function ImportDialog({ onClose }: { readonly onClose: () => void }) {
           <>
             <output>
               Imported {counted(state.report.messages, "message")}.
-              {skippedWords(state.report.skipped)}
+              {skippedText(state.report.skipped)}
             </output>
             <Warnings warnings={[...state.report.warnings, ...state.found.warnings]} />
             <OtherFiles found={state.found} onNotes={() => void job.importAsNotes(state.found)} />
@@ -132,7 +132,7 @@ function Progress({ progress }: { readonly progress: ImportProgress | undefined 
   );
 }
 
-const skippedWords = (count = 0): string =>
+const skippedText = (count = 0): string =>
   count === 0
     ? ""
     : ` ${count.toLocaleString("en-GB")} ${count === 1 ? "was" : "were"} already imported.`;
@@ -142,7 +142,7 @@ function Result({ report: { notes, files, skipped, remarks } }: { readonly repor
   return (
     <>
       <output>
-        {counted(notes, "note")} and {counted(files, "file")} came in.{skippedWords(skipped)}
+        {counted(notes, "note")} and {counted(files, "file")} came in.{skippedText(skipped)}
         {remarks.length > 0 && " The report lists what to check:"}
       </output>
       {remarks.length > 0 && (

@@ -7,12 +7,12 @@ import type { DateOrder } from "../../model/import/chats/chat-export.ts";
 import { notesOfSpace } from "../../model/import/space-export.ts";
 import { keepNoteOf } from "../../model/import/sources/keep.ts";
 import { Unreadable, type Vault } from "../../model/import/vault-file.ts";
-import { bytesInWords } from "../../model/text/list-words.ts";
+import { formatBytes } from "../../model/text/list-words.ts";
 import { Cell } from "../../platform/observable.ts";
 import type { App } from "../../runtime/api/app.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import type { ImportOptions, ImportProgress, ImportReport } from "../../runtime/api/transfer.ts";
-import { tell } from "../../ui/notices.tsx";
+import { showNotice } from "../../ui/notices.tsx";
 import { beginWork } from "../common/work.ts";
 import { largestOf, largestSetting } from "../files/sizes.ts";
 import { setOpen } from "../notes/tree/open-folders.ts";
@@ -42,7 +42,7 @@ export class ImportJob {
   readonly state = new Cell<State>({ kind: "asking" });
   readonly space: Space;
   readonly #app: App;
-  #quit: AbortController | undefined;
+  #abort: AbortController | undefined;
   #isShown = false;
 
   static of(app: App, space: Space): ImportJob {
@@ -61,13 +61,14 @@ export class ImportJob {
     this.#isShown = true;
     return () => {
       this.#isShown = false;
-      if (this.state.get().kind === "reading") tell("The import continues. Keep this tab open.");
+      if (this.state.get().kind === "reading")
+        showNotice("The import continues. Keep this tab open.");
       else this.state.set({ kind: "asking" });
     };
   }
 
   stop(): void {
-    this.#quit?.abort();
+    this.#abort?.abort();
   }
 
   /** Imports notes at once. Chats wait for the user's choice. */
@@ -79,8 +80,8 @@ export class ImportJob {
         .reduce((sum, { size }) => sum + size, 0);
       const { usedBytes = 0, quotaBytes = Number.POSITIVE_INFINITY } = this.#app.storage.get();
       if (bytes > quotaBytes - usedBytes) {
-        const free = bytesInWords(Math.max(0, quotaBytes - usedBytes));
-        const problem = `It needs ${bytesInWords(bytes)}, and there is room for ${free} on this device.`;
+        const free = formatBytes(Math.max(0, quotaBytes - usedBytes));
+        const problem = `It needs ${formatBytes(bytes)}, and there is room for ${free} on this device.`;
         return { kind: "asking", problem };
       }
       const found = await findChats(vault, options.signal);
@@ -132,7 +133,8 @@ export class ImportJob {
     if (mine === undefined) return undefined;
     let count = 0;
     options.signal.addEventListener("abort", () => {
-      if (count > 0) tell("Private notes that were imported completely stay under “Only me”.");
+      if (count > 0)
+        showNotice("Private notes that were imported completely stay under “Only me”.");
     });
     for (const part of parts)
       count += (await mine.importNotes(await notesOfSpace(part), options)).notes;
@@ -140,7 +142,7 @@ export class ImportJob {
   }
 
   async #step(stopped: string, run: (options: ImportOptions) => Promise<State>): Promise<void> {
-    const { signal } = (this.#quit = new AbortController());
+    const { signal } = (this.#abort = new AbortController());
     const subject = `The import into “${this.space.name.get()}”`;
     const work = beginWork(
       this.#app,
@@ -154,15 +156,15 @@ export class ImportJob {
     const fileBytesMax = largestOf(this.#app.setting(largestSetting).get()) * 1e6;
     onProgress();
     const state = await run({ signal, onProgress, fileBytesMax }).catch((error: unknown): State => {
-      if (signal.aborted) tell(`The import was stopped. ${stopped}`);
-      return { kind: "asking", ...(!signal.aborted && { problem: problemWords(error) }) };
+      if (signal.aborted) showNotice(`The import was stopped. ${stopped}`);
+      return { kind: "asking", ...(!signal.aborted && { problem: errorText(error) }) };
     });
     isRunning = false;
     this.state.set(state);
     if (this.#isShown || signal.aborted) return work.end();
     const missing = missingAfter(state);
     work.end(missing && `${subject} is incomplete. ${missing}`);
-    if (missing === undefined) tell(`${subject} is finished.`);
+    if (missing === undefined) showNotice(`${subject} is finished.`);
   }
 }
 
@@ -195,7 +197,7 @@ function missingAfter(state: State): string | undefined {
   }
 }
 
-function problemWords(error: unknown): string {
+function errorText(error: unknown): string {
   if (error instanceof NoArchive || error instanceof Unreadable) return error.message;
   const isFull = error instanceof Error && "kind" in error && error.kind === "quota";
   return isFull

@@ -6,7 +6,7 @@ import { Button } from "../../ui/button.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import "./asked-list.css";
 
-export function AskedList() {
+export function JoinRequestList() {
   const app = useApp();
   const asked = useObservable(app.asked);
   return (
@@ -15,7 +15,7 @@ export function AskedList() {
         <li key={row.id} className="asked-row">
           <div>
             <bdi className="asked-space">{row.space}</bdi>
-            <p className="asked-words">{askedWords(row)}</p>
+            <p className="asked-words">{joinRequestText(row)}</p>
           </div>
           <Button
             size="small"
@@ -35,7 +35,7 @@ export function AskedList() {
 
 const isOpen = ({ state }: AskedRow): boolean => state === "new" || state === "waiting";
 
-function askedWords({ state, inviter }: Pick<AskedRow, "state" | "inviter">): string {
+function joinRequestText({ state, inviter }: Pick<AskedRow, "state" | "inviter">): string {
   switch (state) {
     case "new":
       return "Not sent yet. Your request will be sent when this device connects.";
@@ -47,3 +47,6 @@ function askedWords({ state, inviter }: Pick<AskedRow, "state" | "inviter">): st
       return "No one responded, and this link is no longer valid. Ask for a new one.";
   }
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { JoinRequestList as AskedList };

@@ -3,14 +3,17 @@ import { useApp } from "../common/app-context.ts";
 import { later, Meanwhile } from "../../ui/later.tsx";
 import { useObservable } from "../../ui/observable.ts";
 
-const AskedList = later(async () => (await import("./asked-list.tsx")).AskedList);
+const JoinRequestList = later(async () => (await import("./asked-list.tsx")).JoinRequestList);
 
-export function Asked() {
+export function OwnJoinRequests() {
   const asked = useObservable(useApp().asked);
   if (asked.length === 0) return null;
   return (
     <Meanwhile>
-      <AskedList />
+      <JoinRequestList />
     </Meanwhile>
   );
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { OwnJoinRequests as Asked };

@@ -1,6 +1,6 @@
 /** The Invite button. It has the primary style only while the user is alone in the space. */
 import { UserPlus } from "lucide-react";
-import { useSpace, useWays } from "../common/app-context.ts";
+import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { Button } from "../../ui/button.tsx";
 import { useMayWrite } from "../common/may-write.ts";
 import { useObservable } from "../../ui/observable.ts";
@@ -8,7 +8,7 @@ import { useMembers } from "../common/members.ts";
 import { useIsGuestSpace } from "../common/is-guest-space.ts";
 
 export function InviteButton() {
-  const { show } = useWays();
+  const { show } = useAppNavigation();
   const members = useMembers();
   const { invitableRole } = useObservable(useSpace().ownership);
   const { within } = useSpace();

@@ -13,10 +13,10 @@ import { Button } from "../../ui/button.tsx";
 import { copyShown } from "../../ui/clipboard.ts";
 import { Choice, TextField } from "../../ui/field.tsx";
 import { counted } from "../../model/text/list-words.ts";
-import { tell } from "../../ui/notices.tsx";
+import { showNotice } from "../../ui/notices.tsx";
 import { useNow, useObservable } from "../../ui/observable.ts";
 import { Dialog } from "../../ui/dialog.tsx";
-import { expiryWords } from "../../ui/time-words.ts";
+import { formatInviteExpiry } from "../../ui/time-words.ts";
 import { InvitePolicy } from "./invite-policy.tsx";
 import { inviteState, inviteUses } from "./invite-words.ts";
 import { QrCode } from "../../ui/qr-code.tsx";
@@ -25,7 +25,7 @@ import { FormError } from "../../ui/form.tsx";
 import "./invite-dialog.css";
 
 const hourMs = 3_600_000;
-const lives = [
+const lifetimes = [
   { value: "day", label: "1 day", ms: 24 * hourMs },
   { value: "week", label: "7 days", ms: 7 * 24 * hourMs },
   { value: "month", label: "30 days", ms: 30 * 24 * hourMs },
@@ -38,7 +38,7 @@ const uses = [
   { value: "100", label: "100 times", count: 100 },
   { value: "any", label: "No limit", count: undefined },
 ] as const;
-const doors = [
+const approvalOptions = [
   { value: "open", label: "Not required" },
   { value: "asks", label: "Required" },
 ] as const;
@@ -55,15 +55,15 @@ export function InviteDialog({ onClose }: { readonly onClose: () => void }) {
   const { invitableRole } = useObservable(space.ownership);
   const invites = useObservable(space.invites);
   const [role, setRole] = useState<Role>("editor");
-  const [life, setLife] = useState<(typeof lives)[number]["value"]>("week");
+  const [lifetime, setLifetime] = useState<(typeof lifetimes)[number]["value"]>("week");
   const [count, setCount] = useState<(typeof uses)[number]["value"]>("10");
-  const [door, setDoor] = useState<(typeof doors)[number]["value"]>("open");
+  const [approval, setApproval] = useState<(typeof approvalOptions)[number]["value"]>("open");
   const [busy, setBusy] = useState(false);
   const [problem, setProblem] = useState<string>();
   const [link, setLink] = useState<InviteLink>();
 
   const create = () => {
-    const lifeMs = lives.find(({ value }) => value === life)?.ms;
+    const lifeMs = lifetimes.find(({ value }) => value === lifetime)?.ms;
     setBusy(true);
     setProblem(undefined);
     space
@@ -71,13 +71,13 @@ export function InviteDialog({ onClose }: { readonly onClose: () => void }) {
         role,
         expiresMs: lifeMs === undefined ? undefined : Date.now() + lifeMs,
         uses: uses.find(({ value }) => value === count)?.count,
-        asks: door === "asks",
+        asks: approval === "asks",
       })
       .then((made) => {
         if (made.kind === "link") setLink(made);
-        else setProblem(failedWords(made.detail));
+        else setProblem(failureText(made.detail));
       })
-      .catch(() => setProblem(failedWords("")))
+      .catch(() => setProblem(failureText("")))
       .finally(() => setBusy(false));
   };
 
@@ -100,11 +100,21 @@ export function InviteDialog({ onClose }: { readonly onClose: () => void }) {
                 options={roles.filter(({ value }) => mayInvite(invitableRole, value))}
                 onChange={setRole}
               />
-              <Choice label="Expires after" value={life} options={lives} onChange={setLife} />
+              <Choice
+                label="Expires after"
+                value={lifetime}
+                options={lifetimes}
+                onChange={setLifetime}
+              />
               {myRole === "owner" && (
-                <Choice label="Approval" value={door} options={doors} onChange={setDoor} />
+                <Choice
+                  label="Approval"
+                  value={approval}
+                  options={approvalOptions}
+                  onChange={setApproval}
+                />
               )}
-              {door === "open" && (
+              {approval === "open" && (
                 <Choice label="Can be used" value={count} options={uses} onChange={setCount} />
               )}
             </div>
@@ -130,7 +140,7 @@ export function InviteDialog({ onClose }: { readonly onClose: () => void }) {
   );
 }
 
-function failedWords(detail: string): string {
+function failureText(detail: string): string {
   const why = detail === "" ? "" : ` (${detail})`;
   return `The link could not be created because the relay is not responding${why}. Try again when you are connected.`;
 }
@@ -235,7 +245,7 @@ function InviteLine({ invite, isMissing, nowMs, onShow }: InviteLineProps) {
   const { id, url } = invite;
   const validity = isMissing
     ? "does not work: the relay does not have this link"
-    : expiryWords(invite.expiresMs, nowMs);
+    : formatInviteExpiry(invite.expiresMs, nowMs);
   return (
     <li className="invite-line">
       <span className="row-text">
@@ -263,12 +273,12 @@ function InviteLine({ invite, isMissing, nowMs, onShow }: InviteLineProps) {
           onPress={() => {
             setBusy(true);
             const failed = () =>
-              tell(
+              showNotice(
                 "The invite could not be revoked because the relay is not responding. Try again when you are connected.",
               );
             space
               .revokeInvite(id)
-              .then((answer) => answer.kind === "failed" && failed(), failed)
+              .then((result) => result.kind === "failed" && failed(), failed)
               .finally(() => setBusy(false));
           }}
         >

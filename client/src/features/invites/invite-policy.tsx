@@ -1,7 +1,7 @@
 /** An owner's switch for who may invite. */
 import type { ReactNode } from "react";
 import { Switch } from "../../ui/field.tsx";
-import { tell } from "../../ui/notices.tsx";
+import { showNotice } from "../../ui/notices.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { useSpace } from "../common/app-context.ts";
 
@@ -12,7 +12,7 @@ export function InvitePolicy(): ReactNode {
     space
       .restrictInvites(isOn)
       .catch((error: unknown) =>
-        tell(
+        showNotice(
           error instanceof RangeError
             ? error.message
             : "That could not be saved on this device. Please try again.",

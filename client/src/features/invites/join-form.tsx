@@ -8,14 +8,14 @@ import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { parseUrl } from "../../platform/parse-url.ts";
 import { retryWhileBusy } from "../../runtime/api/invite-retry.ts";
 import type { InvitePreview, InviteRefusal } from "../../runtime/api/invites.ts";
-import { useWays } from "../common/app-context.ts";
+import { useAppNavigation } from "../common/app-context.ts";
 import { Avatar } from "../../ui/avatar.tsx";
 import { Button } from "../../ui/button.tsx";
 import { TextField } from "../../ui/field.tsx";
 import { hueSeed } from "../../ui/hue.ts";
 import { useNow } from "../../ui/observable.ts";
-import { expiryWords } from "../../ui/time-words.ts";
-import { Asked } from "./asked.tsx";
+import { formatInviteExpiry } from "../../ui/time-words.ts";
+import { OwnJoinRequests } from "./asked.tsx";
 import { JoinWait } from "./join-wait.tsx";
 import { refusalWords } from "../../runtime/api/refusal-words.ts";
 import { roleWords } from "../common/role-words.ts";
@@ -41,7 +41,7 @@ export function JoinForm({
   onCancel,
   startsFocused = false,
 }: JoinFormProps) {
-  const { app, show } = useWays();
+  const { app, show } = useAppNavigation();
   const [link, setLink] = useState(opened ?? "");
   const [step, setStep] = useState<Step>({ kind: opened === undefined ? "link" : "reading" });
   const [waitMs, setWaitMs] = useState<number>();
@@ -59,10 +59,10 @@ export function JoinForm({
     setStep({ kind: "reading" });
     retryWhileBusy(() => app.readInvite(text.trim()), retrying)
       .catch(unreadable)
-      .then((answer) => {
+      .then((result) => {
         if (retrying.signal.aborted) return;
-        if (answer.kind === "refusal") setStep({ kind: "link", refusal: answer });
-        else setStep({ kind: "preview", preview: answer, busy: false });
+        if (result.kind === "refusal") setStep({ kind: "link", refusal: result });
+        else setStep({ kind: "preview", preview: result, busy: false });
       })
       .catch(() => {});
   };
@@ -99,8 +99,8 @@ export function JoinForm({
           if (preview.asks) {
             retryWhileBusy(() => app.ask(link.trim()), retrying)
               .catch(unreadable)
-              .then((answer) => {
-                if (answer !== "asked") return refuse(answer);
+              .then((result) => {
+                if (result !== "asked") return refuse(result);
                 setLink("");
                 setStep({ kind: "link" });
               })
@@ -109,12 +109,12 @@ export function JoinForm({
           }
           retryWhileBusy(() => app.join(link.trim()), retrying)
             .catch(unreadable)
-            .then((answer) => {
-              if (typeof answer !== "string") return refuse(answer);
-              onJoined(answer);
+            .then((result) => {
+              if (typeof result !== "string") return refuse(result);
+              onJoined(result);
               // An inviter who used a connection code instead of a relay is waiting for a reply
               // code.
-              if (preview.relay === undefined) show({ kind: "by hand", space: answer, code: link });
+              if (preview.relay === undefined) show({ kind: "by hand", space: result, code: link });
             })
             .catch(() => {});
         }}
@@ -145,7 +145,7 @@ export function JoinForm({
         startsFocused={startsFocused}
       />
       {waitMs !== undefined && <JoinWait waitMs={waitMs} />}
-      <Asked />
+      <OwnJoinRequests />
       <div className="dialog-actions">
         {onCancel !== undefined && (
           <Button look="quiet" onPress={onCancel}>
@@ -213,7 +213,7 @@ function Preview({ preview, busy, waitMs, onBack, onJoin }: PreviewProps) {
             Through the relay <bdi>{hostOf(preview.relay)}</bdi>
           </>
         )}
-        {preview.expiresMs !== undefined && `; ${expiryWords(preview.expiresMs, nowMs)}`}.{" "}
+        {preview.expiresMs !== undefined && `; ${formatInviteExpiry(preview.expiresMs, nowMs)}`}.{" "}
         {preview.asks && !isMine && "Owners will see your name and can approve your request. "}
         {isReader
           ? "You will have read-only access. Members see your name."

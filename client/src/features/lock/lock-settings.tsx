@@ -2,13 +2,13 @@
  * The device passphrase section of Settings: the idle timeout, and buttons to lock now or change
  * the passphrase.
  */
-import { useApp, useWays } from "../common/app-context.ts";
+import { useApp, useAppNavigation } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Button } from "../../ui/button.tsx";
 import { Choice } from "../../ui/field.tsx";
 import { useObservable } from "../../ui/observable.ts";
 
-const silences = [
+const idleOptions = [
   { value: "5", label: "5 minutes of inactivity" },
   { value: "15", label: "15 minutes of inactivity" },
   { value: "60", label: "1 hour of inactivity" },
@@ -17,7 +17,7 @@ const silences = [
 
 export function LockSettings() {
   const { lock } = useApp();
-  const { show } = useWays();
+  const { show } = useAppNavigation();
   const { hasPassphrase, idleMinutes } = useObservable(lock.state);
   return (
     <section className="field" aria-labelledby="lock-settings">
@@ -27,8 +27,8 @@ export function LockSettings() {
       {hasPassphrase && (
         <Choice
           label="Lock after"
-          value={silences.find(({ value }) => value === String(idleMinutes))?.value ?? "never"}
-          options={silences}
+          value={idleOptions.find(({ value }) => value === String(idleMinutes))?.value ?? "never"}
+          options={idleOptions}
           onChange={(value) =>
             attempt(
               lock.setIdleMinutes(value === "never" ? undefined : Number(value)),

@@ -1,17 +1,17 @@
 /** A dialog to set, change or remove this device's passphrase. */
 import { useState } from "react";
-import { useWays } from "../common/app-context.ts";
+import { useAppNavigation } from "../common/app-context.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { TextField } from "../../ui/field.tsx";
-import { tell } from "../../ui/notices.tsx";
+import { showNotice } from "../../ui/notices.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { Form, FormError } from "../../ui/form.tsx";
 
-const lettersMin = 8;
+const passphraseLengthMin = 8;
 
 export function PassphraseDialog({ onClose }: { readonly onClose: () => void }) {
-  const { app, show } = useWays();
+  const { app, show } = useAppNavigation();
   const { lock } = app;
   const { hasPassphrase: isThere } = useObservable(lock.state);
   // Use the initial value, because `hasPassphrase` changes before the dialog closes.
@@ -32,7 +32,7 @@ export function PassphraseDialog({ onClose }: { readonly onClose: () => void }) 
       if (what === "remove") await lock.removePassphrase();
       else await lock.setPassphrase(passphrase);
       onClose();
-      tell(what === "remove" ? "Passphrase removed." : "Passphrase saved.");
+      showNotice(what === "remove" ? "Passphrase removed." : "Passphrase saved.");
     };
     run()
       .catch(() => setProblem("failed"))
@@ -44,7 +44,7 @@ export function PassphraseDialog({ onClose }: { readonly onClose: () => void }) 
       <Form
         className="dialog-content"
         onSubmit={() => {
-          if (passphrase.length >= lettersMin) change("set");
+          if (passphrase.length >= passphraseLengthMin) change("set");
         }}
       >
         {!hadOne && (
@@ -112,7 +112,7 @@ export function PassphraseDialog({ onClose }: { readonly onClose: () => void }) 
             submits
             look="primary"
             isBusy={busy === "set"}
-            isDisabled={passphrase.length < lettersMin || busy === "remove"}
+            isDisabled={passphrase.length < passphraseLengthMin || busy === "remove"}
           >
             {busy === "set" ? "Encrypting …" : hadOne ? "Change passphrase" : "Set passphrase"}
           </Button>

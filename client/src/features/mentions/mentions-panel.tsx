@@ -6,13 +6,13 @@ import { type ReactNode, useCallback, useState } from "react";
 import { FileText, Link2 } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { NoteMention, NoteMentions } from "../../runtime/api/notes.ts";
-import { naming } from "../../model/text/words.ts";
-import { SpaceContext, useSpace, useWays } from "../common/app-context.ts";
+import { titlePattern } from "../../model/text/words.ts";
+import { SpaceContext, useSpace, useAppNavigation } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
 import { Button } from "../../ui/button.tsx";
 import { useMayWrite } from "../common/may-write.ts";
-import { tell } from "../../ui/notices.tsx";
+import { showNotice } from "../../ui/notices.tsx";
 import { useLate, useMaybeObservable, useObservable } from "../../ui/observable.ts";
 import { useOpen } from "../../ui/use-open.ts";
 import { PanelHead } from "../common/panel-head.tsx";
@@ -27,7 +27,7 @@ export function MentionsPanel({ note }: { readonly note: DocumentId }) {
   const space = useSpace();
   const open = useCallback(() => space.openMentions(note), [space, note]);
   const mentions = useOpen(open, close);
-  const others = useObservable(noteAudiences(spaceOfNotes(useWays().app, space))).filter(
+  const others = useObservable(noteAudiences(spaceOfNotes(useAppNavigation().app, space))).filter(
     (audience) => audience.space !== space,
   );
   return (
@@ -65,8 +65,8 @@ function FromAudience({
     useCallback(() => space.openMentions(note), [space, note]),
     close,
   );
-  const answer = useMaybeObservable(opening.kind === "open" ? opening.value.mentions : undefined);
-  const linked = (answer?.kind === "found" ? answer.found.linked : [])
+  const result = useMaybeObservable(opening.kind === "open" ? opening.value.mentions : undefined);
+  const linked = (result?.kind === "found" ? result.found.linked : [])
     .filter((mention) => tree.get(mention.note) && !tree.is("trashed", mention.note))
     .map((mention) => ({ ...mention, name: noteLabel(tree, mention.note) }));
   if (linked.length === 0) return null;
@@ -94,15 +94,15 @@ interface FoundProps {
 type Shown = NoteMention & { readonly name: string };
 
 function Found({ note, mentions, hasOthers }: FoundProps) {
-  const answer = useObservable(mentions.mentions);
+  const result = useObservable(mentions.mentions);
   const rows = useObservable(useSpace().notes);
   const tree = useObservable(useSpace().tree);
   const mayWrite = useMayWrite();
   const isLate = useLate();
   /** The note that was just linked. Its row gets the focus when it moves to the list of links. */
   const [made, setMade] = useState<DocumentId>();
-  if (answer.kind === "failed") return <Failed />;
-  if (answer.kind === "looking") {
+  if (result.kind === "failed") return <Failed />;
+  if (result.kind === "looking") {
     return isLate ? <p className="panel-quiet">Searching notes …</p> : null;
   }
   const title = rows.find(({ id }) => id === note)?.title ?? "";
@@ -113,8 +113,8 @@ function Found({ note, mentions, hasOthers }: FoundProps) {
         ? []
         : [{ ...mention, name: noteLabel(tree, row.id) }];
     });
-  const { hasMore, isReading } = answer.found;
-  const [linked, unlinked] = [shown(answer.found.linked), shown(answer.found.unlinked)];
+  const { hasMore, isReading } = result.found;
+  const [linked, unlinked] = [shown(result.found.linked), shown(result.found.unlinked)];
   return (
     <>
       {linked.length === 0 ? (
@@ -157,9 +157,9 @@ function Found({ note, mentions, hasOthers }: FoundProps) {
 
 async function link(mentions: NoteMentions, { note, name }: Shown): Promise<void> {
   const linked = await mentions.linkIn(note);
-  if (linked.kind === "refused") return tell(`“${name}” cannot be changed here.`);
-  if (linked.kind === "gone") return tell(`“${name}” no longer mentions this note.`);
-  tell(`“${name}” links here now.`, {
+  if (linked.kind === "refused") return showNotice(`“${name}” cannot be changed here.`);
+  if (linked.kind === "gone") return showNotice(`“${name}” no longer mentions this note.`);
+  showNotice(`“${name}” links here now.`, {
     label: "Undo",
     run: () => attempt(linked.takeBack(), "Undo failed. Please try again."),
   });
@@ -175,7 +175,7 @@ interface ListProps {
 
 function List({ mentions, title, label, made, onLink }: ListProps) {
   const { tag } = useSpace();
-  const { go } = useWays();
+  const { go } = useAppNavigation();
   return (
     <ul className="row-list" aria-label={label}>
       {mentions.map((mention) => (
@@ -209,7 +209,7 @@ function List({ mentions, title, label, made, onLink }: ListProps) {
 }
 
 function Excerpt({ text, title }: { readonly text: string; readonly title: string }) {
-  const match = naming(title)?.exec(text);
+  const match = titlePattern(title)?.exec(text);
   const [from, to] = match ? [match.index, match.index + match[0].length] : [0, 0];
   return (
     <bdi className="mention-excerpt">

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import type { MemberId } from "@skein/shared/id/id.ts";
 import type { NoteLevel } from "../../runtime/api/notes.ts";
 import { type Steady, steady } from "../common/steady.ts";
-import { levelRules, levelWords } from "./level-words.ts";
+import { noteStatusRules, noteStatusLabel } from "./level-words.ts";
 
 const ana = "a" as MemberId;
 const ben = "b" as MemberId;
@@ -20,14 +20,14 @@ it.each<[NoteLevel["level"], number, MemberId[], string | undefined]>([
   ["read", 2, [ana, ben], "Seen by Ana and Ben"],
   ["read", 2, [gone], "Seen by a former member"],
 ])("a change that is %s (%i, %j) reads %s", (level, otherDevices, seenBy, words) => {
-  expect(levelWords({ level, otherDevices, seenBy }, nameOf)?.words).toBe(words);
+  expect(noteStatusLabel({ level, otherDevices, seenBy }, nameOf)?.words).toBe(words);
 });
 
 it("says “Saving” at once, and for as long as somebody types on", () => {
   const shown = (...moments: readonly (readonly [atMs: number, level: NoteLevel["level"]])[]) => {
     let state: Steady<NoteLevel> | undefined;
     return moments.map(([atMs, level]) => {
-      state = steady(state, { level, otherDevices: 0, seenBy: [] }, atMs, levelRules);
+      state = steady(state, { level, otherDevices: 0, seenBy: [] }, atMs, noteStatusRules);
       return state.shown.level;
     });
   };

@@ -1,20 +1,20 @@
 /** The sync status of the user's latest edit, as shown in the note's header. */
 import type { MemberId } from "@skein/shared/id/id.ts";
 import type { NoteLevel } from "../../runtime/api/notes.ts";
-import { counted, namesInWords } from "../../model/text/list-words.ts";
+import { counted, formatNames } from "../../model/text/list-words.ts";
 import type { SteadyRules } from "../common/steady.ts";
 import type { Glyph } from "../../ui/shape.tsx";
 
-export interface LevelWords {
+export interface NoteStatusLabel {
   readonly glyph: Glyph;
   readonly words: string;
 }
 
 /** Returns undefined if the user has not edited the note. */
-export function levelWords(
+export function noteStatusLabel(
   { level, otherDevices, seenBy }: NoteLevel,
   nameOf: (member: MemberId) => string | undefined,
-): LevelWords | undefined {
+): NoteStatusLabel | undefined {
   switch (level) {
     case "none":
       return undefined;
@@ -33,7 +33,7 @@ export function levelWords(
       return { glyph: "double tick", words: `On ${counted(otherDevices, "other device")}` };
     case "read": {
       const names = seenBy.map((member) => nameOf(member) ?? "a former member");
-      return { glyph: "read", words: `Seen by ${namesInWords(names)}` };
+      return { glyph: "read", words: `Seen by ${formatNames(names)}` };
     }
   }
 }
@@ -43,8 +43,15 @@ export function levelWords(
  * log entry would flicker, be announced by screen readers and repaint the note. Progress is never
  * shown early, and a step back is shown immediately.
  */
-export const levelRules: SteadyRules<NoteLevel> = {
+export const noteStatusRules: SteadyRules<NoteLevel> = {
   same: (a, b) => a.level === b.level,
   urgent: (_, shown) => shown.level !== "saving",
   holdMs: 300,
+};
+
+/** @public Former names, for programs written against earlier releases. */
+export {
+  type NoteStatusLabel as LevelWords,
+  noteStatusLabel as levelWords,
+  noteStatusRules as levelRules,
 };

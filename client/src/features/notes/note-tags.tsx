@@ -6,7 +6,7 @@ import { useState } from "react";
 import { Plus, X } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { tagOf } from "@skein/shared/space/catalog-view.ts";
-import { useSpace, useWays } from "../common/app-context.ts";
+import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
 import { isComposing } from "../../ui/keys.ts";
@@ -23,7 +23,7 @@ export function NoteTags({
   readonly readOnly: boolean;
 }) {
   const space = useSpace();
-  const { show } = useWays();
+  const { show } = useAppNavigation();
   const tree = useObservable(space.tree);
   const tags = tree.get(note)?.tags ?? [];
   const [isAdding, setAdding] = useState(false);

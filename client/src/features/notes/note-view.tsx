@@ -22,7 +22,7 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { NoteLevel, NoteRow, OpenNote, PublishedNote } from "../../runtime/api/notes.ts";
 import { troubleWords } from "../../runtime/api/trouble-words.ts";
 import { heldSteady } from "../common/held-steady.ts";
-import { useSpace, useWays } from "../common/app-context.ts";
+import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { attention } from "../../ui/attention.ts";
 import { Avatar } from "../../ui/avatar.tsx";
@@ -31,18 +31,18 @@ import { Button, IconButton } from "../../ui/button.tsx";
 import { useMayWrite } from "../common/may-write.ts";
 import { useMembers } from "../common/members.ts";
 import { usePhone } from "../../ui/media.ts";
-import { namesInWords } from "../../model/text/list-words.ts";
-import { tell } from "../../ui/notices.tsx";
+import { formatNames } from "../../model/text/list-words.ts";
+import { showNotice } from "../../ui/notices.tsx";
 import { useLate, useObservable } from "../../ui/observable.ts";
 import { Menu } from "../../ui/menu.tsx";
 import { later, Meanwhile } from "../../ui/later.tsx";
 import { Shape } from "../../ui/shape.tsx";
 import { useOpen } from "../../ui/use-open.ts";
-import { levelRules, levelWords } from "./level-words.ts";
+import { noteStatusRules, noteStatusLabel } from "./level-words.ts";
 import { tasksIn } from "./note-tasks.ts";
 import { until } from "../../platform/observable.ts";
-import { publishingWords, trashedWords } from "./publish-words.ts";
-import { authorsShownIn, justRead, readOnlyHere } from "./reading.ts";
+import { publishingStatus, trashedMessage } from "./publish-words.ts";
+import { authorsShownIn, inReadingView, setReadingView } from "./reading.ts";
 import { Title, unsavedTitle } from "./note-title.tsx";
 import { useIsGuestSpace } from "../common/is-guest-space.ts";
 import "./note-view.css";
@@ -64,7 +64,7 @@ export function NoteView({ id }: { readonly id: DocumentId }) {
 
 function DeletedNote() {
   const { tag, within } = useSpace();
-  const { go, side, setSide } = useWays();
+  const { go, side, setSide } = useAppNavigation();
   useEffect(() => {
     if (side !== undefined && "note" in side) setSide(undefined);
   }, [side, setSide]);
@@ -88,7 +88,7 @@ function DeletedNote() {
 
 function ExistingNote({ id }: { readonly id: DocumentId }) {
   const space = useSpace();
-  const { app } = useWays();
+  const { app } = useAppNavigation();
   const me = useObservable(app.me);
   const row = useObservable(space.notes).find((note) => note.id === id);
   const mayWrite = useMayWrite();
@@ -108,7 +108,7 @@ function ExistingNote({ id }: { readonly id: DocumentId }) {
             <Opened note={note} row={row} me={me} />
           ) : (
             <>
-              <OnItsWay />
+              <SyncingNotice />
               <Skeleton />
             </>
           )}
@@ -122,7 +122,7 @@ function ExistingNote({ id }: { readonly id: DocumentId }) {
  * The "still syncing" notice. It is a separate component so that sync progress does not re-render
  * an open note.
  */
-function OnItsWay() {
+function SyncingNotice() {
   const { coming } = useObservable(useSpace().sync);
   const late = useLate(1_500);
   if (!late || coming === 0) return null;
@@ -152,7 +152,7 @@ interface NoteBarProps {
 
 function NoteBar({ id, row, note }: NoteBarProps) {
   const space = useSpace();
-  const { go, show, side, setSide } = useWays();
+  const { go, show, side, setSide } = useAppNavigation();
   const phone = usePhone();
   const mayWrite = useMayWrite();
   const isGuest = useIsGuestSpace();
@@ -170,7 +170,7 @@ function NoteBar({ id, row, note }: NoteBarProps) {
   const newComments = useObservable(useMemo(() => space.newComments(id), [space, id]));
   const commentWords = newComments === 0 ? "Comments" : `Comments (${newComments} new)`;
   const showsAuthors = useObservable(authorsShownIn) === id;
-  const isJustRead = useObservable(justRead).has(id);
+  const isJustRead = useObservable(inReadingView).has(id);
   const showComments = () => setSide({ kind: "comments", note: id });
   const changes = [
     [
@@ -178,7 +178,7 @@ function NoteBar({ id, row, note }: NoteBarProps) {
         id: "read",
         label: isJustRead ? "Edit note" : "Reading view",
         icon: <BookOpen aria-hidden />,
-        onAction: () => readOnlyHere(id, !isJustRead),
+        onAction: () => setReadingView(id, !isJustRead),
       },
       {
         id: "move",
@@ -203,7 +203,7 @@ function NoteBar({ id, row, note }: NoteBarProps) {
         onAction: () => {
           attempt(space.trashNote(id, true), trashFailed);
           go({ kind: "space", space: space.within ?? space.tag, list: "notes" });
-          tell(trashedWords(`“${name}”`, row?.published), {
+          showNotice(trashedMessage(`“${name}”`, row?.published), {
             label: "Undo",
             run: () => attempt(space.trashNote(id, false), trashFailed),
           });
@@ -223,10 +223,10 @@ function NoteBar({ id, row, note }: NoteBarProps) {
         </BareButton>
       )}
       <h1 className="visually-hidden">{name}</h1>
-      {note !== undefined && <LevelLine note={note} mayWrite={mayWrite} />}
+      {note !== undefined && <SyncStatusLine note={note} mayWrite={mayWrite} />}
       <span className="bar-space" />
       {isJustRead && mayWrite && <WriteAgain note={id} />}
-      {row?.published !== undefined && <OpenToOthers note={id} published={row.published} />}
+      {row?.published !== undefined && <PublishedButton note={id} published={row.published} />}
       {note !== undefined && (
         <Meanwhile>
           <AudienceButton note={id} />
@@ -235,7 +235,7 @@ function NoteBar({ id, row, note }: NoteBarProps) {
       {here.length > 0 && (
         <span className="note-here">
           <span className="visually-hidden">
-            {namesInWords(here.map((member) => member.name))} in this note
+            {formatNames(here.map((member) => member.name))} in this note
           </span>
           {here.slice(0, 4).map((member) => (
             <Avatar key={member.id} id={member.id} name={member.name} size={24} />
@@ -311,7 +311,7 @@ function NoteBar({ id, row, note }: NoteBarProps) {
  */
 function WriteAgain({ note }: { readonly note: DocumentId }) {
   const phone = usePhone();
-  const write = () => readOnlyHere(note, false);
+  const write = () => setReadingView(note, false);
   const icon = <PenLine aria-hidden />;
   return phone ? (
     <IconButton label="Edit note" onPress={write}>
@@ -325,7 +325,7 @@ function WriteAgain({ note }: { readonly note: DocumentId }) {
 }
 
 /** Warns that the note is published without encryption. */
-function OpenToOthers({
+function PublishedButton({
   note,
   published,
 }: {
@@ -333,10 +333,10 @@ function OpenToOthers({
   readonly published: PublishedNote;
 }) {
   const space = useSpace();
-  const { show } = useWays();
+  const { show } = useAppNavigation();
   const phone = usePhone();
   const carrier = useObservable(space.publishing.carriers).get(note);
-  const { needsPerson } = publishingWords(published, carrier, useObservable(space.members));
+  const { needsPerson } = publishingStatus(published, carrier, useObservable(space.members));
   const words = needsPerson ? "Publishing paused" : "Not encrypted";
   const icon = needsPerson ? <Shape of="alert" /> : <Globe aria-hidden />;
   const open = () => show({ kind: "publish", note });
@@ -351,9 +351,15 @@ function OpenToOthers({
   );
 }
 
-function LevelLine({ note, mayWrite }: { readonly note: OpenNote; readonly mayWrite: boolean }) {
+function SyncStatusLine({
+  note,
+  mayWrite,
+}: {
+  readonly note: OpenNote;
+  readonly mayWrite: boolean;
+}) {
   const members = useMembers();
-  const textLevel = useObservable(useMemo(() => heldSteady(note.level, levelRules), [note]));
+  const textLevel = useObservable(useMemo(() => heldSteady(note.level, noteStatusRules), [note]));
   const isTitleUnsaved = useObservable(unsavedTitle)?.note === note.id;
   const isAdding = useObservable(tasksIn(note)) > 0;
   const level: NoteLevel =
@@ -361,7 +367,7 @@ function LevelLine({ note, mayWrite }: { readonly note: OpenNote; readonly mayWr
   if (!mayWrite && level.level !== "does not count") {
     return <p className="note-level">You have read-only access to this note.</p>;
   }
-  const shown = levelWords(level, (member) => members.find(({ id }) => id === member)?.name);
+  const shown = noteStatusLabel(level, (member) => members.find(({ id }) => id === member)?.name);
   return (
     <output className="note-level" data-testid="note-level">
       {shown !== undefined && (
@@ -383,20 +389,20 @@ interface OpenedProps {
 function Opened({ note, row, me }: OpenedProps) {
   const space = useSpace();
   const newer = useObservable(note.readOnly);
-  const trouble = useObservable(note.trouble);
+  const problem = useObservable(note.trouble);
   const mayWrite = useMayWrite();
-  const [strange, setStrange] = useState(false);
+  const [hasUnknownContent, setHasUnknownContent] = useState(false);
   const focusText = useRef<() => void>(undefined);
   const focusTitle = useRef<() => void>(undefined);
   /** True if Enter was pressed in the title before the editor had loaded. */
   const wantsText = useRef(false);
   const isGuest = useIsGuestSpace();
   const trashed = row?.trashed === true;
-  const isJustRead = useObservable(justRead).has(note.id);
+  const isJustRead = useObservable(inReadingView).has(note.id);
   // A host edits the original, which overwrites the guests' copy.
   const isHost = isGuest && space.within !== undefined;
-  const readOnly = isHost || newer || strange || trashed || !mayWrite || isJustRead;
-  const onStranger = useCallback(() => setStrange(true), []);
+  const readOnly = isHost || newer || hasUnknownContent || trashed || !mayWrite || isJustRead;
+  const onStranger = useCallback(() => setHasUnknownContent(true), []);
   const onReady = useCallback((focus: () => void) => {
     focusText.current = focus;
     if (wantsText.current) focus();
@@ -409,7 +415,7 @@ function Opened({ note, row, me }: OpenedProps) {
     <>
       {trashed && (
         <div className="note-news">
-          <span>{trashedWords("This note", row?.published)}</span>
+          <span>{trashedMessage("This note", row?.published)}</span>
           {mayWrite && (
             <Button
               size="small"
@@ -420,7 +426,7 @@ function Opened({ note, row, me }: OpenedProps) {
           )}
         </div>
       )}
-      {(newer || strange) && (
+      {(newer || hasUnknownContent) && (
         <p className="note-news">
           A newer version of Skein edited this note. It is read-only until you update. Nothing is
           lost.
@@ -429,12 +435,12 @@ function Opened({ note, row, me }: OpenedProps) {
       <Meanwhile>
         <MoveNews note={note.id} />
       </Meanwhile>
-      <Away note={note} />
-      {trouble !== undefined && (
+      <ChangedWhileAway note={note} />
+      {problem !== undefined && (
         <p className="note-news note-news-serious" role="alert">
           <span>
-            <b>{troubleWords(trouble, undefined).title}.</b>{" "}
-            {troubleWords(trouble, undefined).advice}
+            <b>{troubleWords(problem, undefined).title}.</b>{" "}
+            {troubleWords(problem, undefined).advice}
           </span>
         </p>
       )}
@@ -471,8 +477,8 @@ function Opened({ note, row, me }: OpenedProps) {
  * Names the members who changed the note since the user last saw it, and offers to show the
  * changes.
  */
-function Away({ note }: Pick<OpenedProps, "note">) {
-  const { setSide } = useWays();
+function ChangedWhileAway({ note }: Pick<OpenedProps, "note">) {
+  const { setSide } = useAppNavigation();
   const members = useMembers();
   const [isDone, setDone] = useState(false);
   const names = note.changedBy.flatMap((id) => members.find((each) => each.id === id)?.name ?? []);
@@ -480,7 +486,7 @@ function Away({ note }: Pick<OpenedProps, "note">) {
   return (
     <div className="note-news">
       <span>
-        While you were away, <bdi>{namesInWords(names)}</bdi> changed this note.
+        While you were away, <bdi>{formatNames(names)}</bdi> changed this note.
       </span>
       <span className="note-news-acts">
         <Button

@@ -17,7 +17,7 @@ import { useLate, useObservable } from "../../ui/observable.ts";
 import { Dialog } from "../../ui/dialog.tsx";
 import { Shape } from "../../ui/shape.tsx";
 import { useOpen } from "../../ui/use-open.ts";
-import { howToWords, publishingWords } from "./publish-words.ts";
+import { connectionExample, publishingStatus } from "./publish-words.ts";
 import { Form, FormError } from "../../ui/form.tsx";
 import { DoneAction, SubmitAction } from "../../ui/dialog-actions.tsx";
 import "./publish-dialog.css";
@@ -37,7 +37,7 @@ export function PublishDialog({ note, onClose }: PublishDialogProps) {
   if (left !== undefined && published === undefined) {
     return (
       <Dialog title="No longer published" size="wide" onClose={onClose}>
-        <Left address={left} onClose={onClose} />
+        <RemainingCopy address={left} onClose={onClose} />
       </Dialog>
     );
   }
@@ -185,12 +185,12 @@ function Published({ note, published, onStop }: PublishedProps) {
   const mayWrite = useMayWrite();
   const members = useObservable(space.members);
   const carrier = useObservable(publishing.carriers).get(note);
-  const { glyph, words, needsPerson } = publishingWords(published, carrier, members);
+  const { glyph, words, needsPerson } = publishingStatus(published, carrier, members);
   const isOurs = members.some(({ devices }) =>
     devices.some(({ replica, isThis }) => isThis && replica === published.by),
   );
   const { address } = published;
-  const howTo = howToWords(address);
+  const howTo = connectionExample(address);
   const copy = (text: string, what: string) => copyShown(text, `${what} was copied.`);
   return (
     <div className="dialog-content">
@@ -247,7 +247,7 @@ function Published({ note, published, onStop }: PublishedProps) {
           look={carrier?.kind === "asking" ? "plain" : "primary"}
           startsFocused
           icon={<Copy aria-hidden />}
-          onPress={() => copy(addressWords(address), "The address")}
+          onPress={() => copy(addressText(address), "The address")}
         >
           Copy the address
         </Button>
@@ -265,7 +265,7 @@ function Part({ name, value }: { readonly name: string; readonly value: string }
   );
 }
 
-const addressWords = ({ server, room, token }: RoomAddress): string =>
+const addressText = ({ server, room, token }: RoomAddress): string =>
   [
     `Server: ${server}`,
     `Room: ${room}`,
@@ -310,12 +310,12 @@ function Stop({ note, address, onBack, onLeft }: StopProps) {
   );
 }
 
-interface LeftProps {
+interface RemainingCopyProps {
   readonly address: RoomAddress;
   readonly onClose: () => void;
 }
 
-function Left({ address, onClose }: LeftProps) {
+function RemainingCopy({ address, onClose }: RemainingCopyProps) {
   const { publishing } = useSpace();
   const [state, setState] = useState<"there" | "emptying" | "emptied" | "failed">("there");
   const empty = () => {

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import type { DeviceRow, MemberRow } from "../../runtime/api/members.ts";
 import type { CarrierState } from "../../runtime/api/notes.ts";
-import { howToWords, publishingWords, trashedWords } from "./publish-words.ts";
+import { connectionExample, publishingStatus, trashedMessage } from "./publish-words.ts";
 
 const [mine, anas, gone] = ["1a", "2b", "3c"].map((byte) => byte.repeat(16)) as ReplicaId[];
 const address = { server: "wss://relay.example/yjs", room: "5e".repeat(16), token: undefined };
@@ -42,7 +42,7 @@ const said = (
   carrier?: CarrierState,
   presence: DeviceRow["presence"] = "online",
 ) =>
-  publishingWords({ address, by }, carrier, [
+  publishingStatus({ address, by }, carrier, [
     member("Ben", true, { replica: mine as ReplicaId, isThis: true }),
     member("Ana", false, { presence }),
   ]);
@@ -55,7 +55,7 @@ describe("who publishes a note", () => {
     expect(away.words).toContain("offline");
     for (const nobody of [gone, undefined]) expect(said(nobody).needsPerson).toBe(true);
     const reader = member("Ana", false, {}, "reader");
-    expect(publishingWords({ address, by: anas }, undefined, [reader]).needsPerson).toBe(true);
+    expect(publishingStatus({ address, by: anas }, undefined, [reader]).needsPerson).toBe(true);
   });
 
   it("is up to date on this device only while it carries", () => {
@@ -74,8 +74,8 @@ describe("who publishes a note", () => {
 });
 
 it("a note in the trash may still be open to others, and that is said", () => {
-  expect(trashedWords("“Bees”", undefined)).toBe("“Bees” is in the trash.");
-  expect(trashedWords("“Bees”", { by: "1a" as ReplicaId, address })).toMatch(
+  expect(trashedMessage("“Bees”", undefined)).toBe("“Bees” is in the trash.");
+  expect(trashedMessage("“Bees”", { by: "1a" as ReplicaId, address })).toMatch(
     /^“Bees” is in the trash\. .* copy .* relay/u,
   );
 });
@@ -83,7 +83,9 @@ it("a note in the trash may still be open to others, and that is said", () => {
 describe("the code for another editor", () => {
   it("has the address, and the token where there is one", () => {
     const { server, room } = address;
-    expect(howToWords(address)).toContain(`"${server}",\n  "${room}",\n  doc,\n);`);
-    expect(howToWords({ ...address, token: "a/b" })).toContain('{ params: { token: "a/b" } },');
+    expect(connectionExample(address)).toContain(`"${server}",\n  "${room}",\n  doc,\n);`);
+    expect(connectionExample({ ...address, token: "a/b" })).toContain(
+      '{ params: { token: "a/b" } },',
+    );
   });
 });

@@ -5,7 +5,7 @@ import type { MemberRow } from "../../runtime/api/members.ts";
 import type { CarrierState, PublishedNote, RoomAddress } from "../../runtime/api/notes.ts";
 import type { ShapeName } from "../../ui/shape.tsx";
 
-export interface PublishingWords {
+export interface PublishingStatus {
   readonly glyph: ShapeName;
   readonly words: string;
   /** True if syncing is paused until a user acts. */
@@ -15,11 +15,11 @@ export interface PublishingWords {
 /**
  * Describes which device publishes the note, and whether edits currently sync in both directions.
  */
-export function publishingWords(
+export function publishingStatus(
   { by }: PublishedNote,
   carrier: CarrierState | undefined,
   members: readonly MemberRow[],
-): PublishingWords {
+): PublishingStatus {
   const owner = members.find(({ devices }) => devices.some(({ replica }) => replica === by));
   const device = owner?.devices.find(({ replica }) => replica === by);
   if (device === undefined || owner === undefined || owner.role === "reader") {
@@ -29,7 +29,7 @@ export function publishingWords(
       needsPerson: true,
     };
   }
-  if (device.isThis) return ownWords(carrier);
+  if (device.isThis) return ownDeviceStatus(carrier);
   const whose = owner.isMe ? "another device of yours" : `${owner.name}’s device`;
   if (device.presence === "offline") {
     return {
@@ -41,32 +41,32 @@ export function publishingWords(
   return { glyph: "online", words: `Published by ${whose}.`, needsPerson: false };
 }
 
-function ownWords(carrier: CarrierState | undefined): PublishingWords {
-  const said = (glyph: ShapeName, words: string, needsPerson = false) => ({
+function ownDeviceStatus(carrier: CarrierState | undefined): PublishingStatus {
+  const status = (glyph: ShapeName, words: string, needsPerson = false) => ({
     glyph,
     words,
     needsPerson,
   });
   switch (carrier?.kind) {
     case "carrying":
-      return said("online", "Published by this device, and kept up to date.");
+      return status("online", "Published by this device, and kept up to date.");
     case undefined:
     case "connecting":
-      return said("syncing", "Published by this device. Waiting for the relay.");
+      return status("syncing", "Published by this device. Waiting for the relay.");
     case "taking over":
-      return said("syncing", "This device is taking over publishing.");
+      return status("syncing", "This device is taking over publishing.");
     case "asking":
-      return said("alert", "Much of this note was deleted from the copy.", true);
+      return status("alert", "Much of this note was deleted from the copy.", true);
     case "left":
-      return said("syncing", "Another tab or device is updating the copy.");
+      return status("syncing", "Another tab or device is updating the copy.");
     case "emptied":
-      return said("alert", "Someone permanently emptied the copy.", true);
+      return status("alert", "Someone permanently emptied the copy.", true);
     case "refused":
-      return said("alert", refusedWords[carrier.reason], true);
+      return status("alert", refusalMessages[carrier.reason], true);
   }
 }
 
-const refusedWords = {
+const refusalMessages = {
   token: "The relay no longer accepts the token.",
   relay: "The relay rejected the copy. It may be too large.",
   "too large":
@@ -76,13 +76,13 @@ const refusedWords = {
 } as const;
 
 /** Warns about a published copy, because a user may assume that nobody can read a trashed note. */
-export const trashedWords = (what: string, published: PublishedNote | undefined): string =>
+export const trashedMessage = (what: string, published: PublishedNote | undefined): string =>
   published === undefined
     ? `${what} is in the trash.`
     : `${what} is in the trash. Its published copy stays open on the relay until somebody empties it.`;
 
 /** Returns example code for connecting an editor to the copy. */
-export function howToWords({ server, room, token }: RoomAddress): string {
+export function connectionExample({ server, room, token }: RoomAddress): string {
   const options = token === undefined ? "" : `\n  { params: { token: ${JSON.stringify(token)} } },`;
   return `import * as Y from "yjs";
 import { WebsocketProvider } from "y-websocket";
@@ -100,3 +100,11 @@ new WebsocketProvider(
 // Highlight.configure({ multicolor: true }), TextStyle and Color
 `;
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export {
+  type PublishingStatus as PublishingWords,
+  publishingStatus as publishingWords,
+  trashedMessage as trashedWords,
+  connectionExample as howToWords,
+};

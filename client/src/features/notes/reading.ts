@@ -11,10 +11,13 @@ export const authorsShownIn = new Cell<DocumentId | undefined>(undefined);
  * The notes that the user has put in reading view, to avoid accidental edits. Stored in this
  * browser.
  */
-const justReads = new RememberedIds(justReadKey);
+const readingViewIds = new RememberedIds(justReadKey);
 
-export const justRead: Observable<ReadonlySet<string>> = justReads.ids;
+export const inReadingView: Observable<ReadonlySet<string>> = readingViewIds.ids;
 
-export function readOnlyHere(note: DocumentId, isJustRead: boolean): void {
-  justReads.set(note, isJustRead);
+export function setReadingView(note: DocumentId, isJustRead: boolean): void {
+  readingViewIds.set(note, isJustRead);
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { inReadingView as justRead, setReadingView as readOnlyHere };

@@ -1,12 +1,12 @@
 /** The sidebar row that tells owners about pending join requests. */
 import { UserPlus } from "lucide-react";
-import { useSpace, useWays } from "../common/app-context.ts";
+import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
 import { counted } from "../../model/text/list-words.ts";
 import { useObservable } from "../../ui/observable.ts";
 
-export function AskersRow() {
-  const { setSide } = useWays();
+export function JoinRequestsRow() {
+  const { setSide } = useAppNavigation();
   const askers = useObservable(useSpace().askers);
   const [first] = askers;
   if (first === undefined) return null;
@@ -27,3 +27,6 @@ export function AskersRow() {
     </li>
   );
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { JoinRequestsRow as AskersRow };

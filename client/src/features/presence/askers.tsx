@@ -4,11 +4,11 @@ import type { AskerRow } from "../../runtime/api/invites.ts";
 import { useSpace } from "../common/app-context.ts";
 import { Avatar } from "../../ui/avatar.tsx";
 import { Button } from "../../ui/button.tsx";
-import { tell } from "../../ui/notices.tsx";
+import { showNotice } from "../../ui/notices.tsx";
 import { useNow, useObservable } from "../../ui/observable.ts";
-import { agoWords } from "../../ui/time-words.ts";
+import { formatTimeAgo } from "../../ui/time-words.ts";
 
-export function Askers() {
+export function JoinRequests() {
   const askers = useObservable(useSpace().askers);
   const nowMs = useNow(30_000);
   return (
@@ -16,25 +16,26 @@ export function Askers() {
       <h3 className="panel-heading">Join requests</h3>
       <ul className="members stack">
         {askers.map((asker) => (
-          <Asker key={asker.id} asker={asker} nowMs={nowMs} />
+          <JoinRequestItem key={asker.id} asker={asker} nowMs={nowMs} />
         ))}
       </ul>
     </section>
   );
 }
 
-function Asker({ asker, nowMs }: { readonly asker: AskerRow; readonly nowMs: number }) {
+function JoinRequestItem({ asker, nowMs }: { readonly asker: AskerRow; readonly nowMs: number }) {
   const space = useSpace();
   const [busy, setBusy] = useState<"in" | "out">();
   const { id, member, name, role, atMs, wasHere } = asker;
-  const answer = (letsIn: boolean) => {
-    setBusy(letsIn ? "in" : "out");
-    const failed = () => tell("The relay is not responding. Try again when you are connected.");
+  const respond = (approves: boolean) => {
+    setBusy(approves ? "in" : "out");
+    const failed = () =>
+      showNotice("The relay is not responding. Try again when you are connected.");
     space
-      .answerAsker(id, letsIn)
-      .then((isTold) => {
-        if (!isTold) failed();
-        else tell(letsIn ? `${name} can now join.` : `${name} will see that you declined.`);
+      .answerAsker(id, approves)
+      .then((isDelivered) => {
+        if (!isDelivered) failed();
+        else showNotice(approves ? `${name} can now join.` : `${name} will see that you declined.`);
       }, failed)
       .finally(() => setBusy(undefined));
   };
@@ -44,7 +45,7 @@ function Asker({ asker, nowMs }: { readonly asker: AskerRow; readonly nowMs: num
       <div className="row-text">
         <bdi className="truncated member-name">{name}</bdi>
         <span className="truncated member-aside">
-          {role === "reader" ? "as reader" : `as an ${role}`}, {agoWords(atMs, nowMs)}
+          {role === "reader" ? "as reader" : `as an ${role}`}, {formatTimeAgo(atMs, nowMs)}
         </span>
         {wasHere !== undefined && (
           <span className="truncated member-aside">
@@ -58,7 +59,7 @@ function Asker({ asker, nowMs }: { readonly asker: AskerRow; readonly nowMs: num
           label={`Approve ${name}`}
           isBusy={busy === "in"}
           isDisabled={busy !== undefined}
-          onPress={() => answer(true)}
+          onPress={() => respond(true)}
         >
           Approve
         </Button>
@@ -68,7 +69,7 @@ function Asker({ asker, nowMs }: { readonly asker: AskerRow; readonly nowMs: num
           label={`Decline ${name}`}
           isBusy={busy === "out"}
           isDisabled={busy !== undefined}
-          onPress={() => answer(false)}
+          onPress={() => respond(false)}
         >
           Decline
         </Button>
@@ -76,3 +77,6 @@ function Asker({ asker, nowMs }: { readonly asker: AskerRow; readonly nowMs: num
     </li>
   );
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { JoinRequests as Askers };

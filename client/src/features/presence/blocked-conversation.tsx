@@ -1,16 +1,16 @@
 /** Shown instead of the messages and notes of a conversation that a block hides. */
 import { type ReactNode, useEffect } from "react";
-import { readersInWords, spaceTitle } from "../../runtime/api/space-words.ts";
+import { readersInWords, spaceTitle } from "../../runtime/api/space-text.ts";
 import { Button } from "../../ui/button.tsx";
 import { useObservable } from "../../ui/observable.ts";
-import { useSpace, useWays } from "../common/app-context.ts";
+import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { BlockedMembers } from "./blocking.tsx";
 import "./blocked-conversation.css";
 import "./members-panel.css";
 
 export function BlockedConversation(): ReactNode {
   const { description, within, tag } = useSpace();
-  const { go, side, setSide } = useWays();
+  const { go, side, setSide } = useAppNavigation();
   useEffect(() => {
     if (side !== undefined && ("note" in side || "channel" in side)) setSide(undefined);
   }, [side, setSide]);

@@ -6,8 +6,8 @@ import type { Space } from "../../runtime/api/space.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Button } from "../../ui/button.tsx";
 import type { MenuEntry } from "../../ui/menu.tsx";
-import { tell } from "../../ui/notices.tsx";
-import { useSpace, useWays } from "../common/app-context.ts";
+import { showNotice } from "../../ui/notices.tsx";
+import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { requireModeration } from "../../runtime/api/moderation.ts";
 import { useBlocked } from "../common/moderating.tsx";
 
@@ -19,12 +19,12 @@ async function setBlocked(
   isBlocked: boolean,
 ): Promise<void> {
   await (await requireModeration(space)).setBlocked(id, isBlocked);
-  tell(isBlocked ? `You blocked ${name}. They are not told.` : `You unblocked ${name}.`);
+  showNotice(isBlocked ? `You blocked ${name}. They are not told.` : `You unblocked ${name}.`);
 }
 
 export function useBlockEntry(member: MemberRow): MenuEntry {
   const space = useSpace();
-  const { go } = useWays();
+  const { go } = useAppNavigation();
   const isBlocked = useBlocked(space).has(member.id);
   const toggle = async (): Promise<void> => {
     await setBlocked(space, member, !isBlocked);

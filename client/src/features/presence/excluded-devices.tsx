@@ -1,5 +1,5 @@
 import { type ReactNode, useMemo } from "react";
-import { namesInWords } from "../../model/text/list-words.ts";
+import { formatNames } from "../../model/text/list-words.ts";
 import { useMaybeObservable } from "../../ui/observable.ts";
 import { useSpace } from "../common/app-context.ts";
 import { useRevocations } from "../devices/use-revocations.ts";
@@ -19,7 +19,7 @@ function Names(): ReactNode {
     <section className="panel-section" aria-label="Excluded devices">
       <h3 className="panel-heading">Excluded devices</h3>
       <p className="panel-quiet">
-        Older devices of <bdi>{namesInWords(names, Infinity)}</bdi> do not sync here until they are
+        Older devices of <bdi>{formatNames(names, Infinity)}</bdi> do not sync here until they are
         updated.
       </p>
     </section>

@@ -12,7 +12,7 @@ const asRole: Readonly<Record<Role, string>> = {
  * Returns a sentence in parts. The parts at even indexes are names, which must be isolated because
  * they may be right-to-left.
  */
-export function historyWords(event: MemberEvent): readonly string[] {
+export function memberEventParts(event: MemberEvent): readonly string[] {
   const { kind, name, by = "", role } = event;
   const given = role === undefined ? "" : asRole[role];
   switch (kind) {
@@ -32,10 +32,13 @@ export function historyWords(event: MemberEvent): readonly string[] {
 }
 
 /** Summarises how much a device wrote in one document. */
-export function writtenWords({ messages, changes }: Pick<PlaceTrace, "messages" | "changes">) {
+export function writtenText({ messages, changes }: Pick<PlaceTrace, "messages" | "changes">) {
   const parts = [
     ...(messages > 0 ? [counted(messages, "message")] : []),
     ...(changes > 0 ? [counted(changes, "change")] : []),
   ];
   return parts.join(" and ");
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { memberEventParts as historyWords, writtenText as writtenWords };

@@ -7,12 +7,12 @@ import { useState } from "react";
 import type { MemberId } from "@skein/shared/id/id.ts";
 import type { MemberRow, Role } from "../../runtime/api/members.ts";
 import { roleWords } from "../common/role-words.ts";
-import { useSpace, useWays } from "../common/app-context.ts";
+import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import type { MenuEntry } from "../../ui/menu.tsx";
-import { tell } from "../../ui/notices.tsx";
+import { showNotice } from "../../ui/notices.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { useAction } from "../../ui/use-action.ts";
 import { Switch } from "../../ui/field.tsx";
@@ -27,7 +27,7 @@ const notSaved = "That could not be saved on this device. Please try again.";
  * conversations.
  */
 export function useManaging({ id, name, role }: MemberRow): readonly (readonly MenuEntry[])[] {
-  const { show } = useWays();
+  const { show } = useAppNavigation();
   const space = useSpace();
   const { kind, isDirect } = useObservable(space.description);
   const isOwner = useObservable(space.myRole) === "owner";
@@ -36,7 +36,7 @@ export function useManaging({ id, name, role }: MemberRow): readonly (readonly M
   if (!isOwner || isDirect) return [];
   const make = async (given: Role) => {
     await space.setRole(id, given);
-    tell(`${name} is ${given === "reader" ? "a reader" : `an ${given}`} now.`);
+    showNotice(`${name} is ${given === "reader" ? "a reader" : `an ${given}`} now.`);
   };
   const others = roles.filter((each) => each !== role && (each !== "owner" || managesOwners));
   const handOver: MenuEntry = {
@@ -68,9 +68,9 @@ export function RemovedMembers() {
   const space = useSpace();
   const removed = useObservable(space.removedMembers);
   if (removed.length === 0) return null;
-  const letIn = async (id: MemberId, name: string) => {
+  const restoreAccess = async (id: MemberId, name: string) => {
     await space.setRole(id, "editor");
-    tell(`${name} is a member again. Access resumes when they next open Skein.`);
+    showNotice(`${name} is a member again. Access resumes when they next open Skein.`);
   };
   return (
     <section className="panel-section" aria-label="Removed">
@@ -87,7 +87,7 @@ export function RemovedMembers() {
             <Button
               size="small"
               label={`Restore access for ${name}`}
-              onPress={() => attempt(letIn(id, name), notSaved)}
+              onPress={() => attempt(restoreAccess(id, name), notSaved)}
             >
               Restore access
             </Button>
@@ -120,7 +120,7 @@ export function RemoveMemberDialog({
       await space.removeMember(member);
     if (deletes) await (await requireModeration(space)).deleteMessagesOf(member);
     onClose();
-    tell(`${name} was removed.`);
+    showNotice(`${name} was removed.`);
   });
   return (
     <Dialog title={`Remove ${name} from ${where}?`} onClose={onClose}>

@@ -16,9 +16,9 @@ import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { counted } from "../../model/text/list-words.ts";
 import { useNow, useObservable } from "../../ui/observable.ts";
-import { dayWords, momentWords } from "../../ui/time-words.ts";
+import { formatDay, formatDateTime } from "../../ui/time-words.ts";
 import { useTitles } from "../common/titles.ts";
-import { historyWords, writtenWords } from "./history-words.ts";
+import { memberEventParts, writtenText } from "./history-words.ts";
 import "./member-history.css";
 
 const eventsAtOnce = 100;
@@ -73,28 +73,30 @@ export function MemberHistoryDialog({ onClose }: { readonly onClose: () => void 
   );
 }
 
-interface Told<What> {
+interface ItemProps<What> {
   readonly what: What;
   readonly nowMs: number;
 }
 
-function EventLine({ what: event, nowMs }: Told<MemberEvent>) {
+function EventLine({ what: event, nowMs }: ItemProps<MemberEvent>) {
   const { atMs, link } = event;
   return (
     <li className="history-event">
       <span className="history-words">
-        {historyWords(event).map((part, at) => (at % 2 === 0 ? <bdi key={at}>{part}</bdi> : part))}
+        {memberEventParts(event).map((part, at) =>
+          at % 2 === 0 ? <bdi key={at}>{part}</bdi> : part,
+        )}
         {link?.madeMs !== undefined && ` ${onDay(link.madeMs, nowMs)}`}
         {link !== undefined && link.uses > 1 && ` (used ${link.uses} times)`}
       </span>
       <span className="history-aside text-aside">
-        {atMs === undefined ? "" : momentWords(atMs, nowMs)}
+        {atMs === undefined ? "" : formatDateTime(atMs, nowMs)}
       </span>
     </li>
   );
 }
 
-function Person({ what: { id, name, role, isHere, devices }, nowMs }: Told<MemberTrace>) {
+function Person({ what: { id, name, role, isHere, devices }, nowMs }: ItemProps<MemberTrace>) {
   return (
     <li className="history-person">
       <Avatar id={id} name={name} size={32} />
@@ -119,30 +121,30 @@ function Person({ what: { id, name, role, isHere, devices }, nowMs }: Told<Membe
 
 type TracedDevice = MemberTrace["devices"][number];
 
-function Device({ what: device, nowMs }: Told<TracedDevice>) {
+function Device({ what: device, nowMs }: ItemProps<TracedDevice>) {
   const { replica, sinceMs, changes, ignored } = device;
   const [isOpen, setIsOpen] = useState(false);
-  const words = (
+  const text = (
     <>
       Device {replica.slice(0, 6)}: {counted(changes, "change")}
       {sinceMs !== undefined && `, starting ${onDay(sinceMs, nowMs)}`}
       {ignored > 0 && `; ${ignored} later ignored`}
     </>
   );
-  if (changes === 0) return <span className="history-aside text-aside">{words}</span>;
+  if (changes === 0) return <span className="history-aside text-aside">{text}</span>;
   return (
     <details
       className="history-aside text-aside"
       onToggle={({ currentTarget: { open } }) => setIsOpen(open)}
     >
-      <summary>{words}</summary>
+      <summary>{text}</summary>
       {isOpen && <Places what={device} nowMs={nowMs} />}
     </details>
   );
 }
 
 /** Lists the documents in which a device wrote. It shows only counts, not content. */
-function Places({ what: { replica, changes }, nowMs }: Told<TracedDevice>) {
+function Places({ what: { replica, changes }, nowMs }: ItemProps<TracedDevice>) {
   const space = useSpace();
   const titleOf = useTitles(space);
   const [trace, setTrace] = useState<DeviceTrace | "failed">();
@@ -162,7 +164,7 @@ function Places({ what: { replica, changes }, nowMs }: Told<TracedDevice>) {
     <ul className="history-places">
       {trace.places.map(({ document, lastMs, ...counts }) => (
         <li key={document}>
-          <bdi>{titleOf(document)}</bdi>: {writtenWords(counts)}
+          <bdi>{titleOf(document)}</bdi>: {writtenText(counts)}
           {lastMs !== undefined && `, most recently ${onDay(lastMs, nowMs)}`}
         </li>
       ))}
@@ -172,6 +174,6 @@ function Places({ what: { replica, changes }, nowMs }: Told<TracedDevice>) {
 }
 
 const onDay = (atMs: number, nowMs: number): string => {
-  const words = dayWords(atMs, nowMs);
-  return words === "Today" || words === "Yesterday" ? words.toLowerCase() : `on ${words}`;
+  const text = formatDay(atMs, nowMs);
+  return text === "Today" || text === "Yesterday" ? text.toLowerCase() : `on ${text}`;
 };

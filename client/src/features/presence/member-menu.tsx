@@ -1,14 +1,14 @@
 /** The menu of actions on a member. */
 import { MoreHorizontal, ShieldCheck } from "lucide-react";
 import type { MemberRow } from "../../runtime/api/members.ts";
-import { useWays } from "../common/app-context.ts";
+import { useAppNavigation } from "../common/app-context.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
 import { Menu } from "../../ui/menu.tsx";
 import { useManaging } from "./managing.tsx";
 import { useBlockEntry } from "./blocking.tsx";
 
 export function MemberMenu({ member }: { readonly member: MemberRow }) {
-  const { show } = useWays();
+  const { show } = useAppNavigation();
   const managing = useManaging(member);
   const block = useBlockEntry(member);
   const { id, name } = member;

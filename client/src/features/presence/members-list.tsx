@@ -1,12 +1,12 @@
 /** The short member list in the sidebar. The full list is in members-panel.tsx. */
-import { useWays } from "../common/app-context.ts";
+import { useAppNavigation } from "../common/app-context.ts";
 import { Avatar } from "../../ui/avatar.tsx";
 import { BareButton } from "../../ui/bare-button.tsx";
 import { type ShownMember, useMembers } from "../common/members.ts";
 import { useNow } from "../../ui/observable.ts";
-import { AskersRow } from "./askers-row.tsx";
-import { presenceWords } from "./presence-words.ts";
-import { toldApart } from "../../runtime/api/members.ts";
+import { JoinRequestsRow } from "./askers-row.tsx";
+import { presenceText } from "./presence-words.ts";
+import { disambiguatedName } from "../../runtime/api/members.ts";
 import "./members-list.css";
 
 /** The maximum number of members in the sidebar. The panel shows the rest. */
@@ -14,7 +14,7 @@ const listedMax = 8;
 
 /** On phones (`heading`), this is a full page that lists every member. */
 export function MembersList({ heading = false }: { readonly heading?: boolean }) {
-  const { setSide } = useWays();
+  const { setSide } = useAppNavigation();
   const members = inOrder(useMembers());
   const nowMs = useNow(30_000);
   const listed = heading ? members : members.slice(0, listedMax);
@@ -24,9 +24,9 @@ export function MembersList({ heading = false }: { readonly heading?: boolean })
     <li key={member.id} className="row">
       <BareButton className="row-link" onPress={() => setSide({ kind: "members" })}>
         <Avatar id={member.id} name={member.name} size={24} presence={member.presence} />
-        <bdi className="row-label">{toldApart(member)}</bdi>
+        <bdi className="row-label">{disambiguatedName(member)}</bdi>
         <span className={heading ? "truncated member-aside" : "visually-hidden"}>
-          {presenceWords(member, nowMs)}
+          {presenceText(member, nowMs)}
         </span>
       </BareButton>
     </li>
@@ -37,7 +37,7 @@ export function MembersList({ heading = false }: { readonly heading?: boolean })
         <Title className="list-title">Members</Title>
       </div>
       <ul>
-        <AskersRow />
+        <JoinRequestsRow />
         {listed.filter(({ isProgram }) => !isProgram).map(row)}
         {programs.length > 0 && (
           <li>

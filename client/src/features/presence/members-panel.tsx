@@ -4,18 +4,18 @@ import type { ConversationRow } from "../../runtime/api/chat.ts";
 import type { MemberRow } from "../../runtime/api/members.ts";
 import { InviteButton } from "../invites/invite-button.tsx";
 import { roleWords } from "../common/role-words.ts";
-import { useSpace, useWays } from "../common/app-context.ts";
+import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Avatar } from "../../ui/avatar.tsx";
 import { Button, IconButton } from "../../ui/button.tsx";
 import { later, Meanwhile } from "../../ui/later.tsx";
 import { useMayWrite } from "../common/may-write.ts";
 import { useMaybeObservable, useNow, useObservable } from "../../ui/observable.ts";
-import { namesakeWords } from "../safety/safety-words.ts";
+import { namesakeWarning } from "../safety/safety-words.ts";
 import { RemovedMembers } from "./managing.tsx";
 import { MemberMenu } from "./member-menu.tsx";
 import { inOrder } from "./members-list.tsx";
-import { pathWords, presenceWords } from "./presence-words.ts";
+import { connectionPathText, presenceText } from "./presence-words.ts";
 import { PrimaryOwner } from "./primary-owner.tsx";
 import { PanelHead } from "../common/panel-head.tsx";
 import { BlockedMembers } from "./blocking.tsx";
@@ -24,11 +24,11 @@ import { useBlocked } from "../common/moderating.tsx";
 import { useIsGuestSpace } from "../common/is-guest-space.ts";
 import "./members-panel.css";
 
-const Askers = later(async () => (await import("./askers.tsx")).Askers);
+const JoinRequests = later(async () => (await import("./askers.tsx")).JoinRequests);
 
 export function MembersPanel() {
   const space = useSpace();
-  const { show } = useWays();
+  const { show } = useAppNavigation();
   const role = useObservable(space.myRole);
   const members = inOrder(useObservable(space.members));
   const notes = useObservable(space.notes);
@@ -38,7 +38,7 @@ export function MembersPanel() {
   const askers = useObservable(space.askers);
   const isGuest = useIsGuestSpace();
   const nowMs = useNow(15_000);
-  const whereWords = ({ where, isMe, presence }: MemberRow): string | undefined => {
+  const locationText = ({ where, isMe, presence }: MemberRow): string | undefined => {
     if (where === undefined || isMe || presence === "offline") return undefined;
     const note = notes.find(({ id }) => id === where);
     if (note !== undefined) return note.title.trim() || "Untitled";
@@ -47,7 +47,7 @@ export function MembersPanel() {
   };
   const programs = members.filter(({ isProgram }) => isProgram);
   const row = (member: MemberRow) => {
-    const where = whereWords(member);
+    const where = locationText(member);
     return (
       <li key={member.id} className="member">
         <Avatar id={member.id} name={member.name} size={32} presence={member.presence} />
@@ -64,18 +64,18 @@ export function MembersPanel() {
             )}
           </span>
           <span className="truncated member-aside">
-            {presenceWords(member, nowMs)}
+            {presenceText(member, nowMs)}
             {where !== undefined && (
               <>
                 {" "}
                 in <bdi>{where}</bdi>
               </>
             )}
-            {!member.isMe && withComma(pathWords(member.devices))}
+            {!member.isMe && withComma(connectionPathText(member.devices))}
             {member.devices.length > 1 && `, ${member.devices.length} devices`}
           </span>
         </div>
-        {!member.isMe && <TalkButton member={member} />}
+        {!member.isMe && <DirectMessageButton member={member} />}
         {!member.isMe && <MemberMenu member={member} />}
         <Namesake member={member} />
       </li>
@@ -88,7 +88,7 @@ export function MembersPanel() {
         {conversation === undefined ? <InviteButton /> : <OnlyThese row={conversation} />}
         {askers.length > 0 && (
           <Meanwhile>
-            <Askers />
+            <JoinRequests />
           </Meanwhile>
         )}
         <ul className="stack">{members.filter(({ isProgram }) => !isProgram).map(row)}</ul>
@@ -121,12 +121,12 @@ export function MembersPanel() {
  * an impersonator.
  */
 function Namesake({ member }: { readonly member: MemberRow }) {
-  const { show } = useWays();
-  const words = namesakeWords(member);
-  if (words === undefined) return null;
+  const { show } = useAppNavigation();
+  const text = namesakeWarning(member);
+  if (text === undefined) return null;
   return (
     <p className="member-namesake">
-      <bdi>{words}</bdi>
+      <bdi>{text}</bdi>
       <Button size="small" onPress={() => show({ kind: "compare", member: member.id })}>
         Compare
       </Button>
@@ -135,7 +135,7 @@ function Namesake({ member }: { readonly member: MemberRow }) {
 }
 
 function OnlyThese({ row }: { readonly row: ConversationRow }) {
-  const { show } = useWays();
+  const { show } = useAppNavigation();
   const mayWrite = useMayWrite();
   return (
     <>
@@ -149,8 +149,8 @@ function OnlyThese({ row }: { readonly row: ConversationRow }) {
   );
 }
 
-function TalkButton({ member: { id, name } }: { readonly member: MemberRow }) {
-  const { app, go } = useWays();
+function DirectMessageButton({ member: { id, name } }: { readonly member: MemberRow }) {
+  const { app, go } = useAppNavigation();
   const space = useSpace();
   const isRemoved = useMaybeObservable(app.space(space.within ?? space.tag)?.isRemoved);
   const isBlocked = useBlocked(space).has(id);
@@ -174,4 +174,4 @@ function TalkButton({ member: { id, name } }: { readonly member: MemberRow }) {
   );
 }
 
-const withComma = (words: string): string => (words === "" ? "" : `, ${words}`);
+const withComma = (text: string): string => (text === "" ? "" : `, ${text}`);

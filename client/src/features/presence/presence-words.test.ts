@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { behindWords, pathWords, presenceWords } from "./presence-words.ts";
+import { syncLagText, connectionPathText, presenceText } from "./presence-words.ts";
 
 const now = 1_000_000_000;
 const seen = (via: string | undefined) => ({ atMs: now - 121_000, via });
@@ -12,7 +12,7 @@ it.each([
   ["Last seen 2 min ago via Ana", { presence: "offline", lastSeen: seen("Ana"), isMe: false }],
   ["Offline", { presence: "offline", lastSeen: undefined, isMe: false }],
 ] as const)("a member is %s", (words, member) => {
-  expect(presenceWords(member, now)).toBe(words);
+  expect(presenceText(member, now)).toBe(words);
 });
 
 it("tells how somebody is reached, each way once", () => {
@@ -21,9 +21,11 @@ it("tells how somebody is reached, each way once", () => {
     { path: "relay" },
     { path: undefined },
   ] as const;
-  expect(pathWords([direct])).toBe("directly connected");
-  expect(pathWords([direct, away, relay, direct])).toBe("directly connected and through the relay");
-  expect(pathWords([away])).toBe("");
+  expect(connectionPathText([direct])).toBe("directly connected");
+  expect(connectionPathText([direct, away, relay, direct])).toBe(
+    "directly connected and through the relay",
+  );
+  expect(connectionPathText([away])).toBe("");
 });
 
 it.each([
@@ -38,5 +40,5 @@ it.each([
   ],
   ["No sync status yet", { isThis: false, behind: undefined }],
 ] as const)("a device: %s", (words, device) => {
-  expect(behindWords(device)).toBe(words);
+  expect(syncLagText(device)).toBe(words);
 });

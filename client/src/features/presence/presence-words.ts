@@ -1,9 +1,9 @@
 /** Interface text for the presence and sync status of members and devices. */
 import type { DeviceRow, MemberRow } from "../../runtime/api/members.ts";
-import { agoWords } from "../../ui/time-words.ts";
+import { formatTimeAgo } from "../../ui/time-words.ts";
 import { counted } from "../../model/text/list-words.ts";
 
-export function presenceWords(
+export function presenceText(
   { presence, lastSeen, isMe }: Pick<MemberRow, "presence" | "lastSeen" | "isMe">,
   nowMs: number,
 ): string {
@@ -12,13 +12,13 @@ export function presenceWords(
   if (presence === "away") return "Away";
   if (lastSeen === undefined) return "Offline";
   const via = lastSeen.via === undefined ? "" : ` via ${lastSeen.via}`;
-  return `Last seen ${agoWords(lastSeen.atMs, nowMs)}${via}`;
+  return `Last seen ${formatTimeAgo(lastSeen.atMs, nowMs)}${via}`;
 }
 
 /** Lowercases the first character for use inside a sentence. Names in the text keep their case. */
-export const inSentence = (words: string): string => words.charAt(0).toLowerCase() + words.slice(1);
+export const inSentence = (text: string): string => text.charAt(0).toLowerCase() + text.slice(1);
 
-const wordsOfPath = {
+const pathLabels = {
   direct: "directly connected",
   relay: "through the relay",
   "other devices": "through other devices",
@@ -28,13 +28,13 @@ const wordsOfPath = {
  * Describes how the devices are connected, naming each kind of connection once. Empty if none is
  * connected.
  */
-export function pathWords(devices: readonly Pick<DeviceRow, "path">[]): string {
+export function connectionPathText(devices: readonly Pick<DeviceRow, "path">[]): string {
   const paths = new Set(devices.flatMap(({ path }) => path ?? []));
-  return [...paths].map((path) => wordsOfPath[path]).join(" and ");
+  return [...paths].map((path) => pathLabels[path]).join(" and ");
 }
 
 /** Describes how far a device is behind this one, based only on what it has reported. */
-export function behindWords({ behind, isThis }: Pick<DeviceRow, "behind" | "isThis">): string {
+export function syncLagText({ behind, isThis }: Pick<DeviceRow, "behind" | "isThis">): string {
   if (isThis) return "This device";
   if (behind === undefined) return "No sync status yet";
   const { count, of } = behind;
@@ -43,3 +43,10 @@ export function behindWords({ behind, isThis }: Pick<DeviceRow, "behind" | "isTh
     ? "Has all your changes"
     : `Missing ${counted(count, "change")} from this device`;
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export {
+  presenceText as presenceWords,
+  connectionPathText as pathWords,
+  syncLagText as behindWords,
+};

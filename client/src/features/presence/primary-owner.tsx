@@ -6,12 +6,12 @@ import type { ReactNode } from "react";
 import type { MemberId } from "@skein/shared/id/id.ts";
 import { Button } from "../../ui/button.tsx";
 import { useObservable } from "../../ui/observable.ts";
-import { useSpace, useWays } from "../common/app-context.ts";
+import { useSpace, useAppNavigation } from "../common/app-context.ts";
 
 const allOf = new Intl.ListFormat("en");
 
 export function PrimaryOwner(): ReactNode {
-  const { show } = useWays();
+  const { show } = useAppNavigation();
   const space = useSpace();
   const members = useObservable(space.members);
   const { primary, isContested, proposals, outdated } = useObservable(space.ownership);

@@ -16,24 +16,24 @@ import { useObservable } from "../../ui/observable.ts";
 import { Shape } from "../../ui/shape.tsx";
 import { useOpen } from "../../ui/use-open.ts";
 import { compareLink, type Compared, comparedWith } from "./compare-link.ts";
-import { namesakeWords } from "./safety-words.ts";
+import { namesakeWarning } from "./safety-words.ts";
 import "./compare-dialog.css";
 
-interface Closes {
+interface CloseProps {
   readonly onClose: () => void;
 }
 
-const keep = () => {};
+const noop = () => {};
 
 /** @param member undefined to show the safety number of the whole member list. */
 export function CompareDialog({
   member,
   onClose,
-}: Closes & { readonly member: MemberId | undefined }) {
+}: CloseProps & { readonly member: MemberId | undefined }) {
   const space = useSpace();
   const row = useObservable(space.members).find(({ id }) => id === member);
   const ask = useCallback(() => space.safetyNumber(member), [space, member]);
-  const asked = useOpen(ask, keep);
+  const asked = useOpen(ask, noop);
   if (asked.kind === "failed") throw asked.error;
   const digits = asked.kind === "open" ? asked.value : undefined;
   if (member === undefined) {
@@ -91,12 +91,12 @@ function Code({ digits }: { readonly digits: string }) {
 }
 
 function Namesake({ member }: { readonly member: MemberRow }) {
-  const words = namesakeWords(member);
+  const text = namesakeWarning(member);
   return (
-    words && (
+    text && (
       <p className="safety-notice">
         <Shape of="alert" />
-        <bdi>{words}</bdi>
+        <bdi>{text}</bdi>
       </p>
     )
   );
@@ -143,10 +143,10 @@ function Verdict({ space, member }: { readonly space: Space; readonly member: Me
 }
 
 /** Shows the result of comparing a scanned code with the keys known on this device. */
-export function ComparedDialog({ link, onClose }: Closes & { readonly link: string }) {
+export function ComparedDialog({ link, onClose }: CloseProps & { readonly link: string }) {
   const app = useApp();
   const ask = useCallback(() => comparedWith(app, link), [app, link]);
-  const asked = useOpen<Compared>(ask, keep);
+  const asked = useOpen<Compared>(ask, noop);
   if (asked.kind === "failed") throw asked.error;
   if (asked.kind === "opening") return null;
   return (
@@ -158,8 +158,8 @@ export function ComparedDialog({ link, onClose }: Closes & { readonly link: stri
   );
 }
 
-function Outcome({ compared, onClose }: Closes & { readonly compared: Compared }) {
-  const [isKept, setKept] = useState(false);
+function Outcome({ compared, onClose }: CloseProps & { readonly compared: Compared }) {
+  const [isSaved, setSaved] = useState(false);
   switch (compared.kind) {
     case "same": {
       const { space, member } = compared;
@@ -173,7 +173,7 @@ function Outcome({ compared, onClose }: Closes & { readonly compared: Compared }
             </span>
           </p>
           <div className="dialog-actions">
-            {isKept ? (
+            {isSaved ? (
               <Button look="primary" startsFocused onPress={onClose}>
                 Done
               </Button>
@@ -182,7 +182,7 @@ function Outcome({ compared, onClose }: Closes & { readonly compared: Compared }
                 look="primary"
                 startsFocused
                 onPress={() => {
-                  const keeping = space.setVerified(member.id, true).then(() => setKept(true));
+                  const keeping = space.setVerified(member.id, true).then(() => setSaved(true));
                   attempt(keeping, "That could not be saved. Please try again.");
                 }}
               >

@@ -2,9 +2,12 @@
 import type { MemberRow } from "../../runtime/api/members.ts";
 
 /** Returns undefined if the name is unique or the member is verified. */
-export function namesakeWords({ name, namesake, isVerified }: MemberRow): string | undefined {
+export function namesakeWarning({ name, namesake, isVerified }: MemberRow): string | undefined {
   if (namesake === undefined || isVerified) return undefined;
   return namesake === "here"
     ? `Another member named ${name} joined earlier.`
     : `This member has different keys from the previous ${name}.`;
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { namesakeWarning as namesakeWords };

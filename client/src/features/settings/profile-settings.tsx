@@ -4,7 +4,7 @@ import { useApp } from "../common/app-context.ts";
 import { Avatar } from "../../ui/avatar.tsx";
 import { Button } from "../../ui/button.tsx";
 import { TextField } from "../../ui/field.tsx";
-import { tell } from "../../ui/notices.tsx";
+import { showNotice } from "../../ui/notices.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { Form } from "../../ui/form.tsx";
 
@@ -20,8 +20,8 @@ export function ProfileSettings() {
         onSubmit={() => {
           if (!changed) return;
           app.rename(trimmed).then(
-            () => tell("Name updated."),
-            () => tell("The name could not be saved. Please try again."),
+            () => showNotice("Name updated."),
+            () => showNotice("The name could not be saved. Please try again."),
           );
         }}
       >

@@ -5,16 +5,16 @@
 import { useState } from "react";
 import { Archive, ArchiveRestore, FileText, Folder } from "lucide-react";
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
-import { useSpace, useWays } from "../common/app-context.ts";
+import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import type { NotifyLevel } from "../../model/settings/notify-settings.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Button } from "../../ui/button.tsx";
 import { useMayWrite } from "../common/may-write.ts";
 import { useObservable } from "../../ui/observable.ts";
-import { isAway } from "../common/away.ts";
-import { bringBack } from "../common/bring-back.ts";
+import { isArchivedOrLeft } from "../common/away.ts";
+import { restoreChannel } from "../common/bring-back.ts";
 import { pathOf, type Place } from "../../model/places/place.ts";
-import { type AwayRow, rowsAway } from "../notes/tree/rows-away.ts";
+import { type FlaggedRow, flaggedRows } from "../notes/tree/rows-away.ts";
 import { Unread } from "../unread/unread.tsx";
 import { noteLabel } from "../../model/note/note-labels.ts";
 import "../notes/tree/trash-view.css";
@@ -23,8 +23,10 @@ const notesAtOnce = 200;
 
 export function ArchiveView() {
   const { within } = useSpace();
-  const channels = useObservable(useSpace().channels).filter((row) => !within && isAway(row));
-  const notes = rowsAway(useObservable(useSpace().tree), "archived");
+  const channels = useObservable(useSpace().channels).filter(
+    (row) => !within && isArchivedOrLeft(row),
+  );
+  const notes = flaggedRows(useObservable(useSpace().tree), "archived");
   const [countMax, setCountMax] = useState(notesAtOnce);
   const conversations = useObservable(useSpace().conversations).filter(
     (row) => row.archived && !row.isDuplicate,
@@ -65,7 +67,7 @@ export function ArchiveView() {
   );
 }
 
-function ArchivedNote({ note: { id, kind }, depth }: AwayRow) {
+function ArchivedNote({ note: { id, kind }, depth }: FlaggedRow) {
   const space = useSpace();
   const mayWrite = useMayWrite();
   const name = noteLabel(useObservable(space.tree), id);
@@ -114,7 +116,7 @@ function ArchivedRow(row: ArchivedRowProps) {
   const { space: conversation, channel, name, unread, wanted } = row;
   const isLeft = row.notify === "left";
   const space = useSpace();
-  const { app, go } = useWays();
+  const { app, go } = useAppNavigation();
   const mayWrite = useMayWrite();
   const place: Place = { kind: "channel", space: conversation ?? space.tag, channel };
   return (
@@ -130,8 +132,11 @@ function ArchivedRow(row: ArchivedRowProps) {
           icon={<ArchiveRestore aria-hidden />}
           label={`Restore ${name}`}
           onPress={() => {
-            const its = app.space(place.space) ?? space;
-            attempt(bringBack(app, its, channel), "The channel could not be restored. Try again.");
+            const holder = app.space(place.space) ?? space;
+            attempt(
+              restoreChannel(app, holder, channel),
+              "The channel could not be restored. Try again.",
+            );
             go(place);
           }}
         >

@@ -15,7 +15,7 @@ import { TextField } from "../../ui/field.tsx";
 import { Form, FormError } from "../../ui/form.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { Shape } from "../../ui/shape.tsx";
-import { useSpace, useWays } from "../common/app-context.ts";
+import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { BarLine } from "../common/bar-line.tsx";
 import { beginWork } from "../common/work.ts";
 
@@ -61,7 +61,7 @@ function CopyDialog({
   readonly space: Space;
   readonly onClose: () => void;
 }): ReactNode {
-  const { app, go } = useWays();
+  const { app, go } = useAppNavigation();
   const [name, setName] = useState(`${space.name.get()} 2`);
   const [isBusy, setBusy] = useState(false);
   const [problem, setProblem] = useState<string>();

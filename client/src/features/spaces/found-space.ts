@@ -5,13 +5,13 @@
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { App } from "../../runtime/api/app.ts";
 
-export interface Founded {
+export interface CreatedSpace {
   readonly space: SpaceTag;
   /** The note to open first. Undefined if it could not be created. */
   readonly welcome: DocumentId | undefined;
 }
 
-export async function foundSpace(app: App, name: string): Promise<Founded> {
+export async function createSpaceWithWelcome(app: App, name: string): Promise<CreatedSpace> {
   const tag = await app.createSpace(name);
   const space = app.space(tag);
   if (space === undefined) return { space: tag, welcome: undefined };
@@ -26,3 +26,6 @@ export async function foundSpace(app: App, name: string): Promise<Founded> {
   }
   return { space: tag, welcome };
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { createSpaceWithWelcome as foundSpace, type CreatedSpace as Founded };

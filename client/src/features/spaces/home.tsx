@@ -3,14 +3,14 @@
  * steps.
  */
 import { FileText, Hash } from "lucide-react";
-import { useSpace, useWays } from "../common/app-context.ts";
+import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { Button } from "../../ui/button.tsx";
 import { Failure } from "../../ui/failure.tsx";
 import { mod } from "../../ui/keys.ts";
 import { later, Meanwhile } from "../../ui/later.tsx";
 import { useMayWrite } from "../common/may-write.ts";
 import { useObservable } from "../../ui/observable.ts";
-import { isAway } from "../common/away.ts";
+import { isArchivedOrLeft } from "../common/away.ts";
 import { useNewNote } from "../notes/tree/new-note.ts";
 import "./home.css";
 
@@ -18,14 +18,14 @@ const WhileAway = later(async () => (await import("../unread/while-away.tsx")).W
 
 export function Home() {
   const space = useSpace();
-  const { go } = useWays();
+  const { go } = useAppNavigation();
   const name = useObservable(space.name);
   const channels = useObservable(space.channels);
   const news = useObservable(space.news);
   const waiting = useObservable(space.waitingForFirst);
   const { make, busy } = useNewNote();
   const mayWrite = useMayWrite();
-  const first = channels.find((each) => !isAway(each));
+  const first = channels.find((each) => !isArchivedOrLeft(each));
   return (
     <div className="home">
       <h1 className="home-title">

@@ -3,27 +3,27 @@
  * It explains the effects of each.
  */
 import { useState } from "react";
-import { useSpace, useWays } from "../common/app-context.ts";
+import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { OfflineHostWarning } from "../common/offline-host-warning.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { counted } from "../../model/text/list-words.ts";
-import { tell } from "../../ui/notices.tsx";
+import { showNotice } from "../../ui/notices.tsx";
 import { useMaybeObservable, useObservable } from "../../ui/observable.ts";
-import { awaitedWords } from "../channels/awaited-words.ts";
+import { pendingMembersWarning } from "../channels/awaited-words.ts";
 import { unsendable } from "./unsendable.ts";
 import { FormError } from "../../ui/form.tsx";
 import "./leave-space.css";
 
 export function LeaveSpaceDialog({ onClose }: { readonly onClose: () => void }) {
-  const { app, go, show } = useWays();
+  const { app, go, show } = useAppNavigation();
   const space = useSpace();
   // Remember the name, because the space is removed before the dialog closes.
   const [name] = useState(() => space.name.get());
   const members = useObservable(space.members);
   const isLoading = useMaybeObservable(space.isLoaded) === false;
   const role = useObservable(space.myRole);
-  const awaited = awaitedWords(useObservable(space.conversations), members);
+  const awaited = pendingMembersWarning(useObservable(space.conversations), members);
   const inner = useObservable(space.innerSpaces);
   const hasPrivate = inner.some(({ kind }) => kind === "private notes");
   const blocked = inner.filter(({ isBlocked }) => isBlocked).length;
@@ -41,16 +41,16 @@ export function LeaveSpaceDialog({ onClose }: { readonly onClose: () => void }) 
   const mustHandOver = primary !== undefined && managesOwners && others.length > 0;
   const isLastOwner = role === "owner" && others.every((each) => each.role !== "owner");
 
-  const part = (where: "here" | "everywhere") => {
+  const leave = (where: "here" | "everywhere") => {
     setBusy(where);
     // Discard a reader's unsent changes, including cancelled ones. Otherwise the deletion would
     // wait for them forever.
     if (where === "here" && isReader) space.giveUpUnsent();
-    const parting = where === "here" ? app.putAway(space.tag) : app.leave(space.tag);
-    parting.then(
+    const leaving = where === "here" ? app.putAway(space.tag) : app.leave(space.tag);
+    leaving.then(
       () => {
         onClose();
-        tell(
+        showNotice(
           where === "here"
             ? `${name} will be deleted from this device${losesUnsent ? "" : " once everything has synced"}.`
             : `You left ${name}.`,
@@ -91,7 +91,7 @@ export function LeaveSpaceDialog({ onClose }: { readonly onClose: () => void }) 
             {...(losesUnsent && { look: "danger" })}
             isBusy={busy === "here"}
             isDisabled={busy !== undefined}
-            onPress={() => part("here")}
+            onPress={() => leave("here")}
           >
             Delete here
           </Button>
@@ -121,7 +121,7 @@ export function LeaveSpaceDialog({ onClose }: { readonly onClose: () => void }) 
             look="danger"
             isBusy={busy === "everywhere"}
             isDisabled={busy !== undefined || isLoading || mustHandOver}
-            onPress={() => part("everywhere")}
+            onPress={() => leave("everywhere")}
           >
             Leave
           </Button>

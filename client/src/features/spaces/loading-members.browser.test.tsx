@@ -13,9 +13,9 @@ import { browserPlatform } from "../../runtime/compose/platform.ts";
 import type { LiveSpace } from "../../runtime/compose/space.ts";
 import "../../ui/theme.css";
 import "../../ui/base.css";
-import { awaitedWords } from "../channels/awaited-words.ts";
+import { pendingMembersWarning } from "../channels/awaited-words.ts";
 import { LeaveDialog } from "../channels/conversation-dialogs.tsx";
-import { SpaceContext, WaysContext } from "../common/app-context.ts";
+import { SpaceContext, AppNavigationContext } from "../common/app-context.ts";
 import { NewKeysDialog } from "../devices/new-keys-dialog.tsx";
 import { LeaveSpaceDialog } from "./leave-space.tsx";
 
@@ -45,9 +45,9 @@ async function alone() {
   const ways = { app, go: ignore, show: ignore, side: undefined, setSide: ignore };
   const render = (dialog: ReactNode): void =>
     root.render(
-      <WaysContext value={ways}>
+      <AppNavigationContext value={ways}>
         <SpaceContext value={space}>{dialog}</SpaceContext>
-      </WaysContext>,
+      </AppNavigationContext>,
     );
   return { app, space, render };
 }
@@ -104,6 +104,6 @@ it("resetting the identity gives advice only once the members are known", async 
 it("undelivered messages cause a warning unless their recipient is known to have left", () => {
   const [ana, ben] = ["ana" as MemberId, "ben" as MemberId];
   const conversations = [{ others: [{ id: ana, name: "Ana" }], awaited: [ana] }];
-  expect(awaitedWords(conversations, [])).toContain("not reached Ana");
-  expect(awaitedWords(conversations, [{ id: ben }])).toBeUndefined();
+  expect(pendingMembersWarning(conversations, [])).toContain("not reached Ana");
+  expect(pendingMembersWarning(conversations, [{ id: ben }])).toBeUndefined();
 });

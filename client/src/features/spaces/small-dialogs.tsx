@@ -1,6 +1,6 @@
 /** Small dialogs: create a space, join a space, link a device, and list the keyboard shortcuts. */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
-import { useWays } from "../common/app-context.ts";
+import { useAppNavigation } from "../common/app-context.ts";
 import { shortcuts } from "../../ui/keys.ts";
 import { LinkDevice } from "../devices/link-device.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
@@ -8,12 +8,12 @@ import { JoinForm } from "../invites/join-form.tsx";
 import { SpaceForm } from "./space-form.tsx";
 import "./small-dialogs.css";
 
-interface Closes {
+interface CloseProps {
   readonly onClose: () => void;
 }
 
-export function NewSpaceDialog({ onClose }: Closes) {
-  const { go } = useWays();
+export function NewSpaceDialog({ onClose }: CloseProps) {
+  const { go } = useAppNavigation();
   return (
     <Dialog title="New space" onClose={onClose}>
       <div className="dialog-content">
@@ -32,8 +32,8 @@ export function NewSpaceDialog({ onClose }: Closes) {
   );
 }
 
-export function JoinDialog({ onClose, link }: Closes & { readonly link: string | undefined }) {
-  const { go } = useWays();
+export function JoinDialog({ onClose, link }: CloseProps & { readonly link: string | undefined }) {
+  const { go } = useAppNavigation();
   return (
     <Dialog title="Join a space" onClose={onClose}>
       <div className="dialog-content">
@@ -54,7 +54,7 @@ export function JoinDialog({ onClose, link }: Closes & { readonly link: string |
 export function LinkDeviceDialog({
   onClose,
   link,
-}: Closes & { readonly link: string | undefined }) {
+}: CloseProps & { readonly link: string | undefined }) {
   return (
     <Dialog title="Link a device" onClose={onClose}>
       <div className="dialog-content">
@@ -64,7 +64,7 @@ export function LinkDeviceDialog({
   );
 }
 
-export function ShortcutsDialog({ onClose }: Closes) {
+export function ShortcutsDialog({ onClose }: CloseProps) {
   return (
     <Dialog title="Keyboard shortcuts" size="wide" onClose={onClose}>
       <div className="dialog-content shortcuts">

@@ -3,15 +3,17 @@ import { useState } from "react";
 import { useApp } from "../common/app-context.ts";
 import { Button } from "../../ui/button.tsx";
 import { TextField } from "../../ui/field.tsx";
-import { foundSpace, type Founded } from "./found-space.ts";
+import { createSpaceWithWelcome, type CreatedSpace } from "./found-space.ts";
 import { Form } from "../../ui/form.tsx";
 import { useAction } from "../../ui/use-action.ts";
 
-export function SpaceForm({ onFounded }: { readonly onFounded: (founded: Founded) => void }) {
+export function SpaceForm({ onFounded }: { readonly onFounded: (founded: CreatedSpace) => void }) {
   const app = useApp();
   const [name, setName] = useState("");
   const trimmed = name.trim();
-  const { busy, failed, run } = useAction(() => foundSpace(app, trimmed).then(onFounded));
+  const { busy, failed, run } = useAction(() =>
+    createSpaceWithWelcome(app, trimmed).then(onFounded),
+  );
   return (
     <Form
       className="first-form"

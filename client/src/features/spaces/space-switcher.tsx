@@ -11,18 +11,18 @@ import {
   Users,
 } from "lucide-react";
 import type { SpacePutAway } from "../../runtime/api/app.ts";
-import { useSpace, useWays } from "../common/app-context.ts";
+import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
 import { hueClass, hueSeed } from "../../ui/hue.ts";
 import { initials } from "../../ui/initials.ts";
 import { useObservable } from "../../ui/observable.ts";
 import { Menu, type MenuEntry } from "../../ui/menu.tsx";
-import { tell } from "../../ui/notices.tsx";
+import { showNotice } from "../../ui/notices.tsx";
 import "./space-switcher.css";
 
 export function SpaceSwitcher() {
-  const { app, go, show } = useWays();
+  const { app, go, show } = useAppNavigation();
   const space = useSpace();
   const name = useObservable(space.name);
   const role = useObservable(space.myRole);
@@ -47,15 +47,15 @@ export function SpaceSwitcher() {
   }));
   const bringBack = async ({ tag }: SpacePutAway) => {
     if (await app.bringBack(tag)) go({ kind: "space", space: tag, list: undefined });
-    else tell("You left that space on another device.");
+    else showNotice("You left that space on another device.");
   };
-  for (const put of away) {
+  for (const removedSpace of away) {
     entries.push({
-      id: put.tag,
-      label: put.name,
-      icon: <SpaceSign name={put.name} />,
+      id: removedSpace.tag,
+      label: removedSpace.name,
+      icon: <SpaceSign name={removedSpace.name} />,
       aside: "not on this device",
-      onAction: () => attempt(bringBack(put), "It could not be opened. Please try again."),
+      onAction: () => attempt(bringBack(removedSpace), "It could not be opened. Please try again."),
     });
   }
   const more: MenuEntry[] = [

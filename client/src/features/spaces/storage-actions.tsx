@@ -6,7 +6,7 @@ import { useState } from "react";
 import { attempt } from "../../ui/attempt.ts";
 import { Button } from "../../ui/button.tsx";
 import { copyText } from "../../ui/clipboard.ts";
-import { tell } from "../../ui/notices.tsx";
+import { showNotice } from "../../ui/notices.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { useApp } from "../common/app-context.ts";
 import { saveBlob } from "../files/save-file.ts";
@@ -18,13 +18,13 @@ export function StorageActions({ isErased }: { readonly isErased: boolean }) {
   const [isRestored, setRestored] = useState(false);
   const withText = (use: (text: string) => unknown) => (): void => {
     const text = app.unsavedText();
-    if (text === "") tell("There is no unsaved text.");
+    if (text === "") showNotice("There is no unsaved text.");
     else use(text);
   };
   const restore = async (): Promise<void> => {
     await app.restoreErased();
     setRestored(true);
-    tell("Device restored. Copy anything that had not synced, then reload.");
+    showNotice("Device restored. Copy anything that had not synced, then reload.");
   };
   return (
     <>
@@ -55,7 +55,7 @@ export function StorageActions({ isErased }: { readonly isErased: boolean }) {
 }
 
 async function copy(text: string): Promise<void> {
-  tell(
+  showNotice(
     (await copyText(text)) ? "Copied." : "The browser blocked copying. Download the text instead.",
   );
 }

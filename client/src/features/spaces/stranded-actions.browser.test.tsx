@@ -9,8 +9,8 @@ import { browserPlatform } from "../../runtime/compose/platform.ts";
 import { LogDamage } from "../../runtime/spaces/log-damage.ts";
 import "../../ui/theme.css";
 import "../../ui/base.css";
-import { WaysContext } from "../common/app-context.ts";
-import { Troubles } from "./troubles-bar.tsx";
+import { AppNavigationContext } from "../common/app-context.ts";
+import { ProblemList } from "./troubles-bar.tsx";
 
 it("offers to delete the outdated copy only after exporting it", async () => {
   const kv = new MemoryDisk(deviceStores).open();
@@ -39,9 +39,9 @@ it("offers to delete the outdated copy only after exporting it", async () => {
   await app.rename("Benjamin");
   const ways = { app, go: () => {}, show: () => {}, side: undefined, setSide: () => {} };
   root.render(
-    <WaysContext value={ways}>
-      <Troubles hasDetails />
-    </WaysContext>,
+    <AppNavigationContext value={ways}>
+      <ProblemList hasDetails />
+    </AppNavigationContext>,
   );
   const button = (name: string) => page.getByRole("button", { name, exact: true });
 

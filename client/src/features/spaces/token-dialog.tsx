@@ -34,10 +34,10 @@ export function TokenDialog({ space, relay, onClose }: TokenDialogProps) {
           app
             .enterToken(space, trimmed)
             .catch((): TokenAnswer => "relay unreachable")
-            .then((answer) => {
+            .then((result) => {
               setBusy(false);
-              setProblem(problems[answer]);
-              if (answer !== "taken") return;
+              setProblem(problems[result]);
+              if (result !== "taken") return;
               announce("The relay accepted the space.");
               onClose();
             })

@@ -6,14 +6,14 @@ import { MonitorSmartphone, X } from "lucide-react";
 import type { Trouble } from "../../runtime/api/app.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import { Cell } from "../../platform/observable.ts";
-import { useApp, useSpace, useWays } from "../common/app-context.ts";
+import { useApp, useSpace, useAppNavigation } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { isElsewhere } from "../../ui/attention.ts";
 import { Button, IconButton } from "../../ui/button.tsx";
 import { afterFrames } from "../../ui/frames.ts";
 import { later, Meanwhile } from "../../ui/later.tsx";
 import { useMaybeObservable, useNow, useObservable, useShown } from "../../ui/observable.ts";
-import { dayWords, sameDay } from "../../ui/time-words.ts";
+import { formatDay, sameDay } from "../../ui/time-words.ts";
 import { Shape } from "../../ui/shape.tsx";
 import { waitingUpdate } from "../common/updates.ts";
 import { BarLine } from "../common/bar-line.tsx";
@@ -31,7 +31,7 @@ const shownMax = 2;
  * The bar inside a space. It adds notices about that space, and can open the sync panel for
  * details.
  */
-export function TroublesBar({
+export function ProblemsBar({
   isTalking,
   open,
 }: {
@@ -43,11 +43,11 @@ export function TroublesBar({
   const logsUsed = useShown(useSpace().sync, (sync) => sync.logsUsed);
   const hasRevoked = useMaybeObservable(open?.hasRevokedDevices) === true;
   return (
-    <Troubles hasDetails>
-      <EndingLine />
+    <ProblemList hasDetails>
+      <SpaceDeletionLine />
       <ElsewhereLine />
       <Meanwhile>{open && hasRevoked && <RevocationLine space={open} />}</Meanwhile>
-      {isTalking && <FurtherDevicesLine />}
+      {isTalking && <NewDevicesLine />}
       {waiting && (
         <p className="trouble trouble-calm">
           <Shape of="clock" />
@@ -65,7 +65,7 @@ export function TroublesBar({
         {logsUsed !== undefined && <DeviceLimitWarning used={logsUsed} />}
         {open && <QuotaWarning space={open} />}
       </Meanwhile>
-    </Troubles>
+    </ProblemList>
   );
 }
 
@@ -163,8 +163,8 @@ function MissedLine() {
  * Warns that an owner is deleting the space. It cannot be dismissed, so that the deletion surprises
  * nobody.
  */
-function EndingLine() {
-  const { show } = useWays();
+function SpaceDeletionLine() {
+  const { show } = useAppNavigation();
   const space = useSpace();
   const ending = useObservable(space.ending);
   const role = useObservable(space.myRole);
@@ -199,8 +199,8 @@ function EndingLine() {
  * Announces members' new devices until it is dismissed. It appears above every channel and
  * conversation, because a device that only reads would not show up in any of them.
  */
-function FurtherDevicesLine() {
-  const { show } = useWays();
+function NewDevicesLine() {
+  const { show } = useAppNavigation();
   const space = useSpace();
   const members = useObservable(space.furtherDevices);
   if (members.length === 0) return null;
@@ -227,16 +227,16 @@ function FurtherDevicesLine() {
 }
 
 const onDay = (atMs: number, nowMs: number): string =>
-  atMs <= nowMs || sameDay(atMs, nowMs) ? "today" : `on ${dayWords(atMs, nowMs)}`;
+  atMs <= nowMs || sameDay(atMs, nowMs) ? "today" : `on ${formatDay(atMs, nowMs)}`;
 
-export interface TroublesProps {
+export interface ProblemListProps {
   readonly hasDetails: boolean;
   /** Additional notices, shown before the problems. */
   readonly children?: ReactNode;
 }
 
-export function Troubles({ hasDetails, children }: TroublesProps) {
-  const { app } = useWays();
+export function ProblemList({ hasDetails, children }: ProblemListProps) {
+  const { app } = useAppNavigation();
   const update = useObservable(waitingUpdate);
   const troubles = useObservable(app.troubles);
   const storage = useObservable(app.storage);
@@ -265,7 +265,7 @@ export function Troubles({ hasDetails, children }: TroublesProps) {
     <output className="troubles">
       {children}
       {shown.map((trouble) => (
-        <TroubleLine
+        <ProblemLine
           key={keyOf(trouble)}
           trouble={trouble}
           hasDetails={hasDetails}
@@ -285,7 +285,7 @@ export function Troubles({ hasDetails, children }: TroublesProps) {
   );
 }
 
-function TroubleLine({
+function ProblemLine({
   trouble,
   hasDetails,
   onClose,
@@ -294,7 +294,7 @@ function TroubleLine({
   readonly hasDetails: boolean;
   readonly onClose: (() => void) | undefined;
 }) {
-  const { app, setSide, show } = useWays();
+  const { app, setSide, show } = useAppNavigation();
   const spaces = useObservable(app.spaces);
   const about =
     "space" in trouble ? (app.space(trouble.space)?.within ?? trouble.space) : undefined;
@@ -344,3 +344,10 @@ function TroubleLine({
 function keyOf(trouble: Trouble): string {
   return `${trouble.kind} ${"space" in trouble ? trouble.space : ""} ${trouble.atMs}`;
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export {
+  ProblemList as Troubles,
+  type ProblemListProps as TroublesProps,
+  ProblemsBar as TroublesBar,
+};

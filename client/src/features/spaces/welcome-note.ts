@@ -5,17 +5,17 @@ import * as Y from "yjs";
 type Node = readonly [name: string, attributes: Attributes, inside: string | readonly Node[]];
 type Attributes = Readonly<Record<string, string | number | boolean>>;
 
-const paragraph = (words: string): Node => ["paragraph", {}, words];
-const heading = (words: string): Node => ["heading", { level: 2 }, words];
+const paragraph = (text: string): Node => ["paragraph", {}, text];
+const heading = (text: string): Node => ["heading", { level: 2 }, text];
 const tasks = (...items: string[]): Node => [
   "taskList",
   {},
-  items.map((words): Node => ["taskItem", { checked: false }, [paragraph(words)]]),
+  items.map((text): Node => ["taskItem", { checked: false }, [paragraph(text)]]),
 ];
 const bullets = (...items: string[]): Node => [
   "bulletList",
   {},
-  items.map((words): Node => ["listItem", {}, [paragraph(words)]]),
+  items.map((text): Node => ["listItem", {}, [paragraph(text)]]),
 ];
 
 const welcome: readonly Node[] = [

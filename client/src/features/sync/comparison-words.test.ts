@@ -1,7 +1,7 @@
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import { describe, expect, it } from "vitest";
 import type { ComparedDevice, Comparison } from "../../runtime/api/sync.ts";
-import { comparisonReport, verdictWords } from "./comparison-words.ts";
+import { comparisonReport, comparisonSummary } from "./comparison-words.ts";
 
 const compared = (...verdicts: readonly ComparedDevice["verdict"][]): Comparison => ({
   atMs: 1_700_000_000_000,
@@ -16,7 +16,7 @@ const compared = (...verdicts: readonly ComparedDevice["verdict"][]): Comparison
   })),
 });
 
-describe("verdictWords", () => {
+describe("comparisonSummary", () => {
   it.each([
     [[], "No other device is online to compare with."],
     [["same"], "The other device shows the same as this one, in 3 documents."],
@@ -24,12 +24,12 @@ describe("verdictWords", () => {
     [["same", "silent"], "1 of 2 devices could be compared, and shows the same."],
     [["same", "asked"], "Comparing …"],
   ] as const)("of %j", (verdicts, words) => {
-    expect(verdictWords(compared(...verdicts))).toBe(words);
+    expect(comparisonSummary(compared(...verdicts))).toBe(words);
   });
 
   it("says how many of how many it speaks of, where not all were asked", () => {
     const words = (...verdicts: readonly ComparedDevice["verdict"][]) =>
-      verdictWords({ ...compared(...verdicts), notAsked: 68 });
+      comparisonSummary({ ...compared(...verdicts), notAsked: 68 });
     expect(words("same", "same")).toBe(
       "2 of 70 other devices were checked and match this one in 3 documents. Verify again to check others.",
     );
@@ -39,7 +39,7 @@ describe("verdictWords", () => {
   });
 
   it("tells at once of a device that differs", () => {
-    expect(verdictWords(compared("asked", "different"))).toMatch(
+    expect(comparisonSummary(compared("asked", "different"))).toMatch(
       /^1 device shows different content/,
     );
   });

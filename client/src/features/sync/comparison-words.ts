@@ -5,7 +5,7 @@
 import type { Comparison } from "../../runtime/api/sync.ts";
 import { counted } from "../../model/text/list-words.ts";
 
-export function verdictWords({ devices, isOver, documents, notAsked }: Comparison): string {
+export function comparisonSummary({ devices, isOver, documents, notAsked }: Comparison): string {
   if (devices.length === 0) return "No other device is online to compare with.";
   const count = (verdict: string) => devices.filter((each) => each.verdict === verdict).length;
   const [same, different] = [count("same"), count("different")];
@@ -34,3 +34,6 @@ export function comparisonReport({ atMs, documents, devices, notAsked }: Compari
   if (notAsked > 0) lines.push(`not asked: ${counted(notAsked, "device")}`);
   return [first, ...lines].join("\n");
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { comparisonSummary as verdictWords };

@@ -2,7 +2,7 @@ import type { MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import { describe, expect, it } from "vitest";
 import type { MemberRow } from "../../runtime/api/members.ts";
 import type { DeviceConnections } from "../../runtime/api/sync.ts";
-import { connectionGraph, expected } from "./connection-graph.ts";
+import { connectionGraph, expectedConnections } from "./connection-graph.ts";
 
 /** One device of each, of whom the first is this one; a name given twice is a second device. */
 function people(...names: readonly string[]): MemberRow[] {
@@ -89,7 +89,7 @@ describe("places", () => {
 
   it("are kept from the first moment on, when no device has said anything", () => {
     const members = people("Ana", "Ben", "Ana", "Eva");
-    const { devices } = connectionGraph(members, expected(members));
+    const { devices } = connectionGraph(members, expectedConnections(members));
     const known = connectionGraph(members, [says(0), says(1), says(2), says(3)]);
     const placesOf = (of: typeof devices) => of.map(({ replica, x, y }) => [replica, x, y]);
     expect(placesOf(devices)).toEqual(placesOf(known.devices));

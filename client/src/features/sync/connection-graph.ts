@@ -3,9 +3,9 @@
  * between two nodes passes through a third.
  */
 import type { ReplicaId } from "@skein/shared/id/id.ts";
-import { type MemberRow, toldApart } from "../../runtime/api/members.ts";
+import { type MemberRow, disambiguatedName } from "../../runtime/api/members.ts";
 import type { DeviceConnections } from "../../runtime/api/sync.ts";
-import { namesInWords } from "../../model/text/list-words.ts";
+import { formatNames } from "../../model/text/list-words.ts";
 
 /** A position in pixels from the top left corner. */
 export interface Point {
@@ -67,10 +67,12 @@ export function connectionGraph(
   members: readonly MemberRow[],
   connections: readonly DeviceConnections[],
 ): Graph {
-  const saidBy = new Map(connections.map((each) => [each.replica, each.connections] as const));
+  const reportsByReplica = new Map(
+    connections.map((each) => [each.replica, each.connections] as const),
+  );
   const shown = members
     .flatMap((member) => member.devices.map((device, index) => ({ member, device, index })))
-    .filter(({ device }) => saidBy.has(device.replica))
+    .filter(({ device }) => reportsByReplica.has(device.replica))
     .sort((a, b) => Number(b.device.isThis) - Number(a.device.isThis));
   const count = shown.length + 1;
   const radius = Math.min(radiusMax, Math.max(radiusMin, (apart * count) / (2 * Math.PI)));
@@ -79,13 +81,13 @@ export function connectionGraph(
 
   const self = shown.find(({ device }) => device.isThis)?.device.replica;
   const lines = new Map<string, GraphLine>();
-  for (const [replica, said] of saidBy) {
+  for (const [replica, report] of reportsByReplica) {
     const from = placeOf.get(replica);
-    if (from === undefined || said === undefined) continue;
-    if (said.relay !== undefined) {
-      lines.set(replica, { id: replica, way: "relay", from, to: relay, passed: said.relay });
+    if (from === undefined || report === undefined) continue;
+    if (report.relay !== undefined) {
+      lines.set(replica, { id: replica, way: "relay", from, to: relay, passed: report.relay });
     }
-    for (const { replica: peer, passed } of said.peers) {
+    for (const { replica: peer, passed } of report.peers) {
       const to = placeOf.get(peer);
       // Ignore other devices' reports of connections to this one, which knows its own.
       if (to === undefined || peer === replica || peer === self) continue;
@@ -105,12 +107,12 @@ export function connectionGraph(
     const neighbours = [...nameOf]
       .filter(([other]) => lines.has(idOf(replica, other)))
       .map(([, name]) => name);
-    const hasSaid = saidBy.get(replica) !== undefined;
+    const hasReported = reportsByReplica.get(replica) !== undefined;
     return {
       ...(placeOf.get(replica) ?? relay),
       ...{ replica, member, presence, isThis },
       number: member.devices.length > 1 ? index + 1 : undefined,
-      words: wordsOf(lines.has(replica), neighbours, hasSaid),
+      words: describeConnections(lines.has(replica), neighbours, hasReported),
     };
   });
   const height = 2 * radius + above + below;
@@ -124,7 +126,7 @@ export function connectionGraph(
  * Returns the devices that will probably be shown, for the layout before any connections are
  * reported.
  */
-export function expected(members: readonly MemberRow[]): readonly DeviceConnections[] {
+export function expectedConnections(members: readonly MemberRow[]): readonly DeviceConnections[] {
   return members
     .flatMap(({ devices }) => devices)
     .filter(({ isThis, presence }) => isThis || presence !== "offline")
@@ -136,21 +138,25 @@ export function expected(members: readonly MemberRow[]): readonly DeviceConnecti
 /** Returns a label such as "You" or "Ben, device 2". */
 export function nameOfDevice(member: MemberRow, index: number): string {
   const { isMe, devices } = member;
-  const whose = isMe ? "You" : toldApart(member);
+  const whose = isMe ? "You" : disambiguatedName(member);
   return devices.length > 1 ? `${whose}, device ${index + 1}` : whose;
 }
 
 function nameInSentence(member: MemberRow, index: number): string {
-  const [{ isMe, devices }, name] = [member, toldApart(member)];
+  const [{ isMe, devices }, name] = [member, disambiguatedName(member)];
   if (devices.length === 1) return isMe ? "you" : name;
   return `${isMe ? "your" : `${name}’s`} device ${index + 1}`;
 }
 
-function wordsOf(hasRelay: boolean, neighbours: readonly string[], hasSaid: boolean): string {
+function describeConnections(
+  hasRelay: boolean,
+  neighbours: readonly string[],
+  hasReported: boolean,
+): string {
   const ways = hasRelay ? ["with the relay"] : [];
-  if (neighbours.length > 0) ways.push(`directly with ${namesInWords(neighbours, 12)}`);
+  if (neighbours.length > 0) ways.push(`directly with ${formatNames(neighbours, 12)}`);
   if (ways.length > 0) return `connected ${ways.join(", and ")}`;
-  return hasSaid ? "not connected to any device shown" : "connections not reported yet";
+  return hasReported ? "not connected to any device shown" : "connections not reported yet";
 }
 
 const idOf = (...ends: readonly [ReplicaId, ReplicaId]): string => ends.toSorted().join(" ");
@@ -165,3 +171,6 @@ function circle(count: number, radius: number): Point[] {
     return { x: x + radius * Math.sin(angle), y: y - radius * Math.cos(angle) };
   });
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { expectedConnections as expected };

@@ -10,13 +10,13 @@ import { counted } from "../../model/text/list-words.ts";
 import { useObservable } from "../../ui/observable.ts";
 import {
   connectionGraph,
-  expected,
+  expectedConnections,
   type GraphDevice,
   type GraphLine,
   nameOfDevice,
   type Point,
 } from "./connection-graph.ts";
-import { toldApart } from "../../runtime/api/members.ts";
+import { disambiguatedName } from "../../runtime/api/members.ts";
 import "../../ui/graph.css";
 import "./connection-picture.css";
 
@@ -28,7 +28,7 @@ export function ConnectionPicture() {
   useEffect(() => space.watchConnections(), [space]);
   const { width, height, nameWidth, relay, devices, lines } = connectionGraph(
     members,
-    connections.length > 0 ? connections : expected(members),
+    connections.length > 0 ? connections : expectedConnections(members),
   );
   const others = devicesOnline - devices.filter(({ isThis }) => !isThis).length;
   return (
@@ -83,7 +83,7 @@ function Device({ nameWidth, ...device }: GraphDevice & { readonly nameWidth: nu
     >
       <Avatar id={id} name={name} size={32} presence={presence} />
       <span className="graph-name" title={whole} aria-hidden="true">
-        <bdi>{isMe ? "You" : toldApart(member)}</bdi>
+        <bdi>{isMe ? "You" : disambiguatedName(member)}</bdi>
         {number !== undefined && <span>{number}</span>}
       </span>
       <span className="visually-hidden">

@@ -6,7 +6,7 @@ import type { App } from "../../runtime/api/app.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import type { Network } from "../../runtime/api/sync.ts";
 import { Cell } from "../../platform/observable.ts";
-import { SpaceContext, type Ways, WaysContext } from "../common/app-context.ts";
+import { SpaceContext, type AppNavigation, AppNavigationContext } from "../common/app-context.ts";
 import { Connection } from "./connection.tsx";
 
 let root: Root;
@@ -20,11 +20,11 @@ function draw(ofDevice: Network, ofSpace: Network): void {
   const sync = new Cell({ network: ofSpace, coming: 0, devicesDirect: 0 });
   const app = { network: new Cell(ofDevice), relayOnly: new Cell(false) } as unknown as App;
   root.render(
-    <WaysContext value={{ app } as Ways}>
+    <AppNavigationContext value={{ app } as AppNavigation}>
       <SpaceContext value={{ sync } as unknown as Space}>
         <Connection />
       </SpaceContext>
-    </WaysContext>,
+    </AppNavigationContext>,
   );
 }
 

@@ -3,18 +3,18 @@
  */
 import { parseUrl } from "../../platform/parse-url.ts";
 import type { Network } from "../../runtime/api/sync.ts";
-import { useSpace, useWays } from "../common/app-context.ts";
+import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Button } from "../../ui/button.tsx";
 import { Switch } from "../../ui/field.tsx";
 import { counted } from "../../model/text/list-words.ts";
 import { useNow, useObservable } from "../../ui/observable.ts";
 import { Shape } from "../../ui/shape.tsx";
-import { untilWords } from "../../ui/time-words.ts";
+import { formatTimeUntil } from "../../ui/time-words.ts";
 import { RelayProblem } from "./relay-problem.tsx";
 
 export function Connection() {
-  const { app, show } = useWays();
+  const { app, show } = useAppNavigation();
   const space = useSpace();
   const ofDevice = useObservable(app.network);
   const relayOnly = useObservable(app.relayOnly);
@@ -29,7 +29,7 @@ export function Connection() {
       <p className="sync-line">
         <Shape of={shapeOf(network)} />
         <span className="sync-words">
-          {networkWords(network, nowMs)}
+          {networkStatusText(network, nowMs)}
           {"relay" in network && <bdi className="sync-aside">{hostOf(network.relay)}</bdi>}
         </span>
         {network.kind === "waiting" && (
@@ -91,7 +91,7 @@ function shapeOf(network: Network): "equal" | "saving" | "alert" | "offline" {
   return network.kind === "off" ? "offline" : "saving";
 }
 
-function networkWords(network: Network, nowMs: number): string {
+function networkStatusText(network: Network, nowMs: number): string {
   switch (network.kind) {
     case "off":
       return "Working offline";
@@ -100,7 +100,7 @@ function networkWords(network: Network, nowMs: number): string {
     case "connected":
       return "Connected";
     case "waiting":
-      return `Not reachable, next try in ${untilWords(network.retryAtMs, nowMs)}`;
+      return `Not reachable, next try in ${formatTimeUntil(network.retryAtMs, nowMs)}`;
     case "refused":
       return `Refused: ${network.reason || `code ${network.code}`}`;
   }

@@ -4,17 +4,17 @@ import { expect, it } from "vitest";
 import type { App } from "../../runtime/api/app.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import { Cell } from "../../platform/observable.ts";
-import { SpaceContext, type Ways, WaysContext } from "../common/app-context.ts";
+import { SpaceContext, type AppNavigation, AppNavigationContext } from "../common/app-context.ts";
 import { Devices } from "./sync-panel.tsx";
 
 function drawn(unknownDevices: number): string {
   const space = { members: new Cell([]), sync: new Cell({ unknownDevices }) };
   return renderToStaticMarkup(
-    <WaysContext value={{ app: {} as App } as Ways}>
+    <AppNavigationContext value={{ app: {} as App } as AppNavigation}>
       <SpaceContext value={space as unknown as Space}>
         <Devices />
       </SpaceContext>
-    </WaysContext>,
+    </AppNavigationContext>,
   );
 }
 

@@ -13,10 +13,10 @@ import { useApp } from "../common/app-context.ts";
 import { Button } from "../../ui/button.tsx";
 import { copyShown } from "../../ui/clipboard.ts";
 import { TextField } from "../../ui/field.tsx";
-import { tell } from "../../ui/notices.tsx";
+import { showNotice } from "../../ui/notices.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { Dialog } from "../../ui/dialog.tsx";
-import { handRefusalWords } from "./hand-words.ts";
+import { connectionCodeErrors } from "./hand-words.ts";
 import { Form } from "../../ui/form.tsx";
 import "./hand-dialog.css";
 
@@ -28,19 +28,19 @@ type Step =
   | { readonly kind: CodeKind; readonly code: string }
   | { readonly kind: "connecting"; readonly name: string };
 
-export interface HandDialogProps {
+export interface ManualConnectDialogProps {
   readonly tag: SpaceTag;
   /** The invite code with which the user just joined. The dialog starts by replying to it. */
   readonly given: string | undefined;
   readonly onClose: () => void;
 }
 
-export function HandDialog({ tag, ...props }: HandDialogProps) {
+export function ManualConnectDialog({ tag, ...props }: ManualConnectDialogProps) {
   const space = useApp().space(tag);
   return space === undefined ? null : <Steps space={space} {...props} />;
 }
 
-interface StepsProps extends Omit<HandDialogProps, "tag"> {
+interface StepsProps extends Omit<ManualConnectDialogProps, "tag"> {
   readonly space: Space;
 }
 
@@ -56,18 +56,18 @@ function Steps({ space, given, onClose }: StepsProps) {
 
   useEffect(() => {
     if (devicesDirect <= before.current) return;
-    tell("The devices are connected.");
+    showNotice("The devices are connected.");
     onClose();
   }, [devicesDirect, onClose]);
 
   const follow = useCallback((asking: Promise<HandAnswer>, kind: CodeKind) => {
     asking
       .catch((): HandAnswer => ({ kind: "refused", reason: "failed" }))
-      .then((answer) => {
+      .then((result) => {
         setBusy(false);
-        if (answer.kind === "refused") return setProblem(handRefusalWords[answer.reason]);
+        if (result.kind === "refused") return setProblem(connectionCodeErrors[result.reason]);
         setText("");
-        setStep(answer.kind === "code" ? { kind, code: answer.code } : answer);
+        setStep(result.kind === "code" ? { kind, code: result.code } : result);
       })
       .catch(() => {});
   }, []);
@@ -84,7 +84,7 @@ function Steps({ space, given, onClose }: StepsProps) {
   return (
     <Dialog title="Connect without a relay" size="wide" onClose={onClose}>
       <div className="dialog-content">
-        <p className="panel-quiet">{wordsOf(step)}</p>
+        <p className="panel-quiet">{instructionsOf(step)}</p>
         {"code" in step && <CodeCard code={step.code} />}
         {(step.kind === "begin" || step.kind === "offered" || step.kind === "invited") && (
           <Form
@@ -150,7 +150,7 @@ function CodeCard({ code }: { readonly code: string }) {
   );
 }
 
-function wordsOf(step: Step): string {
+function instructionsOf(step: Step): string {
   switch (step.kind) {
     case "begin":
       return (
@@ -173,3 +173,6 @@ function wordsOf(step: Step): string {
       return step.name === "" ? "Connecting …" : `Connecting with ${step.name} …`;
   }
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { ManualConnectDialog as HandDialog, type ManualConnectDialogProps as HandDialogProps };

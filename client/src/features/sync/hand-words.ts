@@ -3,7 +3,7 @@ import type { HandRefusal } from "../../runtime/api/sync.ts";
 
 const begin = "Start over: one of you creates a code and the other enters it.";
 
-export const handRefusalWords: Readonly<Record<HandRefusal, string>> = {
+export const connectionCodeErrors: Readonly<Record<HandRefusal, string>> = {
   "not a code": "That is not a connection code. Codes begin with “skein-”.",
   damaged: "Part of the code is missing or changed. Copy all of it.",
   "newer version": "The other device has a newer version of Skein. Reload yours when you can.",
@@ -15,3 +15,6 @@ export const handRefusalWords: Readonly<Record<HandRefusal, string>> = {
     "Direct connections are unavailable. Turn off “Work offline” and “Hide my IP address”, or try another browser.",
   failed: `That did not work. ${begin}`,
 };
+
+/** @public Former names, for programs written against earlier releases. */
+export { connectionCodeErrors as handRefusalWords };

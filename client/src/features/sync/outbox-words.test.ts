@@ -1,7 +1,14 @@
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { expect, it } from "vitest";
 import type { OutboxItem } from "../../runtime/api/sync.ts";
-import { asideOf, groupsOf, labelOf, reasonWords, linesOf, waitingWords } from "./outbox-words.ts";
+import {
+  asideOf,
+  groupsOf,
+  labelOf,
+  unsentReasonText,
+  linesOf,
+  waitingFilesText,
+} from "./outbox-words.ts";
 
 const item = (kind: OutboxItem["kind"], document: string, label = ""): OutboxItem => ({
   ...{ kind, label, document: document as DocumentId },
@@ -35,12 +42,12 @@ it("a change without words says which one it is", () => {
 
 it("whoever looks is told why it waits, and until when", () => {
   const waiting = { kind: "waiting", relay: "a", retryAtMs: 8_000, reason: "" } as const;
-  expect(reasonWords(waiting, 0)).toBe("The relay cannot be reached. Next try in 8\u00A0s.");
-  expect(reasonWords({ kind: "off" }, 0)).toMatch(/turn off “Work offline”/);
+  expect(unsentReasonText(waiting, 0)).toBe("The relay cannot be reached. Next try in 8\u00A0s.");
+  expect(unsentReasonText({ kind: "off" }, 0)).toMatch(/turn off “Work offline”/);
 });
 
 it("files that wait are named, as far as their names are known", () => {
-  expect([[], ["a\u202E.png"], ["a", "b", "c", "d"]].map(waitingWords)).toEqual([
+  expect([[], ["a\u202E.png"], ["a", "b", "c", "d"]].map(waitingFilesText)).toEqual([
     "A file waits.",
     "“a.png” waits.",
     "“a”, “b” and 2 others wait.",

@@ -3,11 +3,11 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import { plainName } from "../../model/files/file-words.ts";
 import type { Network, OutboxItem } from "../../runtime/api/sync.ts";
 import { faultWords } from "../../runtime/api/trouble-words.ts";
-import { namesInWords } from "../../model/text/list-words.ts";
-import { agoWords, untilWords } from "../../ui/time-words.ts";
+import { formatNames } from "../../model/text/list-words.ts";
+import { formatTimeAgo, formatTimeUntil } from "../../ui/time-words.ts";
 
 /** The label for each kind of item, shown under the name of its conversation or note. */
-const kindWords: Readonly<Record<OutboxItem["kind"], string>> = {
+const kindLabels: Readonly<Record<OutboxItem["kind"], string>> = {
   message: "Message",
   amendment: "Message edit",
   note: "Note edit",
@@ -17,7 +17,7 @@ const kindWords: Readonly<Record<OutboxItem["kind"], string>> = {
 };
 
 /** More specific labels for amendments, so that the user knows which one they are cancelling. */
-const doesWords: Readonly<Partial<Record<NonNullable<OutboxItem["does"]>, string>>> = {
+const amendmentLabels: Readonly<Partial<Record<NonNullable<OutboxItem["does"]>, string>>> = {
   edit: "Edit",
   delete: "Message deletion",
   react: "Reaction",
@@ -26,7 +26,8 @@ const doesWords: Readonly<Partial<Record<NonNullable<OutboxItem["does"]>, string
   unpin: "Message unpinned",
 };
 
-const whatOf = ({ kind, does }: OutboxItem): string => (does && doesWords[does]) ?? kindWords[kind];
+const whatOf = ({ kind, does }: OutboxItem): string =>
+  (does && amendmentLabels[does]) ?? kindLabels[kind];
 
 /** Returns the item's own label if it has one, otherwise its kind. */
 export const labelOf = (item: OutboxItem): string =>
@@ -37,9 +38,9 @@ export const labelOf = (item: OutboxItem): string =>
  * that.
  */
 export function asideOf(item: OutboxItem, nowMs: number): string {
-  const ago = agoWords(item.sinceMs, nowMs);
-  const isSaid = item.kind === "message" || labelOf(item) === whatOf(item);
-  return isSaid ? ago : `${whatOf(item)}, ${ago}`;
+  const ago = formatTimeAgo(item.sinceMs, nowMs);
+  const isKindObvious = item.kind === "message" || labelOf(item) === whatOf(item);
+  return isKindObvious ? ago : `${whatOf(item)}, ${ago}`;
 }
 
 /** One line of the outbox. */
@@ -74,12 +75,12 @@ export const groupsOf = <Item extends OutboxItem>(items: readonly Item[]): reado
     items: group,
   }));
 
-export function waitingWords(files: readonly string[]): string {
-  const names = namesInWords(files.map((name) => `“${plainName(name)}”`));
+export function waitingFilesText(files: readonly string[]): string {
+  const names = formatNames(files.map((name) => `“${plainName(name)}”`));
   return `${names || "A file"} ${files.length > 1 ? "wait" : "waits"}.`;
 }
 
-export function reasonWords(network: Network, nowMs: number): string {
+export function unsentReasonText(network: Network, nowMs: number): string {
   switch (network.kind) {
     case "off":
       return "Will be sent when you turn off “Work offline”.";
@@ -88,8 +89,11 @@ export function reasonWords(network: Network, nowMs: number): string {
     case "connected":
       return "Sending.";
     case "waiting":
-      return `The relay cannot be reached. Next try in ${untilWords(network.retryAtMs, nowMs)}.`;
+      return `The relay cannot be reached. Next try in ${formatTimeUntil(network.retryAtMs, nowMs)}.`;
     case "refused":
       return faultWords({ kind: "refused", code: network.code, relay: network.relay });
   }
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { waitingFilesText as waitingWords, unsentReasonText as reasonWords };

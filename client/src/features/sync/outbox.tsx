@@ -5,17 +5,17 @@
  */
 import { type RefObject, useRef } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import type { Standstill } from "@skein/shared/device/file-transfers.ts";
-import { standstillWords } from "../../model/files/file-words.ts";
+import type { StallReason } from "@skein/shared/device/file-transfers.ts";
+import { describeStall } from "../../model/files/file-words.ts";
 import { useTryNow } from "../files/use-try-now.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import type { OutboxItem, TakenBack } from "../../runtime/api/sync.ts";
 import { faultWords, storageCaution } from "../../runtime/api/trouble-words.ts";
-import { useSpace, useWays } from "../common/app-context.ts";
+import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Button } from "../../ui/button.tsx";
 import { Fleeting } from "../../ui/fleeting.tsx";
-import { tell } from "../../ui/notices.tsx";
+import { showNotice } from "../../ui/notices.tsx";
 import { useNow, useObservable } from "../../ui/observable.ts";
 import { Shape } from "../../ui/shape.tsx";
 import { useTitles } from "../common/titles.ts";
@@ -25,10 +25,10 @@ import {
   labelOf,
   type Line,
   linesOf,
-  reasonWords,
-  waitingWords,
+  unsentReasonText,
+  waitingFilesText,
 } from "./outbox-words.ts";
-import { useStandingFiles } from "./use-standing-files.ts";
+import { useStalledFiles } from "./use-standing-files.ts";
 import "./outbox.css";
 
 /** The maximum number of lines. The heading shows the full count. */
@@ -36,10 +36,10 @@ const shownMax = 50;
 /** Slightly longer than the *Undo* notice is shown. */
 const undoForMs = 8_500;
 
-type Taken = Extract<TakenBack, { kind: "taken back" }>;
+type CancelledItem = Extract<TakenBack, { kind: "taken back" }>;
 
 export function Outbox() {
-  const { app } = useWays();
+  const { app } = useAppNavigation();
   const space = useSpace();
   const outbox = useObservable(space.outbox);
   const { sendsFiles, filesStand, waiting } = useObservable(space.sync);
@@ -101,13 +101,13 @@ interface ReasonProps {
   readonly heading: RefObject<HTMLElement | null>;
 }
 
-function FileReason({ stands, heading }: ReasonProps & { readonly stands: Standstill }) {
+function FileReason({ stands, heading }: ReasonProps & { readonly stands: StallReason }) {
   const tryNow = useTryNow(stands);
-  const names = useStandingFiles(stands);
+  const names = useStalledFiles(stands);
   return (
     <p className="sync-line">
       <span className="sync-words">
-        {waitingWords(names)} {standstillWords(stands, "out")}.
+        {waitingFilesText(names)} {describeStall(stands, "out")}.
       </span>
       {tryNow && (
         <Fleeting heir={heading}>
@@ -122,7 +122,7 @@ function FileReason({ stands, heading }: ReasonProps & { readonly stands: Stands
 
 /** Explains why the changes are unsent, and offers a retry. */
 function Reason({ heading }: ReasonProps) {
-  const { app } = useWays();
+  const { app } = useAppNavigation();
   const space = useSpace();
   const { network, mayOnlyRead } = useObservable(space.sync);
   const nowMs = useNow(network.kind === "waiting" ? 500 : 60_000);
@@ -131,7 +131,7 @@ function Reason({ heading }: ReasonProps) {
       <span className="sync-words">
         {mayOnlyRead && network.kind !== "refused"
           ? faultWords({ kind: "read only" })
-          : reasonWords(network, nowMs)}
+          : unsentReasonText(network, nowMs)}
       </span>
       {network.kind === "waiting" && (
         <Fleeting heir={heading}>
@@ -173,7 +173,7 @@ function Item({ item, space, onGoing }: ItemProps) {
           label={`Do not send “${label}”`}
           onPress={() => {
             onGoing();
-            void takeBack(space, item);
+            void cancelItem(space, item);
           }}
         >
           Cancel
@@ -183,27 +183,29 @@ function Item({ item, space, onGoing }: ItemProps) {
   );
 }
 
-async function takeBack(space: Space, { key, document }: OutboxItem): Promise<void> {
+async function cancelItem(space: Space, { key, document }: OutboxItem): Promise<void> {
   try {
     const taken = await space.takeBack(key);
     if (taken.kind === "too late") {
-      return tell("It may have reached somebody already. You can still delete it for everybody.");
+      return showNotice(
+        "It may have reached somebody already. You can still delete it for everybody.",
+      );
     }
-    if (taken.text === undefined) return tell("Sending cancelled. No one received it.");
-    const forgetting =
+    if (taken.text === undefined) return showNotice("Sending cancelled. No one received it.");
+    const discardTimer =
       taken.files.length > 0
-        ? setTimeout(() => void forget(space, document, taken), undoForMs)
+        ? setTimeout(() => void discardFiles(space, document, taken), undoForMs)
         : undefined;
-    tell("Sending cancelled. No one received it.", {
+    showNotice("Sending cancelled. No one received it.", {
       label: "Undo",
       run: () => {
         // Stop the timer, so that a second cancellation gets its full undo period.
-        clearTimeout(forgetting);
+        clearTimeout(discardTimer);
         attempt(writeAgain(space, document, taken), "It could not be restored.");
       },
     });
   } catch {
-    tell("Cancelling failed, so it will still be sent. Try again.");
+    showNotice("Cancelling failed, so it will still be sent. Try again.");
   }
 }
 
@@ -214,10 +216,10 @@ async function takeBack(space: Space, { key, document }: OutboxItem): Promise<vo
 async function writeAgain(
   space: Space,
   document: DocumentId,
-  { text = "", edits, isReplaced, answers, files }: Taken,
+  { text = "", edits, isReplaced, answers, files }: CancelledItem,
 ): Promise<void> {
   if (await isReplaced?.())
-    return tell("The message has since been edited and was left unchanged.");
+    return showNotice("The message has since been edited and was left unchanged.");
   const lost = files.length > 0 ? await (await space.files()).say(files) : [];
   if (lost.length > 0) throw new Error("The attachments are no longer on this device.");
   const channel = await space.openChannel(document);
@@ -230,7 +232,11 @@ async function writeAgain(
  * Deletes a cancelled message's files after the undo period. If the tab closes first, they are
  * deleted a day later.
  */
-async function forget(space: Space, document: DocumentId, { files }: Taken): Promise<void> {
-  const kept = await space.files();
-  for (const file of files) await kept.discard(document, file).catch(() => {});
+async function discardFiles(
+  space: Space,
+  document: DocumentId,
+  { files }: CancelledItem,
+): Promise<void> {
+  const spaceFiles = await space.files();
+  for (const file of files) await spaceFiles.discard(document, file).catch(() => {});
 }

@@ -8,7 +8,7 @@ import {
   pillRules,
   type PillState,
   pillState,
-  pillWords,
+  pillText,
   troublesOf,
 } from "./pill-words.ts";
 import { steady } from "../common/steady.ts";
@@ -33,7 +33,7 @@ function words(
   sync: Partial<SyncState>,
   { troubles = [], online = true }: { troubles?: Trouble[]; online?: boolean } = {},
 ): string {
-  return pillWords(pillState({ ...still, ...sync }, troubles, online), now);
+  return pillText(pillState({ ...still, ...sync }, troubles, online), now);
 }
 
 describe("the sync pill says", () => {
@@ -155,7 +155,7 @@ it.each<[string, Partial<SyncState>, Partial<SyncState>, string]>([
 ])("never says of others what the list of members does not: %s", (_, before, after, expected) => {
   const [was, is] = [before, after].map((sync) => pillState({ ...still, ...sync }, [], true));
   const shown = steady(steady(undefined, was!, now, pillRules), is!, now + 1, pillRules);
-  expect(pillWords(shown.shown, now)).toBe(expected);
+  expect(pillText(shown.shown, now)).toBe(expected);
 });
 
 it("a moment with nothing to sync does not show, however the number has wandered before", () => {

@@ -7,7 +7,7 @@ import { codes } from "@skein/shared/protocol/codes.ts";
 import type { Trouble } from "../../runtime/api/app.ts";
 import type { Network, SyncState } from "../../runtime/api/sync.ts";
 import { counted } from "../../model/text/list-words.ts";
-import { untilWords } from "../../ui/time-words.ts";
+import { formatTimeUntil } from "../../ui/time-words.ts";
 import type { SteadyRules } from "../common/steady.ts";
 
 export type PillState =
@@ -29,7 +29,7 @@ export function pillState(
   online: boolean,
   isUnsaved = false,
 ): PillState {
-  const what = troubleWords(troubles, sync.network);
+  const what = problemText(troubles, sync.network);
   if (isUnsaved) return { kind: "trouble", what: `${what ?? "storage failed"}, unsaved changes` };
   if (what !== undefined) return { kind: "trouble", what };
   const { network, waiting } = sync;
@@ -57,16 +57,18 @@ export const troublesOf = (space: SpaceTag, troubles: readonly Trouble[]): reado
   troubles.filter((trouble) => !("space" in trouble) || trouble.space === space);
 
 /** Returns the pill's main text. */
-export function pillWords(state: PillState, nowMs: number): string {
+export function pillText(state: PillState, nowMs: number): string {
   switch (state.kind) {
     case "trouble":
       return `Needs attention: ${state.what}`;
     case "offline":
-      return state.waiting === 0 ? "Offline, nothing waiting" : `Offline, ${kept(state.waiting)}`;
+      return state.waiting === 0
+        ? "Offline, nothing waiting"
+        : `Offline, ${savedLocallyText(state.waiting)}`;
     case "retrying":
       return state.retryAtMs === undefined
         ? "Connecting"
-        : `Reconnecting, next try in ${untilWords(state.retryAtMs, nowMs)}`;
+        : `Reconnecting, next try in ${formatTimeUntil(state.retryAtMs, nowMs)}`;
     case "syncing":
       return state.left === 0 ? "Syncing" : `Syncing, ${state.left.toLocaleString("en-GB")} left`;
     case "equal":
@@ -78,10 +80,12 @@ export function pillWords(state: PillState, nowMs: number): string {
 
 /** Returns a second line if the main text does not mention the unsent changes. */
 export function pillAside(state: PillState): string | undefined {
-  return state.kind === "retrying" && state.waiting > 0 ? kept(state.waiting) : undefined;
+  return state.kind === "retrying" && state.waiting > 0
+    ? savedLocallyText(state.waiting)
+    : undefined;
 }
 
-function kept(count: number): string {
+function savedLocallyText(count: number): string {
   return `${counted(count, "change")} saved on this device`;
 }
 
@@ -97,7 +101,7 @@ export const pillRules: SteadyRules<PillState> = {
   urgent: (state, shown) =>
     state.kind === "trouble" ||
     (state.kind === "offline" && state.byChoice) ||
-    isBelied(shown, state),
+    isPresenceOutdated(shown, state),
   holdMs: 2_000,
 };
 
@@ -107,19 +111,19 @@ function differByFew(a: PillState, b: PillState): boolean {
 }
 
 /** Whether the displayed state is now wrong about whether other devices are online. */
-function isBelied(shown: PillState, state: PillState): boolean {
+function isPresenceOutdated(shown: PillState, state: PillState): boolean {
   if (state.kind !== "syncing" && state.kind !== "equal" && state.kind !== "alone") return false;
   const isAnybody = state.kind !== "alone" && state.devices > 0;
   return (shown.kind === "alone" && isAnybody) || (shown.kind === "equal" && !isAnybody);
 }
 
-function troubleWords(troubles: readonly Trouble[], network: Network): string | undefined {
+function problemText(troubles: readonly Trouble[], network: Network): string | undefined {
   for (const trouble of troubles.toReversed()) {
-    const words = blocksOwn(trouble) ? "changes cannot be sent" : wordsByTrouble[trouble.kind];
-    if (words !== undefined) return words;
+    const text = blocksOwn(trouble) ? "changes cannot be sent" : textByProblem[trouble.kind];
+    if (text !== undefined) return text;
   }
   if (network.kind !== "refused") return undefined;
-  return wordsByCode.get(network.code) ?? "the relay refused this device";
+  return textByCode.get(network.code) ?? "the relay refused this device";
 }
 
 /**
@@ -131,7 +135,7 @@ function blocksOwn(trouble: Trouble): boolean {
 }
 
 /** Undefined for problems that are reported elsewhere and do not affect replication. */
-const wordsByTrouble: Readonly<Record<Trouble["kind"], string | undefined>> = {
+const textByProblem: Readonly<Record<Trouble["kind"], string | undefined>> = {
   "storage full": "storage full",
   "storage failed": "storage failed",
   "storage evicted": "data was erased",
@@ -150,10 +154,13 @@ const wordsByTrouble: Readonly<Record<Trouble["kind"], string | undefined>> = {
   "not opened": undefined,
 };
 
-const wordsByCode: ReadonlyMap<number, string> = new Map([
+const textByCode: ReadonlyMap<number, string> = new Map([
   [codes.noCommonVersion, "update needed"],
   [codes.unproven, "access ended"],
   [codes.forbidden, "access ended"],
   [codes.unknownSpace, "space not found on the relay"],
   [codes.quota, "the relay is full"],
 ]);
+
+/** @public Former names, for programs written against earlier releases. */
+export { pillText as pillWords };

@@ -5,7 +5,7 @@ import type { SpaceRelay } from "../../runtime/api/relay.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { Switch, TextField } from "../../ui/field.tsx";
-import { tell } from "../../ui/notices.tsx";
+import { showNotice } from "../../ui/notices.tsx";
 import { useMaybeObservable } from "../../ui/observable.ts";
 import { useApp } from "../common/app-context.ts";
 import { Form } from "../../ui/form.tsx";
@@ -91,7 +91,7 @@ function AddressDialog({ space: tag, onUnreachable, onClose }: AddressDialogProp
       case "unreachable":
         return onUnreachable(result.address);
       case "moved":
-        tell(`The relay is set to ${result.address}.`);
+        showNotice(`The relay is set to ${result.address}.`);
         return onClose();
     }
   };

@@ -8,11 +8,11 @@ import type { ComparedDevice, Comparison } from "../../runtime/api/sync.ts";
 import { useSpace } from "../common/app-context.ts";
 import { Button } from "../../ui/button.tsx";
 import { copyText } from "../../ui/clipboard.ts";
-import { namesInWords } from "../../model/text/list-words.ts";
-import { tell } from "../../ui/notices.tsx";
+import { formatNames } from "../../model/text/list-words.ts";
+import { showNotice } from "../../ui/notices.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { Shape, type ShapeName } from "../../ui/shape.tsx";
-import { comparisonReport, verdictWords } from "./comparison-words.ts";
+import { comparisonReport, comparisonSummary } from "./comparison-words.ts";
 import { nameOfDevice } from "./connection-graph.ts";
 import { useTitles } from "../common/titles.ts";
 
@@ -52,14 +52,14 @@ export function StateComparison() {
       </p>
       {comparison !== undefined && (
         <>
-          <output className="sync-line">{verdictWords(comparison)}</output>
+          <output className="sync-line">{comparisonSummary(comparison)}</output>
           <ul className="stack">
             {comparison.devices.map((device) => (
               <li key={device.replica} className="sync-line">
                 <Shape of={shapes[device.verdict]} />
                 <span className="sync-words">
                   <bdi className="truncated">{names.get(device.replica) ?? "Unknown device"}</bdi>
-                  <span className="sync-aside">{deviceWords(device, titleOf)}</span>
+                  <span className="sync-aside">{verdictText(device, titleOf)}</span>
                 </span>
               </li>
             ))}
@@ -85,7 +85,7 @@ export function StateComparison() {
   );
 }
 
-function deviceWords(
+function verdictText(
   { verdict, different }: ComparedDevice,
   titleOf: (document: DocumentId) => string,
 ): string {
@@ -99,11 +99,11 @@ function deviceWords(
     case "silent":
       return "No response. It may be busy or running an older version.";
     case "different":
-      return `Differs in ${namesInWords(different.map(({ document }) => titleOf(document)))}`;
+      return `Differs in ${formatNames(different.map(({ document }) => titleOf(document)))}`;
   }
 }
 
 async function copyReport(comparison: Comparison): Promise<void> {
   const isCopied = await copyText(comparisonReport(comparison));
-  tell(isCopied ? "Report copied." : "The browser blocked clipboard access.");
+  showNotice(isCopied ? "Report copied." : "The browser blocked clipboard access.");
 }

@@ -1,15 +1,20 @@
 /** The panel behind the sync status: connection, outbox, devices, storage and diagnostics. */
 import { useEffect, useState } from "react";
 import { install } from "../common/install.ts";
-import { behindWords, inSentence, pathWords, presenceWords } from "../presence/presence-words.ts";
+import {
+  syncLagText,
+  inSentence,
+  connectionPathText,
+  presenceText,
+} from "../presence/presence-words.ts";
 import { storageCaution } from "../../runtime/api/trouble-words.ts";
-import { useSpace, useWays } from "../common/app-context.ts";
+import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { Avatar } from "../../ui/avatar.tsx";
 import { Button } from "../../ui/button.tsx";
 import { copyText } from "../../ui/clipboard.ts";
-import { bytesInWords, counted } from "../../model/text/list-words.ts";
+import { formatBytes, counted } from "../../model/text/list-words.ts";
 import { later, Meanwhile } from "../../ui/later.tsx";
-import { tell } from "../../ui/notices.tsx";
+import { showNotice } from "../../ui/notices.tsx";
 import { useNow, useObservable } from "../../ui/observable.ts";
 import { Connection } from "./connection.tsx";
 import { nameOfDevice } from "./connection-graph.ts";
@@ -53,11 +58,11 @@ export function Devices() {
               <span className="sync-words">
                 <bdi className="truncated">{nameOfDevice(member, index)}</bdi>
                 <span className="sync-aside">
-                  {behindWords(device)}
+                  {syncLagText(device)}
                   {device.isThis && tabs > 1 && `, ${tabs} tabs`}
                   {!device.isThis &&
-                    `, ${inSentence(presenceWords({ ...device, isMe: false }, nowMs))}`}
-                  {device.path !== undefined && `, ${pathWords([device])}`}
+                    `, ${inSentence(presenceText({ ...device, isMe: false }, nowMs))}`}
+                  {device.path !== undefined && `, ${connectionPathText([device])}`}
                 </span>
               </span>
             </li>
@@ -76,7 +81,7 @@ export function Devices() {
 
 /** Polls the number of open tabs, because a tab is not notified when another closes. */
 function useTabs(): number {
-  const { app } = useWays();
+  const { app } = useAppNavigation();
   const nowMs = useNow(2_000);
   const [tabs, setTabs] = useState(1);
   useEffect(() => {
@@ -86,7 +91,7 @@ function useTabs(): number {
 }
 
 function RelayStorage() {
-  const { show } = useWays();
+  const { show } = useAppNavigation();
   const { tag } = useSpace();
   return (
     <section className="panel-section" aria-label="Relay limits">
@@ -99,7 +104,7 @@ function RelayStorage() {
 }
 
 function Storage() {
-  const { app, show } = useWays();
+  const { app, show } = useAppNavigation();
   const { usedBytes, quotaBytes, persistent, isPrivate } = useObservable(app.storage);
   const installs = useObservable(install);
   const [refused, setRefused] = useState(false);
@@ -107,9 +112,9 @@ function Storage() {
     <section className="panel-section" aria-label="Storage">
       <h3 className="panel-heading">Storage on this device</h3>
       <p className="panel-quiet">
-        {usedBytes === undefined ? "Storage used: unknown" : bytesInWords(usedBytes)}
+        {usedBytes === undefined ? "Storage used: unknown" : formatBytes(usedBytes)}
         {usedBytes !== undefined && " used"}
-        {quotaBytes !== undefined && ` of ${bytesInWords(quotaBytes)}`}
+        {quotaBytes !== undefined && ` of ${formatBytes(quotaBytes)}`}
         {persistent ? ". The browser will not erase it." : "."}
       </p>
       {!persistent && (
@@ -164,7 +169,7 @@ function Diagnostics() {
 }
 
 function Troubleshooting() {
-  const { app } = useWays();
+  const { app } = useAppNavigation();
   return (
     <section className="panel-section" aria-label="Troubleshooting">
       <h3 className="panel-heading">Troubleshooting</h3>
@@ -176,8 +181,8 @@ function Troubleshooting() {
         onPress={() => {
           copyText(app.diagnostics()).then(
             (copied) =>
-              tell(copied ? "Diagnostics copied." : "The browser blocked clipboard access."),
-            () => tell("Diagnostics could not be collected."),
+              showNotice(copied ? "Diagnostics copied." : "The browser blocked clipboard access."),
+            () => showNotice("Diagnostics could not be collected."),
           );
         }}
       >

@@ -2,11 +2,11 @@
 import { useEffect, useRef } from "react";
 import { clock } from "../../platform/clock.ts";
 import { announce } from "../../ui/announce.tsx";
-import { useWays } from "../common/app-context.ts";
+import { useAppNavigation } from "../common/app-context.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
 import { useNow } from "../../ui/observable.ts";
 import { Shape, type ShapeName } from "../../ui/shape.tsx";
-import { pillAside, pillWords, type PillState } from "./pill-words.ts";
+import { pillAside, pillText, type PillState } from "./pill-words.ts";
 import { usePill } from "./use-pill.ts";
 import "./sync-pill.css";
 
@@ -20,7 +20,7 @@ const shapes: Readonly<Record<PillState["kind"], ShapeName>> = {
 };
 
 export function SyncPill() {
-  const { app, side, setSide } = useWays();
+  const { app, side, setSide } = useAppNavigation();
   const state = usePill();
   const nowMs = useNow(state.kind === "retrying" ? 500 : 60_000);
   const aside = pillAside(state);
@@ -31,7 +31,7 @@ export function SyncPill() {
   useEffect(() => {
     if (spoken.current === kind) return;
     spoken.current = kind;
-    announce(`Sync: ${pillWords(state, clock.now())}`);
+    announce(`Sync: ${pillText(state, clock.now())}`);
   }, [kind, state]);
   return (
     <div className={`pill pill-${kind}`}>
@@ -44,7 +44,7 @@ export function SyncPill() {
       >
         <Shape of={shapes[state.kind]} />
         <span className="pill-words">
-          {pillWords(state, nowMs)}
+          {pillText(state, nowMs)}
           {aside !== undefined && <span className="pill-aside">{aside}</span>}
         </span>
       </BareButton>

@@ -1,14 +1,14 @@
 /** Returns the state of the sync pill, with hysteresis so that it does not flicker. */
 import { useMemo } from "react";
 import { derived, sameValue } from "../../platform/observable.ts";
-import { useSpace, useWays } from "../common/app-context.ts";
+import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { online } from "../../ui/media.ts";
 import { useObservable } from "../../ui/observable.ts";
 import { heldSteady } from "../common/held-steady.ts";
 import { pillRules, pillState, type PillState, troublesOf } from "./pill-words.ts";
 
 export function usePill(): PillState {
-  const { app } = useWays();
+  const { app } = useAppNavigation();
   const space = useSpace();
   const pill = useMemo(
     () =>

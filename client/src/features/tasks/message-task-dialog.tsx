@@ -1,21 +1,21 @@
 /** Creates a task from a message. Copying it to a wider audience needs a separate confirmation. */
 import { type ReactNode, useMemo, useRef, useState } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import { plainWords } from "../../model/chat/markdown.ts";
+import { messagePlainText } from "../../model/chat/markdown.ts";
 import { editableText } from "../../model/chat/member-mentions.ts";
 import { pathOf } from "../../model/places/place.ts";
 import { counted } from "../../model/text/list-words.ts";
 import { Choice, Switch, TextField } from "../../ui/field.tsx";
 import { Form } from "../../ui/form.tsx";
-import { tell } from "../../ui/notices.tsx";
+import { showNotice } from "../../ui/notices.tsx";
 import { CopyActions, copyWarning } from "../chat/copy-form.tsx";
 import {
   MessageDialog,
   type MessageDialogProps,
   type MessageFormProps,
 } from "../chat/message-dialog.tsx";
-import { wordsOrFiles } from "../chat/message-quote.tsx";
-import { useWays } from "../common/app-context.ts";
+import { textOrFileNames } from "../chat/message-quote.tsx";
+import { useAppNavigation } from "../common/app-context.ts";
 import { taskFiles } from "./task-files.ts";
 import { rosterOf } from "../../runtime/api/roster.ts";
 import { DueField } from "../notes/aids/due-dialog.tsx";
@@ -33,12 +33,15 @@ export function MessageTaskDialog(props: MessageDialogProps): ReactNode {
 }
 
 function TaskForm({ place, from, message, onClose }: MessageFormProps): ReactNode {
-  const { app, go } = useWays();
+  const { app, go } = useAppNavigation();
   const roster = useMemo(() => rosterOf(from), [from]);
   const [targets, setTargets] = useState(() => taskTargets(app, from));
   const [chosen, setChosen] = useState(targets[0]?.value ?? "");
   const [text, setText] = useState(() =>
-    (plainWords(editableText(message, roster)) || wordsOrFiles(message)).replaceAll(/\s+/gu, " "),
+    (messagePlainText(editableText(message, roster)) || textOrFileNames(message)).replaceAll(
+      /\s+/gu,
+      " ",
+    ),
   );
   const [assignee, setAssignee] = useState("");
   const [due, setDue] = useState("");
@@ -79,7 +82,7 @@ function TaskForm({ place, from, message, onClose }: MessageFormProps): ReactNod
     if ((await (await space.tasks?.())?.add(note, line, files)) !== "saved")
       return setProblem("That note is read-only or was deleted. Choose another.");
     onClose();
-    tell("Task created.", {
+    showNotice("Task created.", {
       label: "View",
       run: () => go({ kind: "note", space: space.tag, note }),
     });

@@ -9,7 +9,7 @@ import { noteLabel } from "../../model/note/note-labels.ts";
 import { bindAssignees } from "../../model/tasks/bind-assignees.ts";
 import { dueText } from "../../model/tasks/due-date.ts";
 import { assigneesOf } from "../../model/tasks/task.ts";
-import { namesInWords } from "../../model/text/list-words.ts";
+import { formatNames } from "../../model/text/list-words.ts";
 import type { App } from "../../runtime/api/app.ts";
 import { noteAudiences } from "../../runtime/api/audiences.ts";
 import type { Space } from "../../runtime/api/space.ts";
@@ -90,7 +90,7 @@ export function assigneeWarning(text: string, { space }: TaskTarget, roster: Ros
   });
   return names.length === 0
     ? ""
-    : `${namesInWords(names)} cannot read that note, and will not see the task.`;
+    : `${formatNames(names)} cannot read that note, and will not see the task.`;
 }
 
 /**

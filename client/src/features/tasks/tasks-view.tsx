@@ -9,7 +9,7 @@ import { attempt } from "../../ui/attempt.ts";
 import { BareButton } from "../../ui/bare-button.tsx";
 import { Button } from "../../ui/button.tsx";
 import { later, Meanwhile } from "../../ui/later.tsx";
-import { tell } from "../../ui/notices.tsx";
+import { showNotice } from "../../ui/notices.tsx";
 import { useLate, useMaybeObservable, useNow, useObservable } from "../../ui/observable.ts";
 import { useOpen } from "../../ui/use-open.ts";
 import { useSpace } from "../common/app-context.ts";
@@ -25,7 +25,7 @@ const moreRows = 200;
 const showsMine = new Cell(true);
 const leaveOpen = (): void => {};
 const failed = "The task could not be changed. Please try again.";
-const stateWords = {
+const stateMessages = {
   reading: "Checking notes for tasks…",
   syncing: "Some notes are still syncing, so tasks may be missing.",
   failed: "Some notes could not be read. Open this page again to retry.",
@@ -35,8 +35,9 @@ const stateWords = {
 /** Applies a change to a task. Returns false if it was not saved. */
 async function save({ audience, note, task }: TaskRow, change: TaskChange): Promise<boolean> {
   const result = await (await audience.space.tasks?.())?.change(note, task, change);
-  if (result === "gone") tell("This task was just edited or deleted, so nothing was changed.");
-  if (result === "refused") tell("This note is read-only on this device.");
+  if (result === "gone")
+    showNotice("This task was just edited or deleted, so nothing was changed.");
+  if (result === "refused") showNotice("This note is read-only on this device.");
   return result === "saved";
 }
 
@@ -71,7 +72,7 @@ export function TasksView(): ReactNode {
     const others = (all: readonly TaskRow[]): TaskRow[] => all.filter(({ key }) => key !== row.key);
     setTicked((all) => [...others(all), row]);
     if (!(await save(row, { isDone }))) setTicked(others);
-    else if (isDone && row.task.hasUnknownRule) tell(unknownRuleWarning);
+    else if (isDone && row.task.hasUnknownRule) showNotice(unknownRuleWarning);
   };
   const groups = Map.groupBy(rows.slice(0, countMax), ({ task }) => headingOf(task.due, nowMs));
   return (
@@ -92,7 +93,7 @@ export function TasksView(): ReactNode {
         </div>
       </header>
       <div className="tasks" data-state={state}>
-        <output className="text-caption">{isLate && stateWords[state]}</output>
+        <output className="text-caption">{isLate && stateMessages[state]}</output>
         {hasBlocked && (
           <p className="text-caption">Tasks in conversations hidden by blocking are not listed.</p>
         )}
@@ -112,7 +113,7 @@ export function TasksView(): ReactNode {
                   row={row}
                   roster={roster}
                   isDone={done.includes(row)}
-                  onTick={(isDone) => tick(row, isDone).catch(() => tell(failed))}
+                  onTick={(isDone) => tick(row, isDone).catch(() => showNotice(failed))}
                   onDate={() => setDated(row)}
                 />
               ))}

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import type { MemberId } from "@skein/shared/id/id.ts";
 import type { ChannelNews } from "../../runtime/api/chat.ts";
-import { mentionsInOrder, whereWords } from "./inbox.ts";
+import { mentionsInOrder, mentionLocationText } from "./inbox.ts";
 
 /** Of channels, each with the times of its mentions in its own order. */
 const timesInOrder = (...channels: readonly number[][]) =>
@@ -22,10 +22,10 @@ it("within a channel none stands above an earlier one, though a clock was set ba
 it("nobody is said to have written in themselves", () => {
   const other = (name: string) => ({ id: name as MemberId, name, called: name });
   const ofTwo = { kind: "direct", others: [other("Ben")], gone: [] } as const;
-  expect(whereWords("Ben", ofTwo)).toBe("to you");
-  expect(whereWords("Ben, Cleo", { ...ofTwo, others: [other("Ben"), other("Cleo")] })).toBe(
-    "in your conversation with Ben, Cleo",
-  );
-  expect(whereWords("Jam", { ...ofTwo, kind: "private" })).toBe("in Jam");
-  expect(whereWords("#general", undefined)).toBe("in #general");
+  expect(mentionLocationText("Ben", ofTwo)).toBe("to you");
+  expect(
+    mentionLocationText("Ben, Cleo", { ...ofTwo, others: [other("Ben"), other("Cleo")] }),
+  ).toBe("in your conversation with Ben, Cleo");
+  expect(mentionLocationText("Jam", { ...ofTwo, kind: "private" })).toBe("in Jam");
+  expect(mentionLocationText("#general", undefined)).toBe("in #general");
 });

@@ -23,7 +23,7 @@ export function mentionsInOrder(
  * Returns the text that follows the author's name. A one-to-one conversation is named after that
  * author, so it says "to you".
  */
-export function whereWords(
+export function mentionLocationText(
   name: string,
   conversation: Pick<ConversationRow, "kind" | "others" | "gone"> | undefined,
 ): string {
@@ -31,3 +31,6 @@ export function whereWords(
   const { others, gone } = conversation;
   return others.length + gone.length > 1 ? `in your conversation with ${name}` : "to you";
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { mentionLocationText as whereWords };

@@ -13,11 +13,11 @@ import type { Observable } from "../../platform/observable.ts";
  * messages. A message seen after a skipped mention is therefore held back until that mention has
  * been seen or is no longer unread.
  */
-export class Marking {
+export class ReadMarker {
   readonly #channel: OpenChannel;
   readonly #news: Observable<readonly ChannelNews[]>;
   /** The newest message that the user jumped to. */
-  #ledTo: Stamp | undefined;
+  #jumpedTo: Stamp | undefined;
   /**
    * The unread mentions at the time of the jump. They are saved because the Unread page searches
    * further back than other views.
@@ -52,7 +52,8 @@ export class Marking {
   ledTo(message: string): void {
     const stamp = stampOfName(message);
     if (stamp === undefined) return;
-    if (this.#ledTo === undefined || compareStamps(this.#ledTo, stamp) < 0) this.#ledTo = stamp;
+    if (this.#jumpedTo === undefined || compareStamps(this.#jumpedTo, stamp) < 0)
+      this.#jumpedTo = stamp;
     this.#mentionsThen = this.#mentions();
   }
 
@@ -68,20 +69,21 @@ export class Marking {
 
   #mark(): void {
     if (this.#held.size === 0) return;
-    const passed = this.#passed();
+    const skipped = this.#skippedMentions();
     for (const key of this.#held) {
       const id = stampOfName(this.#channel.nameOf(key) ?? "")?.id;
       // The message left the loaded range, and only loaded messages can be marked. Keep holding it,
       // because it will not be reported as seen again.
       if (id === undefined) continue;
-      if (passed.some((its) => its.id.replica === id.replica && its.id.seq <= id.seq)) continue;
+      if (skipped.some((mention) => mention.id.replica === id.replica && mention.id.seq <= id.seq))
+        continue;
       this.#held.delete(key);
       this.#channel.markRead(key);
     }
   }
 
-  #passed(): readonly Stamp[] {
-    const ledTo = this.#ledTo;
+  #skippedMentions(): readonly Stamp[] {
+    const ledTo = this.#jumpedTo;
     if (ledTo === undefined) return [];
     return this.#mentions()
       .flatMap(({ message }) => (this.#seen.has(message) ? [] : (stampOfName(message) ?? [])))
@@ -96,3 +98,6 @@ export class Marking {
     return [...new Map(all.map((mention) => [mention.message, mention])).values()];
   }
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { ReadMarker as Marking };

@@ -3,7 +3,7 @@ import { expect, it, onTestFinished, vi } from "vitest";
 import { page } from "vitest/browser";
 import { Cell } from "../../platform/observable.ts";
 import { quietKey } from "../../model/settings/notify-settings.ts";
-import { type Ways, WaysContext } from "../common/app-context.ts";
+import { type AppNavigation, AppNavigationContext } from "../common/app-context.ts";
 import { NotificationSettings } from "./notification-settings.tsx";
 
 it("keeps the beginning of quiet hours where their end is typed before the disk has answered", async () => {
@@ -17,9 +17,9 @@ it("keeps the beginning of quiet hours where their end is typed before the disk 
   const root = createRoot(document.body.appendChild(document.createElement("div")));
   onTestFinished(() => root.unmount());
   root.render(
-    <WaysContext value={{ app } as unknown as Ways}>
+    <AppNavigationContext value={{ app } as unknown as AppNavigation}>
       <NotificationSettings />
-    </WaysContext>,
+    </AppNavigationContext>,
   );
   await page.getByLabelText("From", { exact: true }).fill("21:30");
   await page.getByLabelText("to", { exact: true }).fill("06:15");

@@ -117,16 +117,16 @@ function usePermission() {
   const app = useApp();
   const [permission, setPermission] = useState<NotifyPermission | "asked">();
   useEffect(() => {
-    const look = () => {
+    const refresh = () => {
       app.notifyPermission(false).then(
         (now) =>
           setPermission((before) => (now === "default" && before === "asked" ? before : now)),
         () => setPermission("missing"),
       );
     };
-    look();
-    addEventListener("focus", look);
-    return () => removeEventListener("focus", look);
+    refresh();
+    addEventListener("focus", refresh);
+    return () => removeEventListener("focus", refresh);
   }, [app]);
   const ask = async () => {
     const answer = await app.notifyPermission(true);

@@ -7,11 +7,11 @@ import { Bell, X } from "lucide-react";
 import { oncePerDevice } from "../../platform/once.ts";
 import { deviceKey, deviceValue } from "../../model/settings/notify-settings.ts";
 import { Cell } from "../../platform/observable.ts";
-import { useWays } from "../common/app-context.ts";
+import { useAppNavigation } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { attention } from "../../ui/attention.ts";
 import { Button, IconButton } from "../../ui/button.tsx";
-import { tell } from "../../ui/notices.tsx";
+import { showNotice } from "../../ui/notices.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { BarLine } from "../common/bar-line.tsx";
 
@@ -20,7 +20,7 @@ const offering = oncePerDevice("skein.notify-offered");
 const offer = new Cell<"none" | "unseen" | "seen" | "over">("none");
 
 export function NotifyOffer() {
-  const { app, show } = useWays();
+  const { app, show } = useAppNavigation();
   const state = useObservable(offer);
   const isLooking = useObservable(attention);
   // Check again when the user returns, because they may have decided in another tab or in Settings.
@@ -43,7 +43,7 @@ export function NotifyOffer() {
     const me = app.me.get();
     const isOn = (await app.notifyPermission(true)) === "granted" && me !== undefined;
     if (isOn) await app.setSetting(deviceKey(me.device), deviceValue("text"));
-    tell(isOn ? "Notifications are on for this device." : "Notifications stay off.", {
+    showNotice(isOn ? "Notifications are on for this device." : "Notifications stay off.", {
       label: "Settings",
       run: () => show({ kind: "settings", section: "notifications" }),
     });

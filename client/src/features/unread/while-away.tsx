@@ -6,15 +6,15 @@ import { useEffect, type ReactNode } from "react";
 import { Hash, MessageSquare } from "lucide-react";
 import type { MemberId } from "@skein/shared/id/id.ts";
 import { threadInList } from "../common/between.ts";
-import { soughtMessage } from "../common/sought-message.ts";
+import { messageJumpRequest } from "../common/sought-message.ts";
 import type { ChannelNews } from "../../runtime/api/chat.ts";
-import { useSpace, useWays } from "../common/app-context.ts";
+import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { Avatar } from "../../ui/avatar.tsx";
 import { BareButton } from "../../ui/bare-button.tsx";
-import { counted, namesInWords } from "../../model/text/list-words.ts";
+import { counted, formatNames } from "../../model/text/list-words.ts";
 import { useNow, useObservable } from "../../ui/observable.ts";
-import { agoWords } from "../../ui/time-words.ts";
-import { mentionsInOrder, whereWords } from "./inbox.ts";
+import { formatTimeAgo } from "../../ui/time-words.ts";
+import { mentionsInOrder, mentionLocationText } from "./inbox.ts";
 import { mergeNews } from "./merge-news.ts";
 import "./while-away.css";
 
@@ -25,7 +25,7 @@ type Place = Pick<ChannelNews, "channel" | "conversation" | "note">;
 
 export function WhileAway() {
   const space = useSpace();
-  const { app } = useWays();
+  const { app } = useAppNavigation();
   const news = useObservable(space.news);
   const channels = useObservable(space.channels);
   const members = useObservable(space.members);
@@ -66,8 +66,10 @@ export function WhileAway() {
               >
                 <span className="text-aside">
                   <bdi className="away-name">{memberName(author, of)}</bdi>{" "}
-                  <bdi>{whereWords(channelName(of), of.note ? undefined : conversationOf(of))}</bdi>
-                  , {agoWords(atMs, nowMs)}
+                  <bdi>
+                    {mentionLocationText(channelName(of), of.note ? undefined : conversationOf(of))}
+                  </bdi>
+                  , {formatTimeAgo(atMs, nowMs)}
                 </span>
                 <bdi className="away-excerpt">{excerpt}</bdi>
               </Line>
@@ -101,9 +103,7 @@ export function WhileAway() {
               <bdi className="away-name">{channelName(each).replace(/^#/u, "")}</bdi>
               <span className="text-aside">
                 {amount(each)} {each.authors.length > 0 && "by "}
-                <bdi>
-                  {namesInWords(each.authors.map(({ member }) => memberName(member, each)))}
-                </bdi>
+                <bdi>{formatNames(each.authors.map(({ member }) => memberName(member, each)))}</bdi>
               </span>
             </Line>
           ))}
@@ -130,7 +130,7 @@ interface LineProps {
 function Line({ sign, of, message, children }: LineProps) {
   const { channel, conversation, note } = of;
   const space = useSpace();
-  const { go, setSide } = useWays();
+  const { go, setSide } = useAppNavigation();
   return (
     <li>
       <BareButton
@@ -141,7 +141,7 @@ function Line({ sign, of, message, children }: LineProps) {
             go({ kind: "note", space: conversation ?? space.tag, note });
             return setSide({ kind: "comments", note });
           }
-          if (message !== undefined) soughtMessage.set({ channel, message });
+          if (message !== undefined) messageJumpRequest.set({ channel, message });
           go({ kind: "channel", space: conversation ?? space.tag, channel });
         }}
       >

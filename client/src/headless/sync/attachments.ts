@@ -6,14 +6,14 @@ import {
   fileNameOf,
   nameOfObject,
 } from "@skein/shared/chat/file.ts";
-import { pieceBytes } from "@skein/shared/crypto/sealed-object.ts";
+import { objectChunkBytes } from "@skein/shared/crypto/sealed-object.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { Content } from "../../model/content/content.ts";
 import { fileNames, splitName } from "../../model/export/file-names.ts";
 import type { Found } from "../../model/export/surroundings.ts";
 import { pictureKind, previewPixelsMax } from "../../model/files/picture-kind.ts";
 import { nameOf } from "../../model/import/vault-map.ts";
-import type { bringer } from "../../runtime/api/bring-file.ts";
+import type { createFileDownloader } from "../../runtime/api/bring-file.ts";
 import { NoteFiles } from "../../runtime/files/note-files.ts";
 import { SkeinError } from "../../sdk/errors.ts";
 import { elementsIn } from "../../sdk/note-text.ts";
@@ -71,7 +71,7 @@ async function store({ space, disk, signal }: Context, path: string): Promise<At
   const [files, blob] = [await space.files(), await openAsBlob(disk.resolve(path))];
   // Node cannot scale a picture, but a small one can be its own preview.
   const picture =
-    blob.size <= pieceBytes
+    blob.size <= objectChunkBytes
       ? pictureKind(new Uint8Array(await blob.arrayBuffer()), previewPixelsMax)
       : undefined;
   const file = {
@@ -97,7 +97,7 @@ export async function download(
   context: Context,
   note: DocumentId,
   content: Content,
-  bring: ReturnType<typeof bringer>,
+  bring: ReturnType<typeof createFileDownloader>,
   linked: readonly string[] = [],
   directories?: ReadonlyMap<string, string>,
 ): Promise<boolean> {

@@ -57,19 +57,21 @@ export class NextText {
 
   #text(): string {
     const { base } = this.#record;
-    const news = differences(base?.spelling ?? new Map(), this.#shared);
+    const spellingChanges = differences(base?.spelling ?? new Map(), this.#shared);
     const own = base && this.#relinked(base.text);
-    if (own !== undefined && news.size === 0 && this.#isRight(own)) return own;
+    if (own !== undefined && spellingChanges.size === 0 && this.#isRight(own)) return own;
     const plain = this.#links.printByName(this.#content, this.#record, this.#named);
     const typed = base ? this.#spellingOf(base) : new Map<string, string>();
     // A passage that is still in the note keeps its spelling until another is shared for it.
     const present = base ? spellingOf(plain, plain) : typed;
-    const taken = new Map([...news].filter(([key, value]) => value || !present.has(key)));
+    const taken = new Map(
+      [...spellingChanges].filter(([key, value]) => value || !present.has(key)),
+    );
     const spelling = withChanges(typed, taken);
     const respelled = this.#relinked(spelled(plain, spelling));
     const isRight = this.#isRight(respelled);
-    if (isRight && (own === undefined || news.size > 0)) return respelled;
-    const patched = this.#patched(news.size > 0 ? respelled : (own ?? respelled));
+    if (isRight && (own === undefined || spellingChanges.size > 0)) return respelled;
+    const patched = this.#patched(spellingChanges.size > 0 ? respelled : (own ?? respelled));
     if (isRight && own !== undefined)
       return patched !== undefined && distance(own, patched) <= distance(own, respelled)
         ? patched

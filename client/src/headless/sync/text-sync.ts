@@ -6,7 +6,7 @@ import { nodesOf } from "../../model/export/space-file.ts";
 import type { Found } from "../../model/export/surroundings.ts";
 import { tagsInText } from "../../model/import/foreign-text.ts";
 import { parseFrontMatter } from "../../model/import/front-matter.ts";
-import { bringer } from "../../runtime/api/bring-file.ts";
+import { createFileDownloader } from "../../runtime/api/bring-file.ts";
 import { checkWritable } from "../../sdk/channels.ts";
 import { SkeinError } from "../../sdk/errors.ts";
 import { elementsIn, parseNote } from "../../sdk/note-text.ts";
@@ -41,7 +41,7 @@ type Finish = () => void | Promise<void>;
 export class TextSync {
   readonly #context: Context;
   #links: FolderLinks;
-  #bring = bringer();
+  #bring = createFileDownloader();
   /** Notes with displaced files. */
   readonly #displaced = new Set<DocumentId>();
 
@@ -122,7 +122,7 @@ export class TextSync {
   async sync(ids: readonly DocumentId[]): Promise<void> {
     const context = this.#context;
     const { records, disk } = context;
-    this.#bring = bringer(context.patienceMs);
+    this.#bring = createFileDownloader(context.patienceMs);
     for (const batch of batchesOf(ids, batchSize, context)) {
       const pushed: Pushed[] = [];
       for (const record of batch.flatMap((id) => records.get(id) ?? [])) {

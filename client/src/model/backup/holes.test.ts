@@ -3,7 +3,7 @@ import { replicaId, spaceTag } from "@skein/shared/id/id.ts";
 import { DamagedEntries } from "@skein/shared/log/damage.ts";
 import { MemoryLogStore } from "@skein/shared/log/memory-store.ts";
 import { TestLog } from "@skein/shared/log/test-log.contract.ts";
-import { isWholeOrMended } from "./holes.ts";
+import { isIntactOrRepaired } from "./holes.ts";
 
 afterEach(() => vi.useRealTimers());
 
@@ -20,7 +20,7 @@ it("has a hole mended that lies behind one which nobody can mend", async () => {
     return read(tag, replica, seq, 1);
   };
   const asked = new Set<number>();
-  const isWhole = isWholeOrMended(store, space, {
+  const isWhole = isIntactOrRepaired(store, space, {
     isAlone: () => true,
     mend(_space, _log, seq) {
       asked.add(seq);

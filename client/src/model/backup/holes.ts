@@ -9,17 +9,17 @@ import { lastSeq } from "@skein/shared/log/entry.ts";
 import type { LogStore } from "@skein/shared/log/store.ts";
 
 type Logs = Pick<LogStore, "heads" | "read">;
-type Stretch = Pick<DamagedEntries, "replica" | "first" | "last">;
+type SeqRange = Pick<DamagedEntries, "replica" | "first" | "last">;
 
 /** The interface to the leader tab, which performs repairs. */
-export interface Mender {
+export interface LogRepairer {
   /** Asks the leader to fetch the unreadable entries at this position again. */
   mend(space: SpaceTag, log: ReplicaId, seq: number): void;
   isAlone(space: SpaceTag): boolean;
 }
 
 const readBytes = 1_048_576;
-const lookEveryMs = 250;
+const pollMs = 250;
 /**
  * How long to wait without progress. An unresponsive peer gets ten seconds before another is asked
  * (sync/questions.ts).
@@ -32,20 +32,20 @@ const waitMsMax = 15_000;
 const waitAloneMsMax = 2_000;
 
 /** Whether all logs of the space are readable. Waits for repairs as long as they make progress. */
-export async function isWholeOrMended(
+export async function isIntactOrRepaired(
   logs: Logs,
   space: SpaceTag,
-  mender: Mender,
+  repairer: LogRepairer,
 ): Promise<boolean> {
   const heads = await logs.heads(space);
   const all = heads.map(({ replica, from, to }) => ({ replica, first: from, last: to }));
   let holes = await holesIn(logs, space, all);
   for (let waitedMs = 0; holes.length > 0;) {
-    if (waitedMs >= (mender.isAlone(space) ? waitAloneMsMax : waitMsMax)) return false;
-    for (const { replica, first } of holes) mender.mend(space, replica, first);
-    await new Promise((done) => setTimeout(done, lookEveryMs));
+    if (waitedMs >= (repairer.isAlone(space) ? waitAloneMsMax : waitMsMax)) return false;
+    for (const { replica, first } of holes) repairer.mend(space, replica, first);
+    await new Promise((done) => setTimeout(done, pollMs));
     const left = await holesIn(logs, space, holes);
-    waitedMs = entriesIn(left) < entriesIn(holes) ? 0 : waitedMs + lookEveryMs;
+    waitedMs = entriesIn(left) < entriesIn(holes) ? 0 : waitedMs + pollMs;
     holes = left;
   }
   return true;
@@ -55,9 +55,9 @@ export async function isWholeOrMended(
  * Returns the unreadable ranges. Adjacent ones are merged, because a log is repaired from the front
  * and each range is requested repeatedly.
  */
-async function holesIn(logs: Logs, space: SpaceTag, stretches: readonly Stretch[]) {
-  const holes: Stretch[] = [];
-  for (const { replica, first, last } of stretches) {
+async function holesIn(logs: Logs, space: SpaceTag, ranges: readonly SeqRange[]) {
+  const holes: SeqRange[] = [];
+  for (const { replica, first, last } of ranges) {
     for (let seq = first; seq <= last;) {
       try {
         seq = await readOn(logs, space, replica, seq);
@@ -84,5 +84,8 @@ async function readOn(logs: Logs, space: SpaceTag, replica: ReplicaId, seq: numb
   return head !== undefined && head.from > seq ? head.from : Number.POSITIVE_INFINITY;
 }
 
-const entriesIn = (stretches: readonly Stretch[]): number =>
-  stretches.reduce((sum, { first, last }) => sum + last - first + 1, 0);
+const entriesIn = (ranges: readonly SeqRange[]): number =>
+  ranges.reduce((sum, { first, last }) => sum + last - first + 1, 0);
+
+/** @public Former names, for programs written against earlier releases. */
+export { type LogRepairer as Mender, isIntactOrRepaired as isWholeOrMended };

@@ -26,7 +26,7 @@ const version = 1;
 const saltBytes = 16;
 const headBytes = magic.length + 1 + 4 + 1 + 1 + saltBytes;
 const label = "skein/backup/1";
-const pieceBytesMax = 0x1000_0000;
+const chunkBytesMax = 0x1000_0000;
 const nothing = new Uint8Array(0);
 
 export type SealedFault = "no backup" | "newer version" | "wrong passphrase" | "damaged";
@@ -98,7 +98,7 @@ export async function* openSealedFile(
   let at = headBytes;
   for (let count = 0; ; count++) {
     const length = new Reader(await bytesAt(file, at, 4)).u32();
-    if (length > pieceBytesMax) throw new CannotOpen("damaged");
+    if (length > chunkBytesMax) throw new CannotOpen("damaged");
     const sealed = await bytesAt(file, at + 4, length);
     at += 4 + length;
     const plain = await suite.open(key, nonceOf(count, false), sealed, nothing);
@@ -114,14 +114,14 @@ function readHead(head: Uint8Array): { readonly cost: Cost } {
   if (magic.some((byte, at) => byte !== begins[at])) throw new CannotOpen("no backup");
   if (reader.u8() !== version) throw new CannotOpen("newer version");
   const cost: Cost = { memoryKib: reader.u32(), passes: reader.u8(), lanes: reader.u8() };
-  const isFair =
+  const isValid =
     cost.memoryKib <= costMax.memoryKib &&
     cost.passes <= costMax.passes &&
     cost.lanes <= costMax.lanes &&
     cost.passes > 0 &&
     cost.lanes > 0 &&
     cost.memoryKib >= 8 * cost.lanes;
-  if (!isFair) throw new CannotOpen("damaged");
+  if (!isValid) throw new CannotOpen("damaged");
   return { cost };
 }
 

@@ -21,7 +21,7 @@ export type Inline =
 export const everybody = "channel";
 
 /** Whether a mention addresses the member named `mine`, ignoring case. */
-export const calls = (mentioned: string, mine: string | undefined): boolean =>
+export const isMentionOf = (mentioned: string, mine: string | undefined): boolean =>
   mentioned === everybody || mentioned.toLowerCase() === mine?.toLowerCase();
 
 /** Matches where markup may begin. A run of delimiters is matched whole. */
@@ -275,7 +275,7 @@ function readMention(text: string, at: number, names: readonly string[]): Read |
   // An email address can begin in a script without spaces.
   const joining = /\p{L}$/u.test(before) ? "_." : "_";
   let read: Read | undefined;
-  let here = lettersOf(names);
+  let here = trieOf(names);
   let end = at + 1;
   while (end < text.length) {
     const letter = String.fromCodePoint(text.codePointAt(end) ?? 0);
@@ -296,18 +296,18 @@ function readMention(text: string, at: number, names: readonly string[]): Read |
  * A trie of names, since a message may contain thousands of `@` in a space with thousands of
  * members.
  */
-interface Letters {
-  readonly next: Map<string, Letters>;
+interface NameTrie {
+  readonly next: Map<string, NameTrie>;
   /** The name that ends at this node. */
   name?: string;
 }
 
-const lettersByNames = new WeakMap<readonly string[], Letters>();
+const triesByNames = new WeakMap<readonly string[], NameTrie>();
 
-function lettersOf(names: readonly string[]): Letters {
-  const known = lettersByNames.get(names);
+function trieOf(names: readonly string[]): NameTrie {
+  const known = triesByNames.get(names);
   if (known !== undefined) return known;
-  const first: Letters = { next: new Map() };
+  const first: NameTrie = { next: new Map() };
   for (const name of [everybody, ...names]) {
     let here = first;
     for (const letter of name) {
@@ -318,6 +318,9 @@ function lettersOf(names: readonly string[]): Letters {
     }
     here.name ??= name;
   }
-  lettersByNames.set(names, first);
+  triesByNames.set(names, first);
   return first;
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { isMentionOf as calls };

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { Inline } from "./inlines.ts";
-import { type Block, blocksOf, mentionsIn, plainWords } from "./markdown.ts";
+import { type Block, blocksOf, mentionsIn, messagePlainText } from "./markdown.ts";
 
 /** Tokens as text that shows what they are. */
 const shownInline = (inline: Inline): string => {
@@ -161,7 +161,7 @@ describe("Markdown in messages", () => {
 
   it("links that are put together to look like an address say where they lead", () => {
     const text = "[bank](https://evil.example/1)**[.example](https://evil.example/2)**";
-    expect(plainWords(text)).toBe("bank.example (evil.example)");
+    expect(messagePlainText(text)).toBe("bank.example (evil.example)");
   });
 
   it("is never nested deeper than can be drawn", () => {
@@ -174,7 +174,7 @@ describe("Markdown in messages", () => {
       ["list", 2, "yes", "too"],
       ["list", 5, "no"],
     ]);
-    expect(plainWords("3. Oktober passt")).toBe("3. Oktober passt");
+    expect(messagePlainText("3. Oktober passt")).toBe("3. Oktober passt");
   });
 
   it.each([
@@ -183,7 +183,7 @@ describe("Markdown in messages", () => {
     ["addresses that are none, and nothing else", "www.%/".repeat(2_700)],
     ["a host without end", `${"www.a-".repeat(2_700)}%`],
   ])("is read in a moment: %s", (_, text) => {
-    expect(plainWords(text)).toBe(text);
+    expect(messagePlainText(text)).toBe(text);
   });
 
   it("has blocks", () => {
@@ -199,7 +199,7 @@ describe("Markdown in messages", () => {
     ]);
     expect(read("```\nopen")).toEqual([["code", "", "open"]]);
     expect(read("```not one\n- ")).toEqual([["paragraph", "```not one\n- "]]);
-    expect(plainWords(text)).toBe("Look: const a = **1**; said twice one, two 3. three end");
+    expect(messagePlainText(text)).toBe("Look: const a = **1**; said twice one, two 3. three end");
   });
 
   it("tells who is mentioned, wherever that is but in code", () => {

@@ -132,24 +132,27 @@ function leavesOf(text: string, names: readonly string[]): Inline[] {
 }
 
 /** Returns the message as one line of plain text, for quotes and previews. */
-export function plainWords(text: string): string {
-  const wordsOf = (inlines: readonly Inline[]): string =>
+export function messagePlainText(text: string): string {
+  const textOf = (inlines: readonly Inline[]): string =>
     inlines
       .map((inline) => {
         if (inline.kind === "mention") return `@${inline.name}`;
-        return "content" in inline ? wordsOf(inline.content) : inline.text;
+        return "content" in inline ? textOf(inline.content) : inline.text;
       })
       .join("");
   return blocksOf(text, [])
     .map((block) => {
       if (block.kind === "code") return block.text;
-      if (block.kind !== "list") return wordsOf(block.content);
+      if (block.kind !== "list") return textOf(block.content);
       const { start, items } = block;
-      if (start === undefined) return items.map(wordsOf).join(", ");
+      if (start === undefined) return items.map(textOf).join(", ");
       // Keep the numbers, because a line that begins with a date also parses as a list.
-      return items.map((item, at) => `${start + at}. ${wordsOf(item)}`).join(" ");
+      return items.map((item, at) => `${start + at}. ${textOf(item)}`).join(" ");
     })
     .join(" ")
     .replaceAll(/\s+/gu, " ")
     .trim();
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { messagePlainText as plainWords };

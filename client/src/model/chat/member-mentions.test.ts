@@ -4,7 +4,7 @@ import { splitTrailer, withTrailer } from "@skein/shared/chat/mention-trailer.ts
 import { draftPost } from "@skein/shared/chat/post.ts";
 import type { MemberId } from "@skein/shared/id/id.ts";
 import { forwardedText } from "./forwarded.ts";
-import { blocksOf, mentionsIn, plainWords } from "./markdown.ts";
+import { blocksOf, mentionsIn, messagePlainText } from "./markdown.ts";
 import { alerted, bindMentions, editableText, resolveMentions } from "./member-mentions.ts";
 import { Roster, type RosterMember } from "./roster.ts";
 
@@ -77,7 +77,7 @@ it("reads the same to a parser that does not know the trailer", () => {
     const stored = bind(typed, people("Ben"));
     expect(stored).not.toBe(typed);
     expect(stored.trim()).toBe(typed);
-    expect(plainWords(stored)).toBe(plainWords(typed));
+    expect(messagePlainText(stored)).toBe(messagePlainText(typed));
     expect(mentionsIn(stored, ["Ben"])).toEqual(["Ben"]);
     expect(JSON.stringify(blocksOf(stored, []))).not.toContain("%EF");
   }

@@ -8,7 +8,7 @@ import {
 import type { MemberId } from "@skein/shared/id/id.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 import { isForwarded } from "./forwarded.ts";
-import { calls, everybody, namesAfterAt, slotName } from "./inlines.ts";
+import { isMentionOf, everybody, namesAfterAt, slotName } from "./inlines.ts";
 import { mentionsIn } from "./markdown.ts";
 import type { Roster, RosterMember } from "./roster.ts";
 
@@ -135,5 +135,5 @@ export function alerted(
   const unbound = mentionsIn(withSlots(text, mentions), names);
   return ({ id, name }) =>
     mentions.some(({ members }) => members.includes(id)) ||
-    unbound.some((each) => calls(each, name));
+    unbound.some((each) => isMentionOf(each, name));
 }

@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
-import { type Notified, notificationWords } from "./notification-words.ts";
+import { type Notified, notificationText } from "./notification-words.ts";
 
 const said = (author: string, text: string, namesMe = false) => ({ author, text, namesMe });
 const about = (messages: Notified["messages"], more: Partial<Notified> = {}) =>
-  notificationWords({
+  notificationText({
     ...{ channel: "general", space: undefined, showsText: true },
     ...{ messages, count: messages.length, isMore: false },
     ...more,

@@ -3,8 +3,8 @@
  * screen. So it contains only the author, the place, and one line of the newest message if the user
  * allows that.
  */
-import { counted, namesInWords } from "../text/list-words.ts";
-import { plainWords } from "./markdown.ts";
+import { counted, formatNames } from "../text/list-words.ts";
+import { messagePlainText } from "./markdown.ts";
 
 export interface Notified {
   /** Undefined while the channel's name is unknown. */
@@ -32,12 +32,12 @@ export interface Notified {
 /** The length limit in UTF-16 units. Systems show two or three lines. */
 const unitsMax = 160;
 
-export function notificationWords(about: Notified): {
+export function notificationText(about: Notified): {
   readonly title: string;
   readonly body: string;
 } {
   const { messages, count, isMore, showsText } = about;
-  const place = placeWords(about);
+  const place = describePlace(about);
   const isOfTwo = about.isDirect === true && about.isGroup !== true;
   const newest = messages.at(-1);
   const author = newest?.author || "Somebody";
@@ -51,7 +51,7 @@ export function notificationWords(about: Notified): {
     ? `More than ${count.toLocaleString("en-GB")} messages`
     : counted(count, "message");
   const names = [...new Set(messages.map((message) => message.author || "Somebody"))];
-  const body = text === "" ? namesInWords(names) : `${author}: ${text}`;
+  const body = text === "" ? formatNames(names) : `${author}: ${text}`;
   if (isOfTwo) return { title: `${many} from ${about.channel}`, body };
   const mention = messages.findLast(({ namesMe }) => namesMe);
   if (mention === undefined) return { title: `${many} in ${place}`, body };
@@ -59,7 +59,7 @@ export function notificationWords(about: Notified): {
   return { title: `${who} mentioned you in ${place} (${many.toLowerCase()})`, body };
 }
 
-function placeWords({ channel, note, space, isDirect }: Notified): string {
+function describePlace({ channel, note, space, isDirect }: Notified): string {
   if (isDirect === true) return `your conversation with ${channel}`;
   const named = channel === undefined ? "a new channel" : `#${channel}`;
   const place = note === undefined ? named : `comments on ${note}`;
@@ -67,6 +67,9 @@ function placeWords({ channel, note, space, isDirect }: Notified): string {
 }
 
 function lineOf(text: string): string {
-  const words = plainWords(text.slice(0, 4 * unitsMax).toWellFormed());
+  const words = messagePlainText(text.slice(0, 4 * unitsMax).toWellFormed());
   return words.length <= unitsMax ? words : `${words.slice(0, unitsMax).replace(/\p{Cs}$/u, "")}…`;
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { notificationText as notificationWords };

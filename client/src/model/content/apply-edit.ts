@@ -4,7 +4,7 @@ import {
   Element,
   isLine,
   keyOf,
-  lettersIn,
+  textOfRuns,
   normalized,
   type Piece,
   sliced,
@@ -105,7 +105,7 @@ function withLineEnd(original: Content, copy: Content, edited: Content): Content
     line.map(outline).join("").split(" ").at(-1);
   if (!(last instanceof Text) || !lastWord(copy)?.trim() || lastWord(copy) !== lastWord(edited))
     return edited;
-  const text = lettersIn(last.runs);
+  const text = textOfRuns(last.runs);
   if (!text.endsWith(" ")) return edited;
   return normalized([...edited, new Text(sliced(last.runs, text.trimEnd().length, Infinity))]);
 }

@@ -25,13 +25,13 @@ export function mergeBroken(base: Content, mine: Content, theirs: Content): Cont
 /** Whether any word was removed from one line and added to another. */
 function isBroken(base: Content, side: Content): boolean {
   const places = placesOf(base, side);
-  const come = side.map(wordsIn);
+  const added = side.map(wordsIn);
   const gone = new Set<string>();
   for (const [index, piece] of base.entries()) {
-    const now = come[places[index] ?? -1];
+    const now = added[places[index] ?? -1];
     for (const word of wordsIn(piece)) if (now?.delete(word) !== true) gone.add(word);
   }
-  return come.some((words) => [...words].some((word) => gone.has(word)));
+  return added.some((words) => [...words].some((word) => gone.has(word)));
 }
 
 function asOneLine(content: Content): Content | undefined {

@@ -117,7 +117,7 @@ export function normalized(pieces: Iterable<Piece>): Content {
   return content;
 }
 
-export const lettersIn = (runs: readonly Run[]): string => runs.map(({ text }) => text).join("");
+export const textOfRuns = (runs: readonly Run[]): string => runs.map(({ text }) => text).join("");
 
 /** Returns the runs between two offsets, in UTF-16 units. */
 export function sliced(runs: readonly Run[], from: number, to: number): Run[] {
@@ -170,3 +170,6 @@ function canonical(value: unknown, depth = 0): string {
   }
   return typeof value === "bigint" ? `${value}n` : (JSON.stringify(value) ?? "null");
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { textOfRuns as lettersIn };

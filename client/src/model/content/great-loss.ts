@@ -7,7 +7,7 @@
 import {
   type Content,
   Element,
-  lettersIn,
+  textOfRuns,
   type Piece,
   plainText,
   sizeOf,
@@ -18,7 +18,7 @@ import {
 const sizeMin = 100;
 
 /** Whether the deletion in the copy looks unintended. */
-export function isGreatLoss(before: Content, now: Content): boolean {
+export function isMassDeletion(before: Content, now: Content): boolean {
   if (now.every(({ isBlank }) => isBlank)) return sizeOf(before) >= sizeMin;
   return (
     oftenLacked.some((name) => {
@@ -39,7 +39,7 @@ function isWithoutMarked(before: Content, now: Content, names: readonly string[]
   const marked = textsIn(before).filter(isMarked);
   if (marked.length === 0 || textsIn(now).some(isMarked)) return false;
   const left = plainText(now);
-  return !marked.some(({ runs }) => left.includes(lettersIn(runs)));
+  return !marked.some(({ runs }) => left.includes(textOfRuns(runs)));
 }
 
 const textsIn = (content: Content): readonly Text[] =>
@@ -67,3 +67,6 @@ const countOf = (content: Content, isMeant: (piece: Piece) => boolean): number =
       (piece instanceof Element ? countOf(piece.children, isMeant) : 0),
     0,
   );
+
+/** @public Former names, for programs written against earlier releases. */
+export { isMassDeletion as isGreatLoss };

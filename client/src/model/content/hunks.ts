@@ -34,7 +34,7 @@ export function hunksOf(base: readonly Comparable[], side: readonly Comparable[]
     }
     if (from < to || at < last) hunks.push({ from, to, at, until: last });
   };
-  for (const [here, there] of stayed(base, side)) {
+  for (const [here, there] of commonItems(base, side)) {
     replaced(here, there);
     [from, at] = [here + 1, there + 1];
   }
@@ -46,7 +46,7 @@ export function hunksOf(base: readonly Comparable[], side: readonly Comparable[]
 const editsMax = 1_000;
 
 /** Returns the index pairs of the longest common subsequence of non-blank items. */
-function stayed(
+function commonItems(
   base: readonly Comparable[],
   side: readonly Comparable[],
 ): readonly (readonly [number, number])[] {

@@ -7,7 +7,7 @@ import {
   type Content,
   Element,
   isEqual,
-  lettersIn,
+  textOfRuns,
   normalized,
   type Run,
   sliced,
@@ -50,7 +50,7 @@ export function mergeLine(base: Content, mine: Content, theirs: Content): Conten
       others.slice(other?.at, other?.until ?? 0),
     ];
     const isSame = ours !== undefined && ours.to > at && ours.to === other?.to;
-    const letters = isSame ? mergeLetters(words.slice(at, ours.to), written, read) : undefined;
+    const letters = isSame ? mergeChars(words.slice(at, ours.to), written, read) : undefined;
     for (const word of letters ?? together(written, read)) merged.push(word);
     const word = words[at];
     if (word === undefined || here.isGone(at) || there.isGone(at)) continue;
@@ -180,7 +180,7 @@ const isChanged = (start: LineStart, now: Element | undefined): boolean =>
  * Merges words into which both sides inserted characters. Returns undefined if either deleted or
  * replaced any.
  */
-function mergeLetters(
+function mergeChars(
   base: readonly Word[],
   mine: readonly Word[],
   theirs: readonly Word[],
@@ -192,8 +192,8 @@ function mergeLetters(
   // Digits from both would make a number that nobody wrote.
   if ([mine, theirs].every((words) => words.some(({ key }) => /^\p{N}/u.test(key))))
     return undefined;
-  const here = typedInto(lettersIn(before), lettersIn(own));
-  const there = typedInto(lettersIn(before), lettersIn(others));
+  const here = typedInto(textOfRuns(before), textOfRuns(own));
+  const there = typedInto(textOfRuns(before), textOfRuns(others));
   if (here === undefined || there === undefined) return undefined;
   // Apply their insertion to my version. At the same position, mine comes first.
   const at = there.at + (here.at <= there.at ? here.length : 0);
@@ -202,7 +202,7 @@ function mergeLetters(
     ...sliced(others, there.at, there.at + there.length),
     ...sliced(own, at, Infinity),
   ];
-  return [{ key: lettersIn(runs), isBlank: false, runs }];
+  return [{ key: textOfRuns(runs), isBlank: false, runs }];
 }
 
 /** Returns the single insertion that turns `before` into `after`, if there is one. */

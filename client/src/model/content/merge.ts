@@ -20,30 +20,30 @@ export function merge(base: Content, mine: Content, theirs: Content): Content {
 function mergeBlocks(base: Content, mine: Content, theirs: Content): Content {
   if ([base, mine, theirs].some(isLine)) return mergeLine(base, mine, theirs);
   const [own, others] = [hunksOf(base, mine), hunksOf(base, theirs)];
-  const [here, there] = [new Cut(mine, own), new Cut(theirs, others)];
+  const [here, there] = [new SideSlicer(mine, own), new SideSlicer(theirs, others)];
   const merged: Content[] = [];
-  for (const { from, to } of stretchesOf([...own, ...others])) {
+  for (const { from, to } of changedRanges([...own, ...others])) {
     here.unchangedTo(from);
     merged.push(there.unchangedTo(from));
-    merged.push(mergeStretch(base.slice(from, to), here.changedTo(to), there.changedTo(to)));
+    merged.push(mergeRange(base.slice(from, to), here.changedTo(to), there.changedTo(to)));
   }
   merged.push(there.unchangedTo(base.length));
   return merged.flat();
 }
 
 /** Returns the ranges of the base that either side changed. */
-function stretchesOf(hunks: readonly Hunk[]): readonly { readonly from: number; to: number }[] {
-  const stretches: { readonly from: number; to: number }[] = [];
+function changedRanges(hunks: readonly Hunk[]): readonly { readonly from: number; to: number }[] {
+  const ranges: { readonly from: number; to: number }[] = [];
   for (const { from, to } of hunks.toSorted((a, b) => a.from - b.from)) {
-    const last = stretches.at(-1);
+    const last = ranges.at(-1);
     if (last !== undefined && from <= last.to) last.to = Math.max(last.to, to);
-    else stretches.push({ from, to });
+    else ranges.push({ from, to });
   }
-  return stretches;
+  return ranges;
 }
 
 /** Slices one side's content at positions of the base, which must be given in ascending order. */
-class Cut {
+class SideSlicer {
   readonly #content: Content;
   readonly #hunks: readonly Hunk[];
   #next = 0;
@@ -70,7 +70,7 @@ class Cut {
   }
 }
 
-function mergeStretch(base: Content, mine: Content, theirs: Content): Content {
+function mergeRange(base: Content, mine: Content, theirs: Content): Content {
   if (isSame(base, mine) || isSame(mine, theirs)) return theirs;
   if (isSame(base, theirs)) return mine;
   return mergeBroken(base, mine, theirs) ?? mergePieces(base, mine, theirs);
@@ -109,7 +109,7 @@ class Version {
   readonly #side: Content;
   /** The new index of each piece of the base, ascending. Undefined if it was deleted. */
   readonly #places: readonly (number | undefined)[];
-  #told = 0;
+  #consumed = 0;
 
   constructor(base: Content, side: Content) {
     this.#side = side;
@@ -128,8 +128,8 @@ class Version {
   addedBefore(index: number): Content {
     const place = index < this.#places.length ? this.#places[index] : this.#side.length;
     if (place === undefined) return [];
-    const added = this.#side.slice(this.#told, place);
-    this.#told = place + 1;
+    const added = this.#side.slice(this.#consumed, place);
+    this.#consumed = place + 1;
     return added;
   }
 }

@@ -5,7 +5,7 @@
  */
 import { getSchema } from "@tiptap/core";
 import type { AttributeSpec, NodeType } from "@tiptap/pm/model";
-import { isTaken } from "../note/attributes.ts";
+import { isAllowedAttribute } from "../note/attributes.ts";
 import { noteKit } from "../note/note-kit.ts";
 import {
   type Attributes,
@@ -36,7 +36,7 @@ interface Known {
 /** Keeps no invalid piece, and tries to find a place for everything inside it. */
 const everything: Known = { has: () => false, isHidden: () => true };
 
-export class NoteForm {
+export class NoteSchemaFilter {
   /** The elements known to be valid as they are. */
   readonly #fit = new WeakSet<Element>();
 
@@ -64,7 +64,7 @@ export class NoteForm {
     return content.flatMap((piece) => {
       if (keys.has(piece.key) || !isKnown(piece)) return [piece];
       const allowed = this.#children(schema.topNodeType, [piece], everything) ?? [];
-      return lettersOf(allowed) === lettersOf([piece]) ? allowed : [piece];
+      return textWithoutBreaks(allowed) === textWithoutBreaks([piece]) ? allowed : [piece];
     });
   }
 
@@ -87,7 +87,7 @@ export class NoteForm {
       return true;
     };
     /** A list item must begin with a paragraph, which may have been deleted. */
-    const putBehindParagraph = (piece: Piece | undefined): boolean => {
+    const putAfterParagraph = (piece: Piece | undefined): boolean => {
       const type = typeOf(piece);
       const hasPlace = piece && type && match.matchType(paragraph)?.matchType(type);
       return hasPlace ? put(new Element(paragraph.name, {}, [])) && put(piece) : false;
@@ -106,7 +106,7 @@ export class NoteForm {
         isEnough = true;
       } else if (!isPut && child instanceof Element) {
         if (isLine(child.children)) put(this.#element(paragraphOf(child), note));
-        else if (!putBehindParagraph(piece)) unwrap(child);
+        else if (!putAfterParagraph(piece)) unwrap(child);
       }
     }
     if (!match.validEnd && !isEnough) return undefined;
@@ -145,7 +145,7 @@ export class NoteForm {
 
 const paragraphOf = ({ children }: Element): Element => new Element(paragraph.name, {}, children);
 
-const lettersOf = (content: Content): string => plainText(content).replaceAll("\n", "");
+const textWithoutBreaks = (content: Content): string => plainText(content).replaceAll("\n", "");
 
 /** Returns the keys of all pieces that are not inside an unknown element. */
 const shownKeysIn = (content: Content): string[] =>
@@ -178,7 +178,10 @@ function known(values: unknown, specs: Readonly<Record<string, AttributeSpec>> =
   if (typeof values !== "object" || values === null) return {};
   return Object.fromEntries(
     Object.entries(values).filter(
-      ([name, value]) => Object.hasOwn(specs, name) && isTaken(name, value, specs),
+      ([name, value]) => Object.hasOwn(specs, name) && isAllowedAttribute(name, value, specs),
     ),
   );
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { NoteSchemaFilter as NoteForm };

@@ -6,10 +6,10 @@
  * An update lists what its author deleted. Anything else that it removes was unseen.
  */
 import * as Y from "yjs";
-import { type Content, Element, keysIn, lettersIn, type Run, sliced, textOf } from "./content.ts";
+import { type Content, Element, keysIn, textOfRuns, type Run, sliced, textOf } from "./content.ts";
 import { merge } from "./merge.ts";
 
-export class Unread {
+export class UnseenTextRescue {
   readonly #doc: Y.Doc;
   /** The update that is about to be applied. */
   #update: ReturnType<typeof Y.decodeUpdate> | undefined;
@@ -86,8 +86,8 @@ const partsMax = 200;
 function without(content: Content, words: readonly string[], there: ReadonlySet<string>): Content {
   const left = new Map<string, number>();
   for (const word of words) left.set(word, (left.get(word) ?? 0) + 1);
-  const rest = cutOut(content, there, (letters) =>
-    Array.from(letters.matchAll(/\S+/gu)).flatMap(({ 0: word, index }) => {
+  const rest = cutOut(content, there, (chars) =>
+    Array.from(chars.matchAll(/\S+/gu)).flatMap(({ 0: word, index }) => {
       const count = left.get(word) ?? 0;
       if (count > 0) left.set(word, count - 1);
       return count > 0 ? [{ from: index, to: index + word.length }] : [];
@@ -96,9 +96,9 @@ function without(content: Content, words: readonly string[], there: ReadonlySet<
   // What remains are characters that were typed into an existing word.
   const parts = [...left].flatMap(([word, count]) => (count > 0 ? [word] : []));
   const few = new Set(parts.slice(0, partsMax));
-  return cutOut(rest, there, (letters) =>
+  return cutOut(rest, there, (chars) =>
     [...few].flatMap((part) => {
-      const from = letters.indexOf(part);
+      const from = chars.indexOf(part);
       if (from !== -1) few.delete(part);
       return from === -1 ? [] : [{ from, to: from + part.length }];
     }),
@@ -113,7 +113,7 @@ interface Range {
 function cutOut(
   content: Content,
   there: ReadonlySet<string>,
-  rangesIn: (letters: string) => readonly Range[],
+  rangesIn: (chars: string) => readonly Range[],
 ): Content {
   return content.flatMap((piece) => {
     if (there.has(piece.key)) return [piece];
@@ -123,7 +123,7 @@ function cutOut(
     }
     let at = 0;
     const kept: Run[] = [];
-    const ranges = rangesIn(lettersIn(piece.runs)).toSorted((a, b) => a.from - b.from);
+    const ranges = rangesIn(textOfRuns(piece.runs)).toSorted((a, b) => a.from - b.from);
     for (const { from, to } of [...ranges, { from: Infinity, to: Infinity }]) {
       kept.push(...sliced(piece.runs, at, from));
       at = Math.max(at, to);
@@ -131,3 +131,6 @@ function cutOut(
     return textOf(kept) ?? [];
   });
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { UnseenTextRescue as Unread };

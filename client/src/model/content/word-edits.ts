@@ -44,7 +44,7 @@ const unitsOf = (text: string): readonly Word[] =>
 /** Stays within `before[start, end)`, which no other edit touches. */
 function withSpace(hunk: Hunk, before: string, now: string, start: number, end: number): Hunk {
   const { from, to, at, until } = hunk;
-  const [gone, come] = [before.slice(from, to), now.slice(at, until)];
+  const [gone, added] = [before.slice(from, to), now.slice(at, until)];
   const [left, right] = [before.slice(start, from), before.slice(to, end)];
   const widened = (back: number, on: number): Hunk => ({
     from: from - back,
@@ -52,13 +52,13 @@ function withSpace(hunk: Hunk, before: string, now: string, start: number, end: 
     at: at - back,
     until: until + on,
   });
-  if (gone === "" || come === "") {
-    if (!left.endsWith(" ") || !(gone + come).endsWith(" ")) return hunk;
+  if (gone === "" || added === "") {
+    if (!left.endsWith(" ") || !(gone + added).endsWith(" ")) return hunk;
     // An edit to either neighbour can delete the first space, so a word added there brings its own
     // on both sides.
     return widened(1, gone === "" && before.search(/\s/u) === from - 1 ? 0 : -1);
   }
-  if (!value.test(gone) || !value.test(come) || /^\s/u.test(come)) return hunk;
+  if (!value.test(gone) || !value.test(added) || /^\s/u.test(added)) return hunk;
   const leading = /\s[\p{P}\p{S}]{0,3}$/u.exec(left)?.[0];
   if (leading !== undefined) return widened(leading.length, 0);
   const trailing = /^[\p{P}\p{S}]{0,3}(?:\s|$)/u.exec(right)?.[0];

@@ -1,5 +1,5 @@
 /** Splits text into words for diffing, and finds the common prefix and suffix of two texts. */
-import { lettersIn, type Run } from "./content.ts";
+import { textOfRuns, type Run } from "./content.ts";
 
 export interface Word {
   readonly key: string;
@@ -33,7 +33,7 @@ export const wordsOf = (text: string): readonly Word[] =>
 export function markedWordsOf(runs: readonly Run[]): readonly (Word & { readonly runs: Run[] })[] {
   // The current run, and how much of it has been consumed.
   let [at, from] = [0, 0];
-  return wordsOf(lettersIn(runs)).map((word) => {
+  return wordsOf(textOfRuns(runs)).map((word) => {
     const own: Run[] = [];
     for (let left = word.key.length; left > 0;) {
       const { text, marks } = runs[at] ?? { text: word.key, marks: {} };

@@ -1,6 +1,6 @@
 /** Updates text in a Yjs document with minimal character edits. */
 import type * as Y from "yjs";
-import { type Attributes, isEqual, lettersIn, type Run, sliced, Text } from "./content.ts";
+import { type Attributes, isEqual, textOfRuns, type Run, sliced, Text } from "./content.ts";
 import { type Hunk, hunksOf } from "./hunks.ts";
 import { lacksSpace, startsOf, wordEdits } from "./word-edits.ts";
 import { inCommon, wordsOf } from "./words.ts";
@@ -14,17 +14,17 @@ export function writeText(
   now: Text,
   wholeWords = false,
 ): void {
-  const old = lettersIn(before.runs);
+  const old = textOfRuns(before.runs);
   // The padding below must outlast a second pass.
-  if (wholeWords && old === `${lettersIn(now.runs)} ` && now.runs.length > 0 && endsLine(types))
+  if (wholeWords && old === `${textOfRuns(now.runs)} ` && now.runs.length > 0 && endsLine(types))
     return writeText(types, before, new Text([...now.runs, space]), wholeWords);
-  const edits = (wholeWords ? wordEdits : editsOf)(old, lettersIn(now.runs));
+  const edits = (wholeWords ? wordEdits : editsOf)(old, textOfRuns(now.runs));
   const remove = (from: number, to: number): void =>
     within(types, from, to, (type, start, length) => type.delete(start, length));
   const last = edits.at(-1);
   // A space at the end of a line is invisible, and separates two replacements of the whole line.
   const isPadded =
-    wholeWords && last && endsLine(types) && lacksSpace(last, old, lettersIn(now.runs));
+    wholeWords && last && endsLine(types) && lacksSpace(last, old, textOfRuns(now.runs));
   // Work backwards, so that earlier offsets stay valid.
   for (const { from, to, at, until } of edits.toReversed()) {
     // A new word goes inside the old one, so that concurrent text before and after it keeps its side.
@@ -39,10 +39,10 @@ export function writeText(
     remove(from, inside);
   }
   let [from, at] = [0, 0];
-  const { length } = lettersIn(now.runs);
+  const { length } = textOfRuns(now.runs);
   for (const edit of [...edits, { from: Infinity, to: 0, at: length, until: 0 }]) {
     const stayed = sliced(before.runs, from, edit.from);
-    for (const [count, was, is] of besides(stayed, sliced(now.runs, at, edit.at))) {
+    for (const [count, was, is] of markSpans(stayed, sliced(now.runs, at, edit.at))) {
       const changed = changesOf(was, is);
       if (Object.keys(changed).length > 0) {
         within(types, at, at + count, (type, start, part) => type.format(start, part, changed));
@@ -69,11 +69,11 @@ export function changesOf(before: Attributes, now: Attributes): Record<string, u
 /** Returns the character ranges to replace. */
 function editsOf(before: string, now: string): readonly Hunk[] {
   const { start, end } = inCommon(before, now);
-  const [gone, come] = [
+  const [gone, added] = [
     before.slice(start, before.length - end),
     now.slice(start, now.length - end),
   ];
-  const [words, others] = [wordsOf(gone), wordsOf(come)];
+  const [words, others] = [wordsOf(gone), wordsOf(added)];
   const [here, there] = [startsOf(words, start), startsOf(others, start)];
   return hunksOf(words, others).map((hunk) => {
     const [from = 0, to = 0] = [here[hunk.from], here[hunk.to]];
@@ -87,7 +87,7 @@ function editsOf(before: string, now: string): readonly Hunk[] {
 }
 
 /** For two texts with the same characters, yields the ranges in which neither's marks change. */
-function* besides(
+function* markSpans(
   a: readonly Run[],
   b: readonly Run[],
 ): Generator<readonly [length: number, a: Attributes, b: Attributes]> {

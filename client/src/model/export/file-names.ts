@@ -12,7 +12,7 @@ export function fileNames(): (title: string, folder?: string, ending?: string) =
       .replaceAll(/\s+/gu, " ")
       .replaceAll(/^[. ]+|[. ]+$/gu, "");
     const short = Array.from(plain)
-      .slice(0, nameLettersMax)
+      .slice(0, nameCharsMax)
       .join("")
       .replace(/[. ]+$/u, "");
     const base = short === "" ? "Untitled" : short.replace(windowsDevice, "$&_");
@@ -32,7 +32,7 @@ const windowsDevice = /^(?:con|conin\$|conout\$|prn|aux|nul|(?:com|lpt)[\d¹²³
 /**
  * A character takes up to four bytes, and a name may have 255 including its number and extension.
  */
-const nameLettersMax = 56;
+const nameCharsMax = 56;
 
 /** Splits "photo.png" into its stem and extension. */
 export function splitName(name: string): readonly [title: string, ending: string] {

@@ -137,7 +137,7 @@ class Writer {
   }
 
   #htmlBlock(html: string): Piece {
-    const paragraph = (text: string) => this.#wrapped("paragraph", [this.#words(text)]);
+    const paragraph = (text: string) => this.#wrapped("paragraph", [this.#inline(text)]);
     const leaf = (type: string, content: string, info = ""): Piece => {
       const open = Object.assign(this.#newToken(type, 0), { content, info });
       return { open, inside: [], close: undefined };
@@ -166,7 +166,7 @@ class Writer {
     }
     line.content = line.content.slice(begin.length);
     const inside = line.content === "" ? piece.inside.slice(1) : piece.inside;
-    const head = title.trim() === "" ? [] : [this.#wrapped("paragraph", [this.#words(title)])];
+    const head = title.trim() === "" ? [] : [this.#wrapped("paragraph", [this.#inline(title)])];
     const blocks = [...head, ...this.blocks(inside)];
     // A space after the marker means that the first paragraph is the title.
     const marker = head.length > 0 ? `${named} ` : named;
@@ -268,20 +268,20 @@ class Writer {
 
   #cell({ tag, inside }: Cell): Piece {
     const blocks = this.blocks(inside);
-    const content = blocks.length > 0 ? blocks : [this.#wrapped("paragraph", [this.#words("")])];
+    const content = blocks.length > 0 ? blocks : [this.#wrapped("paragraph", [this.#inline("")])];
     return this.#wrapped(tag.name, content, tag.attributes);
   }
 
   #details(summary: string, inside: readonly Piece[]): Piece {
-    const words = this.#words("");
-    words.open.children = titleTokens(summary, this.#newToken);
+    const inline = this.#inline("");
+    inline.open.children = titleTokens(summary, this.#newToken);
     return this.#wrapped("details", [
-      this.#wrapped("summary", [words]),
+      this.#wrapped("summary", [inline]),
       this.#wrapped("details_content", this.blocks(inside)),
     ]);
   }
 
-  #words(content: string): Piece {
+  #inline(content: string): Piece {
     const open = this.#newToken("inline", 0);
     open.content = content;
     open.children = [];

@@ -6,7 +6,7 @@ import type { NewToken } from "./markdown-blocks.ts";
 
 const isFile = ({ type }: Token): boolean => type === "file";
 
-export function besideLines(tokens: readonly Token[], newToken: NewToken): Token[] {
+export function hoistFiles(tokens: readonly Token[], newToken: NewToken): Token[] {
   const written: Token[] = [];
   /** Files from a block that cannot be split, such as a heading. They are placed after it. */
   let held: Token[] = [];
@@ -25,7 +25,7 @@ export function besideLines(tokens: readonly Token[], newToken: NewToken): Token
       written.pop();
       // A list item must begin with a paragraph, even an empty one.
       const isFirstOfItem = tokens[at - 2]?.type.endsWith("item_open") === true;
-      written.push(...parted(children, isFirstOfItem, newToken));
+      written.push(...splitAroundFiles(children, isFirstOfItem, newToken));
       // Skip the closing token of the split paragraph.
       at++;
       continue;
@@ -69,7 +69,11 @@ function closersAt(tokens: readonly Token[], from: number): number {
 }
 
 /** Returns paragraphs and files in order, dropping paragraphs without text. */
-function parted(children: readonly Token[], beginsWithLine: boolean, newToken: NewToken): Token[] {
+function splitAroundFiles(
+  children: readonly Token[],
+  beginsWithLine: boolean,
+  newToken: NewToken,
+): Token[] {
   const parts: Token[] = [];
   let line: Token[] = [];
   const end = (isKept: boolean) => {
@@ -104,3 +108,6 @@ function trimmed(line: readonly Token[]): Token[] {
 
 const nameOf = ({ meta }: Token, newToken: NewToken): Token =>
   Object.assign(newToken("text", 0), { content: ` ${(meta as { readonly name: string }).name}` });
+
+/** @public Former names, for programs written against earlier releases. */
+export { hoistFiles as besideLines };

@@ -4,7 +4,7 @@
  */
 import type { Mark, Node } from "@tiptap/pm/model";
 import MarkdownIt, { type Token } from "markdown-it";
-import { letterColours, markerColours, plainMarker } from "../note/colour-marks.ts";
+import { textColours, markerColours, plainMarker } from "../note/colour-marks.ts";
 import { isLinkAddress } from "../note/links.ts";
 import type { NewToken } from "./markdown-blocks.ts";
 import { isScriptAddress } from "./active-content.ts";
@@ -25,10 +25,8 @@ export const markerTag = (color: unknown): string =>
 /**
  * Returns the tag for a text colour, or undefined for a colour that only another editor supports.
  */
-export const lettersTag = (color: unknown): string | undefined =>
-  typeof color === "string" && letterColours.has(color)
-    ? `<span style="color:${color}">`
-    : undefined;
+export const textColourTag = (color: unknown): string | undefined =>
+  typeof color === "string" && textColours.has(color) ? `<span style="color:${color}">` : undefined;
 
 export const htmlRemark = (html: string): string =>
   html.startsWith("<!--") ? commentRemark : "has HTML that Skein does not display";
@@ -116,7 +114,7 @@ function markOf(name: string, written: string): HtmlMark | undefined {
   if (name === "mark") {
     return { type: "marker", color: markerColours.has(color) ? color : plainMarker };
   }
-  return letterColours.has(color) ? { type: "letters", color } : undefined;
+  return textColours.has(color) ? { type: "letters", color } : undefined;
 }
 
 /** The tags for marks in a toggle's summary, where Markdown is not parsed. */
@@ -154,8 +152,8 @@ function tagsOf({ type: { name }, attrs }: Mark): readonly [begin: string, end: 
     return [`<a href="${address.replaceAll("<", "%3C").replaceAll(">", "%3E")}">`, "</a>"];
   }
   if (name === "highlight") return [markerTag(attrs["color"]), "</mark>"];
-  const letters = name === "textStyle" ? lettersTag(attrs["color"]) : undefined;
-  if (letters !== undefined) return [letters, "</span>"];
+  const colourTag = name === "textStyle" ? textColourTag(attrs["color"]) : undefined;
+  if (colourTag !== undefined) return [colourTag, "</span>"];
   const tag = titleTags.get(name);
   return tag === undefined ? ["", ""] : [`<${tag}>`, `</${tag}>`];
 }
@@ -218,3 +216,6 @@ function marked(
 
 const unescaped = (html: string): string =>
   html.replaceAll("&quot;", '"').replaceAll("&lt;", "<").replaceAll("&amp;", "&");
+
+/** @public Former names, for programs written against earlier releases. */
+export { textColourTag as lettersTag };

@@ -62,7 +62,7 @@ export class LinkReader {
     const anchor = anchorOf(href);
     const found = this.#surroundings?.find(href, false);
     if (found?.kind === "file") {
-      const shown = percent ? { alt, width: Number(percent) } : pictureWords(alt, false);
+      const shown = percent ? { alt, width: Number(percent) } : parseImageLabel(alt, false);
       return [this.#file(found, { ...shown, anchor, caption: title ?? "" }, true)];
     }
     if (found !== undefined) return [this.#wikiNode(found, anchor, alt, true)];
@@ -85,7 +85,7 @@ export class LinkReader {
     if (found === undefined) return this.#token("source", written);
     const [anchor, isEmbed] = [heading || null, written.startsWith("!")];
     if (found.kind === "file") {
-      const shown = isEmbed ? pictureWords(words, true) : { caption: words };
+      const shown = isEmbed ? parseImageLabel(words, true) : { caption: words };
       return this.#file(found, { ...shown, anchor }, isEmbed);
     }
     // An alias, or the title in another case, is part of the sentence.
@@ -145,7 +145,7 @@ function destination(href: string, title: string | null): string {
 const linePx = 700;
 
 /** Parses `Bees|300` into alt text and width. Inside `[[ ]]` the width may appear alone. */
-function pictureWords(
+function parseImageLabel(
   words: string,
   isName: boolean,
 ): Pick<FileAttributes, "alt"> & Partial<FileAttributes> {

@@ -18,12 +18,12 @@ export interface CellAttributes {
 
 export function cellTag(name: CellName, attributes: Attrs): string {
   const { colspan, rowspan, align } = attributes as CellAttributes;
-  const said = [
+  const written = [
     ...(colspan > 1 ? [` colspan="${colspan}"`] : []),
     ...(rowspan > 1 ? [` rowspan="${rowspan}"`] : []),
     ...(align ? [` align="${align}"`] : []),
   ];
-  return `<${name}${said.join("")}>`;
+  return `<${name}${written.join("")}>`;
 }
 
 export type TableTag =
@@ -39,10 +39,10 @@ const onlyTags = new RegExp(`^(?:${tag}\\s*)+$`, "u");
 export function tableTags(html: string): readonly TableTag[] | undefined {
   if (!onlyTags.test(html)) return undefined;
   return [...html.matchAll(/<(\/?)(tr|t[hd])([^>]*)>/gu)].flatMap(
-    ([, end, name, said = ""]): readonly TableTag[] => {
+    ([, end, name, written = ""]): readonly TableTag[] => {
       if (name === "tr") return end === "" ? [{ kind: "row" }] : [];
       if (end !== "") return [{ kind: "end of cell" }];
-      const valueOf = (key: string) => said.split(` ${key}="`)[1]?.split('"')[0];
+      const valueOf = (key: string) => written.split(` ${key}="`)[1]?.split('"')[0];
       const attributes = {
         colspan: Number(valueOf("colspan") ?? 1),
         rowspan: Number(valueOf("rowspan") ?? 1),
@@ -96,8 +96,8 @@ export function gridsAsLines(
     let row: string[] = [];
     for (const { type, content, children } of table) {
       const isWords = ["inline", "fence", "code_block", "source_block"].includes(type);
-      const said = content || (children ?? []).map((child) => child.content).join("");
-      if (isWords) row.push(said.trim().replaceAll("\n", " "));
+      const written = content || (children ?? []).map((child) => child.content).join("");
+      if (isWords) row.push(written.trim().replaceAll("\n", " "));
       if (type !== "tr_close" || row.length === 0) continue;
       const words = newToken("inline", 0);
       words.content = row.join(" | ");

@@ -7,7 +7,7 @@ import { LinkReader } from "./markdown-links.ts";
 import type { Surroundings } from "./surroundings.ts";
 import type { WikiLink } from "./wiki-links.ts";
 
-export function noteWords(
+export function noteInlineTokens(
   given: readonly Token[],
   newToken: NewToken,
   surroundings?: Surroundings,
@@ -70,3 +70,6 @@ function inOneLine(text: string): string {
   const between = others.map((each) => each.trim()).filter((each) => each !== "");
   return [first.trimEnd(), ...between, last.trimStart()].join(" ");
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { noteInlineTokens as noteWords };

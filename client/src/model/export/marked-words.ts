@@ -12,7 +12,7 @@ type Rule = Parameters<ParserInline["ruler"]["before"]>[2];
  * Applies only to imported files, which have `surroundings`. In other text, `==` may be a
  * comparison.
  */
-export const readMarkedWords: Rule = (state, silent) => {
+export const readHighlight: Rule = (state, silent) => {
   if ((state.env as Environment).surroundings === undefined) return false;
   const { pos: begin, posMax } = state;
   form.lastIndex = begin;
@@ -30,3 +30,6 @@ export const readMarkedWords: Rule = (state, silent) => {
   state.pos = end + sign.length;
   return true;
 };
+
+/** @public Former names, for programs written against earlier releases. */
+export { readHighlight as readMarkedWords };

@@ -25,8 +25,8 @@ export function channelMarkdown(
     if (today !== day) parts.push(markdownOf([heading(level + 1, today)]));
     day = today;
     const head = headOf(message, answers === undefined ? undefined : messages[answers]);
-    const said = text === "" ? [] : blocksOf(withLineFeeds(text), names).map(nodeOf);
-    parts.push(markdownOf([heading(level + 2, head), ...said]), ...files.map(fileMarkdown));
+    const body = text === "" ? [] : blocksOf(withLineFeeds(text), names).map(nodeOf);
+    parts.push(markdownOf([heading(level + 2, head), ...body]), ...files.map(fileMarkdown));
     const given = reactions.map(({ emoji, by }) => `${emoji} ${by.join(", ")}`).join(" · ");
     if (given !== "") parts.push(markdownOf([heading(level + 3, given)]));
   }
@@ -34,16 +34,16 @@ export function channelMarkdown(
 }
 
 /** How much of a parent message a reply quotes: enough to find it. */
-const quotedLettersMax = 40;
+const quotedCharsMax = 40;
 
-function headOf({ at, author, edited, pinned }: SavedMessage, question?: SavedMessage): string {
+function headOf({ at, author, edited, pinned }: SavedMessage, parent?: SavedMessage): string {
   const time = at.slice("2026-12-23T".length, "2026-12-23T14:05".length);
   const head = `${author || "Somebody"}, ${time}${edited ? " (edited)" : ""}${pinned ? " (pinned)" : ""}`;
-  if (question === undefined) return head;
-  const letters = Array.from(question.text || (question.files?.[0]?.name ?? ""));
-  const more = letters.length > quotedLettersMax ? "…" : "";
-  const quoted = `${letters.slice(0, quotedLettersMax).join("")}${more}`;
-  return `${head}, in answer to ${question.author || "somebody"}: “${quoted}”`;
+  if (parent === undefined) return head;
+  const chars = Array.from(parent.text || (parent.files?.[0]?.name ?? ""));
+  const more = chars.length > quotedCharsMax ? "…" : "";
+  const quoted = `${chars.slice(0, quotedCharsMax).join("")}${more}`;
+  return `${head}, in answer to ${parent.author || "somebody"}: “${quoted}”`;
 }
 
 /** Encodes a path within the export for use in a Markdown link. */

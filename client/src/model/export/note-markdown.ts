@@ -10,11 +10,11 @@ import {
   type MarkdownSerializerState,
 } from "prosemirror-markdown";
 import { type Content, Element, isLine, normalized, type Run, Text } from "../content/content.ts";
-import { NoteForm } from "../content/note-form.ts";
+import { NoteSchemaFilter } from "../content/note-form.ts";
 import { isLinkAddress } from "../note/links.ts";
 import type { FileAttributes } from "../note/note-file.ts";
 import { noteKit } from "../note/note-kit.ts";
-import { emptyLine, lettersTag, markerTag, titleHtml } from "./markdown-html.ts";
+import { emptyLine, textColourTag, markerTag, titleHtml } from "./markdown-html.ts";
 import { cellTag } from "./markdown-table.ts";
 import { nodesOf, type SavedNode } from "./space-file.ts";
 import { stringOf } from "../note/source-syntax.ts";
@@ -35,7 +35,7 @@ const Raw = NodeExtension.create({
   addAttributes: () => ({ source: { default: "" }, isBlock: { default: false } }),
 });
 const writingSchema = getSchema([...noteKit, Raw]);
-const form = new NoteForm();
+const form = new NoteSchemaFilter();
 
 type WriteNode = (typeof defaultMarkdownSerializer.nodes)[string];
 
@@ -214,8 +214,8 @@ function isOfLines({ attrs, children }: Node): boolean {
  * it.
  */
 const htmlTable: WriteNode = (state, node) => {
-  const writeLine = (words: string) => {
-    state.write(words);
+  const writeLine = (writeText: string) => {
+    state.write(writeText);
     state.ensureNewLine();
   };
   writeLine("<table>");
@@ -271,7 +271,7 @@ const details: WriteNode = (state, node) => {
 
 const file: WriteNode = (state, node) => {
   const { file: address, name, alt, caption, width, pictureWidth } = node.attrs as FileAttributes;
-  const said = caption === "" ? "" : ` "${state.esc(caption).replaceAll('"', '\\"')}"`;
+  const titlePart = caption === "" ? "" : ` "${state.esc(caption).replaceAll('"', '\\"')}"`;
   const isPicture = pictureWidth > 0 || node.attrs["syntax"] === "embed";
   // The width goes in the URL fragment, which other programs ignore. The attribute is untrusted, so
   // it is checked.
@@ -279,7 +279,7 @@ const file: WriteNode = (state, node) => {
   const place = isDrawn
     ? `${address}#width=${width}`
     : address + encodeAnchor(stringOf(node.attrs["anchor"]));
-  state.write(`${isPicture ? "!" : ""}[${state.esc(alt || name)}](${place}${said})`);
+  state.write(`${isPicture ? "!" : ""}[${state.esc(alt || name)}](${place}${titlePart})`);
   state.closeBlock(node);
 };
 
@@ -328,7 +328,7 @@ const blockMark =
  * Escapes block syntax after a line break too. prosemirror-markdown only does so on a block's first
  * line.
  */
-const words: WriteNode = (state, node, parent, index) => {
+const writeText: WriteNode = (state, node, parent, index) => {
   const { text = "" } = node;
   state.options.escapeExtraCharacters = escapesDollars(parent) ? escapedWithDollars : escaped;
   const beginsLine = parent.maybeChild(index - 1)?.type.name === "hardBreak";
@@ -337,7 +337,7 @@ const words: WriteNode = (state, node, parent, index) => {
   const end = text.endsWith("\\!") && parent.maybeChild(index + 1) !== null ? "!" : "";
   if (lead === "" && end === "") {
     const hasBrackets = /^.*\[.*$/u.test(text) && node.marks.length === 0;
-    return (hasBrackets ? bracketedWords : known(nodes, "text"))(state, node, parent, index);
+    return (hasBrackets ? writeBracketedText : known(nodes, "text"))(state, node, parent, index);
   }
   const isSpace = lead.trim() === "";
   state.write(isSpace ? spelled(lead) : `${lead.slice(0, -1)}\\${lead.slice(-1)}`);
@@ -346,7 +346,7 @@ const words: WriteNode = (state, node, parent, index) => {
 };
 
 /** Brackets that cannot be read as a link, a footnote or a task stay as they are, as in `[due:: tomorrow]`. */
-const bracketedWords: WriteNode = (state, { text = "" }, parent, index) => {
+const writeBracketedText: WriteNode = (state, { text = "" }, parent, index) => {
   const { atBlockStart, options } = internals(state);
   const edge = (at: number): string =>
     (parent.maybeChild(at)?.type.name ?? "hardBreak") === "hardBreak" ? "\n" : "[";
@@ -381,7 +381,7 @@ const serializer: MarkdownSerializer = new MarkdownSerializer(
     hardBreak,
     footnote,
     raw,
-    text: words,
+    text: writeText,
     bulletList: bullets,
     taskList: bullets,
     paragraph,
@@ -407,8 +407,8 @@ const serializer: MarkdownSerializer = new MarkdownSerializer(
     subscript: { open: "<sub>", close: "</sub>" },
     highlight: { open: (_, { attrs }) => markerTag(attrs["color"]), close: "</mark>" },
     textStyle: {
-      open: (_, { attrs }) => lettersTag(attrs["color"]) ?? "",
-      close: (_, { attrs }) => (lettersTag(attrs["color"]) === undefined ? "" : "</span>"),
+      open: (_, { attrs }) => textColourTag(attrs["color"]) ?? "",
+      close: (_, { attrs }) => (textColourTag(attrs["color"]) === undefined ? "" : "</span>"),
     },
   },
   { escapeExtraCharacters: escaped, hardBreakNodeName: "hardBreak" },

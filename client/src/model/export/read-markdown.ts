@@ -9,9 +9,9 @@ import MarkdownIt, { type Token } from "markdown-it";
 import { MarkdownParser } from "prosemirror-markdown";
 import { noteKit } from "../note/note-kit.ts";
 import { type NewToken, noteBlocks } from "./markdown-blocks.ts";
-import { noteWords } from "./markdown-words.ts";
-import { besideLines, keepSentences } from "./markdown-files.ts";
-import { readMarkedWords } from "./marked-words.ts";
+import { noteInlineTokens } from "./markdown-words.ts";
+import { hoistFiles, keepSentences } from "./markdown-files.ts";
+import { readHighlight } from "./marked-words.ts";
 import { emptyLine } from "./markdown-html.ts";
 import { type CellAttributes, gridsAsLines } from "./markdown-table.ts";
 import type { Environment, Surroundings } from "./surroundings.ts";
@@ -43,21 +43,21 @@ tokenizer.core.ruler.after("block", "blocks of a note", (state) => {
   );
 });
 tokenizer.inline.ruler.before("link", "names of notes", readWikiLink);
-tokenizer.inline.ruler.before("link", "marked words", readMarkedWords);
+tokenizer.inline.ruler.before("link", "marked words", readHighlight);
 tokenizer.core.ruler.push("words of a note", (state) => {
   const newToken: NewToken = (type, nesting) => new state.Token(type, "", nesting);
   const { surroundings } = state.env as Environment;
   for (const [at, token] of state.tokens.entries()) {
     if (token.children === null) continue;
     const isEmpty = token.content === emptyLine;
-    token.children = isEmpty ? [] : noteWords(token.children, newToken, surroundings);
+    token.children = isEmpty ? [] : noteInlineTokens(token.children, newToken, surroundings);
     if (state.tokens[at - 1]?.type !== "heading_open") continue;
     // A heading is exported on one line.
     for (const child of token.children) if (child.type === "line_break") child.type = "softbreak";
   }
   if (surroundings?.keepsSentences)
     for (const token of state.tokens) keepSentences(token, newToken);
-  if (surroundings !== undefined) state.tokens = besideLines(state.tokens, newToken);
+  if (surroundings !== undefined) state.tokens = hoistFiles(state.tokens, newToken);
 });
 
 const metaOf = ({ meta }: Token) => meta as Record<string, unknown>;

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { plainName, transferWords } from "./file-words.ts";
+import { plainName, describeTransfer } from "./file-words.ts";
 
 it("a name reads as it is written", () => {
   expect(plainName("photo\u202egpj.exe")).toBe("photogpj.exe");
@@ -10,6 +10,6 @@ it("a name reads as it is written", () => {
 
 it("says how far a file has come", () => {
   const transfer = { way: "in", bytes: 999_999, size: 4_000_000, stands: undefined } as const;
-  expect(transferWords(transfer)).toBe("Downloading, 24 % of 4.0 MB");
-  expect(transferWords({ ...transfer, way: "out", size: 0 })).toBe("Sending, 0 % of 0 bytes");
+  expect(describeTransfer(transfer)).toBe("Downloading, 24 % of 4.0 MB");
+  expect(describeTransfer({ ...transfer, way: "out", size: 0 })).toBe("Sending, 0 % of 0 bytes");
 });

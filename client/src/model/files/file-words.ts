@@ -1,14 +1,14 @@
 /** Status messages for file transfers that are running or stalled. */
-import type { Standstill, Transfer } from "@skein/shared/device/file-transfers.ts";
-import { bytesInWords } from "../text/list-words.ts";
+import type { StallReason, Transfer } from "@skein/shared/device/file-transfers.ts";
+import { formatBytes } from "../text/list-words.ts";
 
-export function transferWords({ way, bytes, size, stands }: Transfer): string {
-  if (stands !== undefined) return standstillWords(stands, way);
+export function describeTransfer({ way, bytes, size, stands }: Transfer): string {
+  if (stands !== undefined) return describeStall(stands, way);
   const share = size === 0 ? 0 : Math.floor((100 * bytes) / size);
-  return `${way === "out" ? "Sending" : "Downloading"}, ${share} % of ${bytesInWords(size)}`;
+  return `${way === "out" ? "Sending" : "Downloading"}, ${share} % of ${formatBytes(size)}`;
 }
 
-export function standstillWords(stands: Standstill, way: Transfer["way"]): string {
+export function describeStall(stands: StallReason, way: Transfer["way"]): string {
   switch (stands) {
     case "offline":
       return way === "out"
@@ -35,3 +35,6 @@ const controls = /[\p{Cc}\p{Bidi_Control}]/gu;
 
 /** Removes control and bidirectional characters, which could make a file name look like another. */
 export const plainName = (name: string): string => name.replaceAll(controls, "") || "File";
+
+/** @public Former names, for programs written against earlier releases. */
+export { describeTransfer as transferWords, describeStall as standstillWords };

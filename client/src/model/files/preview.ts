@@ -1,7 +1,7 @@
 /**
  * A thumbnail, created by the sending device. It is all that other devices download automatically.
  */
-import { pieceBytes } from "@skein/shared/crypto/sealed-object.ts";
+import { objectChunkBytes } from "@skein/shared/crypto/sealed-object.ts";
 import { headBytes, pictureKind } from "./picture-kind.ts";
 import { drawSvg } from "./svg.ts";
 
@@ -42,16 +42,16 @@ export async function previewOf(file: Blob): Promise<DrawnPreview | undefined> {
   // JPEG encodes several times faster than WebP, but has no transparency.
   const types = isOpaque(context) ? ["image/jpeg", "image/webp"] : ["image/webp", "image/jpeg"];
   for (const type of types) {
-    if (type === "image/jpeg") layOnPaper(context);
+    if (type === "image/jpeg") addWhiteBackground(context);
     // A browser that cannot encode a type falls back to PNG, which is large.
     const bytes = await canvas.convertToBlob({ type, quality });
-    if (bytes.size <= pieceBytes && bytes.type === type) return { bytes, width, height };
+    if (bytes.size <= objectChunkBytes && bytes.type === type) return { bytes, width, height };
   }
   return undefined;
 }
 
 /** Adds a white background. Transparent areas would otherwise turn black and hide dark lines. */
-function layOnPaper(context: OffscreenCanvasRenderingContext2D): void {
+function addWhiteBackground(context: OffscreenCanvasRenderingContext2D): void {
   context.globalCompositeOperation = "destination-over";
   context.fillStyle = "white";
   context.fillRect(0, 0, context.canvas.width, context.canvas.height);

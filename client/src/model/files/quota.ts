@@ -1,6 +1,6 @@
 /** Describes a relay's quotas and expiry policy to members. */
 import type { Quota, StorageUsage } from "@skein/shared/protocol/relay-storage.ts";
-import { bytesInWords, counted } from "../text/list-words.ts";
+import { formatBytes, counted } from "../text/list-words.ts";
 
 /** Highest first. A dismissed warning returns at the next level. */
 const warningPercents = [95, 80];
@@ -17,8 +17,8 @@ export const warningLevel = (quota: Quota): number | undefined =>
 
 export const quotaText = (quota: Quota): string =>
   quota.maxBytes === null
-    ? `${bytesInWords(quota.usedBytes)}, no limit`
-    : `${bytesInWords(quota.usedBytes)} of ${bytesInWords(quota.maxBytes)} (${percentUsed(quota)}%)`;
+    ? `${formatBytes(quota.usedBytes)}, no limit`
+    : `${formatBytes(quota.usedBytes)} of ${formatBytes(quota.maxBytes)} (${percentUsed(quota)}%)`;
 
 export function policyText({ idleSpaceDays, idleFileDays }: StorageUsage): string {
   const rule = (days: number | null, what: string): string[] =>

@@ -6,13 +6,13 @@
  * observed.
  */
 import * as Y from "yjs";
-import type { MovedLetters } from "@skein/shared/device/version-rows.ts";
+import type { MovedTextRange } from "@skein/shared/device/version-rows.ts";
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 
 /** A number of consecutive characters, and the client id of their author. */
 export type Written = readonly [count: number, client: number];
 
-interface Letters {
+interface TextSpan {
   readonly client: number;
   readonly clock: number;
   readonly text: string;
@@ -22,7 +22,7 @@ interface Letters {
  * The shortest insertion that counts as restored text. Nobody types this many characters at once,
  * and pasting exactly the deleted text is rare.
  */
-const backMin = 8;
+const restoredCharsMin = 8;
 /** How many recently deleted ranges are remembered. */
 const goneMax = 200;
 
@@ -30,13 +30,13 @@ const goneMax = 200;
 const depthMax = 60;
 
 export class Authorship {
-  readonly #moved = new Map<number, MovedLetters[]>();
+  readonly #moved = new Map<number, MovedTextRange[]>();
   /** Recently deleted text that may be restored, newest first. */
-  #gone: readonly (readonly Letters[])[] = [];
+  #gone: readonly (readonly TextSpan[])[] = [];
   readonly #undo: () => void;
 
   /** Starts observing `doc`. `moved` holds the moves recorded earlier. */
-  constructor(doc: Y.Doc, moved: readonly MovedLetters[]) {
+  constructor(doc: Y.Doc, moved: readonly MovedTextRange[]) {
     for (const each of moved) this.#learn(each);
     const follow = (transaction: Y.Transaction) => this.#follow(transaction);
     doc.on("afterTransaction", follow);
@@ -50,7 +50,7 @@ export class Authorship {
   /** Returns the authors of all characters, in reading order. */
   of(fragment: Y.XmlFragment): readonly Written[] {
     const written: [number, number][] = [];
-    for (const { client, clock, text } of lettersIn(fragment)) {
+    for (const { client, clock, text } of spansIn(fragment)) {
       for (const [count, from] of this.#authors(client, clock, text.length)) {
         const last = written.at(-1);
         if (last?.[1] === from) last[0] += count;
@@ -61,8 +61,8 @@ export class Authorship {
   }
 
   /** Returns the move records to store, for the characters that still exist. */
-  movedIn(fragment: Y.XmlFragment): readonly MovedLetters[] {
-    return [...lettersIn(fragment)].flatMap(({ client, clock, text }) => {
+  movedIn(fragment: Y.XmlFragment): readonly MovedTextRange[] {
+    return [...spansIn(fragment)].flatMap(({ client, clock, text }) => {
       let at = clock;
       return this.#authors(client, clock, text.length).flatMap(([length, from]) => {
         const moved = { client, clock: at, length, from };
@@ -72,7 +72,7 @@ export class Authorship {
     });
   }
 
-  #learn(moved: MovedLetters): void {
+  #learn(moved: MovedTextRange): void {
     getOrInsert(this.#moved, moved.client, () => []).push(moved);
   }
 
@@ -95,12 +95,12 @@ export class Authorship {
   }
 
   #follow(transaction: Y.Transaction): void {
-    const taken = transaction.deleteSet.clients.size === 0 ? [] : takenBy(transaction);
-    for (const letters of putBy(transaction)) {
-      const before = letters.text.length < backMin ? [] : this.#gone;
-      for (const line of [...taken, ...before]) if (this.#match(letters, line)) break;
+    const taken = transaction.deleteSet.clients.size === 0 ? [] : deletedBy(transaction);
+    for (const span of insertedBy(transaction)) {
+      const before = span.text.length < restoredCharsMin ? [] : this.#gone;
+      for (const line of [...taken, ...before]) if (this.#match(span, line)) break;
     }
-    const long = taken.filter((line) => textOf(line).length >= backMin);
+    const long = taken.filter((line) => textOf(line).length >= restoredCharsMin);
     if (long.length > 0) this.#gone = [...long, ...this.#gone].slice(0, goneMax);
   }
 
@@ -108,7 +108,7 @@ export class Authorship {
    * Transfers authorship if one text contains the other. A line may have been moved in part, or
    * extended in the same change.
    */
-  #match({ client, clock, text }: Letters, line: readonly Letters[]): boolean {
+  #match({ client, clock, text }: TextSpan, line: readonly TextSpan[]): boolean {
     const gone = textOf(line);
     const isPart = text.length > 1 || text === gone;
     const at = isPart ? gone.indexOf(text) : -1;
@@ -135,22 +135,22 @@ export class Authorship {
 }
 
 /** A cache, because every insertion is compared with every deleted range. */
-const texts = new WeakMap<readonly Letters[], string>();
+const texts = new WeakMap<readonly TextSpan[], string>();
 
-function textOf(line: readonly Letters[]): string {
+function textOf(line: readonly TextSpan[]): string {
   return getOrInsert(texts, line, () => line.map(({ text }) => text).join(""));
 }
 
-function* lettersIn(type: Y.XmlFragment, depth = 0): Generator<Letters> {
+function* spansIn(type: Y.XmlFragment, depth = 0): Generator<TextSpan> {
   if (depth > depthMax) return;
   for (const child of type.toArray() as unknown[]) {
-    if (child instanceof Y.XmlElement) yield* lettersIn(child, depth + 1);
+    if (child instanceof Y.XmlElement) yield* spansIn(child, depth + 1);
     else if (child instanceof Y.XmlText) yield* lineOf(child);
   }
 }
 
-function lineOf(type: Y.XmlText): readonly Letters[] {
-  const line: Letters[] = [];
+function lineOf(type: Y.XmlText): readonly TextSpan[] {
+  const line: TextSpan[] = [];
   for (let item = type._start; item !== null; item = item.right) {
     if (item.deleted || !item.countable) continue;
     // Embeds belong to other kinds of editors.
@@ -161,8 +161,8 @@ function lineOf(type: Y.XmlText): readonly Letters[] {
 }
 
 /** Returns the text that a transaction inserted and did not delete again. */
-function putBy({ beforeState, afterState, doc }: Y.Transaction): readonly Letters[] {
-  const put: Letters[] = [];
+function insertedBy({ beforeState, afterState, doc }: Y.Transaction): readonly TextSpan[] {
+  const put: TextSpan[] = [];
   for (const [client, end] of afterState) {
     const begin = beforeState.get(client) ?? 0;
     if (begin === end) continue;
@@ -182,7 +182,7 @@ function putBy({ beforeState, afterState, doc }: Y.Transaction): readonly Letter
  * Returns the text that a transaction deleted, in contiguous groups. Yjs discards its content right
  * after this event.
  */
-function takenBy(transaction: Y.Transaction): readonly (readonly Letters[])[] {
+function deletedBy(transaction: Y.Transaction): readonly (readonly TextSpan[])[] {
   const gone = new Set<Y.Item>();
   Y.iterateDeletedStructs(transaction, transaction.deleteSet, (struct) => {
     if (!(struct instanceof Y.Item) || !(struct.content instanceof Y.ContentString)) return;

@@ -27,10 +27,10 @@ export type Shown<Author = never> =
 export function compare(before: Content, now: Content): readonly Shown[] {
   if (isLine(before) || isLine(now)) return compareLine(before, now);
   const shown: Shown[] = [];
-  let told = 0;
+  let consumed = 0;
   const addTo = (end: number): void => {
-    shown.push(...now.slice(told, end).flatMap((piece) => asOne(piece, "added")));
-    told = end;
+    shown.push(...now.slice(consumed, end).flatMap((piece) => asOne(piece, "added")));
+    consumed = end;
   };
   const places = placesOf(before, now);
   for (const [at, piece] of before.entries()) {
@@ -41,7 +41,7 @@ export function compare(before: Content, now: Content): readonly Shown[] {
       continue;
     }
     addTo(place);
-    told = place + 1;
+    consumed = place + 1;
     shown.push(...pair(piece, other));
   }
   addTo(now.length);
@@ -113,14 +113,14 @@ function compareLine(before: Content, now: Content): readonly Shown[] {
       for (const each of asOne(piece, change)) joinTo(shown, each);
     }
   };
-  let told = 0;
+  let consumed = 0;
   for (const { from, to, at, until } of hunksOf(old, next)) {
-    add(next.slice(told, at), "same");
+    add(next.slice(consumed, at), "same");
     add(old.slice(from, to), "gone");
     add(next.slice(at, until), "added");
-    told = until;
+    consumed = until;
   }
-  add(next.slice(told), "same");
+  add(next.slice(consumed), "same");
   return shown;
 }
 

@@ -1,7 +1,7 @@
 /** Converts an imported text file to a note's title and content. Pure. */
 import type { Node } from "@tiptap/pm/model";
 import { clipped } from "@skein/shared/space/catalog-view.ts";
-import { isTaken } from "../note/attributes.ts";
+import { isAllowedAttribute } from "../note/attributes.ts";
 import { propertiesLanguage, wikiLinks } from "../note/source-syntax.ts";
 import { splitName } from "../export/file-names.ts";
 import { readMarkdown } from "../export/read-markdown.ts";
@@ -12,7 +12,7 @@ import { type FrontMatter, parseFrontMatter } from "./front-matter.ts";
 import { nameOf, withoutNotionId } from "./vault-map.ts";
 
 /** Longer texts are not imported as notes, because opening them would block the page. */
-export const noteLettersMax = 500_000;
+export const importedCharsMax = 500_000;
 /** The nesting limit, because Yjs and ProseMirror read a note recursively. */
 const depthMax = 40;
 
@@ -68,7 +68,7 @@ export function finishedNodes(
   const [first, ...others] = content;
   const isTitle =
     first?.attrs?.["level"] === 1 &&
-    isSame(wordsOf(first), clipped(title)) &&
+    isSame(textOf(first), clipped(title)) &&
     (first.content ?? []).every(isProse);
   return [
     ...propertiesOf(front, surroundings),
@@ -79,7 +79,7 @@ export function finishedNodes(
 /** An unset attribute must not be stored: older versions open a note with an unknown one read-only. */
 function withValidAttributes({ attrs, content, ...node }: SavedNode): SavedNode {
   const valid = Object.entries(attrs ?? {}).filter(
-    ([name, value]) => value !== null && isTaken(name, value, {}),
+    ([name, value]) => value !== null && isAllowedAttribute(name, value, {}),
   );
   return {
     ...node,
@@ -105,19 +105,19 @@ export function tagsInText(nodes: readonly SavedNode[]): readonly string[] {
 
 /** Returns the first heading if it matches the file name. Programs write the title into both. */
 function headingLike(body: string, name: string): string | undefined {
-  const line = /^\s*#[^\S\n]+([^\n]+)/u.exec(body.slice(0, headingLettersMax))?.[1]?.trim();
+  const line = /^\s*#[^\S\n]+([^\n]+)/u.exec(body.slice(0, headingCharsMax))?.[1]?.trim();
   if (line === undefined) return undefined;
-  const heading = wordsOf({ type: "doc", content: nodesIn(line) });
+  const heading = textOf({ type: "doc", content: nodesIn(line) });
   // Notion puts the full title in the heading, and a reduced form in the file name.
   if (withoutNotionId(name) !== name) return heading;
-  const [called, said] = [withoutNotionId(name), heading].map(bare);
-  if (called === undefined || said === undefined || called === "") return undefined;
+  const [nameKey, headingKey] = [withoutNotionId(name), heading].map(bare);
+  if (nameKey === undefined || headingKey === undefined || nameKey === "") return undefined;
   // Long file names are truncated.
-  const isCut = called.length >= cutFrom && said.startsWith(called);
-  return isCut || said === called ? heading : undefined;
+  const isCut = nameKey.length >= cutFrom && headingKey.startsWith(nameKey);
+  return isCut || headingKey === nameKey ? heading : undefined;
 }
 
-const headingLettersMax = 2_000;
+const headingCharsMax = 2_000;
 const cutFrom = 30;
 
 const nodesIn = (line: string): readonly SavedNode[] =>
@@ -132,8 +132,8 @@ const bare = (text: string): string =>
 
 const isSame = (a: string, b: string): boolean => a.trim().normalize() === b.trim().normalize();
 
-const wordsOf = ({ text, attrs, content = [] }: SavedNode): string =>
-  text ?? (typeof attrs?.["title"] === "string" ? attrs["title"] : content.map(wordsOf).join(""));
+const textOf = ({ text, attrs, content = [] }: SavedNode): string =>
+  text ?? (typeof attrs?.["title"] === "string" ? attrs["title"] : content.map(textOf).join(""));
 
 function depthOf(nodes: readonly SavedNode[]): number {
   let depth = 0;
@@ -182,3 +182,6 @@ const linesOf = (text: string): SavedNode[] =>
   text
     .split(/\r?\n(?:[^\S\n]*\n)+/u)
     .map((block) => ({ type: "paragraph", content: withBreaks(block) }));
+
+/** @public Former names, for programs written against earlier releases. */
+export { importedCharsMax as noteLettersMax };

@@ -66,6 +66,6 @@ function itemOf({ kind, of, words, note }: Remark): SavedNode {
             ...(kind === "long" && { label: name }),
           },
         };
-  const said = textNode(kind === "links" ? `: ${words}` : ` ${words}`);
-  return { type: "listItem", content: [{ type: "paragraph", content: [subject, said] }] };
+  const detail = textNode(kind === "links" ? `: ${words}` : ` ${words}`);
+  return { type: "listItem", content: [{ type: "paragraph", content: [subject, detail] }] };
 }

@@ -74,7 +74,7 @@ export const pathFault = (path: string): string =>
     : "its name leads out of the archive";
 
 /** Hidden folders and system files. The name of a note may start with a dot, as may a folder like ".NET". */
-export const isOfProgram = (path: string): boolean =>
+export const isHiddenOrSystemFile = (path: string): boolean =>
   /(?:^|\/)(?:__MACOSX\/|\._|\.(?:[a-z][\w.-]*|Trash[^/]*)\/|\.[\w.-]+(?<!\.(?:md|txt|html))$)/u.test(
     path,
   ) || /(?:^|\/)(?:thumbs\.db|desktop\.ini|icon\r)$/iu.test(path);
@@ -106,3 +106,6 @@ export function withoutRoot(vault: Vault): Vault {
   const files = own.map((file) => ({ ...file, path: file.path.slice(root.length) }));
   return { ...vault, name: root.slice(0, -1), files };
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { isHiddenOrSystemFile as isOfProgram };

@@ -62,7 +62,7 @@ export class VaultMap<Known extends Item> {
   ): Known | undefined {
     if (!isName && /^[a-z][a-z\d+.-]*:/iu.test(address)) return this.#atNotion(address);
     const plain = isName ? address : decodeAddress(address.replace(/[?#].*$/su, ""));
-    if (plain === "" || plain.length > addressLettersMax) return undefined;
+    if (plain === "" || plain.length > addressCharsMax) return undefined;
     const path = resolved(plain, folderOf(from));
     const exact = this.#atPath(path) ?? this.#atPath(resolved(plain, ""));
     return (
@@ -105,7 +105,7 @@ export class VaultMap<Known extends Item> {
   }
 }
 
-const addressLettersMax = 2_000;
+const addressCharsMax = 2_000;
 
 function index<Known>(map: Map<string, Known[]>, names: readonly string[], item: Known): void {
   for (const key of new Set(names.map((name) => folded(name.trim())))) {

@@ -7,7 +7,7 @@ import type { Found } from "../export/surroundings.ts";
 import { counted } from "../text/list-words.ts";
 import { readSelection } from "./chats/selection.ts";
 import { FileLedger } from "./file-ledger.ts";
-import { fileNode, noteLettersMax, tagsInText, type TextHead } from "./foreign-text.ts";
+import { fileNode, importedCharsMax, tagsInText, type TextHead } from "./foreign-text.ts";
 import { bytesOfBase64, memoryFile, type NoteFormat, type SourceFile } from "./note-source.ts";
 import { withPlainSyntax } from "./markdown-spaces.ts";
 import type { Remark } from "./remarks.ts";
@@ -20,7 +20,7 @@ import { markdown } from "./sources/markdown.ts";
 import { notion } from "./sources/notion.ts";
 import { textBundle } from "./sources/textbundle.ts";
 import { textOfBytes } from "./text-of-file.ts";
-import { isOfProgram, Unreadable, type Vault, type VaultFile } from "./vault-file.ts";
+import { isHiddenOrSystemFile, Unreadable, type Vault, type VaultFile } from "./vault-file.ts";
 import { type Item, nameOf, VaultMap } from "./vault-map.ts";
 
 /** The specific ones come before those that go by the file extension alone. */
@@ -82,7 +82,7 @@ export class VaultReader {
     const { remark } = this;
     const { name, files: all, leftOut } = (await readSelection(vault, this.#signal)).notes;
     const ledger = new FileLedger(all);
-    const hidden = all.filter(({ path }) => isOfProgram(path));
+    const hidden = all.filter(({ path }) => isHiddenOrSystemFile(path));
     for (const [folder, inside] of Map.groupBy(
       hidden,
       ({ path }) => /^(?:.*?\/)??(?:\.[^/]+|__MACOSX)\//u.exec(path)?.[0],
@@ -95,7 +95,7 @@ export class VaultReader {
         else ledger.skip(file, folder ? "is in a hidden folder" : "is a system file");
       }
     }
-    const shown = all.filter(({ path }) => !isOfProgram(path));
+    const shown = all.filter(({ path }) => !isHiddenOrSystemFile(path));
     let files: readonly SourceFile[] = shown.filter(({ isAttachment }) => !isAttachment);
     for (const adapt of adapters)
       files = await adapt(files, { name, signal: this.#signal, remark, ledger });
@@ -209,7 +209,7 @@ export class VaultReader {
   /** Returns undefined if the file cannot be a note. It is then attached instead. */
   async #textOf(file: SourceFile): Promise<string | undefined> {
     const { path, size, format } = file;
-    const charsMax = format?.charsMax ?? noteLettersMax;
+    const charsMax = format?.charsMax ?? importedCharsMax;
     const attach = (cause: string): undefined => {
       this.remark("long", path, `${cause}, and came as a file`);
     };

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { type Content, Element, plainText, Text } from "../content/content.ts";
-import { naming } from "../text/words.ts";
-import { linkWords } from "./link-words.ts";
+import { titlePattern } from "../text/words.ts";
+import { linkFirstMention } from "./link-words.ts";
 
 const text = (...runs: readonly (string | readonly [text: string, mark: string])[]) =>
   new Text(
@@ -14,9 +14,9 @@ const text = (...runs: readonly (string | readonly [text: string, mark: string])
 const block = (name: string, ...children: Content) => new Element(name, {}, children);
 const link = new Element("noteLink", { note: "00000000000000aa", title: "Bee keeping" }, []);
 const linked = (content: Content) => {
-  const said = naming("Bee keeping");
+  const said = titlePattern("Bee keeping");
   if (said === undefined) throw new Error("no title");
-  return linkWords(content, said, link);
+  return linkFirstMention(content, said, link);
 };
 
 it("links the first words that name the note, where a link can stand", () => {

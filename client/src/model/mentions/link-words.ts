@@ -2,7 +2,7 @@
 import {
   type Content,
   Element,
-  lettersIn,
+  textOfRuns,
   normalized,
   type Piece,
   type Run,
@@ -11,19 +11,19 @@ import {
 } from "../content/content.ts";
 import { linklessBlocks, linklessMarks } from "./linkless.ts";
 
-/** Returns `content` itself if `said` does not match. */
-export function linkWords(content: Content, said: RegExp, link: Element): Content {
+/** Returns `content` itself if `pattern` does not match. */
+export function linkFirstMention(content: Content, pattern: RegExp, link: Element): Content {
   let isDone = false;
   const within = (pieces: Content): Content =>
     normalized(
       pieces.flatMap((piece): readonly Piece[] => {
         if (isDone) return [piece];
         if (piece instanceof Text) {
-          const place = placeIn(piece.runs, said);
+          const place = placeIn(piece.runs, pattern);
           if (place === undefined) return [piece];
           isDone = true;
           const { runs } = piece;
-          const after = sliced(runs, place.to, lettersIn(runs).length);
+          const after = sliced(runs, place.to, textOfRuns(runs).length);
           return [new Text(sliced(runs, 0, place.from)), link, new Text(after)];
         }
         if (linklessBlocks.has(piece.name)) return [piece];
@@ -37,9 +37,9 @@ export function linkWords(content: Content, said: RegExp, link: Element): Conten
 
 function placeIn(
   runs: readonly Run[],
-  said: RegExp,
+  pattern: RegExp,
 ): { readonly from: number; readonly to: number } | undefined {
-  for (const { index: from, 0: match } of lettersIn(runs).matchAll(said)) {
+  for (const { index: from, 0: match } of textOfRuns(runs).matchAll(pattern)) {
     const to = from + match.length;
     const isFree = sliced(runs, from, to).every(
       ({ marks }) => !linklessMarks.some((mark) => mark in marks),
@@ -48,3 +48,6 @@ function placeIn(
   }
   return undefined;
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { linkFirstMention as linkWords };

@@ -1,12 +1,12 @@
 import { getSchema } from "@tiptap/core";
 import { expect, it } from "vitest";
 import { noteKit } from "./note-kit.ts";
-import { makePatient } from "../../features/notes/editor/patient-schema.ts";
+import { makeSchemaTolerant } from "../../features/notes/editor/patient-schema.ts";
 
 it("no document decides how the page looks, or where a link opens", () => {
   const schema = getSchema(noteKit);
   const { attrs: plain } = schema.mark("link", { href: "https://a.example" });
-  makePatient(schema, () => {});
+  makeSchemaTolerant(schema, () => {});
   const cover = { class: "overlay", rel: "opener", target: "_self" };
   expect(schema.mark("link", { href: "https://a.example", ...cover }).attrs).toEqual(plain);
   expect(schema.node("codeBlock", { language: "x overlay" }).attrs).toEqual({

@@ -7,7 +7,7 @@
 /** Attribute specs, as in a ProseMirror schema. */
 type KnownAttributes = Readonly<Record<string, { readonly default?: unknown }>>;
 
-export function isTaken(name: string, value: unknown, known: KnownAttributes): boolean {
+export function isAllowedAttribute(name: string, value: unknown, known: KnownAttributes): boolean {
   if (value === known[name]?.default) return true;
   if (name === "class" || name === "rel" || name === "target") return false;
   // A code block's language becomes part of its CSS class.
@@ -53,3 +53,6 @@ export function gapsOf(rows: readonly (readonly Spans[])[]): number {
   }
   return width * rows.length - cells;
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { isAllowedAttribute as isTaken };

@@ -6,7 +6,7 @@
 import { Mark, mergeAttributes } from "@tiptap/core";
 
 /** Maps each stored colour name to its label. */
-export const letterColours: ReadonlyMap<string, string> = new Map([
+export const textColours: ReadonlyMap<string, string> = new Map([
   ["red", "Red"],
   ["brown", "Brown"],
   ["green", "Green"],
@@ -79,23 +79,26 @@ const Highlight = Mark.create({
 });
 
 /** Parses only Skein's own colours. Those pasted from other pages were not chosen for this one. */
-const LetterColour = Mark.create({
+const TextColour = Mark.create({
   name: "textStyle",
   priority,
   addAttributes: () => ({
     color: {
       default: null,
       parseHTML: (element) => element.getAttribute("data-color"),
-      renderHTML: ({ color }) => shown(letterColours, color),
+      renderHTML: ({ color }) => shown(textColours, color),
     },
   }),
   parseHTML: () => [
     {
       tag: "span[data-color]",
-      getAttrs: (element) => letterColours.has(element.getAttribute("data-color") ?? "") && null,
+      getAttrs: (element) => textColours.has(element.getAttribute("data-color") ?? "") && null,
     },
   ],
   renderHTML: ({ HTMLAttributes }) => ["span", mergeAttributes(HTMLAttributes), 0],
 });
 
-export const colourMarks = [Underline, Highlight, LetterColour];
+export const colourMarks = [Underline, Highlight, TextColour];
+
+/** @public Former names, for programs written against earlier releases. */
+export { textColours as letterColours };

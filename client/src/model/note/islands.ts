@@ -24,14 +24,14 @@ export function islandsOf(editor: Editor): Cell<readonly Island[]> {
   return getOrInsert(byEditor, editor, () => new Cell<readonly Island[]>([]));
 }
 
-/** @param words Returns the placeholder text, shown until React renders the node. */
+/** @param placeholder Returns the placeholder text, shown until React renders the node. */
 export const islandView =
-  (tag: "span" | "div", words: (node: Node) => string): NodeViewRenderer =>
+  (tag: "span" | "div", placeholder: (node: Node) => string): NodeViewRenderer =>
   ({ editor, node, getPos }) => {
     const dom = document.createElement(tag);
     dom.className = `island island-${node.type.name}`;
     dom.contentEditable = "false";
-    dom.textContent = words(node);
+    dom.textContent = placeholder(node);
     const island: Island = { key: String(count++), dom, node: new Cell(node), getPos };
     const islands = islandsOf(editor);
     islands.set([...islands.get(), island]);

@@ -48,7 +48,7 @@ export const LinkKeys = Extension.create<LinkKeysOptions>({
       new InputRule({
         find: /\[([^[\]]+)\]\(([^\s()]+)\)$/u,
         handler: ({ state, range, match }) => {
-          const [, words = "", address = ""] = match;
+          const [, label = "", address = ""] = match;
           const type = state.schema.marks["link"];
           if (type === undefined || !isLinkAddress(address)) return null;
           const marks = state.doc.resolve(range.from).marks();
@@ -56,7 +56,7 @@ export const LinkKeys = Extension.create<LinkKeysOptions>({
             .replaceWith(
               range.from,
               range.to,
-              state.schema.text(words, type.create({ href: address }).addToSet(marks)),
+              state.schema.text(label, type.create({ href: address }).addToSet(marks)),
             )
             .removeStoredMark(type);
           return undefined;

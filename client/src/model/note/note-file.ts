@@ -19,7 +19,7 @@ export interface FileAttributes {
   readonly pictureHeight: number;
 }
 
-const nothing: FileAttributes = {
+const defaults: FileAttributes = {
   ...{ file: "", name: "", alt: "", caption: "" },
   ...{ width: 100, pictureWidth: 0, pictureHeight: 0 },
 };
@@ -32,7 +32,7 @@ export const NoteFile = Node.create({
 
   addAttributes: () =>
     Object.fromEntries(
-      Object.entries(nothing).map(([name, value]: [string, string | number]) => {
+      Object.entries(defaults).map(([name, value]: [string, string | number]) => {
         const attribute = `data-${name.toLowerCase()}`;
         return [
           name,

@@ -5,7 +5,7 @@ import type { CatalogNote } from "@skein/shared/space/catalog-view.ts";
 export const noteSorts = ["hand", "title", "changed", "created"] as const;
 export type NoteSort = (typeof noteSorts)[number];
 
-export const sortWords: Readonly<Record<NoteSort, string>> = {
+export const sortLabels: Readonly<Record<NoteSort, string>> = {
   hand: "Manual order",
   title: "By title",
   changed: "Last edited",
@@ -30,3 +30,6 @@ export function sorted(
     return timeOf(b) - timeOf(a) || byTitle(a, b);
   });
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { sortLabels as sortWords };

@@ -29,7 +29,7 @@ export const gapsAmong = (nodes: readonly Node[]): number =>
  * Adds a paragraph after the current table if nothing follows it, so that the user can continue
  * typing.
  */
-export function lineBehindTable(tr: Transaction): boolean {
+export function addLineAfterTable(tr: Transaction): boolean {
   const { $from } = tr.selection;
   for (let depth = $from.depth; depth > 0; depth--) {
     const { type } = $from.node(depth);
@@ -120,7 +120,7 @@ export const NoteTable = Table.extend({
           tr.replaceWith(at, $start.after(), this.type.create(null, rows));
           const firstCell = at + 1 + (rows[0]?.nodeSize ?? 0) + 1;
           tr.setSelection(TextSelection.near(tr.doc.resolve(firstCell)));
-          lineBehindTable(tr);
+          addLineAfterTable(tr);
           return undefined;
         },
       }),
@@ -129,3 +129,6 @@ export const NoteTable = Table.extend({
   // The resizing plugin provides the table's node view, for readers as well.
   addNodeView: () => null,
 }).configure({ cellMinWidth: columnPxMin });
+
+/** @public Former names, for programs written against earlier releases. */
+export { addLineAfterTable as lineBehindTable };

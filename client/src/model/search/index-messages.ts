@@ -18,5 +18,8 @@ export interface FromIndex {
   readonly answer: unknown;
 }
 
-export const carryOut = (index: TextIndex, { verb, given }: Call): unknown =>
+export const invokeOnIndex = (index: TextIndex, { verb, given }: Call): unknown =>
   Reflect.apply(index[verb], index, given);
+
+/** @public Former names, for programs written against earlier releases. */
+export { invokeOnIndex as carryOut };

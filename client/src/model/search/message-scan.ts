@@ -8,11 +8,11 @@ import { orderKey } from "@skein/shared/chat/order-key.ts";
 import type { Stamp } from "@skein/shared/crdt/crdt.ts";
 import type { DocumentId, MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import { writtenTags } from "../text/written-tags.ts";
-import { foundMax, isWhereSought, saysLink, type TextQuery } from "./text-query.ts";
+import { foundMax, isInSearchScope, containsLink, type TextQuery } from "./text-query.ts";
 import { matchesInside, indexedTermsOf, spellingsOf, termsOf } from "../text/words.ts";
 
 /** The current state of a message. */
-export interface SaidMessage extends Stamp {
+export interface IndexedMessage extends Stamp {
   readonly atMs: number;
   readonly text: string;
   /** The names of its attachments. */
@@ -21,9 +21,9 @@ export interface SaidMessage extends Stamp {
 
 /**
  * The search data of a batch, newest message first. It is stored on disk, so a format change needs
- * a new `wordsForm`.
+ * a new `termsFormatVersion`.
  */
-export interface MessageWords {
+export interface MessageTerms {
   readonly form: number;
   readonly authors: readonly ReplicaId[];
   /** For each message: the index into `authors`, seq, index, Lamport time, `atMs`. */
@@ -35,17 +35,17 @@ export interface MessageWords {
 }
 
 /** A batch of consecutive messages in a channel. */
-export interface Stretch {
+export interface MessageBatch {
   readonly channel: DocumentId;
   /** A Lamport time, unique among the channel's batches. No message in the batch is newer. */
   readonly to: number;
-  readonly words: MessageWords;
+  readonly words: MessageTerms;
   /** The member that each replica in `authors` belongs to. */
   readonly members: readonly (MemberId | undefined)[];
 }
 
 /** The format version. Also raise it when `indexedTermsOf` or `writtenTags` change their output. */
-export const wordsForm = 5;
+export const termsFormatVersion = 5;
 
 const messageNumbers = 5;
 /** Terms are lowercase, so none matches inside these. */
@@ -53,41 +53,41 @@ const [linkMark, fileMark] = [" <LINK>", " <FILE>"];
 /** Ends with a slash, so that `garden` matches `garden/beds` but not `gardens`. */
 const tagMark = (tag: string): string => ` #${tag}/`;
 
-export const messageCount = ({ numbers }: MessageWords): number => numbers.length / messageNumbers;
+export const messageCount = ({ numbers }: MessageTerms): number => numbers.length / messageNumbers;
 
 /** @param messages oldest first. */
-export function wordsOf(messages: readonly SaidMessage[]): MessageWords {
+export function wordsOf(messages: readonly IndexedMessage[]): MessageTerms {
   const authors = [...new Set(messages.map(({ id }) => id.replica))];
   const places = new Map(authors.map((author, place) => [author, place]));
   const newestFirst = messages.toReversed();
   const numbers = newestFirst.flatMap(({ id, lamport, atMs }) => {
     return [places.get(id.replica) ?? 0, id.seq, id.index, lamport, atMs];
   });
-  return { form: wordsForm, authors, numbers, lines: newestFirst.map(lineOf).join("") };
+  return { form: termsFormatVersion, authors, numbers, lines: newestFirst.map(lineOf).join("") };
 }
 
-function lineOf({ text, files }: SaidMessage): string {
+function lineOf({ text, files }: IndexedMessage): string {
   const terms = new Set(indexedTermsOf(files === undefined ? text : `${text} ${files}`));
   let line = ["", ...terms].join(" ");
   if (text.includes("#")) for (const { tag } of writtenTags(text)) line += tagMark(tag);
-  return `${line}${saysLink(text) ? linkMark : ""}${files === undefined ? "" : fileMark}\n`;
+  return `${line}${containsLink(text) ? linkMark : ""}${files === undefined ? "" : fileMark}\n`;
 }
 
 interface Found {
-  readonly stretch: Stretch;
+  readonly stretch: MessageBatch;
   readonly key: string;
   readonly lamport: number;
 }
 
 export class MessageScan {
-  readonly #stretches = new Map<string, Stretch>();
+  readonly #batches = new Map<string, MessageBatch>();
 
-  put(stretch: Stretch): void {
-    this.#stretches.set(`${stretch.channel} ${stretch.to}`, stretch);
+  put(batch: MessageBatch): void {
+    this.#batches.set(`${batch.channel} ${batch.to}`, batch);
   }
 
   drop(channel: DocumentId, to: number): void {
-    this.#stretches.delete(`${channel} ${to}`);
+    this.#batches.delete(`${channel} ${to}`);
   }
 
   /**
@@ -99,9 +99,11 @@ export class MessageScan {
     const inside = this.#find(query, true);
     // If both kinds together do not fill the list, only their batches need a second scan.
     const among =
-      inside.length < foundMax.message ? new Set(inside.map(({ stretch }) => stretch)) : undefined;
+      inside.length < foundMax.message
+        ? new Set(inside.map(({ stretch: batch }) => batch))
+        : undefined;
     const found = [...this.#find(query, false, among), ...inside];
-    return [...new Set(found.map(({ stretch, key }) => `${stretch.channel} ${key}`))].slice(
+    return [...new Set(found.map(({ stretch: batch, key }) => `${batch.channel} ${key}`))].slice(
       0,
       foundMax.message,
     );
@@ -110,18 +112,18 @@ export class MessageScan {
   #find(
     query: TextQuery,
     isInside: boolean,
-    among: Iterable<Stretch> = this.#stretches.values(),
+    among: Iterable<MessageBatch> = this.#batches.values(),
   ): Found[] {
     const meant = [...among]
-      .filter(({ channel }) => isWhereSought(channel, query))
+      .filter(({ channel }) => isInSearchScope(channel, query))
       .sort((a, b) => (a.to < b.to ? 1 : a.to > b.to ? -1 : 0));
     const spellings = spellingsOf(query.words).map((words) =>
       soughtBy({ ...query, words }, isInside),
     );
     let found: Found[] = [];
-    for (const stretch of meant) {
-      if (stretch.to < (found[foundMax.message - 1]?.lamport ?? 0)) break;
-      const all = spellings.flatMap((sought) => foundIn(stretch, sought, query));
+    for (const batch of meant) {
+      if (batch.to < (found[foundMax.message - 1]?.lamport ?? 0)) break;
+      const all = spellings.flatMap((sought) => foundIn(batch, sought, query));
       const more = [...new Map(all.map((each) => [each.key, each])).values()];
       if (more.length === 0) continue;
       found = [...found, ...more]
@@ -147,11 +149,11 @@ const soughtBy = (
   ].sort((a, b) => b.length - a.length);
 
 function foundIn(
-  stretch: Stretch,
+  batch: MessageBatch,
   sought: readonly string[],
   { from, beforeMs = Number.POSITIVE_INFINITY }: TextQuery,
 ): Found[] {
-  const { words, members } = stretch;
+  const { words, members } = batch;
   const found: Found[] = [];
   for (const line of linesWith(words.lines, sought)) {
     const at = line * messageNumbers;
@@ -163,7 +165,7 @@ function foundIn(
     const isFrom = from === undefined || (member !== undefined && from.includes(member));
     if (replica === undefined || !isFrom || atMs >= beforeMs) continue;
     const key = orderKey({ id: { replica, seq, index }, lamport });
-    if (found.push({ stretch, key, lamport }) === foundMax.message) break;
+    if (found.push({ stretch: batch, key, lamport }) === foundMax.message) break;
   }
   return found;
 }
@@ -181,3 +183,11 @@ function* linesWith(lines: string, [first = "", ...others]: readonly string[]): 
     [number, begin] = [number + 1, end + 1];
   }
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export {
+  type IndexedMessage as SaidMessage,
+  type MessageTerms as MessageWords,
+  type MessageBatch as Stretch,
+  termsFormatVersion as wordsForm,
+};

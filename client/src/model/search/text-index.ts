@@ -6,13 +6,25 @@ import MiniSearch, { type Query } from "minisearch";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import {
   MessageScan,
-  type MessageWords,
-  type SaidMessage,
-  type Stretch,
+  type MessageTerms,
+  type IndexedMessage,
+  type MessageBatch,
   wordsOf,
 } from "./message-scan.ts";
-import { foundMax, isWhereSought, saysLink, saysTag, type TextQuery } from "./text-query.ts";
-import { matchesInside, indexedTermsOf, naming, spellingsOf, termsOf } from "../text/words.ts";
+import {
+  foundMax,
+  isInSearchScope,
+  containsLink,
+  containsTag,
+  type TextQuery,
+} from "./text-query.ts";
+import {
+  matchesInside,
+  indexedTermsOf,
+  titlePattern,
+  spellingsOf,
+  termsOf,
+} from "../text/words.ts";
 
 export interface IndexedNote {
   readonly id: DocumentId;
@@ -70,11 +82,11 @@ export class TextIndex {
    * Tokenizes a batch of messages, which is the slow part. The result is for `putStretch` and for
    * storing.
    */
-  wordsOf(messages: readonly SaidMessage[]): MessageWords {
+  wordsOf(messages: readonly IndexedMessage[]): MessageTerms {
     return wordsOf(messages);
   }
 
-  putStretch(stretch: Stretch): void {
+  putStretch(stretch: MessageBatch): void {
     this.#messages.put(stretch);
   }
 
@@ -94,17 +106,19 @@ export class TextIndex {
     const notes = hasWords
       ? this.#index.idsFor(words).flatMap((id) => this.#notes.get(id) ?? [])
       : [...this.#notes.values()];
-    const ranked = notes.filter((note) => isMeant(note, query)).slice(0, foundMax.note);
+    const ranked = notes.filter((note) => passesFilters(note, query)).slice(0, foundMax.note);
     return [...ranked.map(({ id }) => id), ...this.#messages.find(query)];
   }
 
   /** Returns the ids of notes whose text contains the title, best match first. */
   notesNaming(title: string): DocumentId[] {
-    const said = naming(title);
+    const pattern = titlePattern(title);
     const found: DocumentId[] = [];
-    for (const { id } of said === undefined ? [] : this.#index.search(title, { prefix: false })) {
+    for (const { id } of pattern === undefined
+      ? []
+      : this.#index.search(title, { prefix: false })) {
       const note = this.#notes.get(id as string);
-      if (note !== undefined && said !== undefined && note.text.search(said) >= 0)
+      if (note !== undefined && pattern !== undefined && note.text.search(pattern) >= 0)
         found.push(note.id);
       if (found.length === namingMax) break;
     }
@@ -115,11 +129,13 @@ export class TextIndex {
 /**
  * Whether the note passes the query's filters. Author, time and file filters match only messages.
  */
-function isMeant({ id, text, addresses = "" }: IndexedNote, query: TextQuery): boolean {
+function passesFilters({ id, text, addresses = "" }: IndexedNote, query: TextQuery): boolean {
   if (query.from !== undefined || query.beforeMs !== undefined || query.hasFile) return false;
-  if (!isWhereSought(id, query)) return false;
-  const isTagged = query.tags?.every(({ tag, notes }) => notes.includes(id) || saysTag(text, tag));
-  return isTagged !== false && (!query.hasLink || addresses !== "" || saysLink(text));
+  if (!isInSearchScope(id, query)) return false;
+  const isTagged = query.tags?.every(
+    ({ tag, notes }) => notes.includes(id) || containsTag(text, tag),
+  );
+  return isTagged !== false && (!query.hasLink || addresses !== "" || containsLink(text));
 }
 
 /** The result limit, because the caller reads every one of these notes. */

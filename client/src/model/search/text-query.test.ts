@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
-import { saysTag, textQuery } from "./text-query.ts";
+import { containsTag, textQuery } from "./text-query.ts";
 
 const [ana, ben] = ["ana" as MemberId, "ben" as MemberId];
 const [general, garden] = ["general" as DocumentId, "garden" as DocumentId];
@@ -95,10 +95,10 @@ it("tags are those of a note, and those that stand in texts", () => {
       { tag: "wax", notes: [] },
     ],
   });
-  expect(saysTag("On #Bees/wax, and C#sharp", "bees")).toBe(true);
-  expect(saysTag("#decade #ff8800", "decade")).toBe(true);
-  expect(saysTag("#decade #ff8800", "ff8800")).toBe(false);
+  expect(containsTag("On #Bees/wax, and C#sharp", "bees")).toBe(true);
+  expect(containsTag("#decade #ff8800", "decade")).toBe(true);
+  expect(containsTag("#decade #ff8800", "ff8800")).toBe(false);
   for (const text of ["bees", "#beeswax", "https://a.example/#bees", "a#bees", "##", "#1"]) {
-    expect(saysTag(text, "bees")).toBe(false);
+    expect(containsTag(text, "bees")).toBe(false);
   }
 });

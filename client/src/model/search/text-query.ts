@@ -113,14 +113,15 @@ const isWithin = (tag: string, sought: string): boolean =>
   tag === sought || tag.startsWith(`${sought}/`);
 
 /** Whether the text contains `#tag` or one of its subtags. */
-export function saysTag(text: string, sought: string): boolean {
+export function containsTag(text: string, sought: string): boolean {
   for (const { tag } of writtenTags(text)) if (isWithin(tag, sought)) return true;
   return false;
 }
 
-export const saysLink = (text: string): boolean => /\b(?:https?:\/\/|mailto:|www\.)\S/i.test(text);
+export const containsLink = (text: string): boolean =>
+  /\b(?:https?:\/\/|mailto:|www\.)\S/i.test(text);
 
-export const isWhereSought = (document: DocumentId, query: TextQuery): boolean =>
+export const isInSearchScope = (document: DocumentId, query: TextQuery): boolean =>
   query.in?.includes(document) !== false && query.without?.has(document) !== true;
 
 /**
@@ -134,3 +135,6 @@ function called<Id>(all: readonly Named<Id>[], typed: string, isWhole: boolean):
   const begun = () => named.filter(({ words }) => ` ${words}`.includes(` ${sought}`));
   return (isWhole || whole.length > 0 ? whole : begun()).map(({ id }) => id);
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { containsTag as saysTag, containsLink as saysLink, isInSearchScope as isWhereSought };

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { safeAddress, segmentsOf, linkWords } from "./linkify.ts";
+import { safeAddress, segmentsOf, linkLabel } from "./linkify.ts";
 
 const links = (text: string) =>
   segmentsOf(text).flatMap(({ text: words, href }) => (href === undefined ? [] : [[words, href]]));
@@ -121,5 +121,5 @@ it.each([
   ],
   ["https://a.example/#\u202Eknab", "https://a.example/", "https://a.example/#knab"],
 ])("a link that says %j and leads to %s does not pass for another", (text, href, shown) => {
-  expect(linkWords(text, href)).toBe(shown);
+  expect(linkLabel(text, href)).toBe(shown);
 });

@@ -83,12 +83,12 @@ function hasHost(head: string): boolean {
  * Returns a link's label. If the label looks like a different address, the real host is appended,
  * because touch screens have no hover. Bidirectional control characters are removed.
  */
-export function linkWords(text: string, href: string): string {
-  const words = text.replaceAll(/\p{Bidi_Control}/gu, "");
-  const seen = words.normalize("NFKC").replaceAll(unseen, "").trim();
+export function linkLabel(text: string, href: string): string {
+  const label = text.replaceAll(/\p{Bidi_Control}/gu, "");
+  const seen = label.normalize("NFKC").replaceAll(unseen, "").trim();
   if (!/[\p{L}\p{N}]\.\p{L}{2}|:\/\//u.test(seen) || isOwnAddress(seen, new URL(href)))
-    return words;
-  return withHost(words, href);
+    return label;
+  return withHost(label, href);
 }
 
 const unseen = /[\p{Cf}\p{Default_Ignorable_Code_Point}]/gu;
@@ -102,10 +102,10 @@ function isOwnAddress(seen: string, { href, hostname, pathname }: URL): boolean 
 }
 
 /** Appends the host to a label, unless it already ends with it. */
-export function withHost(words: string, href: string): string {
+export function withHost(label: string, href: string): string {
   const { hostname, pathname } = new URL(href);
   const host = ` (${hostname || pathname || "mail"})`;
-  return words.endsWith(host) ? words : words + host;
+  return label.endsWith(host) ? label : label + host;
 }
 
 function plain(text: string): Segment {
@@ -153,3 +153,6 @@ function withoutTail(address: string, isUnderscored: boolean): string {
   }
   return address.slice(0, end);
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { linkLabel as linkWords };

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { bytesInWords, bytesOverInWords, counted, namesInWords } from "./list-words.ts";
+import { formatBytes, formatBytesOverLimit, counted, formatNames } from "./list-words.ts";
 
 describe("names in words", () => {
   it.each([
@@ -9,7 +9,7 @@ describe("names in words", () => {
     [["Ana", "Ben", "Cleo"], "Ana, Ben and Cleo"],
     [["Ana", "Ben", "Cleo", "Dai", "Eva"], "Ana, Ben and 3 others"],
   ])("%j are %s", (names, words) => {
-    expect(namesInWords(names)).toBe(words);
+    expect(formatNames(names)).toBe(words);
   });
 });
 
@@ -20,12 +20,12 @@ it("one is not many", () => {
 });
 
 it("what is too much never reads the same as its limit", () => {
-  expect(bytesOverInWords(100_400_000, 100e6)).toBe("just over 100 MB");
-  expect(bytesOverInWords(100_600_000, 100e6)).toBe("101 MB");
+  expect(formatBytesOverLimit(100_400_000, 100e6)).toBe("just over 100 MB");
+  expect(formatBytesOverLimit(100_600_000, 100e6)).toBe("101 MB");
 });
 
 it("bytes come in the unit that fits", () => {
-  expect([1, 999, 1_000, 16_384, 1_500_000, 25_300_000, 2_400_000_000].map(bytesInWords)).toEqual([
+  expect([1, 999, 1_000, 16_384, 1_500_000, 25_300_000, 2_400_000_000].map(formatBytes)).toEqual([
     "1 byte",
     "999 bytes",
     "1 KB",

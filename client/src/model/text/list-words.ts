@@ -1,7 +1,7 @@
 /** Formats lists of names, counts and byte sizes for display. */
 
 /** "Ana", "Ana and Ben", "Ana, Ben and Cleo", "Ana, Ben and 3 others". */
-export function namesInWords(names: readonly string[], namedMax = 3): string {
+export function formatNames(names: readonly string[], namedMax = 3): string {
   const shown = names.length <= namedMax ? names : names.slice(0, namedMax - 1);
   const others = names.length - shown.length;
   const parts = others > 0 ? [...shown, `${others} others`] : [...shown];
@@ -16,7 +16,7 @@ export function counted(count: number, one: string, many = `${one}s`): string {
 }
 
 /** "1.5 MB", "12 KB": decimal units, as disks and browsers count. */
-export function bytesInWords(bytes: number): string {
+export function formatBytes(bytes: number): string {
   if (bytes < 1_000) return counted(bytes, "byte");
   if (bytes < 1e6) return `${Math.round(bytes / 1e3)} KB`;
   if (bytes < 1e9) return `${(bytes / 1e6).toFixed(bytes < 1e7 ? 1 : 0)} MB`;
@@ -27,7 +27,14 @@ export function bytesInWords(bytes: number): string {
  * Formats a size that exceeds a limit. Rounding could make it equal the limit, so it then says
  * "just over".
  */
-export function bytesOverInWords(bytes: number, bytesMax: number): string {
-  const words = bytesInWords(bytes);
-  return words === bytesInWords(bytesMax) ? `just over ${words}` : words;
+export function formatBytesOverLimit(bytes: number, bytesMax: number): string {
+  const words = formatBytes(bytes);
+  return words === formatBytes(bytesMax) ? `just over ${words}` : words;
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export {
+  formatNames as namesInWords,
+  formatBytes as bytesInWords,
+  formatBytesOverLimit as bytesOverInWords,
+};

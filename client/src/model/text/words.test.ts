@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { excerptAround, indexedTermsOf, marked, naming, termsOf } from "./words.ts";
+import { excerptAround, indexedTermsOf, marked, titlePattern, termsOf } from "./words.ts";
 
 describe("the words of a text", () => {
   it("are without case, accents and punctuation", () => {
@@ -62,13 +62,17 @@ it("a word in parts is marked whole for who has typed it as one", () => {
 
 it("a title is named by its words in one line, and by no part of a word", () => {
   const found = (text: string, title: string) =>
-    Array.from(text.matchAll(naming(title) ?? /nothing/gu), ({ 0: match }) => match);
+    Array.from(text.matchAll(titlePattern(title) ?? /nothing/gu), ({ 0: match }) => match);
   const text = "Bee keeping, bee  KEEPING; bee\nkeeping, bee keepings, bumblebee keeping.";
   expect(found(text, " Bee keeping ")).toEqual(["Bee keeping", "bee  KEEPING"]);
   expect(found("C++ and C, (draft) [2]", "C++")).toEqual(["C++"]);
   expect(found("The (draft) [2] & more", "(draft) [2] &")).toEqual(["(draft) [2] &"]);
   expect(found("明日は雨", "明日")).toEqual(["明日"]);
-  expect([naming(""), naming("?!"), naming("a")]).toEqual([undefined, undefined, undefined]);
+  expect([titlePattern(""), titlePattern("?!"), titlePattern("a")]).toEqual([
+    undefined,
+    undefined,
+    undefined,
+  ]);
 });
 
 it("an excerpt has the match near its beginning, in one line", () => {

@@ -110,16 +110,16 @@ const plainCompound = /(?<![a-z0-9])[a-z0-9]+(?:(?:[-']|(?<=\d)[,.](?=\d))[a-z0-
  * Builds a pattern that finds a title as whole words within one line, ignoring case. Returns
  * undefined for titles too short to be distinctive.
  */
-export function naming(title: string): RegExp | undefined {
+export function titlePattern(title: string): RegExp | undefined {
   const words = title.trim().split(/\s+/u);
   if (termsOf(title).length === 0 || title.trim().length < 2) return undefined;
-  const said = words.map((each) => each.replaceAll(/[\\^$.*+?()[\]{}|/]/gu, "\\$&"));
+  const escaped = words.map((each) => each.replaceAll(/[\\^$.*+?()[\]{}|/]/gu, "\\$&"));
   const letter = String.raw`[[\p{L}\p{M}\p{N}]--[${unspaced}]]`;
   const [begins, ends] = [words[0]?.at(0) ?? "", words.at(-1)?.at(-1) ?? ""];
   const isLetter = new RegExp(letter, "v");
   const before = isLetter.test(begins) ? `(?<!${letter})` : "";
   const after = isLetter.test(ends) ? `(?!${letter})` : "";
-  return new RegExp(`${before}${said.join(String.raw`[^\S\n]+`)}${after}`, "giv");
+  return new RegExp(`${before}${escaped.join(String.raw`[^\S\n]+`)}${after}`, "giv");
 }
 
 export interface Piece {
@@ -176,3 +176,6 @@ export function excerptAt(text: string, at: number): string {
   const line = text.slice(from, end).toWellFormed().replaceAll(/\s+/gu, " ").trim();
   return `${from > 0 ? "… " : ""}${line}${end < text.length ? " …" : ""}`;
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { titlePattern as naming };

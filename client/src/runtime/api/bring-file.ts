@@ -14,7 +14,7 @@ const answerMsMax = 1_000;
  * @param patienceMs the total time, across all files, to wait while no transfer progresses. A peer
  * that has the file may still connect, or may still be uploading it.
  */
-export function bringer(
+export function createFileDownloader(
   patienceMs = 30_000,
 ): (files: SpaceFiles, object: ObjectRef) => Promise<boolean> {
   let leftMs = patienceMs;
@@ -22,7 +22,7 @@ export function bringer(
     const place = files.place(object);
     // Opening the file detects chunks that are missing from the disk.
     if (place.get().kind === "here") await files.open(object, "");
-    const leave = files.fetch(object);
+    const stopFetching = files.fetch(object);
     try {
       for (let waitedMs = 0; ; waitedMs += lookEveryMs) {
         const now = place.get();
@@ -34,7 +34,10 @@ export function bringer(
         await new Promise((done) => setTimeout(done, lookEveryMs));
       }
     } finally {
-      leave();
+      stopFetching();
     }
   };
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { createFileDownloader as bringer };

@@ -3,7 +3,7 @@ import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import type { OrderKey } from "@skein/shared/chat/order-key.ts";
 import type { BlobId, DocumentId } from "@skein/shared/id/id.ts";
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
-import type { Standstill, Transfer } from "@skein/shared/device/file-transfers.ts";
+import type { StallReason, Transfer } from "@skein/shared/device/file-transfers.ts";
 import type { StorageUsage } from "@skein/shared/protocol/relay-storage.ts";
 import type { Cell, Events, Observable } from "../../platform/observable.ts";
 
@@ -82,7 +82,7 @@ export interface SpaceFiles {
    * Reports the names of files whose upload is stalled for the given reason. Returns an unsubscribe
    * function.
    */
-  watchStanding(stands: Standstill, onNames: (names: readonly string[]) => void): () => void;
+  watchStanding(stands: StallReason, onNames: (names: readonly string[]) => void): () => void;
   /**
    * Has the leader tab download a file. Call the returned function when the file is no longer
    * needed.

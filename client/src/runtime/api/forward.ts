@@ -5,7 +5,7 @@ import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { forwardedText } from "../../model/chat/forwarded.ts";
 import { textWithResults } from "../../model/chat/poll-results.ts";
-import { bringer } from "./bring-file.ts";
+import { createFileDownloader } from "./bring-file.ts";
 import type { Message } from "./chat.ts";
 import type { SpaceFiles } from "./files.ts";
 import { withoutNoteLinks } from "./note-links.ts";
@@ -71,7 +71,7 @@ export async function copyFiles(
   target: SpaceFiles,
   signal: AbortSignal,
 ): Promise<AttachedFile[] | undefined> {
-  const bring = bringer(downloadPatienceMs);
+  const bring = createFileDownloader(downloadPatienceMs);
   const copy = async (object: ObjectRef): Promise<ObjectRef | undefined> => {
     signal.throwIfAborted();
     const blob = (await bring(source, object)) ? await source.open(object, "") : undefined;

@@ -139,8 +139,13 @@ export interface Behind {
  * A member's display name, marked if an earlier member has the same name and this one is
  * unverified.
  */
-export function toldApart(member: Pick<MemberRow, "name" | "namesake" | "isVerified">): string {
+export function disambiguatedName(
+  member: Pick<MemberRow, "name" | "namesake" | "isVerified">,
+): string {
   const { name, namesake } = member;
   if (namesake === undefined || member.isVerified) return name;
   return namesake === "here" ? `another ${name}` : `${name} (different keys)`;
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { disambiguatedName as toldApart };

@@ -3,12 +3,12 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { NoteRow } from "./notes.ts";
 import type { Space } from "./space.ts";
 import {
-  movedNotes,
+  remapNoteLinks,
   noteAt,
-  saidNotes,
+  toStoredNoteLinks,
   titlesOf,
   withoutNoteLinks,
-  writtenNotes,
+  toTypedNoteLinks,
 } from "./note-links.ts";
 import type { CatalogNote } from "@skein/shared/space/catalog-view.ts";
 import { NoteTree } from "@skein/shared/space/note-tree.ts";
@@ -38,29 +38,29 @@ it.each([
   ["> *[[Old]] `[[Old]]`*", "> *[Old](note:4444444444444444) `[[Old]]`*"],
   ["[[Nothing]] and [[", "[[Nothing]] and [["],
 ])("%j says %j", (text, said) => {
-  expect(saidNotes(text, notes)).toBe(said);
+  expect(toStoredNoteLinks(text, notes)).toBe(said);
 });
 
 it("who edits sees links in code as they were written", () => {
   const link = "[Old](note:4444444444444444)";
-  expect(writtenNotes(`- \`${link}\` \`\n- ${link} \``, notes)).toBe(
+  expect(toTypedNoteLinks(`- \`${link}\` \`\n- ${link} \``, notes)).toBe(
     `- \`${link}\` \`\n- [[Old]] \``,
   );
 });
 
 it("who edits sees titles again, as they are now", () => {
   const text = "[Beds](note:2222222222222222) [gone](note:9999999999999999)";
-  expect(writtenNotes(text, notes)).toBe("[[Beds new]] [gone](note:9999999999999999)");
+  expect(toTypedNoteLinks(text, notes)).toBe("[[Beds new]] [gone](note:9999999999999999)");
   // It would lead to the other one.
   const second = "[Plans](note:3333333333333333)";
-  expect(writtenNotes(second, notes)).toBe(second);
+  expect(toTypedNoteLinks(second, notes)).toBe(second);
 });
 
 it("words can stand without their links, and links lead to where notes have moved", () => {
   const text = "[A](note:1111111111111111), [B](note:2222222222222222)";
   expect(withoutNoteLinks(text)).toBe("A, B");
   const ids = new Map([["1".repeat(16), "3".repeat(16) as DocumentId]]);
-  expect(movedNotes(text, ids)).toBe("[A](note:3333333333333333), [B](note:2222222222222222)");
+  expect(remapNoteLinks(text, ids)).toBe("[A](note:3333333333333333), [B](note:2222222222222222)");
 });
 
 it("offers titles once, and none of the bin", () => {
@@ -99,13 +99,13 @@ it.each([
   expect(titlesOf(rows, tree).join(";")).toBe(offered);
   for (const [at, name] of offered.split(";").entries()) {
     const link = `[${rows[at]?.title}](note:${rows[at]?.id})`;
-    expect(saidNotes(`[[${name}]]`, rows, tree)).toBe(link);
-    expect(writtenNotes(link, rows, tree)).toBe(`[[${name}]]`);
+    expect(toStoredNoteLinks(`[[${name}]]`, rows, tree)).toBe(link);
+    expect(toTypedNoteLinks(link, rows, tree)).toBe(`[[${name}]]`);
   }
 });
 
 it("a drafted link still works after the other note with its title is gone", () => {
-  expect(saidNotes("[[Budget (Shed)]]", ...catalog("Shed/Budget"))).toBe(
+  expect(toStoredNoteLinks("[[Budget (Shed)]]", ...catalog("Shed/Budget"))).toBe(
     "[Budget](note:0000000000000001)",
   );
 });

@@ -32,8 +32,8 @@ export const titlesOf = (notes: readonly NoteRow[], tree?: NoteTree): string[] =
   ...new Set(notes.flatMap((note) => (note.trashed ? [] : linkName(note, tree) || []))),
 ];
 
-const written = /\[\[([^\][\n]{1,400})\]\]/gu;
-const said = /\[([^\][\n]{1,500})\]\(note:([0-9a-f]{16})\)/gu;
+const typedLinkPattern = /\[\[([^\][\n]{1,400})\]\]/gu;
+const storedLinkPattern = /\[([^\][\n]{1,500})\]\(note:([0-9a-f]{16})\)/gu;
 
 /**
  * Replaces the matches of `pattern`, except where a link would not be rendered, such as in code. To
@@ -41,7 +41,7 @@ const said = /\[([^\][\n]{1,500})\]\(note:([0-9a-f]{16})\)/gu;
  * once.
  * @param pattern has the title as its first group.
  */
-function whereLinksAre(
+function replaceInLinkPositions(
   text: string,
   pattern: RegExp,
   change: (whole: string, title: string, id: string) => string,
@@ -67,7 +67,7 @@ function whereLinksAre(
   return replaced((at) => (read.has(ids[at]) ? changes[at] : undefined));
 }
 
-function noteCalled(
+function findNoteByName(
   name: string,
   notes: readonly NoteRow[],
   tree: NoteTree | undefined,
@@ -85,9 +85,13 @@ function noteCalled(
 }
 
 /** Converts `[[Title]]` to the stored form. Unknown titles are left unchanged. */
-export const saidNotes = (text: string, notes: readonly NoteRow[], tree?: NoteTree): string =>
-  whereLinksAre(text, written, (whole, title) => {
-    const note = noteCalled(title, notes, tree);
+export const toStoredNoteLinks = (
+  text: string,
+  notes: readonly NoteRow[],
+  tree?: NoteTree,
+): string =>
+  replaceInLinkPositions(text, typedLinkPattern, (whole, title) => {
+    const note = findNoteByName(title, notes, tree);
     return note === undefined ? whole : `[${plainTitle(note)}](note:${note.id})`;
   });
 
@@ -95,21 +99,25 @@ export const saidNotes = (text: string, notes: readonly NoteRow[], tree?: NoteTr
  * Converts stored links back to `[[Title]]` for editing. A link is left unchanged if its title
  * would resolve to another note.
  */
-export const writtenNotes = (text: string, notes: readonly NoteRow[], tree?: NoteTree): string =>
-  whereLinksAre(text, said, (whole, _title, id) => {
+export const toTypedNoteLinks = (
+  text: string,
+  notes: readonly NoteRow[],
+  tree?: NoteTree,
+): string =>
+  replaceInLinkPositions(text, storedLinkPattern, (whole, _title, id) => {
     const note = notes.find((each) => each.id === id);
     const title = note && `[[${linkName(note, tree)}]]`;
-    return title !== undefined && saidNotes(title, notes, tree).endsWith(`(note:${id})`)
+    return title !== undefined && toStoredNoteLinks(title, notes, tree).endsWith(`(note:${id})`)
       ? title
       : whole;
   });
 
 /** Replaces each link with the title that the note had when the message was written. */
-export const withoutNoteLinks = (text: string): string => text.replaceAll(said, "$1");
+export const withoutNoteLinks = (text: string): string => text.replaceAll(storedLinkPattern, "$1");
 
 /** Remaps note ids for use in another space. Ids that are not in `ids` are unchanged. */
-export const movedNotes = (text: string, ids: ReadonlyMap<string, DocumentId>): string =>
-  text.replaceAll(said, (whole, _title, id: string) =>
+export const remapNoteLinks = (text: string, ids: ReadonlyMap<string, DocumentId>): string =>
+  text.replaceAll(storedLinkPattern, (whole, _title, id: string) =>
     whole.replace(`(note:${id})`, `(note:${ids.get(id) ?? id})`),
   );
 
@@ -121,3 +129,10 @@ export function noteAt(href: string, { tag, audiences }: Space): DocumentId | un
     ? place.note
     : undefined;
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export {
+  toStoredNoteLinks as saidNotes,
+  toTypedNoteLinks as writtenNotes,
+  remapNoteLinks as movedNotes,
+};

@@ -6,7 +6,7 @@ export interface Advice {
   readonly advice: string;
 }
 
-const words: Readonly<Record<InviteRefusal["reason"], Advice>> = {
+const adviceByReason: Readonly<Record<InviteRefusal["reason"], Advice>> = {
   "not a link": {
     title: "This is not an invite link",
     advice: "Invite links contain “#/join/” followed by two codes. Copy the whole link again.",
@@ -42,7 +42,7 @@ const words: Readonly<Record<InviteRefusal["reason"], Advice>> = {
 };
 
 export function refusalWords({ reason, detail }: InviteRefusal): Advice {
-  const { title, advice } = words[reason];
+  const { title, advice } = adviceByReason[reason];
   const isNamed = reason === "other host unreachable" && detail !== "";
   return { title: isNamed ? title.replace("another host", detail) : title, advice };
 }

@@ -1,7 +1,7 @@
 /** The views' interface to connections, the outbox, and state comparison between devices. */
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import type { Amendment } from "@skein/shared/crdt/op/amendment.ts";
-import type { Standstill } from "@skein/shared/device/file-transfers.ts";
+import type { StallReason } from "@skein/shared/device/file-transfers.ts";
 import type { Connections } from "@skein/shared/gossip/connections.ts";
 import type { DocumentId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 
@@ -90,7 +90,7 @@ export interface SyncState {
   /** An attachment is not fully stored anywhere else yet. */
   readonly sendsFiles: boolean;
   /** The reason why such an upload is stalled. */
-  readonly filesStand: Standstill | undefined;
+  readonly filesStand: StallReason | undefined;
   /** Entries are unsent, and no relay accepts them because the user is now a reader. */
   readonly mayOnlyRead: boolean;
   /** The number of known entries that have not been received or applied yet. */

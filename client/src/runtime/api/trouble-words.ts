@@ -4,7 +4,7 @@ import type { KindOfSpace } from "./space-kind.ts";
 import type { Trouble } from "./app.ts";
 import type { SendingFault } from "./chat.ts";
 import type { FurtherDevice } from "./members.ts";
-import { counted, namesInWords } from "../../model/text/list-words.ts";
+import { counted, formatNames } from "../../model/text/list-words.ts";
 
 export interface TroubleWords {
   readonly title: string;
@@ -128,7 +128,7 @@ export function troubleWords(
       }
       if (trouble.why === "new keys") {
         return {
-          title: `${capital(space)} has new keys that this device has not received yet`,
+          title: `${capitalize(space)} has new keys that this device has not received yet`,
           advice:
             "They arrive when an owner’s device is online. You can keep working; your changes will be sent then.",
           weight: "calm",
@@ -150,14 +150,14 @@ export function troubleWords(
       };
     case "relay moved":
       return {
-        title: `${capital(space)} has moved to ${trouble.relay}`,
+        title: `${capitalize(space)} has moved to ${trouble.relay}`,
         advice: "Members there may not see what you write here.",
         weight: "serious",
         action: { label: "Continue there", does: "move" },
       };
     case "relay elsewhere":
       return {
-        title: `${capital(space)} uses ${trouble.relay}`,
+        title: `${capitalize(space)} uses ${trouble.relay}`,
         advice: "That relay cannot be reached from here, so your changes stay on this device.",
         weight: "serious",
         action: undefined,
@@ -176,7 +176,7 @@ export function troubleWords(
   }
 }
 
-const capital = (words: string): string => words.charAt(0).toUpperCase() + words.slice(1);
+const capitalize = (words: string): string => words.charAt(0).toUpperCase() + words.slice(1);
 
 /**
  * A fork results from a restored or copied browser profile. Both branches are kept, and most forks
@@ -310,7 +310,7 @@ export function furtherDevicesWords(members: readonly FurtherDevice[]) {
   ];
   const verb = names.length > 1 || isMine ? "are" : "is";
   return {
-    title: `${namesInWords(names)} ${verb} using a new device.`,
+    title: `${formatNames(names)} ${verb} using a new device.`,
     advice: isMine
       ? "If you did not add it, someone else has your keys."
       : "It can read everything they can. If in doubt, ask them outside Skein whether it is theirs.",

@@ -5,11 +5,11 @@
 import { nameOfObject, objectsOf } from "@skein/shared/chat/file.ts";
 import type { Blob as Piece, ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
 import { filesBefore } from "@skein/shared/device/file-rows.ts";
-import { FileShelf, partPieces } from "@skein/shared/device/file-shelf.ts";
+import { DeviceFileStore, chunksPerPart } from "@skein/shared/device/file-shelf.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import { type Content, Element } from "../../model/content/content.ts";
 import { until } from "../../platform/observable.ts";
-import { bringer } from "../api/bring-file.ts";
+import { createFileDownloader } from "../api/bring-file.ts";
 import type { FileCopyProblems } from "../api/files.ts";
 import type { NotePlace } from "../api/note-sharing.ts";
 import type { SpaceCore } from "../core/space-core.ts";
@@ -17,7 +17,7 @@ import { NoteFiles } from "../files/note-files.ts";
 import type { NoteRef, NoteSpaces } from "./note-ref.ts";
 import { untilReadable } from "./records.ts";
 
-const downloadPatienceMs = 3_000;
+const downloadTimeoutMs = 3_000;
 
 export const fileNamesIn = (content: Content): string[] =>
   content.flatMap((piece) => {
@@ -87,7 +87,7 @@ async function copyNamed(
   for (const { file } of attached) wanted.delete(nameOfObject(file.object));
   const [source, target] = await Promise.all([from.space.files(), to.space.files()]);
   const known = new NoteFiles(from.space.core, from.note);
-  const bring = bringer(downloadPatienceMs);
+  const bring = createFileDownloader(downloadTimeoutMs);
   for (const name of wanted) {
     const file = await known.find(name);
     if (file === undefined) {
@@ -106,14 +106,14 @@ async function copyNamed(
 
 async function copyPieces(from: SpaceCore, to: SpaceCore, object: ObjectRef): Promise<void> {
   const { kv, env } = to.device;
-  const [source, target] = [new FileShelf(kv, from.tag), new FileShelf(kv, to.tag)];
+  const [source, target] = [new DeviceFileStore(kv, from.tag), new DeviceFileStore(kv, to.tag)];
   if ((await target.lacking(object.chunks)).length === 0) return;
   const pieces: Piece[] = [];
   for (const id of object.chunks) {
     const bytes = await source.piece(id);
     if (bytes === undefined) return;
     pieces.push({ id, bytes: bytes.slice() });
-    if (pieces.length === partPieces) await target.putPart(pieces.splice(0), env.clock.now());
+    if (pieces.length === chunksPerPart) await target.putPart(pieces.splice(0), env.clock.now());
   }
   await target.keepChosen(object, pieces, env.clock.now());
 }

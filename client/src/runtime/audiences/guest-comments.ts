@@ -9,7 +9,7 @@ import { guestHeader } from "../../model/chat/imported.ts";
 import type { SavedMessage } from "../../model/export/space-file.ts";
 import { readThreads } from "../export/comments.ts";
 import { earlierMessages } from "../import/earlier-messages.ts";
-import { sayComments } from "../import/saved-comments.ts";
+import { importSavedComments } from "../import/saved-comments.ts";
 import { anchorMapper } from "./map-anchors.ts";
 import { withPair } from "./note-pair.ts";
 import type { NoteRef } from "./note-ref.ts";
@@ -29,7 +29,7 @@ export async function copyGuestComments(from: NoteRef, to: NoteRef): Promise<voi
     const [marks, kept] = [commentMarks(copy.doc), commentMarks(note.doc)];
     const marked = [];
     for (const [name, messages] of threads) {
-      const [said] = await sayComments(core, to.note, {
+      const [said] = await importSavedComments(core, to.note, {
         comments: [{ messages: messages.flatMap(attributed) }],
         notes: new Map(),
         namesAuthors: false,

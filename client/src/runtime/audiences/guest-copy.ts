@@ -5,7 +5,7 @@
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import { type Content, Element, isSame, type Piece, sizeOf } from "../../model/content/content.ts";
 import { merge } from "../../model/content/merge.ts";
-import { NoteForm } from "../../model/content/note-form.ts";
+import { NoteSchemaFilter } from "../../model/content/note-form.ts";
 import { GuestRedaction } from "../../model/content/redact.ts";
 import { guestNoteId } from "../../model/note/derived-ids.ts";
 import type { GuestRole } from "../api/note-sharing.ts";
@@ -42,7 +42,7 @@ export async function syncGuestCopy(
 ): Promise<boolean> {
   const target = { space, note: guestNoteId(space.tag) };
   const redaction = new GuestRedaction(space.core.device.suite, source.note + space.tag);
-  const form = new NoteForm();
+  const form = new NoteSchemaFilter();
   const content = await withPair(source, target, async (note, copy) => {
     if (role === "reader") {
       copy.text.put(redaction.hide(note.text.content), copyOrigin);

@@ -25,7 +25,7 @@ import { codes } from "@skein/shared/protocol/codes.ts";
 const connectMsMax = 20_000;
 const closeMsMax = 20_000;
 /** How long a closing link waits for entries and files that may never become readable. */
-const patienceMs = 60_000;
+const unreadableTimeoutMs = 60_000;
 /**
  * The longest time that a relay stores an invite. The expiry is written to the log so that the
  * dialog can show it.
@@ -140,7 +140,7 @@ export async function closeLink(
   if (link?.isClosed === false) {
     const { network, coming } = guests.sync.get();
     if (network.kind !== "connected" || coming > 0) return false;
-    const isOverdue = closer.ageMs > patienceMs;
+    const isOverdue = closer.ageMs > unreadableTimeoutMs;
     // A relay may have stored entries of readers, which must never count.
     if (link.created?.role === "editor" && !(await acceptLastEntries(guests, isOverdue)))
       return false;

@@ -2,7 +2,7 @@
 import * as Y from "yjs";
 import type { CommentPlace } from "@skein/shared/note/comment-places.ts";
 import { noteContent } from "@skein/shared/note/note-schema.ts";
-import { textsIn, wordsOf } from "../import/saved-comments.ts";
+import { textsIn, plainTextOfXml } from "../import/saved-comments.ts";
 
 const contextCharactersMax = 200;
 
@@ -43,7 +43,7 @@ class FlatText {
     this.#doc = doc;
     for (const type of textsIn(noteContent(doc))) {
       this.#parts.push({ type, start: this.text.length });
-      this.text += `${wordsOf(type)}\n`;
+      this.text += `${plainTextOfXml(type)}\n`;
     }
   }
 

@@ -8,7 +8,7 @@ import type { SpaceCore } from "../core/space-core.ts";
 import { basesOf, copyOrigin, type PairedNote } from "./note-pair.ts";
 
 /** How long to wait for the other half, which never arrives if its device crashed. */
-const patienceMs = 30_000;
+const otherHalfTimeoutMs = 30_000;
 const waitingSince = new WeakMap<SpaceCore, Map<DocumentId, number>>();
 
 /**
@@ -33,7 +33,7 @@ export function awaitsOtherHalf(
     .filter((key) => countOf(text, key) !== countOf(base, key));
   const nowMs = core.device.env.clock.now();
   const sinceMs = waiting.get(copy) ?? nowMs;
-  if (uneven.length > 0 && Math.abs(nowMs - sinceMs) < patienceMs) {
+  if (uneven.length > 0 && Math.abs(nowMs - sinceMs) < otherHalfTimeoutMs) {
     waiting.set(copy, sinceMs);
     return true;
   }

@@ -2,7 +2,7 @@
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { type Content, isSame } from "../../model/content/content.ts";
 import { merge } from "../../model/content/merge.ts";
-import { NoteForm } from "../../model/content/note-form.ts";
+import { NoteSchemaFilter } from "../../model/content/note-form.ts";
 import { withoutTitles } from "../../model/content/redact.ts";
 import { lineageOf } from "../../model/note/derived-ids.ts";
 import { SharingRefused } from "../api/note-sharing.ts";
@@ -110,7 +110,7 @@ export const mergeLateText = (
       );
     const [mine, theirs] = [copy.text.content, redacted(held, to.space, after)];
     const merged = merge(redacted(held, to.space, before), mine, theirs);
-    copy.text.put(new NoteForm().allow(merged, mine, theirs), copyOrigin);
+    copy.text.put(new NoteSchemaFilter().allow(merged, mine, theirs), copyOrigin);
     countMerge(from.space.core, to.note, copy);
     await copy.commit();
     base.put(after, copyOrigin);

@@ -7,8 +7,8 @@ import { amendmentsOf } from "@skein/shared/device/amendment-rows.ts";
 import { type CoveredEntry, coveredIn, putCovered } from "@skein/shared/device/covered-rows.ts";
 import { readyOf } from "@skein/shared/device/delivery.ts";
 import { queueErasure } from "@skein/shared/device/erasure-queue.ts";
-import { saidToGoAtMs } from "@skein/shared/device/expiring.ts";
-import { keepLeft } from "@skein/shared/device/expiry-rows.ts";
+import { declaredExpiryMs } from "@skein/shared/device/expiring.ts";
+import { putRelayErasure } from "@skein/shared/device/expiry-rows.ts";
 import type { Writing } from "@skein/shared/device/kv.ts";
 import { project, projectedStores } from "@skein/shared/device/projection.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
@@ -45,7 +45,7 @@ export async function applyCovered(
 
 async function applyBatch(
   tx: Writing,
-  { core, mayOrder }: ApplyOptions,
+  { core, mayOrder: mayOrderErasure }: ApplyOptions,
   batch: readonly CoveredEntry[],
 ): Promise<ReadyEntry[]> {
   const { device, tag } = core;
@@ -54,9 +54,10 @@ async function applyBatch(
   for (const entry of batch) {
     const { replica, seq, hash, plain } = entry;
     if (plain === undefined || (await coveredIn(tx, tag, entry)) !== undefined) continue;
-    if (saidToGoAtMs(plain) <= nowMs) {
+    if (declaredExpiryMs(plain) <= nowMs) {
       // It may have been sent late, and then others have a day to read it.
-      if (mayOrder(replica)) keepLeft(tx, tag, { replica, seq, hash, dueMs: nowMs + dayMs });
+      if (mayOrderErasure(replica))
+        putRelayErasure(tx, tag, { replica, seq, hash, dueMs: nowMs + dayMs });
       continue;
     }
     const { document, lamport } = plain;

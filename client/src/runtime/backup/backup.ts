@@ -6,21 +6,21 @@
  */
 import { Reader } from "@skein/shared/bytes/reader.ts";
 import { Writer } from "@skein/shared/bytes/writer.ts";
-import { countAsHanded } from "@skein/shared/device/hollowing.ts";
+import { markAllAsSent } from "@skein/shared/device/hollowing.ts";
 import { beginningWith } from "@skein/shared/device/key.ts";
 import type { Key, Kv, Reading, Writing } from "@skein/shared/device/kv.ts";
 import { deviceStores, stores } from "@skein/shared/device/stores.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { decodeKeys, encodeKeys } from "@skein/shared/space/invite-bundle.ts";
 import type { SpaceKind } from "@skein/shared/space/membership-operation.ts";
-import { isLetGo } from "@skein/shared/space/parting.ts";
+import { isDeletedLocally } from "@skein/shared/space/parting.ts";
 import { newPerson } from "../devices/beginnings.ts";
 import type { Device } from "../core/device.ts";
 import { identityRecords, type OwnIdentity, restoreIdentity } from "../core/identity.ts";
 import { keysOf, openedBy } from "../devices/own-spaces.ts";
 import { newReplica, type SpaceRecord, spaceRecords } from "../core/space-records.ts";
 import { migrations } from "../../storage/schema.ts";
-import { isWholeOrMended, type Mender } from "../../model/backup/holes.ts";
+import { isIntactOrRepaired, type LogRepairer } from "../../model/backup/holes.ts";
 import { CannotOpen, openSealedFile, SealingFile } from "../../model/backup/sealed-file.ts";
 import { readValue, writeValue } from "@skein/shared/device/value-bytes.ts";
 import type { Backup, BackupOptions } from "../api/transfer.ts";
@@ -30,13 +30,13 @@ import { shownKeys } from "../core/key-record.ts";
 export type { Backup, BackupOptions } from "../api/transfer.ts";
 
 /** Stores that are not backed up, because they are specific to this device or can be rebuilt. */
-const own: readonly string[] = [
+const unbackedStores: readonly string[] = [
   ...[stores.meta, stores.spaces, stores.leadership, stores.writers, stores.spares],
   ...[stores.receipts, stores.words],
 ];
 /** Content-addressed stores, which need not be read in the same transaction as the rest. */
-const large: readonly string[] = [stores.pieces, stores.blobs];
-const spaceStores = deviceStores.filter((store) => !own.includes(store));
+const largeStores: readonly string[] = [stores.pieces, stores.blobs];
+const spaceStores = deviceStores.filter((store) => !unbackedStores.includes(store));
 
 const pieceBytes = 1_048_576;
 const rowsAtOnce = 500;
@@ -68,7 +68,7 @@ export async function makeBackup(
   device: Device,
   { name, seed }: OwnIdentity,
   { passphrase, cost, onSpace = () => {} }: BackupOptions,
-  mender: Mender,
+  repairer: LogRepairer,
 ): Promise<Backup> {
   if (seed === undefined)
     throw new Error("A backup needs the recovery words, which this device does not have.");
@@ -76,30 +76,30 @@ export async function makeBackup(
   const records = await spaceRecords(kv).all();
   // A space that is still being left or removed from this device may hold the only copy of some
   // changes.
-  const kept = records.filter(({ value }) => !isLetGo(value));
+  const kept = records.filter(({ value }) => !isDeletedLocally(value));
   const file = await SealingFile.begin(suite, env.random, passphrase, cost);
   const head: Head = {
     ...{ database: databaseVersion, madeAtMs: env.clock.now(), name, seed },
     spaces: kept.map(({ key, value }) => {
-      const { kind, name: called, sinceMs, within, links } = value;
+      const { kind, name: spaceName, sinceMs, within, links } = value;
       const [keys, { certificates }] = [encodeKeys(keysOf(value)), shownKeys(value)];
-      return { tag: key, kind, name: called, sinceMs, within, keys, certificates, links };
+      return { tag: key, kind, name: spaceName, sinceMs, within, keys, certificates, links };
     }),
   };
   await file.add(bytesOf([head]));
   const damaged: Backup["damaged"][number][] = [];
   for (const { key: tag, value } of kept) {
     if (value.kind !== "personal") onSpace(value.name);
-    const isWhole = await isWholeOrMended(device.store, tag, mender);
+    const isWhole = await isIntactOrRepaired(device.store, tag, repairer);
     if (!isWhole) damaged.push({ kind: value.kind, name: value.name });
     const pieces = await rowsOf(kv, tag);
     // The restored device will send the unsent entries, so they count as handed over. Errors are
     // ignored, so that a backup still succeeds when the disk is full.
-    await countAsHanded(kv, tag).catch(() => {});
+    await markAllAsSent(kv, tag).catch(() => {});
     for (const piece of pieces) {
       await file.add(new Uint8Array(await piece.arrayBuffer()));
     }
-    for (const store of large) {
+    for (const store of largeStores) {
       let from: Key | undefined = beginningWith(tag).from;
       while (from !== undefined) {
         const read: Page = await kv.read([store], (tx) => page(tx, store, tag, from as Key, 16));
@@ -113,7 +113,7 @@ export async function makeBackup(
 
 /** Reads a space's rows in one transaction, so that they are consistent with each other. */
 function rowsOf(kv: Kv, tag: SpaceTag): Promise<readonly Blob[]> {
-  const scope = spaceStores.filter((store) => !large.includes(store));
+  const scope = spaceStores.filter((store) => !largeStores.includes(store));
   return kv.read(scope, async (tx) => {
     const pieces: Blob[] = [];
     let writer = new Writer(pieceBytes);
@@ -201,17 +201,17 @@ export async function restoreBackup(
     if (name !== undefined && names.delete(tag)) onSpace(name);
     const scope = [...new Set(rows.map(([store]) => store))];
     if (scope.length === 0) continue;
-    await writeForNobody(kv, scope, (tx) => {
+    await writeIfUnused(kv, scope, (tx) => {
       for (const [store, rowKey, value] of rows) tx.put(store, rowKey, value);
     });
   }
   if (head === undefined) throw new CannotOpen("damaged");
-  await moveIn(device, head);
+  await storeRestoredIdentity(device, head);
 }
 
 /** Deletes what an interrupted restore left behind. */
 const clear = (kv: Kv): Promise<void> =>
-  writeForNobody(kv, spaceStores, (tx) => {
+  writeIfUnused(kv, spaceStores, (tx) => {
     for (const store of spaceStores) {
       tx.deleteRange(store, Number.NEGATIVE_INFINITY, ["\uffff"]);
     }
@@ -221,7 +221,7 @@ const clear = (kv: Kv): Promise<void> =>
  * Writes only while the device has no identity. Another tab may create one at any time, and its
  * data must not be overwritten.
  */
-const writeForNobody = (
+const writeIfUnused = (
   kv: Kv,
   scope: readonly string[],
   change: (tx: Writing) => void,
@@ -234,7 +234,7 @@ const writeForNobody = (
   });
 
 /** Stores the identity as a new device, with a new replica in every space. */
-async function moveIn(device: Device, { name, seed, spaces }: Head): Promise<void> {
+async function storeRestoredIdentity(device: Device, { name, seed, spaces }: Head): Promise<void> {
   const { kv, suite } = device;
   const stored = { ...(await newPerson(device, name, seed)), isFurther: true };
   const identity = await restoreIdentity(suite, stored);
@@ -242,28 +242,28 @@ async function moveIn(device: Device, { name, seed, spaces }: Head): Promise<voi
   for (const {
     tag,
     kind,
-    name: called,
+    name: spaceName,
     sinceMs,
     within,
     keys,
     certificates,
     links = [],
   } of spaces) {
-    const opens = decodeKeys(keys);
-    if (typeof opens === "string") throw new CannotOpen("newer version");
+    const spaceKeys = decodeKeys(keys);
+    if (typeof spaceKeys === "string") throw new CannotOpen("newer version");
     const record: SpaceRecord = {
-      ...{ kind, name: called, sinceMs, ...openedBy(device, opens) },
+      ...{ kind, name: spaceName, sinceMs, ...openedBy(device, spaceKeys) },
       replica: await newReplica(suite, identity, tag),
       admission: { kind: "named" },
       ...(certificates && { certificates }),
       // If the relay is the same, the old device may still be renewing these links.
-      links: opens.addresses.includes(device.relay) ? [] : links,
+      links: spaceKeys.addresses.includes(device.relay) ? [] : links,
       ...(within !== undefined && { within }),
     };
     records.push([tag, record]);
   }
   const [people, kept] = [identityRecords(kv), spaceRecords(kv)];
-  await writeForNobody(kv, [stores.spaces], (tx) => {
+  await writeIfUnused(kv, [stores.spaces], (tx) => {
     people.put(tx, "identity", stored);
     for (const [tag, record] of records) kept.put(tx, tag, record);
   });

@@ -21,12 +21,12 @@
 import type * as Y from "yjs";
 import type { Loss } from "../api/notes.ts";
 import { type Content, sizeOf } from "../../model/content/content.ts";
-import { isGreatLoss } from "../../model/content/great-loss.ts";
+import { isMassDeletion } from "../../model/content/great-loss.ts";
 import { LiveContent } from "../../model/content/live-content.ts";
 import { merge } from "../../model/content/merge.ts";
-import { NoteForm } from "../../model/content/note-form.ts";
+import { NoteSchemaFilter } from "../../model/content/note-form.ts";
 import { bridgesOf, commonOf, contentOf, lossKey } from "./room.ts";
-import { Unread } from "../../model/content/unread.ts";
+import { UnseenTextRescue } from "../../model/content/unread.ts";
 
 /**
  * The most that a room may exceed its note by. It is more than one paste allows, and far below the
@@ -42,15 +42,15 @@ export class Bridge {
   readonly #note: LiveContent;
   readonly #room: LiveContent;
   readonly #common: LiveContent;
-  readonly #form = new NoteForm();
-  readonly #unread: Unread;
+  readonly #form = new NoteSchemaFilter();
+  readonly #unread: UnseenTextRescue;
 
   constructor(note: Y.XmlFragment, room: Y.Doc) {
     this.#doc = room;
     this.#note = new LiveContent(note);
     this.#room = new LiveContent(contentOf(room));
     this.#common = new LiveContent(commonOf(room));
-    this.#unread = new Unread(room);
+    this.#unread = new UnseenTextRescue(room);
   }
 
   /** Call this before the update is applied to the room's document. */
@@ -69,8 +69,8 @@ export class Bridge {
     if (sizeOf(this.#room.content) > sizeMax + sizeOf(this.#note.content)) return "too large";
     const room = this.#unread.restored(common, this.#room.content);
     const bridges = bridgesOf(this.#doc);
-    if (!bridges.has(lossKey) && !isGreatLoss(common, room)) {
-      this.#become(merge(common, this.#note.content, room));
+    if (!bridges.has(lossKey) && !isMassDeletion(common, room)) {
+      this.#writeMerged(merge(common, this.#note.content, room));
       return "joined";
     }
     // The flag is stored in the room, so that it survives a change of carrier.
@@ -84,8 +84,8 @@ export class Bridge {
    */
   settle(loss: Loss): void {
     const [common, room] = [this.#common.content, this.#room.content];
-    const meant = loss === "take out" ? room : united(common, room);
-    this.#become(merge(common, this.#note.content, meant));
+    const intended = loss === "take out" ? room : unionOf(common, room);
+    this.#writeMerged(merge(common, this.#note.content, intended));
     bridgesOf(this.#doc).delete(lossKey);
   }
 
@@ -94,7 +94,7 @@ export class Bridge {
     for (const each of [this.#note, this.#room, this.#common]) each.close();
   }
 
-  #become(content: Content): void {
+  #writeMerged(content: Content): void {
     const [note, room] = [this.#note.content, this.#room.content];
     const allowed = this.#form.allow(content, note, room);
     const held = this.#form.hold(allowed, note);
@@ -107,7 +107,7 @@ export class Bridge {
 }
 
 /** The union of both contents, without blocks that were emptied in the room. */
-function united(common: Content, room: Content): Content {
+function unionOf(common: Content, room: Content): Content {
   const [known, there] = [common, room].map((content) => new Set(content.map(({ key }) => key)));
   const both = common.filter(({ key }) => there?.has(key));
   const added = room.filter(({ key, isBlank }) => !isBlank || known?.has(key));

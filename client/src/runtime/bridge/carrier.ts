@@ -25,7 +25,7 @@ import type { Env } from "@skein/shared/env.ts";
 import type { CarrierState, Loss, RoomAddress } from "../api/notes.ts";
 import { Cell, type Observable } from "../../platform/observable.ts";
 import { Bridge, bridgeOrigin } from "./bridge.ts";
-import { bridgesOf, carrierKey, connectRoom, nobody } from "./room.ts";
+import { bridgesOf, carrierKey, connectRoom, noCarrier } from "./room.ts";
 import { roomSocket } from "./room-socket.ts";
 
 /** The carrier's handle on the open note. */
@@ -49,7 +49,7 @@ export interface CarrierOptions {
 }
 
 /** The minimum interval between merges, which batches keystrokes from both sides. */
-const joinEveryMs = 250;
+const mergeIntervalMs = 250;
 /** The time for the previous carrier to notice the takeover, and for its last writes to arrive. */
 const takeOverMs = 2_000;
 
@@ -66,7 +66,7 @@ export class Carrier {
   readonly #bridges: Y.Map<unknown>;
   #timer: ReturnType<typeof setTimeout> | undefined;
   #due: { readonly atMs: number; readonly task: () => void } | undefined;
-  #restedAtMs = 0;
+  #nextMergeAtMs = 0;
   #closed = false;
 
   constructor(options: CarrierOptions) {
@@ -84,11 +84,11 @@ export class Carrier {
     );
     // Shown in other editors' lists of participants.
     this.#provider.awareness.setLocalStateField("user", { name: "Skein", color: "#00605c" });
-    this.#provider.on("sync", (synced) => (synced ? this.#enter() : this.#lose()));
+    this.#provider.on("sync", (synced) => (synced ? this.#onSynced() : this.#onDisconnected()));
     this.#provider.on("closed", ({ code }) =>
       this.#end({ kind: "refused", reason: code === deniedCode ? "token" : "relay" }),
     );
-    this.#bridges.observe(() => this.#heed());
+    this.#bridges.observe(() => this.#checkCarrierMark());
     note.doc.on("afterTransaction", this.#onNote);
     this.#room.on("afterTransaction", this.#onRoom);
   }
@@ -117,7 +117,7 @@ export class Carrier {
   close(): void {
     if (this.#closed) return;
     this.#closed = true;
-    this.#rest();
+    this.#cancelScheduled();
     this.#options.note.doc.off("afterTransaction", this.#onNote);
     this.#provider.destroy();
     this.#bridge.close();
@@ -125,56 +125,56 @@ export class Carrier {
   }
 
   readonly #onNote = ({ origin }: Y.Transaction): void => {
-    if (origin !== bridgeOrigin) this.#joinSoon();
+    if (origin !== bridgeOrigin) this.#mergeSoon();
   };
   readonly #onRoom = ({ local }: Y.Transaction): void => {
-    if (!local) this.#joinSoon();
+    if (!local) this.#mergeSoon();
   };
 
   /** Called when the room's document is in sync with the relay. */
-  #enter(): void {
+  #onSynced(): void {
     const carrier = this.#bridges.get(carrierKey);
-    if (carrier === nobody) return this.#end({ kind: "emptied" });
+    if (carrier === noCarrier) return this.#end({ kind: "emptied" });
     if (carrier === this.#mark) return this.#carry();
     this.#bridges.set(carrierKey, this.#mark);
     if (carrier === undefined) return this.#carry();
     this.state.set({ kind: "taking over" });
-    this.#after(takeOverMs, () => this.#carry());
+    this.#schedule(takeOverMs, () => this.#carry());
   }
 
   #carry(): void {
     this.state.set({ kind: "carrying" });
-    this.#joinSoon();
+    this.#mergeSoon();
   }
 
-  #lose(): void {
-    this.#rest();
-    if (isIn(this.state.get())) this.state.set({ kind: "connecting" });
+  #onDisconnected(): void {
+    this.#cancelScheduled();
+    if (isInRoom(this.state.get())) this.state.set({ kind: "connecting" });
   }
 
   /** Stops if another carrier has replaced this one's mark. */
-  #heed(): void {
+  #checkCarrierMark(): void {
     const carrier = this.#bridges.get(carrierKey);
-    if (carrier === this.#mark || !isIn(this.state.get())) return;
-    this.#end({ kind: carrier === nobody ? "emptied" : "left" });
+    if (carrier === this.#mark || !isInRoom(this.state.get())) return;
+    this.#end({ kind: carrier === noCarrier ? "emptied" : "left" });
   }
 
   #end(state: CarrierState): void {
-    this.#rest();
+    this.#cancelScheduled();
     this.state.set(state);
     this.#provider.disconnect();
   }
 
-  #joinSoon(): void {
+  #mergeSoon(): void {
     if (this.#due === undefined && this.state.get().kind === "carrying") {
-      this.#after(this.#restedAtMs - this.#options.env.clock.now(), () => this.#join());
+      this.#schedule(this.#nextMergeAtMs - this.#options.env.clock.now(), () => this.#merge());
     }
   }
 
-  #join(): void {
+  #merge(): void {
     const { env, note, onBug } = this.#options;
     if (note.readOnly.get()) return this.#end({ kind: "refused", reason: "newer version" });
-    if (note.isHeld()) return this.#after(joinEveryMs, () => this.#join());
+    if (note.isHeld()) return this.#schedule(mergeIntervalMs, () => this.#merge());
     const atMs = env.clock.now();
     try {
       const outcome = this.#bridge.join();
@@ -185,11 +185,11 @@ export class Carrier {
       this.#end({ kind: "refused", reason: "bug" });
     }
     // Slow merges are spaced further apart, to keep the page responsive.
-    this.#restedAtMs = env.clock.now() + joinEveryMs + 4 * (env.clock.now() - atMs);
+    this.#nextMergeAtMs = env.clock.now() + mergeIntervalMs + 4 * (env.clock.now() - atMs);
   }
 
-  #after(waitMs: number, task: () => void): void {
-    this.#rest();
+  #schedule(waitMs: number, task: () => void): void {
+    this.#cancelScheduled();
     this.#due = { atMs: this.#options.env.clock.now() + waitMs, task };
     // Run immediately, but after the transaction that triggered it.
     if (waitMs <= 0) queueMicrotask(() => this.look());
@@ -198,16 +198,16 @@ export class Carrier {
 
   #run(): void {
     const { task } = this.#due ?? {};
-    this.#rest();
+    this.#cancelScheduled();
     task?.();
   }
 
-  #rest(): void {
+  #cancelScheduled(): void {
     clearTimeout(this.#timer);
     this.#due = undefined;
   }
 }
 
 /** Whether the carrier is connected to the room, and would see another carrier's mark. */
-const isIn = ({ kind }: CarrierState): boolean =>
+const isInRoom = ({ kind }: CarrierState): boolean =>
   kind === "carrying" || kind === "taking over" || kind === "asking";

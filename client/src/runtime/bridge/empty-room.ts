@@ -2,7 +2,7 @@
 import type * as Y from "yjs";
 import { newDocument } from "@skein/shared/crdt/engine/yjs-document.ts";
 import type { RoomAddress } from "../api/notes.ts";
-import { bridgesOf, carrierKey, commonOf, connectRoom, contentOf, nobody } from "./room.ts";
+import { bridgesOf, carrierKey, commonOf, connectRoom, contentOf, noCarrier } from "./room.ts";
 
 const answerWithinMs = 10_000;
 
@@ -15,16 +15,16 @@ export async function emptyRoom(
   newSocket: (address: string) => WebSocket,
 ): Promise<boolean> {
   const fragments = (room: Y.Doc) => [contentOf(room), commonOf(room)];
-  const isReached = await visit(address, newSocket, (room) => {
+  const isReached = await withRoom(address, newSocket, (room) => {
     room.transact(() => {
-      bridgesOf(room).set(carrierKey, nobody);
+      bridgesOf(room).set(carrierKey, noCarrier);
       for (const fragment of fragments(room)) fragment.delete(0, fragment.length);
     });
     return true;
   });
   if (!isReached) return false;
   // A new connection sees only what has arrived, but it can overtake the deletion.
-  return visit(address, newSocket, (room) => {
+  return withRoom(address, newSocket, (room) => {
     return new Promise<boolean>((done) => {
       const check = (): void => {
         if (fragments(room).every(({ length }) => length === 0)) done(true);
@@ -36,7 +36,7 @@ export async function emptyRoom(
   });
 }
 
-async function visit(
+async function withRoom(
   address: RoomAddress,
   newSocket: (address: string) => WebSocket,
   task: (room: Y.Doc) => boolean | Promise<boolean>,

@@ -16,7 +16,7 @@ export interface RoomSocketOptions {
   readonly untilSafe: () => Promise<void>;
 }
 
-const askAgainMs = 1_000;
+const retryMs = 1_000;
 
 export function roomSocket(
   address: string,
@@ -35,7 +35,7 @@ export function roomSocket(
         return await untilSafe();
       } catch {
         // The note's view already shows the save error. Retry until saving works.
-        await new Promise((resolve) => setTimeout(resolve, askAgainMs));
+        await new Promise((resolve) => setTimeout(resolve, retryMs));
       }
     }
   };

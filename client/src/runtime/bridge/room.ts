@@ -19,7 +19,7 @@ export const carrierKey = "carrier";
 /** Set while the user has to decide about content that is missing from the room. */
 export const lossKey = "loss";
 /** Stored instead of a carrier's mark when the room must stay empty. */
-export const nobody = "nobody";
+export const noCarrier = "nobody";
 
 export function connectRoom(
   { server, room: name, token }: RoomAddress,
@@ -41,3 +41,6 @@ export function connectRoom(
     WebSocketPolyfill: Socket as unknown as typeof WebSocket,
   });
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { noCarrier as nobody };

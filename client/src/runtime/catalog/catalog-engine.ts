@@ -22,7 +22,7 @@ interface CatalogActor extends WritingActor {
   readonly counter: number;
 }
 
-export type Gesture = (
+export type CatalogEditFn = (
   catalog: Catalog<CatalogActor>,
   timeMs: number,
 ) => CatalogEdit<CatalogActor> | undefined;
@@ -103,8 +103,10 @@ export class CatalogEngine {
    * Applies an edit to the view immediately. Returns a builder for the operation, which the caller
    * must append to the log, or undefined if nothing changed.
    */
-  edit(gesture: Gesture): ((position: WriterPosition) => readonly RawOperation[]) | undefined {
-    const edit = gesture(this.#catalog, this.#core.device.env.clock.now());
+  edit(
+    applyEdit: CatalogEditFn,
+  ): ((position: WriterPosition) => readonly RawOperation[]) | undefined {
+    const edit = applyEdit(this.#catalog, this.#core.device.env.clock.now());
     if (edit === undefined) return undefined;
     const { actor, change } = edit;
     return ({ seq, openedAt }) => {
@@ -156,3 +158,6 @@ const seedOf = (
   nonce: Uint8Array,
   counter: number,
 ): Uint8Array => peerSeed(device.suite, replica, documents.catalog, nonce, counter);
+
+/** @public Former names, for programs written against earlier releases. */
+export type { CatalogEditFn as Gesture };

@@ -14,6 +14,6 @@ export interface CatalogRow {
  * Returns undefined if the row is missing or has another schema version. The row is then rebuilt.
  */
 export function viewInRow(row: CatalogModel | undefined): CatalogView | undefined {
-  const kept = row?.model as CatalogRow | undefined;
-  return kept?.form === 5 ? kept.view : undefined;
+  const stored = row?.model as CatalogRow | undefined;
+  return stored?.form === 5 ? stored.view : undefined;
 }

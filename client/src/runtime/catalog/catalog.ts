@@ -30,7 +30,7 @@ import { type RelayOrigin, roomServer } from "../../transport/address.ts";
 import type { NoteRow, PublishedNote, NoteActivity } from "../api/notes.ts";
 import { numberedNames } from "../../model/chat/channel-names.ts";
 import { type CatalogRow, viewInRow } from "./catalog-row.ts";
-import type { CatalogEngine, ChannelWrite, Gesture } from "./catalog-engine.ts";
+import type { CatalogEngine, ChannelWrite, CatalogEditFn } from "./catalog-engine.ts";
 import { Cell, derived, type Observable, sameValue, Soon } from "../../platform/observable.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { shownMs } from "../core/shown-ms.ts";
@@ -39,7 +39,7 @@ import { trackTask } from "../core/pending-work.ts";
 /** Changes within this interval are shown and stored as one batch. */
 const refreshEveryMs = 100;
 /** The number of removals that fit in one entry, each with its creator's actor id. */
-const removedAtOnce = 500;
+const removalBatchSize = 500;
 
 export type CatalogChannelRow = Pick<
   CatalogChannel,
@@ -53,7 +53,7 @@ export type NotePlan = Omit<NewNote, "createdBy"> & {
 };
 
 /** Stores the row under the leader's epoch. Returns false if this tab is no longer the leader. */
-export type KeepCatalog = (upTo: number, model: CatalogRow) => Promise<boolean>;
+export type StoreCatalogRow = (upTo: number, model: CatalogRow) => Promise<boolean>;
 
 export class SpaceCatalog {
   readonly tree: Observable<NoteTree>;
@@ -69,14 +69,14 @@ export class SpaceCatalog {
   readonly painted: Promise<void>;
   readonly #core: SpaceCore;
   readonly #view: Cell<CatalogView>;
-  readonly #undo: (() => void)[];
+  readonly #unsubscribers: (() => void)[];
   readonly #refresh = Soon.serial(refreshEveryMs, () => this.#run());
   #engine: Promise<CatalogEngine> | undefined;
   /** Callers of `untilCurrent` that wait for a refresh that has not started yet. */
   #waiting: (() => void)[] = [];
-  #keep: KeepCatalog | undefined;
+  #storeRow: StoreCatalogRow | undefined;
   /** The number of the last update in the stored row. */
-  #keptTo = 0;
+  #storedTo = 0;
   /** The view may lack changes that this device has applied. */
   #mayLag = true;
   #catchingUp: Promise<void> | undefined;
@@ -140,7 +140,7 @@ export class SpaceCatalog {
       this.#mayLag = true;
       this.#refresh.ask();
     };
-    this.#undo = [
+    this.#unsubscribers = [
       core.onApplied.on((entries) => {
         const { catalog } = core.documents;
         if (entries.some(({ document }) => document === catalog)) onChanged();
@@ -214,7 +214,7 @@ export class SpaceCatalog {
   async removeNotes(notes: readonly DocumentId[]): Promise<void> {
     const listed = new Set(this.#view.get().notes.map(({ id }) => id));
     for (const left = notes.filter((id) => listed.has(id)); left.length > 0;) {
-      const some = left.splice(0, removedAtOnce);
+      const some = left.splice(0, removalBatchSize);
       await this.#edit((catalog, timeMs) => catalog.removeNotes(some, timeMs));
     }
   }
@@ -342,8 +342,8 @@ export class SpaceCatalog {
    * Called with a function when this tab becomes the leader and maintains the read model, and with
    * undefined when it stops.
    */
-  lead(keep: KeepCatalog | undefined): void {
-    this.#keep = keep;
+  lead(keep: StoreCatalogRow | undefined): void {
+    this.#storeRow = keep;
     if (keep !== undefined) this.#refresh.ask();
   }
 
@@ -390,7 +390,7 @@ export class SpaceCatalog {
 
   close(): void {
     this.#closed = true;
-    for (const undo of this.#undo) undo();
+    for (const undo of this.#unsubscribers) undo();
     // A failed load has nothing to close, and was reported to its caller.
     this.#engine?.then(
       (engine) => engine.close(),
@@ -419,7 +419,11 @@ export class SpaceCatalog {
     return reloaded;
   }
 
-  async #editChannel(channel: DocumentId, fields: ChannelFields, gesture: Gesture): Promise<void> {
+  async #editChannel(
+    channel: DocumentId,
+    fields: ChannelFields,
+    gesture: CatalogEditFn,
+  ): Promise<void> {
     const { rules, ready } = this.#core;
     await ready;
     const isRestricted = rules.isAnnouncementOnly(channel);
@@ -429,7 +433,7 @@ export class SpaceCatalog {
     if (isRestricted) await rules.append(() => [encodeChannelFields(channel, fields, "new")]);
   }
 
-  async #edit(gesture: Gesture): Promise<void> {
+  async #edit(gesture: CatalogEditFn): Promise<void> {
     await this.#core.ready;
     // A message posted before this edit must not take its lifetime from it.
     await this.#catchingUp;
@@ -474,27 +478,27 @@ export class SpaceCatalog {
     if (this.#closed) return;
     if (!(await engine.pull())) return this.#reload(engine);
     this.#view.set(engine.view);
-    await this.#keepRow(engine);
+    await this.#saveRow(engine);
   }
 
   /** The leader loads the engine if the stored row lacks some updates. */
   async #mustLoad(): Promise<boolean> {
-    return this.#keep !== undefined && this.#isRowBehind();
+    return this.#storeRow !== undefined && this.#isRowBehind();
   }
 
   async #isRowBehind(): Promise<boolean> {
     const { device, tag, documents } = this.#core;
     const [row, tails] = await Promise.all([device.models.catalog(tag), device.models.tails(tag)]);
     const tail = tails.find(({ document }) => document === documents.catalog);
-    const keptTo = viewInRow(row) === undefined ? 0 : (row?.upTo ?? 0);
-    return (tail?.upTo ?? 0) > keptTo;
+    const storedTo = viewInRow(row) === undefined ? 0 : (row?.upTo ?? 0);
+    return (tail?.upTo ?? 0) > storedTo;
   }
 
-  async #keepRow(engine: CatalogEngine): Promise<void> {
+  async #saveRow(engine: CatalogEngine): Promise<void> {
     const { upTo, view } = engine;
-    if (this.#keep === undefined || upTo <= this.#keptTo) return;
-    if (!(await this.#keep(upTo, { form: 5, view }))) return;
-    this.#keptTo = upTo;
+    if (this.#storeRow === undefined || upTo <= this.#storedTo) return;
+    if (!(await this.#storeRow(upTo, { form: 5, view }))) return;
+    this.#storedTo = upTo;
     this.#core.device.tabs.post({ kind: "catalog", space: this.#core.tag });
   }
 
@@ -503,7 +507,7 @@ export class SpaceCatalog {
     const view = viewInRow(row);
     if (row === undefined || view === undefined) return;
     if (this.#engine !== undefined || this.#closed) return;
-    this.#keptTo = Math.max(this.#keptTo, row.upTo);
+    this.#storedTo = Math.max(this.#storedTo, row.upTo);
     this.#view.set(view);
   }
 
@@ -511,10 +515,11 @@ export class SpaceCatalog {
   async #reload(engine: CatalogEngine): Promise<void> {
     engine.close();
     this.#engine = undefined;
-    const anew = await this.#load();
-    if (anew.damage !== undefined) throw new Error(`the catalog cannot be read: ${anew.damage}`);
-    this.#view.set(anew.view);
-    await this.#keepRow(anew);
+    const reloaded = await this.#load();
+    if (reloaded.damage !== undefined)
+      throw new Error(`the catalog cannot be read: ${reloaded.damage}`);
+    this.#view.set(reloaded.view);
+    await this.#saveRow(reloaded);
   }
 
   #failed(error: unknown): void {
@@ -538,3 +543,6 @@ const publishedNote = (relay: RelayOrigin, { room, token, by }: Published): Publ
   address: { server: roomServer(relay), room, token },
   by,
 });
+
+/** @public Former names, for programs written against earlier releases. */
+export type { StoreCatalogRow as KeepCatalog };

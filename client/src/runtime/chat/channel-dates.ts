@@ -6,20 +6,20 @@
  * timestamps contradict.
  */
 import { type OrderKey, orderKey, stampOfKey, timeKey } from "@skein/shared/chat/order-key.ts";
-import type { KeptMessage } from "@skein/shared/device/message-rows.ts";
+import type { MessageRecord } from "@skein/shared/device/message-rows.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { shownMs } from "../core/shown-ms.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
 /** The number of messages read at each sampled position. */
-const asked = 9;
+const sampleSize = 9;
 /** The distance between the sampled positions is the remaining range divided by this. */
 const spread = 16;
 /**
  * The batch size of the final scan: as many messages as two entries hold. The messages of one entry
  * share a Lamport time, and so can any number of entries.
  */
-const lookedThrough = 512;
+const scanBatchSize = 512;
 
 /**
  * Returns the first message at or after `atMs`, or the newest message if there is none. Returns
@@ -29,20 +29,20 @@ export async function messageSince(
   core: SpaceCore,
   channel: DocumentId,
   atMs: number,
-): Promise<KeptMessage | undefined> {
+): Promise<MessageRecord | undefined> {
   const { models } = core.device;
   const counts = await models.channel(core.tag, channel);
   if (counts === undefined) return undefined;
   const read = (key: OrderKey, limit: number) => models.messagesFrom(core.tag, channel, key, limit);
   const keyAt = (lamport: number) => timeKey(Math.max(0, lamport)) as OrderKey;
-  const isSince = ({ timeMs }: KeptMessage): boolean => shownMs(timeMs) >= atMs;
+  const isSince = ({ timeMs }: MessageRecord): boolean => shownMs(timeMs) >= atMs;
 
   // Messages before Lamport time `low` are earlier than `atMs`. Messages from `high` on are not.
   let low = 0;
   let high = stampOfKey(counts.newest).lamport + 1;
-  const isLittle = async () => {
-    const { messages, pending } = await read(keyAt(low - 1), lookedThrough);
-    return messages.length < lookedThrough
+  const isRangeSmall = async () => {
+    const { messages, pending } = await read(keyAt(low - 1), scanBatchSize);
+    return messages.length < scanBatchSize
       ? pending === undefined
       : (messages.at(-1)?.lamport ?? 0) >= high;
   };
@@ -50,11 +50,11 @@ export async function messageSince(
    * In a gap between Lamport times, all three samples are the same. This takes three distinct ones:
    * before the gap, after it, and after that.
    */
-  const beside = async (lamport: number, last: KeptMessage) => {
+  const sampleAroundGap = async (lamport: number, last: MessageRecord) => {
     const [before, at, after] = await Promise.all([
-      models.messagesBefore(core.tag, channel, keyAt(lamport), asked),
-      read(keyAt(lamport), asked),
-      read(`${orderKey(last)}\0` as OrderKey, asked),
+      models.messagesBefore(core.tag, channel, keyAt(lamport), sampleSize),
+      read(keyAt(lamport), sampleSize),
+      read(`${orderKey(last)}\0` as OrderKey, sampleSize),
     ]);
     return after.pending === undefined
       ? [before.messages.length > 0 ? before : at, at, after]
@@ -63,16 +63,16 @@ export async function messageSince(
   while (low < high) {
     const [middle, apart] = [Math.floor((low + high) / 2), Math.floor((high - low) / spread)];
     const places = await Promise.all(
-      [-apart, 0, apart].map((by) => read(keyAt(middle + by), asked)),
+      [-apart, 0, apart].map((by) => read(keyAt(middle + by), sampleSize)),
     );
     const [first, second, third] = places.map(({ messages }) => messages);
     // True if the three samples overlap.
     const isNear =
       (first?.at(-1)?.lamport ?? high) >= (second?.[0]?.lamport ?? 0) ||
       (second?.at(-1)?.lamport ?? high) >= (third?.[0]?.lamport ?? Infinity);
-    if (isNear && (await isLittle())) break;
+    if (isNear && (await isRangeSmall())) break;
     const last = isNear ? second?.at(-1) : undefined;
-    const later = ((last && (await beside(middle, last))) ?? places).filter(
+    const later = ((last && (await sampleAroundGap(middle, last))) ?? places).filter(
       ({ messages, pending }) =>
         // Messages that are still downloading are older than the stored ones.
         messages.length === 0
@@ -83,19 +83,19 @@ export async function messageSince(
     else low = middle - apart + 1;
   }
 
-  let found: KeptMessage | undefined;
+  let found: MessageRecord | undefined;
   /**
    * `lead` is the count of earlier minus later messages scanned so far, and `most` is its maximum.
    */
   let [lead, most] = [0, 0];
   for (let key = keyAt(low - 1); ;) {
-    const { messages, pending } = await read(key, lookedThrough + 1);
-    for (const message of messages.slice(0, lookedThrough)) {
+    const { messages, pending } = await read(key, scanBatchSize + 1);
+    for (const message of messages.slice(0, scanBatchSize)) {
       lead += isSince(message) ? -1 : 1;
       if (lead > most) [most, found] = [lead, undefined];
       else if (isSince(message)) found ??= message;
     }
-    const next = messages[lookedThrough];
+    const next = messages[scanBatchSize];
     if (found !== undefined && (next === undefined || next.lamport > high)) return found;
     if (next === undefined) {
       return pending === undefined ? models.message(core.tag, channel, counts.newest) : undefined;

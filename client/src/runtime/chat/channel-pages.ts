@@ -23,7 +23,7 @@ const aroundMessages = 50;
  * The window's maximum size. It is many screens long, so the user never sees its far end being
  * dropped.
  */
-const keptMax = 500;
+const windowSizeMax = 500;
 
 export interface ChannelPagesOptions {
   readonly core: SpaceCore;
@@ -44,7 +44,7 @@ export interface ChannelPagesOptions {
 /** Consecutive messages, oldest first. `place` puts those that are still valid into the window. */
 interface Found {
   readonly messages: readonly StoredMessage[];
-  readonly place: (standing: readonly StoredMessage[]) => void;
+  readonly place: (valid: readonly StoredMessage[]) => void;
 }
 
 export class ChannelPages {
@@ -59,15 +59,15 @@ export class ChannelPages {
 
   older(limit = pageMessages): Promise<void> {
     const { window } = this.#options;
-    return this.#inTurn(async () => {
+    return this.#enqueue(async () => {
       if (!window.hasOlder) return undefined;
-      this.#letGo((count) => window.dropNewest(count));
+      this.#trim((count) => window.dropNewest(count));
       const { messages, hasMore, pending } = await this.#before(window.oldest, limit);
       return {
         messages,
-        place: (standing) => {
-          window.prepend({ messages: standing, hasMore });
-          this.#setComing(pending);
+        place: (valid) => {
+          window.prepend({ messages: valid, hasMore });
+          this.#setOlderPending(pending);
         },
       };
     });
@@ -75,17 +75,17 @@ export class ChannelPages {
 
   newer(): Promise<void> {
     const { window } = this.#options;
-    return this.#inTurn(async () => {
+    return this.#enqueue(async () => {
       const { newest } = window;
       if (!window.hasNewer || newest === undefined) return undefined;
-      this.#letGo((count) => window.dropOldest(count));
+      this.#trim((count) => window.dropOldest(count));
       // The smallest key after that message.
       const from = `${newest}\0` as OrderKey;
       const { messages, hasMore, pending } = await this.#from(from, pageMessages);
       return {
         messages,
-        place: (standing) => {
-          window.append({ messages: standing, hasMore });
+        place: (valid) => {
+          window.append({ messages: valid, hasMore });
           if (pending !== undefined) this.#options.onWanted();
         },
       };
@@ -93,32 +93,32 @@ export class ChannelPages {
   }
 
   /**
-   * @param isAnew reload even if the window is already at the end, because its content is stale.
+   * @param force reload even if the window is already at the end, because its content is stale.
    */
-  newest(isAnew = false): Promise<void> {
+  newest(force = false): Promise<void> {
     const { window } = this.#options;
-    return this.#inTurn(async () => {
-      if (!window.hasNewer && !isAnew) return undefined;
+    return this.#enqueue(async () => {
+      if (!window.hasNewer && !force) return undefined;
       const page = await this.#before(undefined, firstPage);
-      return { messages: page.messages, place: (standing) => this.#show(standing, page, false) };
+      return { messages: page.messages, place: (valid) => this.#show(valid, page, false) };
     });
   }
 
   around(key: OrderKey): Promise<void> {
-    return this.#inTurn(async () => {
+    return this.#enqueue(async () => {
       const [before, from] = await Promise.all([
         this.#before(key, aroundMessages),
         this.#from(key, aroundMessages),
       ]);
       const messages = [...before.messages, ...from.messages];
-      return { messages, place: (standing) => this.#show(standing, before, from.hasMore) };
+      return { messages, place: (valid) => this.#show(valid, before, from.hasMore) };
     });
   }
 
   #show(messages: readonly StoredMessage[], older: MessagePage, hasNewer: boolean): void {
     this.#options.window.show(messages, older.hasMore, hasNewer);
     this.#options.onLeft();
-    this.#setComing(older.pending);
+    this.#setOlderPending(older.pending);
   }
 
   #before(key: OrderKey | undefined, limit: number) {
@@ -157,7 +157,7 @@ export class ChannelPages {
     return { ...page, messages: messages.sort(compareStamps) };
   }
 
-  #setComing(pending: OrderKey | undefined): void {
+  #setOlderPending(pending: OrderKey | undefined): void {
     this.olderComing.set(pending !== undefined);
     if (pending !== undefined) this.#options.onWanted();
   }
@@ -166,15 +166,15 @@ export class ChannelPages {
    * Trims the window. This runs before a page is read, not when it arrives: a list that grows at
    * one end and shrinks at the other in one update loses its scroll position.
    */
-  #letGo(drop: (count: number) => void): void {
+  #trim(drop: (count: number) => void): void {
     const { window, onChanged, onLeft } = this.#options;
-    if (window.length <= keptMax) return;
-    drop(window.length - keptMax);
+    if (window.length <= windowSizeMax) return;
+    drop(window.length - windowSizeMax);
     onLeft();
     onChanged();
   }
 
-  #inTurn(find: () => Promise<Found | undefined>): Promise<void> {
+  #enqueue(find: () => Promise<Found | undefined>): Promise<void> {
     const { amendments, onChanged } = this.#options;
     const done = this.#last.then(async () => {
       let isDone = false;
@@ -198,9 +198,9 @@ export class ChannelPages {
       // Load edits and deletions first, so that outdated text is never shown, even briefly.
       await amendments.read(found.messages.filter(read.stands));
       if (read.isVoid) return true;
-      const standing = found.messages.filter(read.stands);
-      if (standing.length === 0 && found.messages.length > 0) return false;
-      found.place(standing);
+      const valid = found.messages.filter(read.stands);
+      if (valid.length === 0 && found.messages.length > 0) return false;
+      found.place(valid);
       return true;
     } finally {
       window.endReading();

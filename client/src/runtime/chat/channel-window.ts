@@ -46,7 +46,7 @@ export class ChannelWindow {
   #early: StoredMessage[] = [];
   #isReading = false;
   /** The logs are being reapplied in their original order, so the newest message arrives last. */
-  #isAnew = false;
+  #isReapplying = false;
 
   get rows(): readonly WindowRow[] {
     return this.#hasNewer ? [...this.#rows] : [...this.#rows, ...this.#pending.values()];
@@ -178,7 +178,7 @@ export class ChannelWindow {
     if (!this.#loaded || !this.#mayHold(message)) return false;
     const isNew = this.#insert(message);
     const { length } = this.#rows;
-    if (length > rowsMax && this.#isAnew) this.dropOldest(rowsMax / 2);
+    if (length > rowsMax && this.#isReapplying) this.dropOldest(rowsMax / 2);
     else if (length > rowsMax) this.dropNewest(length - rowsMax);
     return isNew;
   }
@@ -195,7 +195,7 @@ export class ChannelWindow {
     this.#hasOlder = false;
     this.#hasNewer = false;
     this.#loaded = true;
-    this.#isAnew = true;
+    this.#isReapplying = true;
   }
 
   /** Removes the messages of a cancelled own entry. Returns false if the window had none. */

@@ -17,7 +17,7 @@ import type { RawOperation, Stamp } from "@skein/shared/crdt/crdt.ts";
 import { type Draft, type PostResult, stampOfName } from "../api/chat.ts";
 import { authorsIn, type ChannelAmendments } from "../messages/channel-amendments.ts";
 import type { ChannelWindow } from "./channel-window.ts";
-import type { KeptDraft } from "./draft.ts";
+import type { StoredDraft } from "./draft.ts";
 import { forgetRemoval, noteRemoval } from "./left-removals.ts";
 import { type MessageViews, nameOfStamp } from "../messages/message-views.ts";
 import { unsentWarning, warnIfInterrupted } from "../core/interrupted-write.ts";
@@ -35,7 +35,7 @@ interface WriterHost {
   readonly window: ChannelWindow;
   readonly amendments: ChannelAmendments;
   readonly views: MessageViews;
-  readonly draft: KeptDraft;
+  readonly draft: StoredDraft;
   /** Returns the message's key, or undefined if it is outside the window. */
   keyHere(message: string): string | undefined;
   stored(message: string): Promise<StoredMessage | undefined>;
@@ -51,7 +51,7 @@ export class ChannelWriter {
   readonly #window: ChannelWindow;
   readonly #amendments: ChannelAmendments;
   readonly #views: MessageViews;
-  readonly #draft: KeptDraft;
+  readonly #draft: StoredDraft;
   #written = 0;
 
   constructor(options: ChannelOptions, host: WriterHost) {
@@ -63,21 +63,25 @@ export class ChannelWriter {
     this.#draft = host.draft;
   }
 
-  post(text: string, answered?: string, files: readonly AttachedFile[] = []): Promise<PostResult> {
+  post(
+    text: string,
+    parentName?: string,
+    files: readonly AttachedFile[] = [],
+  ): Promise<PostResult> {
     const { core, channel, onTyping } = this.#options;
     const { env } = core.device;
     const timeMs = env.clock.now();
     const standsIn = files.length > 0 && text.trim() === "";
-    const said = standsIn ? namesOf(files) : textToStore(core, text);
-    const typed = standsIn ? said : withoutPollFooter(text);
-    const drafted = draftPost(said, timeMs);
+    const storedText = standsIn ? namesOf(files) : textToStore(core, text);
+    const typed = standsIn ? storedText : withoutPollFooter(text);
+    const drafted = draftPost(storedText, timeMs);
     if (drafted.kind === "refused") return Promise.resolve(drafted);
     const key = `${core.device.tabs.id}:${channel}:${this.#written++}`;
-    const question = this.#window.message(this.#host.keyHere(answered ?? "") ?? "");
+    const parent = this.#window.message(this.#host.keyHere(parentName ?? "") ?? "");
     const operations = [drafted.operation];
-    const stamp = question ? this.#amendments.stampOf(question) : stampOfName(answered ?? "");
+    const stamp = parent ? this.#amendments.stampOf(parent) : stampOfName(parentName ?? "");
     if (stamp !== undefined) {
-      if (question !== undefined) this.#amendments.know(question);
+      if (parent !== undefined) this.#amendments.know(parent);
       this.#views.answering.set(key, stamp);
       operations.push(encodeAmendment({ kind: "answer", message: stamp }));
     }
@@ -95,7 +99,7 @@ export class ChannelWriter {
       : core.catchUp.untilListed().then(catchUpCatalog);
     const deferred = waiting?.then(addExpiry);
     this.#views.sending.set(key, sending);
-    this.#window.write(key, said, timeMs);
+    this.#window.write(key, storedText, timeMs);
     // Start the write now, so that it overlaps with rendering.
     const appending = core.append(channel, () => operations, deferred ? { deferred } : addExpiry());
     // Notify right after the caller continues, so that this update and the caller's are rendered
@@ -119,7 +123,7 @@ export class ChannelWriter {
     void appending.then(({ head, lamport, index }) => {
       const id = { replica: head.replica, seq: head.to, index };
       this.#committed(operations, id, lamport);
-      this.#window.commit(key, { id, lamport, timeMs, text: said });
+      this.#window.commit(key, { id, lamport, timeMs, text: storedText });
       this.#views.answering.delete(key);
       this.#views.sending.delete(key);
       this.#host.onChanged();
@@ -149,15 +153,15 @@ export class ChannelWriter {
       throw new Error("the message is not here any more");
     }
     const stamp = this.#amendments.stampOf(stored);
-    const said = text.trim() === "" ? namesOf(this.#amendments.filesOf(stored)) : text;
+    const storedText = text.trim() === "" ? namesOf(this.#amendments.filesOf(stored)) : text;
     const drafted = draftEdit(
       stamp,
-      said === text ? textToStore(core, text) : said,
+      storedText === text ? textToStore(core, text) : storedText,
       core.device.env.clock.now(),
     );
     if (drafted.kind === "refused") return drafted;
     this.#options.onTyping(false);
-    core.device.troubles.startSaving(drafted, () => said);
+    core.device.troubles.startSaving(drafted, () => storedText);
     await this.#append(stored, drafted.operation).finally(() =>
       core.device.troubles.finishSaving(drafted),
     );

@@ -7,7 +7,7 @@ import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import { postOf } from "@skein/shared/chat/post.ts";
 import { orderKey } from "@skein/shared/chat/order-key.ts";
 import { type Message as StoredMessage, messageOf } from "@skein/shared/crdt/op/channel.ts";
-import type { KeptMessage } from "@skein/shared/device/message-rows.ts";
+import type { MessageRecord } from "@skein/shared/device/message-rows.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import { keyOfId, type OpId, type Stamp } from "@skein/shared/crdt/crdt.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
@@ -27,8 +27,8 @@ import { ChannelReceipts } from "../receipts/channel-receipts.ts";
 import type { Read } from "../messages/channel-reads.ts";
 import { ChannelWindow } from "./channel-window.ts";
 import { ChannelWriter } from "./channel-writer.ts";
-import { isEditOf, KeptDraft } from "./draft.ts";
-import { FirstUnread, type Reading } from "../unread/first-unread.ts";
+import { isEditOf, StoredDraft } from "./draft.ts";
+import { FirstUnread, type ReadState } from "../unread/first-unread.ts";
 import { Cell, derived, type Observable } from "../../platform/observable.ts";
 import { type WindowRow, expiresMs, MessageViews, nameOfStamp } from "../messages/message-views.ts";
 import type { Removals } from "./removals.ts";
@@ -53,7 +53,7 @@ export interface ChannelOptions {
   readonly staysDays: () => number;
   /** Resolves once `staysDays` is current. Undefined if it already is. */
   readonly catchUpCatalog?: () => Promise<void> | undefined;
-  readonly reading: Reading;
+  readonly reading: ReadState;
   /**
    * Deletions in their undo period. The space owns them, so they continue after the channel is
    * closed.
@@ -92,8 +92,8 @@ export class LiveChannel implements OpenChannel {
   readonly #pages: ChannelPages;
   readonly #receipts: ChannelReceipts;
   readonly #unread: FirstUnread;
-  readonly #draft: KeptDraft;
-  readonly #undo: (() => void)[] = [];
+  readonly #draft: StoredDraft;
+  readonly #unsubscribers: (() => void)[] = [];
   readonly #writer: ChannelWriter;
   #closed = false;
 
@@ -108,7 +108,9 @@ export class LiveChannel implements OpenChannel {
     await live.#begin();
     // Each pinned message may be in a different segment, so pins are loaded after the list is
     // shown.
-    void Promise.all([core.ready, core.device.shown]).then(() => setTimeout(() => live.#seek([])));
+    void Promise.all([core.ready, core.device.shown]).then(() =>
+      setTimeout(() => live.#loadReferenced([])),
+    );
     return live;
   }
 
@@ -117,7 +119,7 @@ export class LiveChannel implements OpenChannel {
     this.#options = options;
     this.id = channel;
     const { troubles, platform, tabs } = core.device;
-    this.#draft = KeptDraft.of(core, channel);
+    this.#draft = StoredDraft.of(core, channel);
     this.draft = this.#draft.now;
     this.hasOlder = this.#hasOlder;
     this.hasNewer = this.#hasNewer;
@@ -149,7 +151,7 @@ export class LiveChannel implements OpenChannel {
       stored: (message) => this.#stored(message),
       isClosed: () => this.#closed,
       changeDraft: (change) => this.changeDraft(change),
-      showNewest: () => this.#meanwhile(this.toNewest()),
+      showNewest: () => this.#inBackground(this.toNewest()),
       onChanged: () => this.#changed(),
     });
     this.olderComing = this.#pages.olderComing;
@@ -171,20 +173,20 @@ export class LiveChannel implements OpenChannel {
     const pinned = () => standing(this.#views.pinned(this.#window.rows));
     this.pinned = derived(sources, pinned, isSame);
     this.draftAbout = derived([...sources, this.draft], (rows) => {
-      const stamp = aboutOf(this.draft.get());
+      const stamp = draftTargetOf(this.draft.get());
       const message = stamp && this.#views.named(stamp, rows);
       return message && standing([message])[0];
     });
-    const readDraft = () => this.#meanwhile(this.#readDraft());
-    this.#undo.push(
+    const readDraft = () => this.#inBackground(this.#readDraft());
+    this.#unsubscribers.push(
       this.draftAbout.subscribe(() => {
         if (this.draftAbout.get()?.isDeleted === true) this.#draft.endEdit();
       }),
       // A refused unpin can bring back a pin whose message was never read.
-      core.rules.version.subscribe(() => this.#seek([])),
+      core.rules.version.subscribe(() => this.#loadReferenced([])),
       core.onArriving.on((entry) => this.#applied([entry])),
       core.onApplied.on((entries) => this.#applied(entries)),
-      core.onHollow.on((entry) => this.#meanwhile(this.#gone(entry))),
+      core.onHollow.on((entry) => this.#inBackground(this.#removeEntry(entry))),
       core.onAnew.on(() => {
         this.#window.beginAnew();
         this.#amendments.beginAnew();
@@ -200,7 +202,7 @@ export class LiveChannel implements OpenChannel {
       core.onFilled.on((document) => {
         if (document !== channel) return;
         this.#filled();
-        if (aboutOf(this.draft.get()) && !this.draftAbout.get()) readDraft();
+        if (draftTargetOf(this.draft.get()) && !this.draftAbout.get()) readDraft();
       }),
       // Another tab may have the same channel open, so the draft is reloaded on focus and stored on
       // blur.
@@ -208,8 +210,8 @@ export class LiveChannel implements OpenChannel {
         if (platform.page.active.get()) readDraft();
         else this.#draft.keep();
       }),
-      tabs.on("draft", (told) => {
-        if (told.space === core.tag && told.channel === channel) readDraft();
+      tabs.on("draft", (event) => {
+        if (event.space === core.tag && event.channel === channel) readDraft();
       }),
       platform.page.onHide(() => this.#draft.leave()),
     );
@@ -271,8 +273,12 @@ export class LiveChannel implements OpenChannel {
     return this.#window.rows.find(isMeant)?.key;
   }
 
-  post(text: string, answered?: string, files: readonly AttachedFile[] = []): Promise<PostResult> {
-    return this.#write(() => this.#writer.post(text, answered, files));
+  post(
+    text: string,
+    parentName?: string,
+    files: readonly AttachedFile[] = [],
+  ): Promise<PostResult> {
+    return this.#write(() => this.#writer.post(text, parentName, files));
   }
 
   edit(message: string, text: string): Promise<PostResult> {
@@ -334,7 +340,7 @@ export class LiveChannel implements OpenChannel {
   }
 
   changeDraft(change: Partial<Draft>): void {
-    this.#meanwhile(this.#readAbout({ ...this.draft.get(), ...change }));
+    this.#inBackground(this.#readDraftTarget({ ...this.draft.get(), ...change }));
     this.#draft.change(change);
   }
 
@@ -342,7 +348,7 @@ export class LiveChannel implements OpenChannel {
     if (this.#closed) return;
     this.#draft.keep();
     this.#closed = true;
-    for (const undo of this.#undo) undo();
+    for (const undo of this.#unsubscribers) undo();
     this.#options.onTyping(false);
   }
 
@@ -388,7 +394,7 @@ export class LiveChannel implements OpenChannel {
   }
 
   /** Removes an entry that was erased or cancelled. */
-  async #gone({ replica, seq }: Pick<OpId, "replica" | "seq">): Promise<void> {
+  async #removeEntry({ replica, seq }: Pick<OpId, "replica" | "seq">): Promise<void> {
     this.#followCopy({ replica, seq });
     if (isEditOf(this.#options.core, this.draft.get(), { replica, seq })) this.#draft.endEdit();
     this.#amendments.remove(replica, seq);
@@ -436,10 +442,10 @@ export class LiveChannel implements OpenChannel {
     await this.#amendments.reads.run(async (read) => {
       // Check this first: a message that cannot arrive any more, and is not found afterwards, is
       // certainly gone.
-      const mayCome =
-        edited !== undefined && edit?.text !== undefined && (await this.#mayCome(edited));
+      const mayArrive =
+        edited !== undefined && edit?.text !== undefined && (await this.#mayArrive(edited));
       await this.#amendments.readNamed(stamps);
-      if (read.isVoid || (mayCome && this.#amendments.named(edited) === undefined)) return;
+      if (read.isVoid || (mayArrive && this.#amendments.named(edited) === undefined)) return;
       if (this.draftAbout.get()?.isDeleted !== false) this.#draft.endEdit();
     });
   }
@@ -448,7 +454,7 @@ export class LiveChannel implements OpenChannel {
    * Whether the message can still arrive, in its own entry or in a snapshot part. A snapshot counts
    * as applied before its parts are downloaded.
    */
-  async #mayCome({ id }: Stamp): Promise<boolean> {
+  async #mayArrive({ id }: Stamp): Promise<boolean> {
     const { device, tag } = this.#options.core;
     const { vector } = await device.store.applied(tag);
     if (id.seq > (vector.get(id.replica) ?? 0)) return true;
@@ -459,8 +465,8 @@ export class LiveChannel implements OpenChannel {
    * Loads the message that the draft edits or replies to. A message in the window is available
    * synchronously.
    */
-  async #readAbout(draft: Draft): Promise<void> {
-    const stamp = aboutOf(draft);
+  async #readDraftTarget(draft: Draft): Promise<void> {
+    const stamp = draftTargetOf(draft);
     if (stamp === undefined || this.#amendments.named(stamp) !== undefined) return;
     const here = this.#window.message(this.#keyHere(nameOfStamp(stamp)) ?? "");
     if (here !== undefined) this.#amendments.know(here);
@@ -474,7 +480,7 @@ export class LiveChannel implements OpenChannel {
   #filled(): void {
     this.#pages.olderComing.set(false);
     this.#readAmendments();
-    if (this.#window.rows.length === 0) this.#meanwhile(this.#showAnew());
+    if (this.#window.rows.length === 0) this.#inBackground(this.#reloadNewest());
   }
 
   /**
@@ -484,7 +490,7 @@ export class LiveChannel implements OpenChannel {
   async #readNewest(read: Read): Promise<void> {
     const { core, channel } = this.#options;
     const shown = this.#window.messages;
-    for (const { id } of await this.#amendments.vanished(shown)) await this.#gone(id);
+    for (const { id } of await this.#amendments.vanished(shown)) await this.#removeEntry(id);
     const page = await core.device.models.messagesBefore(core.tag, channel, undefined, applyMax);
     const holeTo =
       page.pending && (await core.device.models.pendingTo(core.tag, channel, page.pending));
@@ -492,7 +498,7 @@ export class LiveChannel implements OpenChannel {
     // reapplied entries may not have been announced either.
     if (read.isVoid) return this.#amendments.reads.run((next) => this.#readNewest(next));
     if (this.#window.endBefore(page, holeTo)) {
-      if (this.#window.length === 0) return this.#showAnew();
+      if (this.#window.length === 0) return this.#reloadNewest();
       // Keep the window, so that the user keeps their scroll position.
       this.#changed();
       return this.#readAmendments();
@@ -505,7 +511,7 @@ export class LiveChannel implements OpenChannel {
     this.#readAmendments();
   }
 
-  async #showAnew(): Promise<void> {
+  async #reloadNewest(): Promise<void> {
     await Promise.all([this.#pages.newest(true), this.#readPinned()]);
     if (this.firstUnread.get() === undefined) await this.#findUnread();
   }
@@ -515,8 +521,8 @@ export class LiveChannel implements OpenChannel {
    * unannounced.
    */
   #readAmendments(): void {
-    this.#meanwhile(this.#amendments.readAgain(this.#window.messages));
-    this.#meanwhile(this.#readPinned());
+    this.#inBackground(this.#amendments.readAgain(this.#window.messages));
+    this.#inBackground(this.#readPinned());
   }
 
   async #readPinned(): Promise<void> {
@@ -525,16 +531,16 @@ export class LiveChannel implements OpenChannel {
   }
 
   /** Loads the quoted messages, and those that were pinned since the last call. */
-  #seek(quoted: readonly Stamp[]): void {
+  #loadReferenced(quoted: readonly Stamp[]): void {
     const sought = [...quoted, ...this.#amendments.unsoughtPins];
     if (this.#closed || sought.length === 0) return;
-    this.#meanwhile(this.#amendments.readNamed(sought, this.#window.messages));
+    this.#inBackground(this.#amendments.readNamed(sought, this.#window.messages));
   }
 
   #applied(entries: readonly ReadyEntry[]): void {
     let news = false;
     const named: (Stamp | undefined)[] = [];
-    const about = aboutOf(this.draft.get());
+    const about = draftTargetOf(this.draft.get());
     for (const entry of entries) {
       if (entry.document !== this.id) continue;
       this.#amendments.addEntry(entry);
@@ -549,7 +555,7 @@ export class LiveChannel implements OpenChannel {
         news ||= isHere;
       }
     }
-    this.#seek(named.filter((stamp) => stamp !== undefined));
+    this.#loadReferenced(named.filter((stamp) => stamp !== undefined));
     if (news) this.#changed();
   }
 
@@ -566,7 +572,7 @@ export class LiveChannel implements OpenChannel {
   }
 
   /** Runs a read in the background, and reports a failure as a storage problem. */
-  #meanwhile(reading: Promise<unknown>): void {
+  #inBackground(reading: Promise<unknown>): void {
     const { troubles } = this.#options.core.device;
     reading.catch((error: unknown) => troubles.storage(`channel ${this.id}`, error));
   }
@@ -589,11 +595,11 @@ export class LiveChannel implements OpenChannel {
 const stampsOf = (names: readonly (string | undefined)[]): Stamp[] =>
   names.flatMap((name) => stampOfName(name ?? "") ?? []);
 
-const aboutOf = ({ edit, answers }: Draft): Stamp | undefined =>
+const draftTargetOf = ({ edit, answers }: Draft): Stamp | undefined =>
   stampOfName(edit?.message ?? answers ?? "");
 
 /** The messages in an applied entry. */
-export function* messagesOf(entry: ReadyEntry): Generator<KeptMessage> {
+export function* messagesOf(entry: ReadyEntry): Generator<MessageRecord> {
   const { replica, seq, lamport, operations, appliedAtMs } = entry;
   for (const [index, operation] of operations.entries()) {
     const post = postOf(operation);

@@ -14,15 +14,15 @@ export function encodeDraft({ text, answers, edit }: Draft): string {
 }
 
 /** A draft in a newer format decodes as empty. */
-export function decodeDraft(kept: string): Draft {
-  if (!kept.startsWith(marker)) return { text: kept };
+export function decodeDraft(stored: string): Draft {
+  if (!stored.startsWith(marker)) return { text: stored };
   try {
-    const read = JSON.parse(kept.slice(marker.length)) as Draft & { readonly form: number };
+    const read = JSON.parse(stored.slice(marker.length)) as Draft & { readonly form: number };
     return read.form === form
       ? { text: read.text, answers: read.answers, edit: read.edit }
       : { text: "" };
   } catch {
     // Older versions stored any text verbatim, even with a leading marker.
-    return { text: kept };
+    return { text: stored };
   }
 }

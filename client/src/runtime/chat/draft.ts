@@ -17,21 +17,21 @@ import { scheduleWork } from "../core/pending-work.ts";
  * such a draft contains the message's text.
  */
 export async function forgetEdits(core: SpaceCore, entries: readonly OpenedEntry[]): Promise<void> {
-  for (const [channel, going] of Map.groupBy(entries, ({ plain }) => plain?.document)) {
-    if (channel !== undefined) await forgetEditsIn(core, channel, going);
+  for (const [channel, erasing] of Map.groupBy(entries, ({ plain }) => plain?.document)) {
+    if (channel !== undefined) await forgetEditsIn(core, channel, erasing);
   }
 }
 
 export async function forgetEditsIn(
   core: SpaceCore,
   channel: DocumentId,
-  going: readonly Pick<OpenedEntry, "replica" | "seq">[],
+  erasing: readonly Pick<OpenedEntry, "replica" | "seq">[],
 ): Promise<void> {
   const { device, tag } = core;
-  const without = (kept: string): string => {
-    const draft = decodeDraft(kept);
-    const isOver = going.some((entry) => isEditOf(core, draft, entry));
-    return isOver ? encodeDraft({ ...draft, edit: undefined }) : kept;
+  const without = (stored: string): string => {
+    const draft = decodeDraft(stored);
+    const isOver = erasing.some((entry) => isEditOf(core, draft, entry));
+    return isOver ? encodeDraft({ ...draft, edit: undefined }) : stored;
   };
   besideDatabase(core, channel, (marks, key) => {
     const left = marks.getItem(key);
@@ -51,11 +51,11 @@ export function isEditOf(
 }
 
 /** The draft is stored after typing pauses for this long. */
-const keepAfterMs = 300;
+const saveAfterMs = 300;
 
-const draftsBySpace = new WeakMap<SpaceCore, Map<DocumentId, KeptDraft>>();
+const draftsBySpace = new WeakMap<SpaceCore, Map<DocumentId, StoredDraft>>();
 
-export class KeptDraft {
+export class StoredDraft {
   /** The encoded draft. A draft in a newer format is preserved until the user types here. */
   readonly #text = new Cell("");
   readonly now = derived([this.#text], decodeDraft);
@@ -65,7 +65,7 @@ export class KeptDraft {
    * The value that this tab last read or wrote, or undefined if the write failed. Another tab may
    * have replaced it since.
    */
-  #kept: string | undefined = "";
+  #stored: string | undefined = "";
   /** The number of writes in progress. */
   #writing = 0;
   /** This tab was active at the last change, so its draft is the newest of all tabs. */
@@ -76,9 +76,9 @@ export class KeptDraft {
    * Returns the tab's single instance for the channel. A message may be committed after the channel
    * was closed or reopened.
    */
-  static of(core: SpaceCore, channel: DocumentId): KeptDraft {
-    const drafts = draftsBySpace.get(core) ?? new Map<DocumentId, KeptDraft>();
-    const draft = drafts.get(channel) ?? new KeptDraft(core, channel);
+  static of(core: SpaceCore, channel: DocumentId): StoredDraft {
+    const drafts = draftsBySpace.get(core) ?? new Map<DocumentId, StoredDraft>();
+    const draft = drafts.get(channel) ?? new StoredDraft(core, channel);
     draftsBySpace.set(core, drafts.set(channel, draft));
     return draft;
   }
@@ -91,19 +91,19 @@ export class KeptDraft {
   async read(): Promise<void> {
     const { device, tag } = this.#core;
     const before = this.#text.get();
-    const kept = await device.models.draft(tag, this.#channel);
+    const stored = await device.models.draft(tag, this.#channel);
     // This tab has a newer draft.
-    if (this.#text.get() !== before || before !== this.#kept) return;
+    if (this.#text.get() !== before || before !== this.#stored) return;
     const left =
       besideDatabase(this.#core, this.#channel, (marks, key) => marks.getItem(key)) ?? undefined;
-    this.#kept = kept;
-    this.#text.set(left ?? kept);
+    this.#stored = stored;
+    this.#text.set(left ?? stored);
     if (left !== undefined) this.#write();
   }
 
   change(change: Partial<Draft>): void {
     this.#cancelSave?.();
-    this.#cancelSave = scheduleWork(this.#core.device, "draft", keepAfterMs, () => this.keep());
+    this.#cancelSave = scheduleWork(this.#core.device, "draft", saveAfterMs, () => this.keep());
     this.#isTyped = this.#core.device.platform.page.active.get();
     this.#text.set(encodeDraft({ ...this.now.get(), ...change }));
   }
@@ -115,16 +115,16 @@ export class KeptDraft {
   endEdit(): void {
     const { edit } = this.now.get();
     if (edit === undefined) return;
-    const without = (kept: string): string => {
-      const draft = decodeDraft(kept);
+    const without = (stored: string): string => {
+      const draft = decodeDraft(stored);
       return draft.edit?.message === edit.message
         ? encodeDraft({ ...draft, edit: undefined })
-        : kept;
+        : stored;
     };
-    const isKept = this.#text.get() === this.#kept;
-    if (isKept) this.#kept = without(this.#text.get());
+    const isStored = this.#text.get() === this.#stored;
+    if (isStored) this.#stored = without(this.#text.get());
     this.#text.set(without(this.#text.get()));
-    if (!isKept) return this.keep();
+    if (!isStored) return this.keep();
     const { device, tag } = this.#core;
     device.models
       .changeDraft(tag, this.#channel, without)
@@ -137,7 +137,7 @@ export class KeptDraft {
    */
   keep(): void {
     this.#cancelSave?.();
-    if (this.#text.get() !== this.#kept && !this.#isBeingSent) this.#write();
+    if (this.#text.get() !== this.#stored && !this.#isBeingSent) this.#write();
   }
 
   /**
@@ -145,18 +145,18 @@ export class KeptDraft {
    * `leave` then.
    */
   sentLate(): void {
-    if (this.#text.get() === this.#kept) return;
+    if (this.#text.get() === this.#stored) return;
     this.#write();
-    this.#writeBeside();
+    this.#writeFallback();
   }
 
   /** Called when the page is hidden, after which it may never run again. */
   leave(): void {
     this.keep();
-    if (this.#writing > 0 && !this.#isBeingSent) this.#writeBeside();
+    if (this.#writing > 0 && !this.#isBeingSent) this.#writeFallback();
   }
 
-  #writeBeside(): void {
+  #writeFallback(): void {
     besideDatabase(this.#core, this.#channel, (marks, key) => marks.setItem(key, this.#text.get()));
   }
 
@@ -166,8 +166,8 @@ export class KeptDraft {
 
   #write(): void {
     const { device, tag } = this.#core;
-    const [before, text] = [this.#kept, this.#text.get()];
-    this.#kept = text;
+    const [before, text] = [this.#stored, this.#text.get()];
+    this.#stored = text;
     this.#writing++;
     device.troubles.pendingText.set(this, () => this.now.get().edit?.text ?? this.now.get().text);
     // A message that waited for its files can be sent while the user types in another tab. Do not
@@ -175,7 +175,9 @@ export class KeptDraft {
     const isBehind =
       before !== undefined && !device.platform.page.active.get() && (text === "" || !this.#isTyped);
     const writing = isBehind
-      ? device.models.changeDraft(tag, this.#channel, (kept) => (kept === before ? text : kept))
+      ? device.models.changeDraft(tag, this.#channel, (stored) =>
+          stored === before ? text : stored,
+        )
       : device.models.putDraft(tag, this.#channel, text);
     writing
       .then(
@@ -188,10 +190,13 @@ export class KeptDraft {
           device.troubles.pendingText.delete(this);
         },
         (error: unknown) => {
-          this.#kept = undefined;
+          this.#stored = undefined;
           device.troubles.writing("drafts", error);
         },
       )
       .finally(() => this.#writing--);
   }
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { StoredDraft as KeptDraft };

@@ -11,7 +11,7 @@ import { type DocumentId, prefixOf } from "@skein/shared/id/id.ts";
 import { clockKind } from "@skein/shared/log/plain.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { authorsIn } from "../messages/channel-amendments.ts";
-import { tellHollow } from "../outbox/hollow-entries.ts";
+import { announceErased } from "../outbox/hollow-entries.ts";
 import { mayOrderDrops } from "./body-drops.ts";
 import { forgetEditsIn } from "./draft.ts";
 
@@ -53,7 +53,7 @@ export async function eraseDeleted({ core, dropFiles, isClosed }: EraseOptions):
         return !isClosed();
       },
       onErased({ channel, entries }) {
-        tellHollow(core, entries.filter(disappears));
+        announceErased(core, entries.filter(disappears));
         changed.add(channel);
       },
     },

@@ -9,19 +9,19 @@ import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import { ownExpiresAtMs } from "@skein/shared/crdt/op/expiry.ts";
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
 import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
-import { expire, type ExpiringOptions, stillToGo } from "@skein/shared/device/expiring.ts";
-import { leftEntries, nextExpiryMs } from "@skein/shared/device/expiry-rows.ts";
+import { expire, type ExpiringOptions, unexpiredEntries } from "@skein/shared/device/expiring.ts";
+import { dueRelayErasures, nextExpiryMs } from "@skein/shared/device/expiry-rows.ts";
 import type { Answer, RelayRequest } from "@skein/shared/device/link.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import type { Sleeper } from "../../transport/alarm.ts";
-import { tellHollow } from "../outbox/hollow-entries.ts";
+import { announceErased } from "../outbox/hollow-entries.ts";
 import { dropKeyIn, mayOrderDrops } from "./body-drops.ts";
 import { forgetEdits } from "./draft.ts";
 import { eraseDeleted } from "./erase-deleted.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
 /** The delay before retrying after a storage or relay failure. */
-const againAfterMs = 3_600_000;
+const retryAfterMs = 3_600_000;
 /** Erasures that have to wait are retried at most this often. */
 const retryErasingMs = 500;
 /** An edit may belong to a message that is already erased. */
@@ -40,7 +40,7 @@ export interface LeaderExpiryOptions {
 
 export class LeaderExpiry implements Sleeper {
   readonly #options: LeaderExpiryOptions;
-  readonly #undo: readonly (() => void)[];
+  readonly #unsubscribers: readonly (() => void)[];
   #wakeAtMs = 0;
   #busy = false;
   #isErasing = false;
@@ -53,7 +53,7 @@ export class LeaderExpiry implements Sleeper {
     const retry = (): void => {
       if (this.#isErasing) soon();
     };
-    this.#undo = [
+    this.#unsubscribers = [
       core.onApplied.on((entries) => {
         const comes = ({ operations }: (typeof entries)[number]) =>
           operations.some((operation) => wakingKinds.has(amendmentOf(operation)?.kind));
@@ -85,7 +85,7 @@ export class LeaderExpiry implements Sleeper {
       // Others still show the message, and may wait for a file that only this device has.
       return hasFiles ? !isOwn || core.outgoing.get().size === 0 : isOwn;
     };
-    const entries = await stillToGo({ kv, store, keyring: core.keyring }, vector, matters);
+    const entries = await unexpiredEntries({ kv, store, keyring: core.keyring }, vector, matters);
     return () => Promise.all([beforeGoing(entries), forgetEdits(core, entries)]);
   }
 
@@ -104,12 +104,12 @@ export class LeaderExpiry implements Sleeper {
       this.#busy = false;
       this.#wake(nextMs);
     };
-    this.#work(nowMs).then(done, (error: unknown) => done(nowMs + againAfterMs, error));
+    this.#work(nowMs).then(done, (error: unknown) => done(nowMs + retryAfterMs, error));
   }
 
   close(): void {
     this.#closed = true;
-    for (const undo of this.#undo) undo();
+    for (const undo of this.#unsubscribers) undo();
   }
 
   /** Returns the time of the next run. */
@@ -118,11 +118,11 @@ export class LeaderExpiry implements Sleeper {
     const { kv } = core.device;
     const next = async () => (await nextExpiryMs(kv, core.tag)) ?? Number.POSITIVE_INFINITY;
     const isDue = (await next()) <= nowMs;
-    if (isDue) await this.#letGo(nowMs);
+    if (isDue) await this.#eraseExpired(nowMs);
     this.#isErasing = true;
     this.#isErasing = !(await eraseDeleted({ ...this.#options, isClosed: () => this.#closed }));
-    const [left] = await leftEntries(kv, core.tag, nowMs, 1);
-    let isTold = true;
+    const [left] = await dueRelayErasures(kv, core.tag, nowMs, 1);
+    let isRelayUpdated = true;
     if (left !== undefined && !this.#closed) {
       const { orderDrops } = await import("@skein/shared/device/body-drops.ts");
       const send = async (order: Uint8Array) =>
@@ -130,15 +130,15 @@ export class LeaderExpiry implements Sleeper {
       const { suite, env } = core.device;
       const { clock } = env;
       const keyOf = dropKeyIn(core);
-      isTold = await orderDrops({ kv, suite, space: core.tag, clock, keyOf, send });
+      isRelayUpdated = await orderDrops({ kv, suite, space: core.tag, clock, keyOf, send });
     }
     const nextMs = await next();
     // A message that is still due could not be erased because its log is corrupted. Retry later.
-    const laterMs = nextMs > nowMs ? nextMs : nowMs + againAfterMs;
-    return isTold ? laterMs : Math.min(laterMs, nowMs + againAfterMs);
+    const laterMs = nextMs > nowMs ? nextMs : nowMs + retryAfterMs;
+    return isRelayUpdated ? laterMs : Math.min(laterMs, nowMs + retryAfterMs);
   }
 
-  async #letGo(nowMs: number): Promise<void> {
+  async #eraseExpired(nowMs: number): Promise<void> {
     const { core, beforeGoing } = this.#options;
     const { kv, store } = core.device;
     const mayOrder = (log: ReplicaId) => mayOrderDrops(core, log);
@@ -156,7 +156,7 @@ export class LeaderExpiry implements Sleeper {
     };
     for (let isMore = true; isMore && !this.#closed;) {
       const expired = await expire(options, nowMs);
-      tellHollow(core, expired.entries);
+      announceErased(core, expired.entries);
       ({ isMore } = expired);
     }
   }

@@ -44,7 +44,7 @@ export function watchLeftRemovals(
   removals: Removals,
   remove: (left: LeftRemoval) => Promise<void>,
 ): () => void {
-  const look = () => {
+  const check = () => {
     for (const name of namesBeside(core, mark)) {
       const [channel, message] = name.split(" ") as [DocumentId, string];
       removals.resume(message, async () => {
@@ -54,12 +54,12 @@ export function watchLeftRemovals(
       });
     }
   };
-  look();
+  check();
   let timer: ReturnType<typeof setTimeout> | undefined;
   const stop = core.device.tabs.on("removing", ({ space }) => {
     if (space !== core.tag) return;
     clearTimeout(timer);
-    timer = setTimeout(look, doneWithinMs);
+    timer = setTimeout(check, doneWithinMs);
   });
   return () => {
     stop();

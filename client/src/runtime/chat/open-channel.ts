@@ -3,7 +3,7 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { Observable } from "../../platform/observable.ts";
 import type { Space } from "../api/space.ts";
 import type { SpaceCatalog } from "../catalog/catalog.ts";
-import type { AttentionDesk } from "../core/attention-desk.ts";
+import type { AttentionReporter } from "../core/attention-desk.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { SendingFaults } from "../outbox/sending-faults.ts";
 import type { ReadMarks } from "../unread/read-marks.ts";
@@ -17,7 +17,7 @@ interface ChannelServices {
   readonly catalog: SpaceCatalog;
   readonly marks: ReadMarks;
   readonly reads: ReadReporter;
-  readonly attention: AttentionDesk;
+  readonly attention: AttentionReporter;
   readonly faults: Observable<SendingFaults>;
   readonly removals: Removals;
   readonly want: (document: DocumentId) => void;

@@ -1,7 +1,7 @@
 /** Opens the first channel of a large space from its outline, before the members are loaded. */
 import { restrictionsIn } from "@skein/shared/chat/announcements.ts";
 import { mergeVectors, type VersionVector } from "@skein/shared/clock/version-vector.ts";
-import { RegisterBoard } from "@skein/shared/device/register-board.ts";
+import { RegisterValues } from "@skein/shared/device/register-board.ts";
 import { type ChannelOptions, LiveChannel } from "./channel.ts";
 
 /** Undefined if there is no outline, or if what the channel shows depends on someone's rights. */
@@ -10,8 +10,8 @@ export async function previewChannel(options: ChannelOptions): Promise<LiveChann
   const { preview, device, tag } = core;
   await preview?.found;
   if (preview?.outline === undefined || !preview.isSufficient) return undefined;
-  // Use a separate `RegisterBoard`, so that the space's own one still sees every register as new.
-  const board = new RegisterBoard(core.keyring);
+  // Use a separate `RegisterValues`, so that the space's own one still sees every register as new.
+  const board = new RegisterValues(core.keyring);
   const [settings, registers] = await Promise.all([
     device.models.operations(tag, core.documents.settings),
     Promise.all(preview.outline.own.map((own) => device.store.registers(tag, own))),

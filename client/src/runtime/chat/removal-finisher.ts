@@ -7,7 +7,7 @@ import type { Removals } from "./removals.ts";
 import { releaseHolds } from "../outbox/deletion-hold.ts";
 
 export class RemovalFinisher {
-  readonly #undo: readonly (() => void)[];
+  readonly #unsubscribers: readonly (() => void)[];
   #closed = false;
   readonly #core: SpaceCore;
   readonly #openChannel: (channel: DocumentId) => Promise<LiveChannel>;
@@ -21,7 +21,7 @@ export class RemovalFinisher {
     this.#openChannel = openChannel;
     const { device } = core;
     const begun = Promise.all([core.ready, device.shown]);
-    this.#undo = [
+    this.#unsubscribers = [
       watchLeftRemovals(core, removals, (left) => begun.then(() => this.#removeLeft(left))),
       device.platform.page.onHide(() => removals.finish()),
       core.record.subscribe(() => {
@@ -33,7 +33,7 @@ export class RemovalFinisher {
   close(): void {
     this.#closed = true;
     releaseHolds(this.#core);
-    for (const undo of this.#undo) undo();
+    for (const undo of this.#unsubscribers) undo();
   }
 
   async #removeLeft({ channel, message }: LeftRemoval): Promise<void> {

@@ -7,7 +7,7 @@
 import { type OrderKey, orderKey } from "@skein/shared/chat/order-key.ts";
 import { compareStamps, type Stamp } from "@skein/shared/crdt/crdt.ts";
 import type { Message } from "@skein/shared/crdt/op/channel.ts";
-import type { AnswerRow } from "@skein/shared/device/answer-rows.ts";
+import type { ReplyRow } from "@skein/shared/device/answer-rows.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { ChannelAmendments } from "../messages/channel-amendments.ts";
 import { nameOfStamp } from "../messages/message-views.ts";
@@ -15,15 +15,15 @@ import type { SpaceCore } from "../core/space-core.ts";
 import { stampOfName } from "../api/chat.ts";
 
 /** The maximum number of ancestors. Each costs two database round trips. */
-const aboveMax = 200;
+const ancestorsMax = 200;
 /**
  * The page size for the reply index. A page includes unrelated replies, but a chain of replies then
  * needs no query per message.
  */
-const readAtOnce = 250;
+const indexPageSize = 250;
 /** At most 30,000 rows are read, however many replies a member has forged. */
 const readsMax = 120;
-const answersMax = 500;
+const repliesMax = 500;
 
 export interface Found {
   /**
@@ -43,7 +43,7 @@ export class ThreadSearch {
    * Maps each ancestor's name to its parent, so that the path survives when a message on it
    * disappears.
    */
-  readonly #above = new Map<string, Stamp>();
+  readonly #parents = new Map<string, Stamp>();
 
   constructor(core: SpaceCore, channel: DocumentId, amendments: ChannelAmendments, opened: Stamp) {
     this.#core = core;
@@ -69,7 +69,7 @@ export class ThreadSearch {
     const way: Stamp[] = [];
     const messages: Message[] = [];
     let next: Stamp | undefined = this.#opened;
-    while (next !== undefined && way.length < aboveMax) {
+    while (next !== undefined && way.length < ancestorsMax) {
       const name = nameOfStamp(next);
       way.push(next);
       const message = await this.#amendments.find(next);
@@ -77,19 +77,19 @@ export class ThreadSearch {
         await this.#amendments.readScattered([message]);
         messages.push(message);
         const above = this.above(message);
-        if (above !== undefined) this.#above.set(name, above);
+        if (above !== undefined) this.#parents.set(name, above);
       }
-      next = this.#above.get(name);
+      next = this.#parents.get(name);
     }
     return { way, messages, isCut: next !== undefined };
   }
 
   /** Finds the direct and indirect replies to any of `names`. */
   async down(way: readonly Stamp[], names: ReadonlySet<string>): Promise<Found> {
-    const { messages, isCut } = await this.#answersTo(names);
+    const { messages, isCut } = await this.#repliesTo(names);
     // If the thread is too long, make sure that it includes the replies to the opened message.
     if (isCut && way.length > 1) {
-      const own = await this.#answersTo([nameOfStamp(this.#opened)]);
+      const own = await this.#repliesTo([nameOfStamp(this.#opened)]);
       messages.push(...own.messages);
     }
     await this.#amendments.readScattered(messages);
@@ -100,14 +100,14 @@ export class ThreadSearch {
    * Collects keys from the reply index alone, then reads the messages in batches. Only messages
    * that exist count toward the limit.
    */
-  async #answersTo(names: Iterable<string>) {
+  async #repliesTo(names: Iterable<string>) {
     const { device, tag } = this.#core;
     const timesByName = new Map([...names].map((name) => [name, stampOfName(name)?.lamport ?? 0]));
     const messages: Message[] = [];
     let keys: OrderKey[] = [];
-    let next: number | AnswerRow | undefined = earliest(timesByName.values(), 0);
-    for (let reads = 1; next !== undefined && messages.length <= answersMax; reads++) {
-      const page = await device.models.answersAfter(tag, this.#channel, next, readAtOnce);
+    let next: number | ReplyRow | undefined = earliest(timesByName.values(), 0);
+    for (let reads = 1; next !== undefined && messages.length <= repliesMax; reads++) {
+      const page = await device.models.answersAfter(tag, this.#channel, next, indexPageSize);
       for (const answer of page) {
         if (!timesByName.has(nameOfStamp(answer.answered))) continue;
         keys.push(orderKey(answer));
@@ -115,14 +115,14 @@ export class ThreadSearch {
       }
       next = placeAfter(page, timesByName.values());
       const isLast = next === undefined || reads === readsMax;
-      if (keys.length > 0 && (isLast || messages.length + keys.length > answersMax)) {
+      if (keys.length > 0 && (isLast || messages.length + keys.length > repliesMax)) {
         messages.push(...(await device.models.messagesAt(tag, this.#channel, keys.sort())));
         keys = [];
       }
       if (isLast) break;
     }
-    const isCut = next !== undefined || messages.length > answersMax;
-    return { messages: messages.sort(compareStamps).slice(0, answersMax), isCut };
+    const isCut = next !== undefined || messages.length > repliesMax;
+    return { messages: messages.sort(compareStamps).slice(0, repliesMax), isCut };
   }
 }
 
@@ -131,10 +131,10 @@ export class ThreadSearch {
  * `times`, or undefined if there is none.
  */
 function placeAfter(
-  page: readonly AnswerRow[],
+  page: readonly ReplyRow[],
   times: Iterable<number>,
-): number | AnswerRow | undefined {
-  const last = page[readAtOnce - 1];
+): number | ReplyRow | undefined {
+  const last = page[indexPageSize - 1];
   const time = last && earliest(times, last.answered.lamport);
   return time === last?.answered.lamport ? last : time;
 }

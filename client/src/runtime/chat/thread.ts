@@ -27,7 +27,7 @@ export class LiveThread implements OpenThread {
   /** Covers every message that the thread has ever held. */
   readonly #namesByKey = new Map<string, string>();
   readonly #readSoon: Soon;
-  readonly #undo: () => void;
+  readonly #unsubscribe: () => void;
   /** Entries that were applied before the first read finished. */
   #early: ReadyEntry[] | undefined = [];
 
@@ -84,7 +84,7 @@ export class LiveThread implements OpenThread {
         if (this.#early === undefined) this.#applied(ours);
         else this.#early.push(...ours);
       }),
-      core.onHollow.on((entry) => this.#gone(entry)),
+      core.onHollow.on((entry) => this.#removeEntry(entry)),
       // The names are kept, so the messages are added again when they are reapplied.
       core.onAnew.on(() => {
         this.#early &&= [];
@@ -96,7 +96,7 @@ export class LiveThread implements OpenThread {
         if (document === channel) this.#readSoon.ask();
       }),
     ];
-    this.#undo = () => undo.forEach((each) => each());
+    this.#unsubscribe = () => undo.forEach((each) => each());
   }
 
   nameOf(key: string): string | undefined {
@@ -104,20 +104,20 @@ export class LiveThread implements OpenThread {
   }
 
   close(): void {
-    this.#undo();
+    this.#unsubscribe();
   }
 
-  #gone({ replica, seq }: Pick<OpId, "replica" | "seq">): void {
-    const stays = (id: Pick<OpId, "replica" | "seq">) => id.replica !== replica || id.seq !== seq;
-    this.#held.set(this.#held.get().filter(({ id }) => stays(id)));
-    this.#early = this.#early?.filter(stays);
+  #removeEntry({ replica, seq }: Pick<OpId, "replica" | "seq">): void {
+    const remains = (id: Pick<OpId, "replica" | "seq">) => id.replica !== replica || id.seq !== seq;
+    this.#held.set(this.#held.get().filter(({ id }) => remains(id)));
+    this.#early = this.#early?.filter(remains);
     this.#amendments.remove(replica, seq);
   }
 
   /** Reloads the thread. Any message may have disappeared since, including the opened one. */
   async #readAgain(): Promise<void> {
     // No messages need to be passed: `#amendments` already tracks all of them by name.
-    for (const { id } of await this.#amendments.vanished([])) this.#gone(id);
+    for (const { id } of await this.#amendments.vanished([])) this.#removeEntry(id);
     // This includes messages that arrived while the thread was open and are beyond the search
     // limits.
     await this.#amendments.readScattered(this.#held.get());

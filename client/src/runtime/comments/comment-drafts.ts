@@ -11,14 +11,14 @@ import type { DraftName, CommentDrafts as CommentDraftsApi } from "../api/commen
 /** @public */
 export { type DraftName, draftName } from "../api/comments.ts";
 
-interface Begun {
+interface FieldDraft {
   readonly text: string;
   /** The commented range, for a comment on selected text. */
   readonly place: CommentPlace | undefined;
 }
 
 /** The stored JSON. A value with another schema version (`form`) is treated as empty. */
-interface Kept {
+interface StoredDrafts {
   readonly form: 1;
   /**
    * `quote` is the commented text, whose range is encoded in `name`. It is empty for drafts without
@@ -31,7 +31,7 @@ export class CommentDrafts implements CommentDraftsApi {
   readonly places: Observable<readonly CommentPlace[]>;
   readonly #places = new Cell<readonly CommentPlace[]>([]);
   readonly #channel: Pick<OpenChannel, "draft" | "changeDraft">;
-  #begun: Map<string, Begun>;
+  #drafts: Map<string, FieldDraft>;
   /** The channel draft as this object last read or wrote it. */
   #text: string;
 
@@ -39,28 +39,28 @@ export class CommentDrafts implements CommentDraftsApi {
     this.places = this.#places;
     this.#channel = channel;
     this.#text = channel.draft.get().text;
-    this.#begun = read(this.#text);
-    this.#tellPlaces();
+    this.#drafts = read(this.#text);
+    this.#publishPlaces();
   }
 
   of(name: DraftName): string {
-    return this.#begun.get(name)?.text ?? "";
+    return this.#drafts.get(name)?.text ?? "";
   }
 
   keep(name: DraftName, text: string, place?: CommentPlace): void {
     this.#follow();
-    const isNew = !this.#begun.has(name);
-    this.#begun.set(name, { text, place });
+    const isNew = !this.#drafts.has(name);
+    this.#drafts.set(name, { text, place });
     this.#write();
-    if (isNew) this.#tellPlaces();
+    if (isNew) this.#publishPlaces();
   }
 
   forget(name: DraftName, sent?: string): void {
     this.#follow();
     if (sent !== undefined && this.of(name) !== sent) return;
-    if (!this.#begun.delete(name)) return;
+    if (!this.#drafts.delete(name)) return;
     this.#write();
-    this.#tellPlaces();
+    this.#publishPlaces();
   }
 
   /** Reloads the drafts, because another tab may have changed other fields. */
@@ -68,30 +68,30 @@ export class CommentDrafts implements CommentDraftsApi {
     const { text } = this.#channel.draft.get();
     if (text === this.#text) return;
     this.#text = text;
-    this.#begun = read(text);
-    this.#tellPlaces();
+    this.#drafts = read(text);
+    this.#publishPlaces();
   }
 
   #write(): void {
     // An emptied field is not stored, but stays open in this view.
-    const begun = [...this.#begun]
+    const begun = [...this.#drafts]
       .filter(([, { text }]) => text.trim() !== "")
       .map(([name, { text, place }]) => [name, text, place?.quote ?? ""] as const);
-    const kept: Kept = { form: 1, begun };
+    const kept: StoredDrafts = { form: 1, begun };
     this.#text = begun.length === 0 ? "" : JSON.stringify(kept);
     this.#channel.changeDraft({ text: this.#text });
   }
 
-  #tellPlaces(): void {
-    const places = [...this.#begun.values()].flatMap(({ place }) => place ?? []);
+  #publishPlaces(): void {
+    const places = [...this.#drafts.values()].flatMap(({ place }) => place ?? []);
     this.#places.set(places.toReversed());
   }
 }
 
-function read(draft: string): Map<string, Begun> {
+function read(draft: string): Map<string, FieldDraft> {
   if (draft === "") return new Map();
   try {
-    const { form, begun } = JSON.parse(draft) as Kept;
+    const { form, begun } = JSON.parse(draft) as StoredDrafts;
     if (form !== 1) return new Map();
     return new Map(
       begun.map(([name, text, quote]) => {

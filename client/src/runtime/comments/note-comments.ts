@@ -55,19 +55,27 @@ export class NoteComments implements NoteCommentsApi {
 
   async add(text: string, place: CommentPlace | undefined): Promise<PostResult> {
     const posted = await this.channel.post(text);
-    if (place === undefined) return this.#said(posted, draftName.note, text);
+    if (place === undefined) return this.#clearDraftWhenCommitted(posted, draftName.note, text);
     const name = posted.kind === "posted" ? await this.#nameOf(posted.message) : undefined;
     if (name !== undefined) placeComment(this.#note.doc, name, place);
-    return this.#said(posted, draftName.words(place), text);
+    return this.#clearDraftWhenCommitted(posted, draftName.words(place), text);
   }
 
   async answer({ name }: CommentThread, text: string): Promise<PostResult> {
-    return this.#said(await this.channel.post(text, name), draftName.answer(name), text);
+    return this.#clearDraftWhenCommitted(
+      await this.channel.post(text, name),
+      draftName.answer(name),
+      text,
+    );
   }
 
   async edit(key: string, text: string): Promise<PostResult> {
     const name = this.channel.nameOf(key) ?? key;
-    return this.#said(await this.channel.edit(key, text), draftName.edit(name), text);
+    return this.#clearDraftWhenCommitted(
+      await this.channel.edit(key, text),
+      draftName.edit(name),
+      text,
+    );
   }
 
   resolve({ name }: CommentThread, isResolved: boolean): void {
@@ -75,11 +83,11 @@ export class NoteComments implements NoteCommentsApi {
   }
 
   remove({ name, mark, messages }: CommentThread, key: string): () => boolean {
-    const takeBack = this.channel.remove(key);
+    const undoRemoval = this.channel.remove(key);
     const isLast = messages.every((message) => message.key === key || message.isDeleted);
     if (isLast) forgetComment(this.#note.doc, name);
     return () => {
-      const isBack = takeBack();
+      const isBack = undoRemoval();
       if (isBack && isLast && mark.place !== undefined) {
         placeComment(this.#note.doc, name, mark.place);
       }
@@ -94,7 +102,7 @@ export class NoteComments implements NoteCommentsApi {
   }
 
   /** Clears the draft only once the comment is committed, so a crash loses nothing. */
-  #said(result: PostResult, draft: DraftName, text: string): PostResult {
+  #clearDraftWhenCommitted(result: PostResult, draft: DraftName, text: string): PostResult {
     if (result.kind === "posted") {
       void this.#nameOf(result.message).then(() => this.drafts.forget(draft, text));
     }
@@ -124,13 +132,13 @@ function threadsOf(
   nameOf: (key: string) => string | undefined,
 ): readonly CommentThread[] {
   const threads = new Map<string, Message[]>();
-  const beginnings = new Map<string, string>();
+  const roots = new Map<string, string>();
   for (const message of messages) {
     const name = nameOf(message.key) ?? message.key;
     const above = message.answers?.message;
-    const beginning = above === undefined ? name : (beginnings.get(above) ?? above);
-    beginnings.set(name, beginning);
-    getOrInsert(threads, beginning, () => []).push(message);
+    const root = above === undefined ? name : (roots.get(above) ?? above);
+    roots.set(name, root);
+    getOrInsert(threads, root, () => []).push(message);
   }
   return [...threads]
     .filter(([, thread]) => thread.some(({ isDeleted }) => !isDeleted))

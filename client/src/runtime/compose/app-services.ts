@@ -3,7 +3,7 @@ import { nested } from "../../platform/observable.ts";
 import { relayName } from "../../transport/address.ts";
 import type { App } from "../api/app.ts";
 import { DeviceBackups } from "../backup/device-backups.ts";
-import { AttentionDesk } from "../core/attention-desk.ts";
+import { AttentionReporter } from "../core/attention-desk.ts";
 import { DeviceSettingsRecord } from "../core/device-settings.ts";
 import type { Device } from "../core/device.ts";
 import { LeaderLink } from "../core/leader-link.ts";
@@ -26,7 +26,7 @@ export class AppServices {
   readonly storage: StorageWatch;
   readonly link: LeaderLink;
   readonly held: HeldSpaces;
-  readonly attention: AttentionDesk;
+  readonly attention: AttentionReporter;
   readonly account: Account;
   readonly network: NetworkSettings;
   readonly joining: Joining;
@@ -47,7 +47,7 @@ export class AppServices {
       onOpened: () => this.attention.say(),
     });
     const settings = nested(this.held.personal, (personal) => personal?.all);
-    this.attention = new AttentionDesk(this.link, device.platform.page, () =>
+    this.attention = new AttentionReporter(this.link, device.platform.page, () =>
       this.held.all.get().map(({ tag }) => tag),
     );
     const { held, link } = this;

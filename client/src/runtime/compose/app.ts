@@ -59,7 +59,7 @@ import type { FileCopyProblems } from "../api/files.ts";
 const writtenWithinMs = 3_000;
 
 /** The first view that the page will show, so that its data loads first. */
-export interface FirstSight {
+export interface FirstView {
   /**
    * The space in the URL. Other conversations are listed afterwards, and idle ones open only when
    * needed.
@@ -75,7 +75,7 @@ export interface AppOptions {
   readonly platform: Platform;
   readonly onBug?: (error: unknown) => void;
   /** Set when a user is waiting for the first paint. */
-  readonly first?: FirstSight;
+  readonly first?: FirstView;
   /** Called if the device has a passphrase and no other open tab is unlocked. */
   readonly unlock?: (door: LockedDoor) => Promise<void>;
   /** The screen must be cleared at once. `onLocked` follows when pending writes are done. */
@@ -134,7 +134,7 @@ export class LiveApp implements App {
   }
 
   /** Loads what the first paint needs, then joins the leader election. */
-  begin(first: FirstSight | undefined): Promise<void> {
+  begin(first: FirstView | undefined): Promise<void> {
     this.#services.held.allowsIdle = first !== undefined;
     return this.#services.lifecycle.begin((tag) => first === undefined || tag === first.space);
   }
@@ -389,3 +389,6 @@ export class LiveApp implements App {
     this.#services.lifecycle.databaseEnded(end);
   }
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export type { FirstView as FirstSight };

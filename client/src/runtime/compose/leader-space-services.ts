@@ -1,13 +1,13 @@
 /** Creates and registers the services that run for one space in the leader tab. */
-import { FileShelf, lendingFiles } from "@skein/shared/device/file-shelf.ts";
-import type { RegisterDesk } from "@skein/shared/device/register-desk.ts";
-import { lendingShelf } from "@skein/shared/device/snapshot/keeper.ts";
-import { SnapshotShelf } from "@skein/shared/device/snapshot/shelf.ts";
+import { DeviceFileStore, withFileChunks } from "@skein/shared/device/file-shelf.ts";
+import type { OwnRegisterStore } from "@skein/shared/device/register-desk.ts";
+import { readOnlySnapshotBlobs } from "@skein/shared/device/snapshot/keeper.ts";
+import { SnapshotStore } from "@skein/shared/device/snapshot/shelf.ts";
 import type { EpochId, RegisterName, ReplicaId } from "@skein/shared/id/id.ts";
 import type { Signal } from "@skein/shared/protocol/signal.ts";
 import { Replica, type ReplicaBase } from "@skein/shared/replica.ts";
 import { Effects } from "@skein/shared/sync/effects.ts";
-import { PassingOn } from "@skein/shared/sync/passing-on.ts";
+import { MessageForwarder } from "@skein/shared/sync/passing-on.ts";
 import { indexEarlierAnswers } from "../chat/earlier-answers.ts";
 import { LeaderExpiry } from "../chat/leader-expiry.ts";
 import { CarriedSignals } from "../conversations/carried-signals.ts";
@@ -17,17 +17,17 @@ import { LeaderFiles } from "../files/leader-files.ts";
 import { KeyArchive } from "../keys/key-archive.ts";
 import { LeaderKeys } from "../keys/leader-keys.ts";
 import { RevocationDelivery } from "../keys/revocation-delivery.ts";
-import { ComingIn } from "../members/coming-in.ts";
+import { DeviceIntroduction } from "../members/coming-in.ts";
 import { FirstDevices } from "../members/further-devices.ts";
 import { LeaderRanks } from "../keys/leader-ranks.ts";
 import { LeaderTerms } from "../keys/leader-terms.ts";
-import { LeaderSight } from "../members/leader-sight.ts";
+import { SeenEntriesReporter } from "../members/leader-sight.ts";
 import { Handing } from "../outbox/handing.ts";
 import { LeaderOutbox } from "../outbox/leader-outbox.ts";
 import { ConnectionWatch } from "../peers/connection-watch.ts";
 import { LeaderPresence } from "../peers/leader-presence.ts";
 import { type StateComparison, stateComparisonOf } from "../peers/state-comparison.ts";
-import { KeptReceipts } from "../receipts/kept-receipts.ts";
+import { ReceiptRowWriter } from "../receipts/kept-receipts.ts";
 import { LeaderMarks } from "../receipts/leader-marks.ts";
 import { LeaderReceipts } from "../receipts/leader-receipts.ts";
 import { sealKeyWhisper, shouldAnswerKeyRequest, presentOwners } from "../spaces/key-whispers.ts";
@@ -61,14 +61,14 @@ export class LeaderSpaceServices extends LeaderServices {
   readonly replica: Replica;
   readonly effects: Effects;
   readonly registers: OwnRegisters;
-  readonly desk: RegisterDesk;
+  readonly desk: OwnRegisterStore;
   readonly noticeName: RegisterName;
   readonly broadcast: LeaderBroadcast;
-  readonly passingOn: PassingOn;
+  readonly passingOn: MessageForwarder;
   readonly firstDevices: FirstDevices;
   readonly progress: SyncProgress;
   readonly damage: LogDamage;
-  readonly comingIn: ComingIn;
+  readonly comingIn: DeviceIntroduction;
   readonly snapshots: LeaderSnapshots;
   readonly carried: CarriedSignals;
   readonly presence: LeaderPresence;
@@ -95,13 +95,13 @@ export class LeaderSpaceServices extends LeaderServices {
     this.desk = desk;
     this.registers = registers;
     this.effects = new Effects(onBug);
-    this.passingOn = new PassingOn(env, core.replica);
+    this.passingOn = new MessageForwarder(env, core.replica);
     this.firstDevices = new FirstDevices(
       core,
       () => host.personal(),
       () => this.replica.isAtRest && this.progress.isLevel,
     );
-    const shelf = new SnapshotShelf(device.kv, tag);
+    const shelf = new SnapshotStore(device.kv, tag);
     this.replica = new Replica(
       {
         env,
@@ -113,8 +113,10 @@ export class LeaderSpaceServices extends LeaderServices {
         keyring,
         gate,
         registers: desk,
-        shelf: lendingFiles(lendingShelf(shelf), new FileShelf(device.kv, tag), (piece) =>
-          this.files.transfers.lent(piece),
+        shelf: withFileChunks(
+          readOnlySnapshotBlobs(shelf),
+          new DeviceFileStore(device.kv, tag),
+          (piece) => this.files.transfers.lent(piece),
         ),
         turnToStore: () => device.typing.next(),
         host: space,
@@ -124,7 +126,7 @@ export class LeaderSpaceServices extends LeaderServices {
     );
     this.progress = new SyncProgress(core, this.replica);
     this.damage = new LogDamage(core, this.replica, () => host.onChanged());
-    this.comingIn = new ComingIn({
+    this.comingIn = new DeviceIntroduction({
       core,
       desk,
       replica: this.replica,
@@ -296,7 +298,7 @@ export class LeaderSpaceServices extends LeaderServices {
       this.damage,
       this.handing,
       this.marks,
-      new LeaderSight(core),
+      new SeenEntriesReporter(core),
       maintainOutline(core),
       new LeaderTerms(
         core,
@@ -309,7 +311,7 @@ export class LeaderSpaceServices extends LeaderServices {
       { close: runDeletionTask(core, "erasing notes", (isClosed) => this.#eraseNotes(isClosed)) },
       { close: core.catchUp.lead(this.replica.exchange, () => this.progress.equalsRelay) },
       this.effects,
-      new KeptReceipts(core, leaderEpoch),
+      new ReceiptRowWriter(core, leaderEpoch),
       { close: addWorkSource(device, () => leaderWork(this)) },
       { close: indexEarlierAnswers(core) },
       { close: core.onWritten.on(({ head, run }) => this.replica.ownAppended(head, run)) },

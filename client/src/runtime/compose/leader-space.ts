@@ -19,7 +19,7 @@ import type { CarriedSignals } from "../conversations/carried-signals.ts";
 import type { AwarenessNews } from "../core/leader-link.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { PeerFacts, SpaceStatus } from "../core/status.ts";
-import type { Wish } from "../core/tabs.ts";
+import type { LeaderCommand } from "../core/tabs.ts";
 import type { LeaderKeys } from "../keys/leader-keys.ts";
 import type { Handing } from "../outbox/handing.ts";
 import type { ConnectionWatch } from "../peers/connection-watch.ts";
@@ -200,7 +200,9 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
     this.replica.exchange.read(replica, seq, 1).catch(() => {});
   }
 
-  moveFiles(wish: Extract<Wish, { kind: "send files" | "fetch file" | "leave file" }>): void {
+  moveFiles(
+    wish: Extract<LeaderCommand, { kind: "send files" | "fetch file" | "leave file" }>,
+  ): void {
     const { transfers } = this.#services.files;
     if (wish.kind === "send files") this.#services.effects.start(transfers.send(), () => {});
     else if (wish.kind === "fetch file") transfers.fetch(wish.object);

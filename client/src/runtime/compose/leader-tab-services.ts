@@ -7,12 +7,12 @@ import { IdleWatches } from "../conversations/idle-watches.ts";
 import { DeviceSettingsRecord } from "../core/device-settings.ts";
 import type { Device } from "../core/device.ts";
 import type { SpaceAwareness } from "../core/leader-link.ts";
-import { Onlookers } from "../core/onlookers.ts";
+import { UserActivity } from "../core/onlookers.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { SpaceTokens } from "../core/space-tokens.ts";
 import { OwnSpaces } from "../devices/own-spaces.ts";
-import { Asking } from "../invites/asked.ts";
-import { FrontDesk } from "../invites/front-desk.ts";
+import { JoinRequester } from "../invites/asked.ts";
+import { JoinRequestInbox } from "../invites/front-desk.ts";
 import { deliverCarriedSignal } from "../leader/carried-signal.ts";
 import { maintainSummary } from "../leader/idle-summary.ts";
 import { LeaderNetwork } from "../leader/leader-network.ts";
@@ -27,7 +27,7 @@ import type { LeaderOptions } from "./leader.ts";
 export class LeaderTabServices {
   readonly device: Device;
   readonly onAwareness = new Events<SpaceAwareness>();
-  readonly onlookers: Onlookers;
+  readonly onlookers: UserActivity;
   readonly alarm: Alarm;
   readonly network: LeaderNetwork;
   readonly publisher: StatusPublisher;
@@ -37,7 +37,7 @@ export class LeaderTabServices {
   readonly watches: IdleWatches | undefined;
   readonly tokens: SpaceTokens;
   readonly relays: LeaderRelays;
-  readonly frontDesk: FrontDesk;
+  readonly frontDesk: JoinRequestInbox;
   readonly #handing: HandingOver;
   readonly #options: LeaderOptions;
   readonly #registered: { close(): void }[] = [];
@@ -49,7 +49,7 @@ export class LeaderTabServices {
     this.#options = options;
     this.device = device;
     this.onlookers = this.#register(
-      new Onlookers(device.env.clock, device.platform.page, device.tabs),
+      new UserActivity(device.env.clock, device.platform.page, device.tabs),
     );
     this.alarm = new Alarm(device.env.clock);
     this.network = new LeaderNetwork(options, {
@@ -102,9 +102,9 @@ export class LeaderTabServices {
       }),
     );
     this.#register(new OwnSpaces(device, cores, ownSpaces));
-    this.frontDesk = this.#register(new FrontDesk({ device, cores, transport, onChanged }));
+    this.frontDesk = this.#register(new JoinRequestInbox({ device, cores, transport, onChanged }));
     this.#register(
-      new Asking({
+      new JoinRequester({
         ...{ device, transport, personal: ownSpaces.personal },
         me: () => ownSpaces.me(),
         enter: ({ tag, record }) => ownSpaces.enter(tag, record),

@@ -5,10 +5,10 @@ import type { HandingOverHost } from "../conversations/handing-over.ts";
 import type { IdleConversations } from "../conversations/idle-conversations.ts";
 import type { Device } from "../core/device.ts";
 import type { SpaceAwareness } from "../core/leader-link.ts";
-import type { Onlookers } from "../core/onlookers.ts";
+import type { UserActivity } from "../core/onlookers.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { LeaderStatus } from "../core/status.ts";
-import type { Answer, Question, Wish } from "../core/tabs.ts";
+import type { Answer, LeaderRequest, LeaderCommand } from "../core/tabs.ts";
 import type { OwnSpacesHost } from "../devices/own-spaces.ts";
 import { answerTab } from "../leader/answers.ts";
 import { deleteAtRelay, isDeletionDue } from "../leader/deleted-space.ts";
@@ -50,9 +50,9 @@ export class Leader {
    * Cursor updates from other devices, for this tab. Other tabs receive them over the tab channel.
    */
   readonly onAwareness: Events<SpaceAwareness>;
-  readonly onlookers: Onlookers;
+  readonly onlookers: UserActivity;
   readonly #services: LeaderTabServices;
-  readonly #undo: (() => void)[];
+  readonly #cleanups: (() => void)[];
 
   constructor(options: LeaderOptions) {
     const { device, cores, idle } = options;
@@ -62,7 +62,7 @@ export class Leader {
     this.status = publisher.status;
     this.onAwareness = services.onAwareness;
     this.onlookers = services.onlookers;
-    this.#undo = [
+    this.#cleanups = [
       alarm.add(network.transport),
       alarm.add(network.peers),
       cores.subscribe(() => {
@@ -98,7 +98,7 @@ export class Leader {
   }
 
   /** Executes a command. `tab` is the id of the tab that sent it. */
-  wish(wish: Wish, tab: string): void {
+  wish(wish: LeaderCommand, tab: string): void {
     const { spaces, network, attention } = this.#services;
     switch (wish.kind) {
       case "read":
@@ -138,7 +138,7 @@ export class Leader {
     }
   }
 
-  ask(question: Question): Promise<Answer> {
+  ask(question: LeaderRequest): Promise<Answer> {
     return answerTab(this.#services, question);
   }
 
@@ -155,7 +155,7 @@ export class Leader {
   }
 
   close(): void {
-    for (const undo of this.#undo.splice(0)) undo();
+    for (const cleanup of this.#cleanups.splice(0)) cleanup();
     this.#services.close();
   }
 

@@ -9,7 +9,7 @@ import type { Device } from "../core/device.ts";
 import { ReadPrivacy } from "../core/read-privacy.ts";
 import { TabChannel } from "../core/tabs.ts";
 import { Troubles } from "../core/troubles.ts";
-import { TypingTurns } from "../core/typing-turns.ts";
+import { TypingScheduler } from "../core/typing-turns.ts";
 import { lazyBulk } from "../crypto/bulk.ts";
 import { webSuite } from "../crypto/web-suite.ts";
 import { DeviceLock } from "../lock/device-lock.ts";
@@ -72,7 +72,7 @@ export async function openDevice(
     relay,
     shown: options.first?.shown ?? Promise.resolve(),
     previewed: options.first?.isChannel ? options.first.space : undefined,
-    typing: new TypingTurns(platform.env.clock),
+    typing: new TypingScheduler(platform.env.clock),
     onBug,
   };
   return { device, lock };

@@ -10,7 +10,7 @@ import { Removals } from "../chat/removals.ts";
 import { ChannelList } from "../conversations/channel-list.ts";
 import { ChannelSettings } from "../conversations/channel-settings.ts";
 import { Conversations, type ListedConversation } from "../conversations/conversations.ts";
-import type { AttentionDesk } from "../core/attention-desk.ts";
+import type { AttentionReporter } from "../core/attention-desk.ts";
 import type { LeaderLink } from "../core/leader-link.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { SpaceDeletion } from "../erasure/space-deletion.ts";
@@ -36,7 +36,7 @@ import type { Settings } from "../unread/unread-flags.ts";
 interface SpaceServicesOptions {
   readonly core: SpaceCore;
   readonly link: LeaderLink;
-  readonly attention: AttentionDesk;
+  readonly attention: AttentionReporter;
   readonly settings: Settings;
   readonly settingsByKey: Observable<ReadonlyMap<string, string> | undefined>;
   readonly listed: ListedConversation | undefined;
@@ -46,7 +46,7 @@ interface SpaceServicesOptions {
 export class SpaceServices {
   readonly core: SpaceCore;
   readonly link: LeaderLink;
-  readonly attention: AttentionDesk;
+  readonly attention: AttentionReporter;
   readonly settings: Settings;
   readonly marks: ReadMarks;
   readonly catalog: SpaceCatalog;

@@ -47,13 +47,17 @@ import type { LiveChannel } from "../chat/channel.ts";
 import { openChannel } from "../chat/open-channel.ts";
 import type { Removals } from "../chat/removals.ts";
 import type { Conversations, ListedConversation } from "../conversations/conversations.ts";
-import type { AttentionDesk } from "../core/attention-desk.ts";
+import type { AttentionReporter } from "../core/attention-desk.ts";
 import type { LeaderLink } from "../core/leader-link.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { askerRows, inviteRows } from "../invites/invite-rows.ts";
 import { removeMember, setRole, admit } from "../keys/member-changes.ts";
 import type { PersonalSettings } from "../core/settings.ts";
-import { furtherDevices, hasRevokedDevices, knowDevices } from "../members/further-devices.ts";
+import {
+  furtherDevices,
+  hasRevokedDevices,
+  acknowledgeDevices,
+} from "../members/further-devices.ts";
 import { memberRows, removedMembers, removers } from "../members/members.ts";
 import { ownRole, waitingForFirst } from "../members/own-standing.ts";
 import { ownership } from "../members/ownership.ts";
@@ -61,7 +65,7 @@ import { verifiedKey, verifiedValue } from "../members/safety.ts";
 import { noteTimes } from "../notes/note-times.ts";
 import type { PublishedNotes } from "../notes/published-notes.ts";
 import { syncStateOf } from "../peers/sync-state.ts";
-import { sayEnding } from "../spaces/ending.ts";
+import { setSpaceEnding } from "../spaces/ending.ts";
 import { summaryOf } from "../spaces/space-summary.ts";
 import type { Settings } from "../unread/unread-flags.ts";
 import { SpaceServices } from "./space-services.ts";
@@ -136,7 +140,7 @@ export class LiveSpace implements Space {
   constructor(
     core: SpaceCore,
     link: LeaderLink,
-    attention: AttentionDesk,
+    attention: AttentionReporter,
     settings: Settings,
     settingsByKey: Observable<ReadonlyMap<string, string> | undefined>,
     listed?: ListedConversation,
@@ -501,7 +505,7 @@ export class LiveSpace implements Space {
   }
 
   knowDevices(): Promise<void> {
-    return knowDevices(this.core);
+    return acknowledgeDevices(this.core);
   }
 
   async safetyNumber(member: MemberId | undefined): Promise<string | undefined> {
@@ -545,7 +549,7 @@ export class LiveSpace implements Space {
   }
 
   setEnding(ends: boolean): Promise<void> {
-    return sayEnding(this.core, ends);
+    return setSpaceEnding(this.core, ends);
   }
 
   // Sync

@@ -1,6 +1,6 @@
 /** Loads and creates the leader's services when this tab becomes the leader, and closes them afterwards. */
 import type { App } from "../api/app.ts";
-import type { AttentionDesk } from "../core/attention-desk.ts";
+import type { AttentionReporter } from "../core/attention-desk.ts";
 import type { DeviceSettingsRecord } from "../core/device-settings.ts";
 import type { Device } from "../core/device.ts";
 import type { HeldSpaces } from "./held-spaces.ts";
@@ -10,7 +10,7 @@ import { Leadership } from "../core/leadership.ts";
 import type { Notifier } from "../unread/notifier.ts";
 import { deviceKey, quietKey } from "../../model/settings/notify-settings.ts";
 import { type Cell, nested } from "../../platform/observable.ts";
-import type { Onlookers } from "../core/onlookers.ts";
+import type { UserActivity } from "../core/onlookers.ts";
 import type { OwnSpacesHost } from "../devices/own-spaces.ts";
 import { DueDeletions } from "../leader/due-deletions.ts";
 
@@ -19,7 +19,7 @@ export interface TabRoleOptions {
   readonly app: Pick<App, "me" | "setting"> & Partial<Pick<App, "lock">>;
   readonly spaces: HeldSpaces;
   readonly link: LeaderLink;
-  readonly attention: AttentionDesk;
+  readonly attention: AttentionReporter;
   readonly settings: DeviceSettingsRecord;
   readonly offline: Cell<boolean>;
   readonly relayOnly: Cell<boolean>;
@@ -110,7 +110,7 @@ export class TabRole {
       this.#device.troubles.storage("leading", error);
       setTimeout(() => {
         if (this.#epoch === epoch && !this.#closed) this.#lead(epoch, durable);
-      }, leadAgainMs);
+      }, leadRetryMs);
     });
   }
 
@@ -163,15 +163,15 @@ export class TabRole {
    * Starts notifications in the background, because the service worker that serves their code may
    * hang.
    */
-  #notify(epoch: number, onlookers: Onlookers): void {
+  #notify(epoch: number, onlookers: UserActivity): void {
     this.#beginToNotify(epoch, onlookers).catch(() => {
       setTimeout(() => {
         if (this.#epoch === epoch && !this.#closed) this.#notify(epoch, onlookers);
-      }, leadAgainMs);
+      }, leadRetryMs);
     });
   }
 
-  async #beginToNotify(epoch: number, onlookers: Onlookers): Promise<void> {
+  async #beginToNotify(epoch: number, onlookers: UserActivity): Promise<void> {
     const { link, app } = this.#options;
     const [{ Notifier: LeadingNotifier }, port] = await Promise.all([
       loadNotifier(),
@@ -208,7 +208,7 @@ export class TabRole {
 }
 
 /** The retry delay after the leader's code failed to load. */
-const leadAgainMs = 3_000;
+const leadRetryMs = 3_000;
 
 /** Every tab loads this, including followers. */
 const loadLeader = () => import("./leader.ts");

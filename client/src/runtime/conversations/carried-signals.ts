@@ -41,7 +41,7 @@ export class CarriedSignals implements Sleeper {
   readonly #options: CarriedSignalsOptions;
   readonly #effects: Effects;
   /** Maps each carrier to the same device's replica in the conversation. */
-  readonly #behind = new Map<ReplicaId, ReplicaId>();
+  readonly #replicaByCarrier = new Map<ReplicaId, ReplicaId>();
   /** When to call each missing carrier next. */
   #calls = new Map<ReplicaId, { readonly atMs: number; readonly afterMs: number }>();
 
@@ -52,7 +52,7 @@ export class CarriedSignals implements Sleeper {
 
   /** The conversation's replicas to which signals can be forwarded now. */
   reachable(): readonly ReplicaId[] {
-    return this.#ways().map(([, replica]) => replica);
+    return this.#routes().map(([, replica]) => replica);
   }
 
   /**
@@ -60,7 +60,7 @@ export class CarriedSignals implements Sleeper {
    * message.
    */
   send(to: ReplicaId, signal: Signal): boolean {
-    const [carrier] = this.#ways().find(([, replica]) => replica === to) ?? [];
+    const [carrier] = this.#routes().find(([, replica]) => replica === to) ?? [];
     if (carrier !== undefined) this.#carry(carrier, to, signal);
     return carrier !== undefined;
   }
@@ -68,7 +68,7 @@ export class CarriedSignals implements Sleeper {
   hear(carrier: ReplicaId, code: HandCode): void {
     this.#effects.start(openCode(this.#options.core, code), (opened) => {
       if (typeof opened === "string" || !this.#speaksFor(carrier, opened.from)) return;
-      this.#behind.set(carrier, opened.from);
+      this.#replicaByCarrier.set(carrier, opened.from);
       this.#options.onSignal(opened.from, opened.signal);
     });
   }
@@ -78,12 +78,12 @@ export class CarriedSignals implements Sleeper {
    * connections.
    */
   forget(replica: ReplicaId): void {
-    for (const [carrier, behind] of this.#behind)
-      if (behind === replica) this.#behind.delete(carrier);
+    for (const [carrier, behind] of this.#replicaByCarrier)
+      if (behind === replica) this.#replicaByCarrier.delete(carrier);
   }
 
   wakeAtMs(): number {
-    const times = this.#missed().map(
+    const times = this.#missingCarriers().map(
       (each) => this.#calls.get(each)?.atMs ?? Number.NEGATIVE_INFINITY,
     );
     return Math.min(...times);
@@ -92,7 +92,7 @@ export class CarriedSignals implements Sleeper {
   tick(): void {
     const { clock, random } = this.#options.core.device.env;
     const nowMs = clock.now();
-    const calls = this.#missed().map((carrier) => {
+    const calls = this.#missingCarriers().map((carrier) => {
       const before = this.#calls.get(carrier);
       if (before !== undefined && nowMs < before.atMs) return [carrier, before] as const;
       // Wait once before the first call, because the relay may be about to admit this device.
@@ -114,8 +114,10 @@ export class CarriedSignals implements Sleeper {
     this.#effects.start(sealCode(core, to, signal), (code) => outer()?.carry(carrier, code));
   }
 
-  #ways(): readonly (readonly [carrier: ReplicaId, replica: ReplicaId])[] {
-    return [...this.#behind].filter(([carrier, replica]) => this.#speaksFor(carrier, replica));
+  #routes(): readonly (readonly [carrier: ReplicaId, replica: ReplicaId])[] {
+    return [...this.#replicaByCarrier].filter(([carrier, replica]) =>
+      this.#speaksFor(carrier, replica),
+    );
   }
 
   /**
@@ -143,7 +145,7 @@ export class CarriedSignals implements Sleeper {
    * While there is no relay: the devices of members that are connected in the parent space, but
    * have not been seen in the conversation.
    */
-  #missed(): readonly ReplicaId[] {
+  #missingCarriers(): readonly ReplicaId[] {
     const { core, outer, sessions } = this.#options;
     const space = outer()?.core;
     if (space === undefined || [...sessions()].some(({ withRelay }) => withRelay)) return [];
@@ -152,7 +154,9 @@ export class CarriedSignals implements Sleeper {
     return this.#carriers().filter((carrier) => {
       const member = space.memberOf(carrier);
       const isMember = member && core.membership.get().members.get(member)?.hasLeft === false;
-      return isMember && !this.#behind.has(carrier) && !here.has(deviceOf(space, carrier));
+      return (
+        isMember && !this.#replicaByCarrier.has(carrier) && !here.has(deviceOf(space, carrier))
+      );
     });
   }
 }

@@ -47,7 +47,7 @@ export class ChannelList {
       derived(
         [marks.news, settingsByKey],
         (news, set) => {
-          const { unread, wanted } = callsOf(news, set, tag, core.documents.general);
+          const { unread, wanted } = unreadCountsOf(news, set, tag, core.documents.general);
           return { unread, wanted, ...placeIn(set?.get(placeKey(tag))) };
         },
         sameValue,
@@ -81,7 +81,7 @@ export class ChannelList {
             pinned,
             archived,
             ...(core.rules.isAnnouncementOnly(channel.id) && { isAnnouncementOnly: true }),
-            ...callsOf(news, set, tag, channel.id),
+            ...unreadCountsOf(news, set, tag, channel.id),
             // `wanted` is not merged, because the space already sums it over all duplicates.
             ...(conversation?.parts && { unread: conversation.unread, stays: conversation.stays }),
           };
@@ -104,7 +104,7 @@ export class ChannelList {
  * A channel's unread count, and how many of those messages the user wants to be notified of
  * (`wanted`).
  */
-function callsOf(
+function unreadCountsOf(
   news: ReadonlyMap<DocumentId, ChannelNews>,
   settings: ReadonlyMap<string, string> | undefined,
   space: SpaceTag,

@@ -13,12 +13,12 @@ export const placeKey = (conversation: SpaceTag): string => `place/${conversatio
 
 /** Unknown versions and flags are ignored. */
 export function placeIn(value: string | undefined): ConversationPlace {
-  const [form, ...words] = (value ?? "").split(" ");
-  const has = (word: string) => form === "1" && words.includes(word);
+  const [version, ...flags] = (value ?? "").split(" ");
+  const has = (flag: string) => version === "1" && flags.includes(flag);
   return { pinned: has("pinned"), archived: has("archived") };
 }
 
 export function placeValue({ pinned, archived }: ConversationPlace): string {
-  const words = [pinned && "pinned", archived && "archived"].filter(Boolean);
-  return words.length === 0 ? "" : ["1", ...words].join(" ");
+  const flags = [pinned && "pinned", archived && "archived"].filter(Boolean);
+  return flags.length === 0 ? "" : ["1", ...flags].join(" ");
 }

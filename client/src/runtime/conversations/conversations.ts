@@ -246,12 +246,12 @@ export function conversationOf(
   core: SpaceCore,
   channel: Observable<Pick<ChannelRow, "topic" | "stays">>,
   own: Observable<OwnView>,
-  hasWords: Observable<boolean>,
+  hasContent: Observable<boolean>,
   settings: Observable<ReadonlyMap<string, string> | undefined>,
 ): Observable<ConversationRow | undefined> {
   const description = descriptionOf(core, settings);
   return derived(
-    [description, core.record, core.membership, channel, own, hasWords, core.registersVersion],
+    [description, core.record, core.membership, channel, own, hasContent, core.registersVersion],
     ({ kind, name, isDirect, others, isBlocked }, record, { members }, its, mine, isBegun) => {
       if (kind !== "conversation" || isBlocked || !isParticipant(core)) return undefined;
       const isFounder = record.admission.kind === "founder";

@@ -3,7 +3,7 @@ import type { MemberId } from "@skein/shared/id/id.ts";
 import { isBlockedConversation } from "../../model/settings/blocking.ts";
 import { derived, each, type Observable, sameValue } from "../../platform/observable.ts";
 import type { ConversationRow } from "../api/chat.ts";
-import { toldApart } from "../api/members.ts";
+import { disambiguatedName } from "../api/members.ts";
 import type { SpaceDescription } from "../api/space-kind.ts";
 import type { OpenSpace } from "../core/open-space.ts";
 import type { SpaceCore } from "../core/space-core.ts";
@@ -22,7 +22,7 @@ export function describeSpace(core: SpaceCore, settings?: Settings): SpaceDescri
   const alike = namesakesIn(core);
   const others = here.map((id) => {
     const name = core.nameOf(id);
-    const called = toldApart({
+    const called = disambiguatedName({
       name,
       namesake: alike.get(id),
       isVerified: isVerified(settings, id),

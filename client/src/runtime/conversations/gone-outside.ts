@@ -12,7 +12,7 @@ import { hostsGuests } from "../core/space-kind.ts";
  */
 const leavesWithinMs = 10 * 60_000;
 
-export class GoneOutside {
+export class DepartedMembers {
   readonly #conversation: SpaceCore;
   readonly #space: SpaceCore | undefined;
   /** When each member's grace period ends, counted from when this tab learned that they left. */
@@ -32,10 +32,10 @@ export class GoneOutside {
     // A former member can be a guest like anyone else.
     if (outside === undefined || hostsGuests(this.#conversation)) return [];
     const here = [...membership.get().members.values()].filter(({ hasLeft }) => !hasLeft);
-    const isOfTwo = record.get().kind === "direct" && here.length < 3;
+    const isOneToOne = record.get().kind === "direct" && here.length < 3;
     const gone = here
       .flatMap(({ id }) => outside.get(id) ?? [])
-      .filter(({ id, hasLeft }) => hasLeft && id !== me && !isOfTwo);
+      .filter(({ id, hasLeft }) => hasLeft && id !== me && !isOneToOne);
     const before = this.#dueMsByLeaver;
     this.#dueMsByLeaver = new Map(
       gone.flatMap(({ id, removedBy }) =>
@@ -54,3 +54,6 @@ export class GoneOutside {
     this.#tickedAtMs = nowMs;
   }
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { DepartedMembers as GoneOutside };

@@ -62,14 +62,14 @@ interface Sealed {
   readonly handover: Handover;
 }
 
-const lookEveryMs = 200;
+const checkEveryMs = 200;
 const deletionPollMs = 1_000;
 
 /**
  * The rate limit for reading one member's handover registers. Each read can cost hundreds of key
  * agreements, and a member can write without limit.
  */
-const looks = { atOnce: 10, perSecond: 0.2 };
+const readRateLimit = { atOnce: 10, perSecond: 0.2 };
 
 export class HandingOver {
   readonly #host: HandingOverHost;
@@ -85,13 +85,13 @@ export class HandingOver {
   readonly #allowances = new Map<string, Allowance>();
   readonly #given = new WeakMap<SpaceCore, readonly Handover[]>();
   readonly #followed = new Map<SpaceCore, readonly (() => void)[]>();
-  readonly #look = Soon.serial(lookEveryMs, () => this.#run());
+  readonly #check = Soon.serial(checkEveryMs, () => this.#run());
   readonly #unfollow: () => void;
   #poll: ReturnType<typeof setTimeout> | undefined;
   #closed = false;
 
   constructor(host: HandingOverHost) {
-    trackTask(host.device, "conversation keys", this.#look);
+    trackTask(host.device, "conversation keys", this.#check);
     this.#host = host;
     this.#unfollow = host.cores.subscribe(() => this.#follow());
     this.#follow();
@@ -99,7 +99,7 @@ export class HandingOver {
 
   /** Schedules a check. Called when the leader has started a space. */
   look(): void {
-    this.#look.ask();
+    this.#check.ask();
   }
 
   close(): void {
@@ -110,7 +110,7 @@ export class HandingOver {
   }
 
   #follow(): void {
-    const ask = () => this.#look.ask();
+    const ask = () => this.#check.ask();
     const reconsider = (): void => {
       for (const offers of this.#offers.values()) offers.invalidate();
       ask();
@@ -144,10 +144,10 @@ export class HandingOver {
       device.troubles.storage("handing over", error);
     }
     // Handle registers that arrived during this run.
-    if (this.#hasNews()) this.#look.ask();
+    if (this.#hasUnseenHandovers()) this.#check.ask();
   }
 
-  #hasNews(): boolean {
+  #hasUnseenHandovers(): boolean {
     return this.#host.cores
       .get()
       .some((core) => [...core.board.handovers].some((held) => !this.#isSeen(core, ...held)));
@@ -170,7 +170,7 @@ export class HandingOver {
     const waiting = getOrInsert(this.#offers, core, () => new WaitingOffers(core));
     for (const [from, held] of [...core.board.handovers]) {
       const by = core.memberOf(from);
-      if (by === undefined || this.#isSeen(core, from, held) || !this.#mayLook(core, by)) continue;
+      if (by === undefined || this.#isSeen(core, from, held) || !this.#mayRead(core, by)) continue;
       const { device, seed } = core.identity();
       const member =
         seed && held.handovers.length > 0 ? await memberOfSeed(suite, seed) : undefined;
@@ -196,9 +196,10 @@ export class HandingOver {
     this.#poll = setTimeout(() => this.look(), deletionPollMs);
   }
 
-  #mayLook({ tag }: SpaceCore, member: MemberId): boolean {
+  #mayRead({ tag }: SpaceCore, member: MemberId): boolean {
     const key = `${tag} ${member}`;
-    const allowance = this.#allowances.get(key) ?? new Allowance(this.#host.device.env, looks);
+    const allowance =
+      this.#allowances.get(key) ?? new Allowance(this.#host.device.env, readRateLimit);
     this.#allowances.set(key, allowance);
     return allowance.take() === 1;
   }

@@ -48,7 +48,7 @@ export class IdleConversations {
   readonly #all = new Map<SpaceTag, IdleConversation>();
   readonly all: ReadonlyMap<SpaceTag, IdleConversation> = this.#all;
   readonly #host: IdleHost;
-  readonly #undo: (() => void)[] = [];
+  readonly #unsubscribers: (() => void)[] = [];
   #closed = false;
 
   constructor(host: IdleHost) {
@@ -115,7 +115,7 @@ export class IdleConversations {
   close(): void {
     this.#closed = true;
     this.#all.clear();
-    for (const undo of this.#undo) undo();
+    for (const undo of this.#unsubscribers) undo();
   }
 
   async #prepare(
@@ -134,7 +134,7 @@ export class IdleConversations {
       if (created !== undefined) return created;
       created = create();
       created.outer = () => parent.core;
-      this.#undo.push(() => created?.close());
+      this.#unsubscribers.push(() => created?.close());
       return created;
     };
     return { tag, parent, summary, record, core };
@@ -157,7 +157,7 @@ export class IdleConversations {
       wakeAtMs: () => Math.min(...Array.from(this.#all.values(), (each) => each.summary.wakeAtMs)),
       tick: check,
     });
-    this.#undo.push(
+    this.#unsubscribers.push(
       () => alarm.close(),
       status.subscribe(followLeader),
       // Every tab sends each new leader a command for each space that it has open, so the leader

@@ -26,12 +26,12 @@ export async function admissionOperations(core: SpaceCore): Promise<readonly Raw
   };
   const admission = { space, member, replica };
   const { seeds } = record;
-  let comes: MembershipOperation;
+  let admissionOperation: MembershipOperation;
   if (record.admission.kind === "named") return [encodeMembershipOperation(introduce)];
   if (record.admission.kind === "joiner") {
     const { publicKey, secret } = await suite.signingPairFromSeed(record.admission.inviteSeed);
     const signature = await signAdmission(suite, secret, "skein/join", admission);
-    comes = { kind: "join", publicKey, name, signature };
+    admissionOperation = { kind: "join", publicKey, name, signature };
   } else {
     // The founder has been demoted since, and an earlier log already holds the genesis.
     if (seeds.role !== "owner") return [encodeMembershipOperation(introduce)];
@@ -41,14 +41,18 @@ export async function admissionOperations(core: SpaceCore): Promise<readonly Raw
       hostsGuests(core) ? "private" : record.kind,
       record.name,
     ] as const;
-    comes = { kind: "genesis", spaceKind, spaceName, name, signature };
+    admissionOperation = { kind: "genesis", spaceKind, spaceName, name, signature };
   }
   const others = record.admission.kind === "founder" ? (record.admission.others ?? []) : [];
   const admits = others.map((member) => ({ kind: "role", member, role: "owner" }) as const);
   const isRanked = record.admission.kind === "founder" && record.admission.isRanked === true;
   const ranked = isRanked ? [{ kind: "ranked" } as const] : [];
-  const operations = [introduce, comes, ...ranked, ...admits].map(encodeMembershipOperation);
-  return comes.kind === "genesis" ? [...operations, ...firstDenials(core)] : operations;
+  const operations = [introduce, admissionOperation, ...ranked, ...admits].map(
+    encodeMembershipOperation,
+  );
+  return admissionOperation.kind === "genesis"
+    ? [...operations, ...firstDenials(core)]
+    : operations;
 }
 
 /** A new conversation is never handed to devices revoked in its space, so it needs no rotation for them. */

@@ -6,7 +6,7 @@ import type { SpaceCore } from "./space-core.ts";
 import type { SpaceMembers } from "./space-members.ts";
 
 export class AppliedEntries {
-  readonly arrivals = new Arrivals(() => this.#lookForArrivals());
+  readonly arrivals = new Arrivals(() => this.#checkArrivals());
   readonly #core: SpaceCore;
   readonly #members: SpaceMembers;
   readonly #stopHiding: () => void;
@@ -18,12 +18,12 @@ export class AppliedEntries {
     this.#core = core;
     this.#members = members;
     members.onBranch.on((signer) =>
-      this.#takeBack(this.arrivals.drop(({ replica }) => replica === signer)),
+      this.#retract(this.arrivals.drop(({ replica }) => replica === signer)),
     );
     // Retract displayed messages whose author turns out to have been removed before writing them.
     const isCut = (entry: ReadyEntry) =>
       !["through", "alone"].includes(this.#members.rules.passes(entry));
-    this.#core.membership.subscribe(() => this.#takeBack(this.arrivals.drop(isCut)));
+    this.#core.membership.subscribe(() => this.#retract(this.arrivals.drop(isCut)));
     this.#stopHiding = device.platform.page.onHide(() => this.arrivals.hurry());
   }
 
@@ -48,13 +48,13 @@ export class AppliedEntries {
     // The version counts applied batches. A notification is missed if a leader dies right after its
     // commit.
     const missed = state.version > this.#appliedVersion + (entries.length > 0 ? 1 : 0);
-    const isAnew = !dominates(state.vector, this.#core.vector.get());
+    const isReapplied = !dominates(state.vector, this.#core.vector.get());
     if (state.version > this.#appliedVersion) {
       this.#appliedVersion = state.version;
       this.#members.rules.cameOut(entriesWithin(state.vector));
       this.#core.vector.set(state.vector);
-      this.#takeBack(this.arrivals.kept(state.vector, entries));
-      if (isAnew) this.#core.onAnew.emit();
+      this.#retract(this.arrivals.kept(state.vector, entries));
+      if (isReapplied) this.#core.onAnew.emit();
     }
     this.#core.head.set(Math.max(this.#core.head.get(), state.vector.get(this.#core.log) ?? 0));
     for (const { replica, branch } of entries) {
@@ -64,15 +64,15 @@ export class AppliedEntries {
     const ofMembers = entries.filter(({ document }) => document === membership);
     const operations = missed
       ? await this.#core.device.models.operations(this.#core.tag, membership)
-      : ofMembers.flatMap(keptOperations);
+      : ofMembers.flatMap(storedOperations);
     this.#core.rules.addMembership(operations);
     await this.#members.rules.restore(operations);
     this.#members.publish();
     if (missed) await this.#core.rules.readSettings();
     else
       this.#core.rules.addSettings(
-        entries.filter(({ document }) => document === settings).flatMap(keptOperations),
-        isAnew,
+        entries.filter(({ document }) => document === settings).flatMap(storedOperations),
+        isReapplied,
       );
     this.#core.onApplied.emit(entries);
     if (missed) this.#core.onMissed.emit();
@@ -85,10 +85,10 @@ export class AppliedEntries {
   }
 
   /** Checks the database directly, since the leader may have died before announcing its commit. */
-  #lookForArrivals(): void {
+  #checkArrivals(): void {
     if (this.#closed) return;
     this.#core.device.store.applied(this.#core.tag).then(
-      ({ vector }) => this.#takeBack(this.arrivals.kept(vector, [])),
+      ({ vector }) => this.#retract(this.arrivals.kept(vector, [])),
       // The next applied batch catches up.
       () => {},
     );
@@ -98,7 +98,7 @@ export class AppliedEntries {
    * Retracts entries that were displayed before being stored, and were then replaced or moved to
    * another log.
    */
-  #takeBack(shown: readonly ReadyEntry[]): void {
+  #retract(shown: readonly ReadyEntry[]): void {
     for (const { document, replica, seq } of shown) {
       if (document === undefined) continue;
       this.#core.onHollow.emit({ document, replica, seq, messages: [], objects: [] });
@@ -106,7 +106,7 @@ export class AppliedEntries {
   }
 }
 
-const keptOperations = ({ replica, seq, hash, lamport, deps, named, operations }: ReadyEntry) =>
+const storedOperations = ({ replica, seq, hash, lamport, deps, named, operations }: ReadyEntry) =>
   operations.map(({ kind, payload }, index) => ({
     id: { replica, seq, index },
     hash,

@@ -13,11 +13,11 @@ import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 
 /** The longest that the user's own message waits for incoming ones to be stored. */
-const patienceMs = 1_000;
+const waitMsMax = 1_000;
 /** More than a user can follow. Further messages are displayed once they are stored. */
 const arrivalsMax = 256;
 
-interface Place {
+interface LogPosition {
   readonly replica: ReplicaId;
   readonly seq: number;
 }
@@ -29,7 +29,7 @@ export class Arrivals {
   #waiting: (() => void)[] = [];
   readonly #onLate: () => void;
 
-  /** @param onLate called if an entry has not been reported as stored within `patienceMs`. */
+  /** @param onLate called if an entry has not been reported as stored within `waitMsMax`. */
   constructor(onLate: () => void) {
     this.#onLate = onLate;
   }
@@ -50,7 +50,7 @@ export class Arrivals {
       this.#wake();
       this.#onLate();
     };
-    this.#awaited.set(entry, setTimeout(late, patienceMs));
+    this.#awaited.set(entry, setTimeout(late, waitMsMax));
   }
 
   /**
@@ -60,7 +60,7 @@ export class Arrivals {
    */
   kept(vector: VersionVector, applied: readonly ReadyEntry[]): readonly ReadyEntry[] {
     const isOther = (shown: ReadyEntry) =>
-      applied.some((entry) => isSamePlace(entry, shown) && !equalBytes(entry.hash, shown.hash));
+      applied.some((entry) => isSamePosition(entry, shown) && !equalBytes(entry.hash, shown.hash));
     const others = this.#entries.filter(isOther);
     this.drop(({ replica, seq }) => covers(vector, replica, seq));
     return others;
@@ -76,8 +76,8 @@ export class Arrivals {
   }
 
   /** Resolves when the entry is stored, with no timeout. Undefined if it is already stored. */
-  untilKept(place: Place): Promise<void> | undefined {
-    const isComing = () => this.#entries.some((entry) => isSamePlace(entry, place));
+  untilKept(place: LogPosition): Promise<void> | undefined {
+    const isComing = () => this.#entries.some((entry) => isSamePosition(entry, place));
     return isComing() ? this.#until(() => !isComing()) : undefined;
   }
 
@@ -96,8 +96,8 @@ export class Arrivals {
     this.#forget([...this.#awaited.keys()]);
   }
 
-  async #until(isSo: () => boolean): Promise<void> {
-    while (!isSo()) await new Promise<void>((next) => this.#waiting.push(next));
+  async #until(condition: () => boolean): Promise<void> {
+    while (!condition()) await new Promise<void>((next) => this.#waiting.push(next));
   }
 
   #forget(entries: readonly ReadyEntry[]): void {
@@ -113,4 +113,5 @@ export class Arrivals {
   }
 }
 
-const isSamePlace = (a: Place, b: Place): boolean => a.replica === b.replica && a.seq === b.seq;
+const isSamePosition = (a: LogPosition, b: LogPosition): boolean =>
+  a.replica === b.replica && a.seq === b.seq;

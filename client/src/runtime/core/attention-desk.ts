@@ -12,35 +12,35 @@ import type { Page } from "../../platform/ports.ts";
 /** The typing state ends after this long without a keystroke. */
 const typingForMs = 4_000;
 /** The heartbeat interval: under half of the time after which the leader forgets a tab. */
-const sayAgainMs = 15_000;
+const heartbeatMs = 15_000;
 export const forgottenAfterMs = 35_000;
 
-export class AttentionDesk {
+export class AttentionReporter {
   readonly #link: LeaderLink;
   readonly #page: Page;
-  readonly #undo: (() => void)[];
-  readonly #again: ReturnType<typeof setInterval>;
+  readonly #cleanups: (() => void)[];
+  readonly #heartbeat: ReturnType<typeof setInterval>;
   #focus: { readonly space: SpaceTag; readonly document: DocumentId } | undefined;
   #typingIn: DocumentId | undefined;
   #typingTimer: ReturnType<typeof setTimeout> | undefined;
-  readonly #said = new Map<SpaceTag, Attention>();
+  readonly #reported = new Map<SpaceTag, Attention>();
   readonly #spaces: () => readonly SpaceTag[];
 
   constructor(link: LeaderLink, page: Page, spaces: () => readonly SpaceTag[]) {
     this.#link = link;
     this.#page = page;
     this.#spaces = spaces;
-    this.#undo = [
+    this.#cleanups = [
       page.active.subscribe(() => this.say()),
       page.visible.subscribe(() => this.say()),
       page.onHide(() => this.say()),
       link.onLeader.on(() => this.sayAll()),
       page.onLeave(() => link.wish({ kind: "gone" })),
     ];
-    this.#again = setInterval(() => {
-      this.#said.clear();
+    this.#heartbeat = setInterval(() => {
+      this.#reported.clear();
       if (page.visible.get()) this.say();
-    }, sayAgainMs);
+    }, heartbeatMs);
   }
 
   setFocus(space: SpaceTag, document: DocumentId | undefined): void {
@@ -78,22 +78,22 @@ export class AttentionDesk {
         active: this.#page.active.get(),
         visible,
       };
-      if (sameValue(this.#said.get(space), attention)) continue;
-      this.#said.set(space, attention);
+      if (sameValue(this.#reported.get(space), attention)) continue;
+      this.#reported.set(space, attention);
       this.#link.wish({ kind: "attention", space, attention });
     }
   }
 
   /** Reports the full state, for a new leader. */
   sayAll(): void {
-    this.#said.clear();
+    this.#reported.clear();
     this.say();
   }
 
   close(): void {
-    clearInterval(this.#again);
+    clearInterval(this.#heartbeat);
     clearTimeout(this.#typingTimer);
-    for (const undo of this.#undo) undo();
+    for (const cleanup of this.#cleanups) cleanup();
   }
 
   #stopTyping(): void {
@@ -101,3 +101,6 @@ export class AttentionDesk {
     this.#typingIn = undefined;
   }
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { AttentionReporter as AttentionDesk };

@@ -14,11 +14,11 @@ export async function warnUntilSaved(
   isSaving: () => boolean,
 ): Promise<void> {
   // The next loss may come before this one is over.
-  const who = `database ${losses++}`;
-  troubles.writing(who, "the database connection was lost");
+  const source = `database ${losses++}`;
+  troubles.writing(source, "the database connection was lost");
   await reopened;
   while (isSaving()) await new Promise((resolve) => setTimeout(resolve, pollMs));
-  troubles.writing(who, undefined);
+  troubles.writing(source, undefined);
 }
 
 /**

@@ -10,7 +10,7 @@ import type { RelayOrigin } from "../../transport/address.ts";
 import type { ReadPrivacy } from "./read-privacy.ts";
 import type { TabChannel } from "./tabs.ts";
 import type { Troubles } from "./troubles.ts";
-import type { TypingTurns } from "./typing-turns.ts";
+import type { TypingScheduler } from "./typing-turns.ts";
 import type { WebSuite } from "../crypto/web-suite.ts";
 import type { RegisterPace } from "@skein/shared/device/register-pace.ts";
 import type { SnapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
@@ -43,7 +43,7 @@ export interface Device {
   readonly shown: Promise<void>;
   /** The space whose channel the page was opened for. */
   readonly previewed?: SpaceTag | undefined;
-  readonly typing: TypingTurns;
+  readonly typing: TypingScheduler;
   /** Reports a programming error. It is never presented as the user's fault. */
   readonly onBug: (error: unknown) => void;
 }

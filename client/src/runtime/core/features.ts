@@ -1,6 +1,6 @@
 /** The protocol extensions that devices advertise in their `features` register. */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
-import type { RegisterDesk } from "@skein/shared/device/register-desk.ts";
+import type { OwnRegisterStore } from "@skein/shared/device/register-desk.ts";
 import type { DeviceId, MemberId } from "@skein/shared/id/id.ts";
 import type { Member, MemberReplica } from "@skein/shared/space/membership.ts";
 import type { SpaceCore } from "./space-core.ts";
@@ -27,15 +27,18 @@ export const lacksInbox = (features: readonly Uint8Array[]): boolean =>
   features.some((item) => equalBytes(item, noInbox));
 
 /** Returns false if the register is already up to date. */
-export const advertiseFeatures = (desk: RegisterDesk, traits: readonly string[] = []): boolean =>
-  desk.setItems("features", [
+export const advertiseFeatures = (
+  registers: OwnRegisterStore,
+  traits: readonly string[] = [],
+): boolean =>
+  registers.setItems("features", [
     ...[...ownFeatures, ...traits].map((name) => utf8.encode(name)),
-    ...(lacksInbox(desk.features) ? [noInbox] : []),
+    ...(lacksInbox(registers.features) ? [noInbox] : []),
   ]);
 
-export function advertiseInbox(desk: RegisterDesk, hasInbox: boolean): void {
-  const others = desk.features.filter((item) => !equalBytes(item, noInbox));
-  desk.setItems("features", hasInbox ? others : [...others, noInbox]);
+export function advertiseInbox(registers: OwnRegisterStore, hasInbox: boolean): void {
+  const others = registers.features.filter((item) => !equalBytes(item, noInbox));
+  registers.setItems("features", hasInbox ? others : [...others, noInbox]);
 }
 
 /** False for versions up to 0.2.0, and until the device's register has arrived. */

@@ -24,7 +24,7 @@ import { parseAccessCertificate } from "@skein/shared/protocol/access-certificat
 const handedMax = 1_024;
 
 /** A key rotation announced in an entry, whether or not the entry is valid. */
-export interface SaidKeys {
+export interface AnnouncedRotation {
   readonly log: ReplicaId;
   readonly seq: number;
   readonly certificate: Uint8Array;
@@ -40,7 +40,7 @@ export class HandedKeys {
   readonly #opened: Uint8Array[] = [];
   readonly #counts = new Map<ReplicaId, number>();
   /** By log and seq. Only the newest of each log are kept, since older ones are applied by then. */
-  readonly #said = new Map<ReplicaId, Map<number, SaidKeys>>();
+  readonly #announced = new Map<ReplicaId, Map<number, AnnouncedRotation>>();
   /** By epoch and log, the first entry encrypted with that key. */
   readonly #firstSeqs = new Map<EpochId, Map<ReplicaId, number>>();
   /** By log, the last membership entry. */
@@ -50,8 +50,8 @@ export class HandedKeys {
    * All announced rotations, including those without a grant for this device. Others may supply
    * those keys.
    */
-  get said(): readonly SaidKeys[] {
-    return [...this.#said.values()].flatMap((bySeq) => [...bySeq.values()]);
+  get said(): readonly AnnouncedRotation[] {
+    return [...this.#announced.values()].flatMap((bySeq) => [...bySeq.values()]);
   }
 
   /** Whether a membership entry is unreadable without that key. Logs are decrypted in order. */
@@ -101,9 +101,9 @@ export class HandedKeys {
     if (seq <= (byLog.get(log) ?? seq)) this.#firstSeqs.set(epoch, byLog.set(log, seq));
   }
 
-  #note(seq: number, said: SaidKeys): void {
-    const bySeq = this.#said.get(said.log) ?? new Map<number, SaidKeys>();
-    this.#said.set(said.log, bySeq.set(seq, said));
+  #note(seq: number, said: AnnouncedRotation): void {
+    const bySeq = this.#announced.get(said.log) ?? new Map<number, AnnouncedRotation>();
+    this.#announced.set(said.log, bySeq.set(seq, said));
     const [oldest = seq] = bySeq.keys();
     if (bySeq.size > handedMax) bySeq.delete(oldest);
   }
@@ -126,6 +126,12 @@ export class HandedKeys {
 
 /** A removal is always the first operation in its entry (key-change.ts). */
 function removedIn({ operations: [first] }: Plain): MemberId | undefined {
-  const word = first?.kind === membershipKinds.remove ? understandMembership(first) : undefined;
-  return word?.kind === "known" && word.op.kind === "remove" ? word.op.member : undefined;
+  const membershipOperation =
+    first?.kind === membershipKinds.remove ? understandMembership(first) : undefined;
+  return membershipOperation?.kind === "known" && membershipOperation.op.kind === "remove"
+    ? membershipOperation.op.member
+    : undefined;
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export type { AnnouncedRotation as SaidKeys };

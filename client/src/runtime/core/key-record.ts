@@ -83,7 +83,7 @@ const contentKeysMax = 90;
 export const firstAndNewest = <T>(all: readonly T[], countMax: number): readonly T[] =>
   all.length <= countMax ? all : [...all.slice(0, 1), ...all.slice(1 - countMax)];
 
-export interface ComingKeys extends AccessKeys {
+export interface IncomingKeys extends AccessKeys {
   readonly contentKeys: readonly Uint8Array[];
 }
 
@@ -92,18 +92,18 @@ export interface ComingKeys extends AccessKeys {
  */
 export const withKeysAhead = (
   record: SpaceRecord,
-  coming: ComingKeys,
+  incoming: IncomingKeys,
   isOurs: boolean,
 ): SpaceRecord => ({
-  ...withContentKeys(record, coming.contentKeys),
-  certificates: [...record.certificates, ...coming.certificates],
-  seeds: coming.seeds,
+  ...withContentKeys(record, incoming.contentKeys),
+  certificates: [...record.certificates, ...incoming.certificates],
+  seeds: incoming.seeds,
   // After several undelivered rotations, the relay still accepts the keys from before the first.
   ahead: {
-    certificates: (record.ahead?.certificates ?? 0) + coming.certificates.length,
+    certificates: (record.ahead?.certificates ?? 0) + incoming.certificates.length,
     seeds: record.ahead?.seeds ?? record.seeds,
   },
-  undelivered: isOurs ? (record.undelivered ?? 0) + coming.certificates.length : undefined,
+  undelivered: isOurs ? (record.undelivered ?? 0) + incoming.certificates.length : undefined,
 });
 
 /**
@@ -123,11 +123,11 @@ export function withDelivered(record: SpaceRecord, count: number, seeds: AccessS
 export const withKeysOfRelay = (
   record: SpaceRecord,
   at: number,
-  coming: ComingKeys,
+  incoming: IncomingKeys,
 ): SpaceRecord => ({
-  ...withContentKeys(record, coming.contentKeys),
-  certificates: [...record.certificates.slice(0, at + 1), ...coming.certificates],
-  seeds: coming.seeds,
+  ...withContentKeys(record, incoming.contentKeys),
+  certificates: [...record.certificates.slice(0, at + 1), ...incoming.certificates],
+  seeds: incoming.seeds,
   ...{ ahead: undefined, undelivered: undefined, removed: undefined },
 });
 
@@ -136,8 +136,8 @@ export const withKeysOfRelay = (
  * names and stays first. If it is also the write key and there are others, it appears twice, so
  * that a recipient of the list knows the write key.
  */
-export function withContentKeys(record: SpaceRecord, coming: readonly Uint8Array[]): SpaceRecord {
-  const all = [...record.contentKeys, ...coming];
+export function withContentKeys(record: SpaceRecord, incoming: readonly Uint8Array[]): SpaceRecord {
+  const all = [...record.contentKeys, ...incoming];
   const [first, last] = [all[0], all.at(-1)];
   if (first === undefined || last === undefined) return record;
   const latest = new Map(all.map((key, at) => [toHex(key), at]));
@@ -149,3 +149,6 @@ export function withContentKeys(record: SpaceRecord, coming: readonly Uint8Array
 /** Adds keys for decryption only. They may come from anyone, so the write key is unchanged. */
 export const withKeysToRead = (record: SpaceRecord, keys: readonly Uint8Array[]): SpaceRecord =>
   withContentKeys(record, [...keys, ...record.contentKeys.slice(-1)]);
+
+/** @public Former names, for programs written against earlier releases. */
+export type { IncomingKeys as ComingKeys };

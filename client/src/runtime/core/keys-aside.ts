@@ -21,8 +21,8 @@ export interface KeysAside {
   readonly against: ReadonlySet<MemberId>;
 }
 
-/** @param isLevel whether this device is in sync. */
-export function keysAside(core: SpaceCore, epochs: Epochs, isLevel: boolean): KeysAside {
+/** @param isInSync whether this device is in sync. */
+export function keysAside(core: SpaceCore, epochs: Epochs, isInSync: boolean): KeysAside {
   const { suite } = core.device;
   const { certificates, contentKeys } = core.record.get();
   const { owners, memberByReplica } = core.membership.get();
@@ -31,10 +31,12 @@ export function keysAside(core: SpaceCore, epochs: Epochs, isLevel: boolean): Ke
     // Only owners' removals count. Otherwise any member could control who can read what.
     removes !== undefined && owners.some((id) => id === memberByReplica.get(log)) ? [removes] : [],
   );
-  const told = epochs.all.flatMap(({ n, certificate }) => (n > 0 ? [certificate] : []));
+  const appliedCertificates = epochs.all.flatMap(({ n, certificate }) =>
+    n > 0 ? [certificate] : [],
+  );
   // Everyone has written with the keys that relays accepted. Once in sync, every confirmed member
   // must get those.
-  const known = isLevel ? [...told, ...certificates.slice(1)] : told;
+  const known = isInSync ? [...appliedCertificates, ...certificates.slice(1)] : appliedCertificates;
   const needed = [...contentKeys.slice(0, 1), ...contentKeys.slice(-1)];
   const keys = aside
     .flatMap(({ certificate }) => contentKeyOf(suite, certificate, contentKeys) ?? [])

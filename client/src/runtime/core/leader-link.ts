@@ -12,12 +12,12 @@ import type { TextQuery } from "../../model/search/text-query.ts";
 import type { Device } from "./device.ts";
 import { type Observable, Cell, Events } from "../../platform/observable.ts";
 import type { LeaderStatus } from "./status.ts";
-import type { Answer, Question, RelayAnswer, RelayQuestion, Wish } from "./tabs.ts";
+import type { Answer, LeaderRequest, RelayAnswer, RelayQuestion, LeaderCommand } from "./tabs.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 
 /** The maximum number of commands queued while no leader is known. */
-const unheardMax = 64;
+const queuedCommandsMax = 64;
 /** Slightly longer than the leader's own timeout for its relay. */
 const answerWithinMs = 12_000;
 
@@ -25,9 +25,13 @@ const answerWithinMs = 12_000;
  * Requests that are resent to a new leader. It may already have received them, so they must be
  * idempotent.
  */
-const askedAgain: ReadonlySet<Question["kind"]> = new Set(["search", "mentions", "free files"]);
+const idempotentRequests: ReadonlySet<LeaderRequest["kind"]> = new Set([
+  "search",
+  "mentions",
+  "free files",
+]);
 
-const silence: RelayAnswer = {
+const noLeaderAnswer: RelayAnswer = {
   kind: "refused",
   code: codes.deadline,
   detail: "no tab of this device is connected",
@@ -36,8 +40,8 @@ const silence: RelayAnswer = {
 interface Leader {
   readonly status: Observable<LeaderStatus>;
   readonly onAwareness: Events<SpaceAwareness>;
-  wish(wish: Wish, tab: string): void;
-  ask(question: Question): Promise<Answer>;
+  wish(wish: LeaderCommand, tab: string): void;
+  ask(question: LeaderRequest): Promise<Answer>;
 }
 
 export class LeaderLink {
@@ -57,9 +61,9 @@ export class LeaderLink {
   #wasLed = false;
   #unfollow: () => void = () => {};
   /** Commands queued while no leader was known. */
-  #unheard: Wish[] = [];
+  #queuedCommands: LeaderCommand[] = [];
   /** Pending requests, which are repeated if this tab becomes the leader. */
-  readonly #open = new Set<(leader: Leader) => void>();
+  readonly #pendingRequests = new Set<(leader: Leader) => void>();
 
   /** @param network the state to report until a leader sends its status. */
   constructor(device: Device, network: Network) {
@@ -71,9 +75,9 @@ export class LeaderLink {
       this.status.set(status);
       if (from === this.#leaderTab) return;
       this.#leaderTab = from;
-      this.#succeeded();
+      this.#noteLeaderChange();
       this.onLeader.emit();
-      for (const wish of this.#unheard.splice(0)) this.wish(wish);
+      for (const wish of this.#queuedCommands.splice(0)) this.wish(wish);
     });
   }
 
@@ -87,18 +91,18 @@ export class LeaderLink {
       return;
     }
     const follow = () => this.status.set(leader.status.get());
-    const undo = [
+    const cleanups = [
       leader.status.subscribe(follow),
       leader.onAwareness.on((news) => this.onAwareness.emit(news)),
     ];
-    this.#unfollow = () => undo.forEach((each) => each());
+    this.#unfollow = () => cleanups.forEach((each) => each());
     follow();
-    this.#succeeded();
-    for (const wish of this.#unheard.splice(0)) leader.wish(wish, this.#device.tabs.id);
-    for (const ask of this.#open) ask(leader);
+    this.#noteLeaderChange();
+    for (const wish of this.#queuedCommands.splice(0)) leader.wish(wish, this.#device.tabs.id);
+    for (const ask of this.#pendingRequests) ask(leader);
   }
 
-  #succeeded(): void {
+  #noteLeaderChange(): void {
     if (this.#wasLed) this.onSuccession.emit();
     this.#wasLed = true;
   }
@@ -110,25 +114,25 @@ export class LeaderLink {
   onLed(space: SpaceTag, listener: () => void): () => void {
     const isLedNow = () => this.status.get().spaces.has(space);
     let isLed = isLedNow();
-    const look = () => {
+    const check = () => {
       const isNew = isLedNow() && !isLed;
       isLed = isLedNow();
       if (isNew) listener();
     };
-    const undo = [
-      this.status.subscribe(look),
+    const cleanups = [
+      this.status.subscribe(check),
       this.onLeader.on(() => {
         isLed = false;
-        look();
+        check();
       }),
     ];
-    return () => undo.forEach((each) => each());
+    return () => cleanups.forEach((each) => each());
   }
 
-  wish(wish: Wish): void {
+  wish(wish: LeaderCommand): void {
     if (this.#leader !== undefined) this.#leader.wish(wish, this.#device.tabs.id);
-    else if (this.#leaderTab === undefined && this.#unheard.length < unheardMax) {
-      this.#unheard.push(wish);
+    else if (this.#leaderTab === undefined && this.#queuedCommands.length < queuedCommandsMax) {
+      this.#queuedCommands.push(wish);
     }
     // Other tabs listen too, for example to update their read marks.
     this.#device.tabs.post({ kind: "wish", wish });
@@ -136,7 +140,7 @@ export class LeaderLink {
 
   async ask(question: RelayQuestion): Promise<RelayAnswer> {
     const answer = await this.#ask(question);
-    return answer.kind === "done" || answer.kind === "refused" ? answer : silence;
+    return answer.kind === "done" || answer.kind === "refused" ? answer : noLeaderAnswer;
   }
 
   /**
@@ -174,26 +178,26 @@ export class LeaderLink {
     return answer.kind === "freed" ? answer.files : undefined;
   }
 
-  #ask(question: Question): Promise<Answer> {
+  #ask(question: LeaderRequest): Promise<Answer> {
     if (this.#leader !== undefined) return this.#leader.ask(question);
     const { env, tabs } = this.#device;
     const id = toHex(env.random.bytes(8));
     return new Promise((done) => {
       const finish = (answer: Answer) => {
         clearTimeout(deadline);
-        for (const each of undo) each();
-        this.#open.delete(askLeader);
+        for (const each of cleanups) each();
+        this.#pendingRequests.delete(askLeader);
         done(answer);
       };
       const askLeader = (leader: Leader): void => void leader.ask(question).then(finish);
-      this.#open.add(askLeader);
-      const deadline = setTimeout(() => finish(silence), answerWithinMs);
+      this.#pendingRequests.add(askLeader);
+      const deadline = setTimeout(() => finish(noLeaderAnswer), answerWithinMs);
       const ask = () => tabs.post({ kind: "ask", id, question });
-      const undo = [
+      const cleanups = [
         tabs.on("answer", (message) => {
           if (message.id === id) finish(message.answer);
         }),
-        ...(askedAgain.has(question.kind) ? [this.onLeader.on(ask)] : []),
+        ...(idempotentRequests.has(question.kind) ? [this.onLeader.on(ask)] : []),
       ];
       ask();
     });

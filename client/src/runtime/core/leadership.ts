@@ -36,10 +36,10 @@ export interface LeadershipOptions {
 }
 
 /** One ping per second. After three without a reply, the leader is considered gone. */
-const askEveryMs = 1_000;
+const pingIntervalMs = 1_000;
 const unansweredMax = 3;
 /** The retry delay after the database refused a claim, for example because it is full. */
-const claimAgainMs = 5_000;
+const claimRetryMs = 5_000;
 
 type State =
   /** `pending` cancels the queued lock request. */
@@ -50,15 +50,15 @@ type State =
 
 export class Leadership {
   readonly #options: LeadershipOptions;
-  readonly #undo: (() => void)[] = [];
+  readonly #cleanups: (() => void)[] = [];
   #state: State = { kind: "closed" };
   #unanswered = 0;
-  #asking: ReturnType<typeof setInterval> | undefined;
+  #pingTimer: ReturnType<typeof setInterval> | undefined;
 
   constructor(options: LeadershipOptions) {
     this.#options = options;
     const { tabs, visible } = options;
-    this.#undo.push(
+    this.#cleanups.push(
       tabs.on("ping", () => {
         if (this.#state.kind === "claiming" || this.#state.kind === "leading") {
           tabs.post({ kind: "pong" });
@@ -86,15 +86,15 @@ export class Leadership {
 
   /** Call this when a transaction finds a newer epoch, which means that another tab leads. */
   fenced(): void {
-    if (this.#state.kind === "leading") this.#letGo(this.#state.release);
+    if (this.#state.kind === "leading") this.#stepDown(this.#state.release);
   }
 
   close(): void {
     const state = this.#state;
     if (state.kind === "closed") return;
     this.#state = { kind: "closed" };
-    clearInterval(this.#asking);
-    for (const undo of this.#undo) undo();
+    clearInterval(this.#pingTimer);
+    for (const cleanup of this.#cleanups) cleanup();
     if (state.kind === "following") state.pending.abort();
     else state.release();
     if (state.kind === "leading") this.#options.onFollow();
@@ -129,7 +129,7 @@ export class Leadership {
       .catch(() => {
         // The request was cancelled or the lock was stolen. Either way this tab does not hold it.
       })
-      .then(() => this.#letGo(release));
+      .then(() => this.#stepDown(release));
   }
 
   #claim(release: () => void): void {
@@ -146,13 +146,13 @@ export class Leadership {
         this.#options.onTrouble(error);
         setTimeout(() => {
           if (isMine()) this.#claim(release);
-        }, claimAgainMs);
+        }, claimRetryMs);
       },
     );
   }
 
   /** @param release identifies the lock grant, since a newer one may have replaced it. */
-  #letGo(release: () => void): void {
+  #stepDown(release: () => void): void {
     const state = this.#state;
     if ((state.kind !== "claiming" && state.kind !== "leading") || state.release !== release)
       return;
@@ -165,14 +165,14 @@ export class Leadership {
   /** Pings only while this tab is visible and another tab leads. */
   #watch(): void {
     const watches = this.#state.kind === "following" && this.#options.visible.get();
-    if (watches === (this.#asking !== undefined)) return;
-    clearInterval(this.#asking);
-    this.#asking = undefined;
+    if (watches === (this.#pingTimer !== undefined)) return;
+    clearInterval(this.#pingTimer);
+    this.#pingTimer = undefined;
     this.#unanswered = 0;
-    if (watches) this.#asking = setInterval(() => this.#ask(), askEveryMs);
+    if (watches) this.#pingTimer = setInterval(() => this.#ping(), pingIntervalMs);
   }
 
-  #ask(): void {
+  #ping(): void {
     if (this.#unanswered >= unansweredMax) return this.#steal();
     this.#unanswered++;
     this.#options.tabs.post({ kind: "ping" });

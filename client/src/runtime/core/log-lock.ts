@@ -19,20 +19,20 @@ export function logLock(locks: LockManager, name: string): Lock {
         isRunning = true;
         return body().then(resolve, reject);
       };
-      const patience = new AbortController();
-      const timer = setTimeout(() => patience.abort(), waitMsMax);
-      const inTurn = () => {
+      const timeout = new AbortController();
+      const timer = setTimeout(() => timeout.abort(), waitMsMax);
+      const onGranted = () => {
         clearTimeout(timer);
         return run();
       };
       locks
-        .request(name, { signal: patience.signal }, inTurn)
+        .request(name, { signal: timeout.signal }, onGranted)
         .catch((error: unknown) => {
           // The lock was stolen while the body was running. The body's own result still decides.
           if (isRunning) return undefined;
           clearTimeout(timer);
           // The wait timed out, so steal the lock.
-          if (patience.signal.aborted) return locks.request(name, { steal: true }, run);
+          if (timeout.signal.aborted) return locks.request(name, { steal: true }, run);
           throw error;
         })
         .catch((error: unknown) => {

@@ -8,19 +8,19 @@ import { Events } from "../../platform/observable.ts";
 import type { TabChannel } from "./tabs.ts";
 import type { Page } from "../../platform/ports.ts";
 
-export class Onlookers {
+export class UserActivity {
   /** Fires when the user may have become active. */
   readonly onCome = new Events<void>();
   readonly #clock: Clock;
   readonly #page: Page;
   /** When each tab last reported that the user is active. */
   readonly #activeAtMs = new Map<string, number>();
-  readonly #undo: (() => void)[];
+  readonly #cleanups: (() => void)[];
 
   constructor(clock: Clock, page: Page, tabs: TabChannel) {
     this.#clock = clock;
     this.#page = page;
-    this.#undo = [
+    this.#cleanups = [
       page.active.subscribe(() => this.onCome.emit()),
       tabs.on("wish", ({ wish }, tab) => {
         if (wish.kind === "gone") this.#activeAtMs.delete(tab);
@@ -41,6 +41,9 @@ export class Onlookers {
   }
 
   close(): void {
-    for (const undo of this.#undo) undo();
+    for (const cleanup of this.#cleanups) cleanup();
   }
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { UserActivity as Onlookers };

@@ -18,7 +18,7 @@ import type { SpaceCore } from "./space-core.ts";
 import type { SentMarks } from "./status.ts";
 
 /** The retry delay after a database failure. Pending writes wait in memory. */
-const tryAgainMs = 3_000;
+const retryMs = 3_000;
 const introducePollMs = 20;
 
 export class OwnLog {
@@ -26,12 +26,12 @@ export class OwnLog {
   readonly #writer: Writer;
   #log: ReplicaId;
   /** The logs that this device wrote to before a fork. */
-  readonly #leftLogs = new Set<ReplicaId>();
+  readonly #formerLogs = new Set<ReplicaId>();
   #retry: ReturnType<typeof setInterval> | undefined;
   #introduction: Promise<void> | undefined;
   #isLoaded = false;
   /** The number of appends that are waiting for this device's introduction entry. */
-  #coming = 0;
+  #awaitingIntroduction = 0;
   #closed = false;
 
   /** @param lamportSeen the highest Lamport time among messages that are shown but not stored yet. */
@@ -48,7 +48,7 @@ export class OwnLog {
       untilSeen: () => (device.platform.page.visible.get() ? core.untilSeen() : undefined),
       lamportSeen,
       onAppended: (written) => this.#written(written),
-      onTrouble: (error) => this.#trouble(error),
+      onTrouble: (error) => this.#reportError(error),
     });
   }
 
@@ -90,12 +90,12 @@ export class OwnLog {
     try {
       // If the device is introduced and no earlier append is waiting, start synchronously, before
       // the next render.
-      if (!this.#isLoaded || !this.#core.isIntroduced || this.#coming > 0) {
-        this.#coming++;
+      if (!this.#isLoaded || !this.#core.isIntroduced || this.#awaitingIntroduction > 0) {
+        this.#awaitingIntroduction++;
         try {
           await this.#core.introduce();
         } finally {
-          this.#coming--;
+          this.#awaitingIntroduction--;
         }
       }
       return await this.#writer.append(document, build, appending);
@@ -131,8 +131,8 @@ export class OwnLog {
   }
 
   goesOnIn(log: ReplicaId): void {
-    if (log === this.#log || this.#leftLogs.has(log)) return;
-    this.#leftLogs.add(this.#log);
+    if (log === this.#log || this.#formerLogs.has(log)) return;
+    this.#formerLogs.add(this.#log);
     this.#log = log;
     this.#core.sent.set({ sentTo: this.#core.ledger.storedTo(log), storedTo: 0 });
   }
@@ -164,11 +164,11 @@ export class OwnLog {
     for (;;) {
       try {
         await step();
-        this.#trouble(undefined);
+        this.#reportError(undefined);
         return;
       } catch (error) {
-        this.#trouble(error);
-        await new Promise((done) => setTimeout(done, tryAgainMs));
+        this.#reportError(error);
+        await new Promise((done) => setTimeout(done, retryMs));
         if (this.#closed) return;
       }
     }
@@ -180,9 +180,9 @@ export class OwnLog {
     const operations = await this.#core.admission();
     const base = () => device.store.writerBase(tag, replica);
     if ((await base()).head === undefined) {
-      const elsewhere = new Error("another tab was first");
+      const lostRace = new Error("another tab was first");
       const build = ({ seq }: WriterPosition) => {
-        if (seq > 1) throw elsewhere;
+        if (seq > 1) throw lostRace;
         return operations;
       };
       try {
@@ -192,7 +192,7 @@ export class OwnLog {
         await this.#writer.append(this.#core.documents.membership, build, { after });
         return;
       } catch (error) {
-        if (error !== elsewhere) throw error;
+        if (error !== lostRace) throw error;
       }
     }
     const { head } = await base();
@@ -205,14 +205,14 @@ export class OwnLog {
     this.#core.onWritten.emit(written);
   }
 
-  #trouble(error: unknown): void {
+  #reportError(error: unknown): void {
     this.#core.device.troubles.writing(`log ${this.#core.tag}`, error);
     this.#core.onTrouble.emit(error);
     if (error === undefined) {
       clearInterval(this.#retry);
       this.#retry = undefined;
     } else if (this.#retry === undefined && !this.#closed) {
-      this.#retry = setInterval(() => this.#writer.retry(), tryAgainMs);
+      this.#retry = setInterval(() => this.#writer.retry(), retryMs);
     }
   }
 }

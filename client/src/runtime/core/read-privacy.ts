@@ -12,7 +12,7 @@ import type { SpaceCore } from "./space-core.ts";
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 import { type Blocks, blocksIn } from "../../model/settings/blocking.ts";
 
-const kept = "off";
+const sharingOff = "off";
 /** A timeout, so that an entry that can never be applied does not block syncing. */
 const appliedWithinMs = 5_000;
 
@@ -87,7 +87,7 @@ export class ReadPrivacy {
   async set(space: SpaceTag, shares: boolean): Promise<void> {
     if (this.#settings === undefined)
       throw new Error("Settings cannot be changed until the user has entered a name.");
-    await this.#settings.set(this.#keyOf(space), shares ? "on" : kept);
+    await this.#settings.set(this.#keyOf(space), shares ? "on" : sharingOff);
   }
 
   /** The user's private read position in a document. Call `know` first. */
@@ -112,7 +112,7 @@ export class ReadPrivacy {
     if (!this.#isRead || this.#settings === undefined) return undefined;
     const written = this.#settings.written(this.#keyOf(space));
     if (written === undefined) return alwaysShared;
-    return { shares: written.value !== kept, since: written.lamport };
+    return { shares: written.value !== sharingOff, since: written.lamport };
   }
 
   #keyOf(space: SpaceTag): string {

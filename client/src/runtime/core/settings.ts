@@ -18,7 +18,7 @@ export class PersonalSettings {
   readonly #byKey = new Map<string, Observable<string | undefined>>();
   /** Keys that this tab has set, including uncommitted writes. */
   readonly #setHere = new Set<string>();
-  readonly #undo: (() => void)[];
+  readonly #cleanups: (() => void)[];
   readonly ready: Promise<void>;
   #loading = Promise.resolve();
   /** A load that is queued and has not started. */
@@ -30,12 +30,12 @@ export class PersonalSettings {
       const text = new TextDecoder();
       return new Map([...this.#settings.value].map(([key, value]) => [key, text.decode(value)]));
     });
-    this.#undo = [
+    this.#cleanups = [
       core.onApplied.on((entries) => {
         for (const { replica, seq, lamport, document, operations } of entries) {
           if (document !== core.documents.settings) continue;
           operations.forEach((operation, index) => {
-            this.#take({ id: { replica, seq, index }, lamport }, operation);
+            this.#apply({ id: { replica, seq, index }, lamport }, operation);
           });
         }
         if (entries.some(({ document }) => document === core.documents.settings)) this.#changed();
@@ -104,7 +104,7 @@ export class PersonalSettings {
     const operation = encodeSetting(op);
     const { documents, replica } = this.#core;
     const { head, lamport, index } = await this.#core.append(documents.settings, () => [operation]);
-    this.#take({ id: { replica, seq: head.to, index }, lamport }, operation);
+    this.#apply({ id: { replica, seq: head.to, index }, lamport }, operation);
     this.#changed();
   }
 
@@ -117,7 +117,7 @@ export class PersonalSettings {
   }
 
   close(): void {
-    for (const undo of this.#undo) undo();
+    for (const cleanup of this.#cleanups) cleanup();
   }
 
   /**
@@ -137,13 +137,13 @@ export class PersonalSettings {
     const { device, tag, documents } = this.#core;
     const operations = await device.models.operations(tag, documents.settings);
     const before = new Map(this.#settings.state);
-    for (const operation of operations) this.#take(operation, operation);
+    for (const operation of operations) this.#apply(operation, operation);
     if ([...this.#settings.state].some(([key, write]) => before.get(key) !== write))
       this.#changed();
   }
 
   /** Applying the same write again has no effect. */
-  #take({ id, lamport }: Stamp, operation: RawOperation): void {
+  #apply({ id, lamport }: Stamp, operation: RawOperation): void {
     const understood = understandSetting(operation);
     if (understood.kind !== "known") return;
     const delivered: Delivered<SetSetting> = { id, lamport, op: understood.op };

@@ -13,7 +13,7 @@ import type { EntrySealer } from "@skein/shared/crypto/seal.ts";
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
 import type { SigningPair } from "@skein/shared/crypto/suite.ts";
 import type { Gate } from "@skein/shared/device/gate.ts";
-import { RegisterBoard, type RegisterTopic } from "@skein/shared/device/register-board.ts";
+import { RegisterValues, type RegisterTopic } from "@skein/shared/device/register-board.ts";
 import type { AppliedState, ReadyEntry } from "@skein/shared/device/store.ts";
 import type { Appending, WriterPosition, WrittenEntry } from "@skein/shared/device/writer.ts";
 import type { ReceiptPart } from "@skein/shared/gossip/receipt-part.ts";
@@ -63,7 +63,7 @@ export interface KnownDocuments {
   readonly settings: DocumentId;
 }
 
-export interface HollowEntry {
+export interface ErasedEntry {
   readonly document: DocumentId;
   readonly replica: ReplicaId;
   readonly seq: number;
@@ -93,7 +93,7 @@ export class SpaceCore {
    * tab.
    */
   readonly gate: Gate;
-  readonly board: RegisterBoard;
+  readonly board: RegisterValues;
   readonly scope = new ReceiptScope();
   readonly rules: ChannelRules;
   /** Only in the space whose channel the page was opened for. */
@@ -137,7 +137,7 @@ export class SpaceCore {
    * Fires when an entry's content is erased, because it was cancelled before sending or has
    * expired.
    */
-  readonly onHollow = new Events<HollowEntry>();
+  readonly onHollow = new Events<ErasedEntry>();
   /** Fires when a snapshot part of this document has arrived. */
   readonly onFilled = new Events<DocumentId>();
   /** Fires when more of a note's version history has arrived. */
@@ -225,7 +225,7 @@ export class SpaceCore {
     this.membership = new Cell(this.#members.rules.membership);
     this.gate = this.#members.gate;
     this.#registers = new SpaceRegisters(this, this.#members.rules);
-    this.board = new RegisterBoard(this.keyring);
+    this.board = new RegisterValues(this.keyring);
     this.board.hasVoice = (replica) => this.#members.hasVoice(replica);
     this.membership.subscribe(() => {
       if (this.#registers.receipts.noteOwn()) this.#registers.changed();
@@ -536,3 +536,6 @@ export class SpaceCore {
     this.#files.fileMoved(file, way);
   }
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export type { ErasedEntry as HollowEntry };

@@ -62,9 +62,9 @@ export class SpaceReceipts {
 
   noteAll(topic: RegisterTopic): void {
     const { board, membership } = this.#core;
-    const tellers =
+    const reporters =
       topic.kind === "read" ? board.readers(topic.document) : membership.get().memberByReplica;
-    for (const replica of tellers.keys()) this.note(topic, replica);
+    for (const replica of reporters.keys()) this.note(topic, replica);
   }
 
   /**
@@ -90,8 +90,8 @@ export class SpaceReceipts {
     const isKnown = (log: ReplicaId) =>
       core.memberOf(core.signerOf(core.scope.logOf(log))) !== undefined;
     let isNews = false;
-    for (const { document, vector: told } of parts) {
-      const vector = new Map([...told].filter(([log]) => isKnown(log)));
+    for (const { document, vector: reported } of parts) {
+      const vector = new Map([...reported].filter(([log]) => isKnown(log)));
       if (!core.board.takePart(from, { document, vector })) continue;
       if (document === undefined) this.#ledger.noteClock(from, vector, this.#now);
       else this.#noteMark(document, from, vector);

@@ -12,7 +12,7 @@ import { deviceStores, stores } from "@skein/shared/device/stores.ts";
 import { Records } from "@skein/shared/device/records.ts";
 import type { DeviceId, MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { SpaceKind } from "@skein/shared/space/membership-operation.ts";
-import { after, isLetGo, type Parting, type Stay } from "@skein/shared/space/parting.ts";
+import { after, isDeletedLocally, type Parting, type Stay } from "@skein/shared/space/parting.ts";
 import type { KeptTerm } from "@skein/shared/space/membership-terms.ts";
 import type { RelayOrigin } from "../../transport/address.ts";
 import { type OwnIdentity, type StoredPair, storePair } from "./identity.ts";
@@ -155,7 +155,7 @@ export class SpaceRecords {
     // Retained rows belong to the former replica.
     if ((await this.#records.get(tag))?.retained !== undefined) await this.endRetention(tag);
     const kept = await this.#records.update(tag, (held) =>
-      held === undefined || isLetGo(held) ? record : held,
+      held === undefined || isDeletedLocally(held) ? record : held,
     );
     return kept ?? record;
   }
@@ -195,7 +195,7 @@ export async function newReplica(
  */
 export function recordAfter(record: SpaceRecord, event: Parting): SpaceRecord {
   const next = after(record, event);
-  if (next === record || !isLetGo(next)) return next;
+  if (next === record || !isDeletedLocally(next)) return next;
   const seeds = { role: "reader", read: new Uint8Array() } as const;
   const name = next.left === "away" ? next.name : "";
   return { ...next, name, seeds, contentKeys: [], certificates: [], links: [] };

@@ -11,7 +11,7 @@ import type { SpaceCore } from "./space-core.ts";
 import { trackTask } from "./pending-work.ts";
 import { isAddressed } from "@skein/shared/log/addressed.ts";
 
-const drawnAfterMs = 50;
+const redrawDelayMs = 50;
 
 /** The registers that every device publishes, independent of documents. */
 export const deviceTopics: readonly RegisterTopic[] = [
@@ -32,15 +32,15 @@ export class SpaceRegisters {
   readonly #topics = new Map<RegisterName, RegisterTopic>();
   readonly receipts: SpaceReceipts;
   /** The version of each read-only device's introduction register that has been processed. */
-  readonly #met = new Map<ReplicaId, number>();
+  readonly #readerVersions = new Map<ReplicaId, number>();
   /**
    * Batches view updates, since all online devices acknowledge a message within a second or two.
    */
-  readonly #receiptsHeard = Soon.after(drawnAfterMs, () => this.changed());
+  readonly #redrawReceipts = Soon.after(redrawDelayMs, () => this.changed());
   #knowing: Promise<void> = Promise.resolve();
 
   constructor(core: SpaceCore, members: MembershipGate) {
-    trackTask(core.device, "showing receipts", this.#receiptsHeard);
+    trackTask(core.device, "showing receipts", this.#redrawReceipts);
     this.#core = core;
     this.#members = members;
     this.receipts = new SpaceReceipts(core, () => this.#topics.values());
@@ -62,12 +62,12 @@ export class SpaceRegisters {
     if (isAddressed(register)) return this.#addressed(register);
     if (!(await this.#core.board.take(register))) return;
     const topic = this.#topics.get(register.name);
-    if (topic?.kind === "introduction") await this.#meetReaders();
+    if (topic?.kind === "introduction") await this.#introduceReaders();
     if (topic !== undefined) this.receipts.note(topic, register.replica);
     // After being offline, a device receives all devices' receipts at once.
     const isReceipt = topic?.kind === "clock" || topic?.kind === "read";
     if (isReceipt && this.#core.memberOf(register.replica) !== this.#core.me)
-      this.#receiptsHeard.ask();
+      this.#redrawReceipts.ask();
     else this.changed();
   }
 
@@ -75,13 +75,13 @@ export class SpaceRegisters {
     const topics = await this.#core.board.takeAddressed(register);
     if (topics.length === 0) return;
     for (const topic of topics) this.receipts.note(topic, register.replica);
-    this.#receiptsHeard.ask();
+    this.#redrawReceipts.ask();
   }
 
   /** Handles delivery and read receipts that another device sent ahead of its registers. */
   heardReceipts(from: ReplicaId, parts: readonly ReceiptPart[]): void {
     const take = () => {
-      if (this.receipts.takeParts(from, parts)) this.#receiptsHeard.ask();
+      if (this.receipts.takeParts(from, parts)) this.#redrawReceipts.ask();
     };
     take();
     if (!this.#core.ownReplicas().has(from)) return;
@@ -133,7 +133,7 @@ export class SpaceRegisters {
       registers.flatMap((each) => (names.has(each.name) ? board.take(each, memo) : [])),
     );
     await this.know(deviceTopics);
-    await this.#meetReaders();
+    await this.#introduceReaders();
     const own = this.#core.ownReplicas();
     const take = (ofOwn: boolean) =>
       Promise.all(
@@ -150,10 +150,10 @@ export class SpaceRegisters {
   }
 
   /** Read-only devices have no log, so they identify themselves in a register. */
-  async #meetReaders(): Promise<void> {
+  async #introduceReaders(): Promise<void> {
     const meetings = [...this.#core.board.introductions].flatMap(([replica, { number, plain }]) => {
-      if (this.#met.get(replica) === number) return [];
-      this.#met.set(replica, number);
+      if (this.#readerVersions.get(replica) === number) return [];
+      this.#readerVersions.set(replica, number);
       return [this.#members.meet(replica, number, plain)];
     });
     await Promise.all(meetings);

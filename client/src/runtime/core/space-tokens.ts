@@ -65,7 +65,7 @@ export class SpaceTokens {
    */
   seen(tag: SpaceTag, state: RelayState): RelayState {
     if (state.kind !== "connected") this.#connected.delete(tag);
-    else if (!this.#connected.has(tag)) this.#entered(tag);
+    else if (!this.#connected.has(tag)) this.#onConnected(tag);
     const known = this.#attempts.get(tag);
     // A retry that has no new reason to succeed must not make the refusal flicker.
     if (state.kind === "connecting") {
@@ -126,7 +126,7 @@ export class SpaceTokens {
   }
 
   /** A shared space that connects can sponsor those that wait. */
-  #entered(tag: SpaceTag): void {
+  #onConnected(tag: SpaceTag): void {
     this.#connected.add(tag);
     if (this.#record(tag)?.kind !== "shared") return;
     for (const [other, { refusal }] of [...this.#attempts]) {
@@ -147,7 +147,7 @@ export class SpaceTokens {
     const { transport, onChanged } = this.#options;
     const { refusal } = attempt;
     // Storage errors are reported by the services that write.
-    const answer = await this.#bring(tag).catch(() => undefined);
+    const answer = await this.#register(tag).catch(() => undefined);
     if (this.#attempts.get(tag) !== attempt) return;
     if (this.#record(tag) === undefined) return this.#forget(tag);
     attempt.isAdmitted = answer?.kind === "done";
@@ -166,7 +166,7 @@ export class SpaceTokens {
   }
 
   /** Tries to register the space. Undefined if this device has no credentials to present. */
-  async #bring(tag: SpaceTag): Promise<RelayAnswer | undefined> {
+  async #register(tag: SpaceTag): Promise<RelayAnswer | undefined> {
     const { device, settings, transport } = this.#options;
     const { spaceTokens } = await settings.read();
     const [relay, record] = [transport.relayOf(tag), this.#record(tag)];

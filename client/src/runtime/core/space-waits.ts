@@ -27,7 +27,7 @@ export function untilFilled(
 ): { readonly once: Promise<void>; readonly stop: () => void } {
   let stop = (): void => {};
   const once = new Promise<void>((done) => {
-    const undo = [
+    const cleanups = [
       core.onFilled.on((filled) => {
         if (filled === document) stop();
       }),
@@ -37,7 +37,7 @@ export function untilFilled(
     const again = setInterval(() => stop(), wantAgainMs);
     stop = () => {
       clearInterval(again);
-      for (const each of undo) each();
+      for (const each of cleanups) each();
       done();
     };
   });

@@ -42,12 +42,12 @@ export class StorageWatch {
 
   async look(): Promise<StorageState> {
     const { storage } = this.#platform;
-    const [room, persistent, isPrivate] = await Promise.all([
+    const [estimate, persistent, isPrivate] = await Promise.all([
       orElse(storage.estimate(), { usedBytes: undefined, quotaBytes: undefined }),
       orElse(storage.persisted(), false),
       orElse(storage.isPrivate(), false),
     ]);
-    const state: StorageState = { ...room, persistent, isPrivate };
+    const state: StorageState = { ...estimate, persistent, isPrivate };
     if (!sameValue(state, this.state.get())) this.state.set(state);
     return state;
   }

@@ -14,7 +14,7 @@ import type { FoundTexts } from "../api/space.ts";
 import type { HandAnswer } from "../api/sync.ts";
 import type { TextQuery } from "../../model/search/text-query.ts";
 import type { RelayOrigin } from "../../transport/address.ts";
-import type { HollowEntry } from "./space-core.ts";
+import type { ErasedEntry } from "./space-core.ts";
 import type { LeaderStatus } from "./status.ts";
 
 /** Increment this whenever a message format changes. */
@@ -58,7 +58,7 @@ export type TabMessage =
       readonly parts: readonly ReceiptPart[];
     }
   /** An entry's content was erased, and it no longer has any effect. */
-  | { readonly kind: "hollow"; readonly space: SpaceTag; readonly entry: HollowEntry }
+  | { readonly kind: "hollow"; readonly space: SpaceTag; readonly entry: ErasedEntry }
   /**
    * A snapshot part has arrived, or earlier replies were indexed. Views of the document must reload
    * it.
@@ -106,9 +106,9 @@ export type TabMessage =
       readonly loss: Loss;
     }
   /** A command from a follower to the leader. */
-  | { readonly kind: "wish"; readonly wish: Wish }
+  | { readonly kind: "wish"; readonly wish: LeaderCommand }
   /** A request to the leader, and its reply. */
-  | { readonly kind: "ask"; readonly id: string; readonly question: Question }
+  | { readonly kind: "ask"; readonly id: string; readonly question: LeaderRequest }
   | { readonly kind: "answer"; readonly id: string; readonly answer: Answer }
   /** An awareness update of an editor in another tab, or (from the leader) of another device. */
   | {
@@ -123,7 +123,7 @@ export type TabMessage =
       readonly update: Uint8Array;
     };
 
-export type Wish =
+export type LeaderCommand =
   | {
       readonly kind: "read";
       readonly space: SpaceTag;
@@ -183,7 +183,7 @@ export interface Attention {
   readonly visible: boolean;
 }
 
-export type Question =
+export type LeaderRequest =
   | RelayQuestion
   /** For a manual direct connection: submits a code, or requests a new one. */
   | { readonly kind: "hand"; readonly space: SpaceTag; readonly code: string | undefined }
@@ -307,3 +307,6 @@ export class TabChannel {
  */
 const isEnvelope = (data: unknown): data is Envelope =>
   typeof data === "object" && data !== null && "skein" in data && typeof data.skein === "number";
+
+/** @public Former names, for programs written against earlier releases. */
+export type { LeaderCommand as Wish, LeaderRequest as Question };

@@ -41,13 +41,13 @@ export class Troubles {
 
   /**
    * Adds a problem. An existing one of the same kind and subject keeps its time, and is updated
-   * only if its kind is in `changing`.
+   * only if its kind is in `updatableKinds`.
    */
   raise(trouble: Trouble): void {
     const before = this.#cell.get();
     const known = before.find((each) => subject(each) === subject(trouble));
     if (known === undefined) this.#cell.set([...before, trouble]);
-    if (known === undefined || !changing.has(trouble.kind)) return;
+    if (known === undefined || !updatableKinds.has(trouble.kind)) return;
     const now = { ...trouble, atMs: known.atMs };
     if (!sameValue(known, now)) {
       this.#cell.set(before.map((each) => (each === known ? now : each)));
@@ -73,18 +73,18 @@ export class Troubles {
   }
 
   /** Like `storage`, for a source that stores user content. It also sets `unsaved`. */
-  writing(who: string, error: unknown): void {
-    if (error === undefined) this.#unwritten.delete(who);
-    else this.#unwritten.add(who);
+  writing(source: string, error: unknown): void {
+    if (error === undefined) this.#unwritten.delete(source);
+    else this.#unwritten.add(source);
     this.#unsaved.set(this.#unwritten.size > 0);
-    this.storage(who, error);
+    this.storage(source, error);
   }
 
-  /** Reports a storage error from the source `who`. Pass undefined once that source works again. */
-  storage(who: string, error: unknown): void {
+  /** Reports a storage error from the source `source`. Pass undefined once that source works again. */
+  storage(source: string, error: unknown): void {
     const trouble = error === undefined ? undefined : this.troubleOf(error);
-    if (trouble === undefined) this.#failing.delete(who);
-    else this.#failing.set(who, trouble);
+    if (trouble === undefined) this.#failing.delete(source);
+    else this.#failing.set(source, trouble);
     const kinds = new Set([...this.#failing.values()].map(({ kind }) => kind));
     this.over(({ kind }) => storageKinds.has(kind) && !kinds.has(kind));
     for (const each of this.#failing.values()) this.raise(each);
@@ -116,7 +116,7 @@ export class Troubles {
   }
 }
 
-const changing: ReadonlySet<Trouble["kind"]> = new Set([
+const updatableKinds: ReadonlySet<Trouble["kind"]> = new Set([
   "update ready",
   "damaged",
   "fork",

@@ -1,15 +1,15 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { TypingTurns } from "./typing-turns.ts";
+import { TypingScheduler } from "./typing-turns.ts";
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
 it("nobody waits where nobody types", () => {
-  expect(new TypingTurns(Date).next()).toBeUndefined();
+  expect(new TypingScheduler(Date).next()).toBeUndefined();
 });
 
 it("who waits while somebody types goes together", async () => {
-  const turns = new TypingTurns(Date);
+  const turns = new TypingScheduler(Date);
   turns.typed();
   const gone: string[] = [];
   void turns.next()?.then(() => gone.push("first"));
@@ -25,7 +25,7 @@ it("who waits while somebody types goes together", async () => {
 });
 
 it("nobody waits a second after the last key", async () => {
-  const turns = new TypingTurns(Date);
+  const turns = new TypingScheduler(Date);
   turns.typed();
   await vi.advanceTimersByTimeAsync(999);
   expect(turns.next()).toBeDefined();
@@ -35,11 +35,11 @@ it("nobody waits a second after the last key", async () => {
 
 /** When, after the first key, it is somebody's turn who waits while keys come `everyMs` for `forMs`. */
 async function waited(
-  wait: (turns: TypingTurns) => Promise<void> | undefined,
+  wait: (turns: TypingScheduler) => Promise<void> | undefined,
   everyMs: number,
   forMs: number,
 ): Promise<number | undefined> {
-  const turns = new TypingTurns(Date);
+  const turns = new TypingScheduler(Date);
   const beginMs = Date.now();
   let tookMs: number | undefined;
   for (let atMs = everyMs; atMs <= forMs; atMs += everyMs) setTimeout(() => turns.typed(), atMs);

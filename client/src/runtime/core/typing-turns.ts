@@ -5,7 +5,7 @@
  */
 import type { Clock } from "@skein/shared/env.ts";
 
-const everyMs = 250;
+const batchIntervalMs = 250;
 /** The user counts as typing for this long after the last keystroke. */
 const typingMs = 1_000;
 /** The longest gap between keystrokes in fluent typing. */
@@ -13,10 +13,10 @@ const nextKeyMs = 150;
 /** The time for a typed character to be painted. */
 const drawnMs = 16;
 
-export class TypingTurns {
+export class TypingScheduler {
   readonly #clock: Clock;
   #typedAtMs = Number.NEGATIVE_INFINITY;
-  #coming: Promise<void> | undefined;
+  #nextSlot: Promise<void> | undefined;
   #onKey: (() => void) | undefined;
 
   constructor(clock: Clock) {
@@ -30,9 +30,9 @@ export class TypingTurns {
 
   /** Resolves for all waiters at the next slot. Undefined means that the work can run now. */
   next(): Promise<void> | undefined {
-    if (this.#coming === undefined && this.#quietMs >= typingMs) return undefined;
-    this.#coming ??= this.#turn();
-    return this.#coming;
+    if (this.#nextSlot === undefined && this.#quietMs >= typingMs) return undefined;
+    this.#nextSlot ??= this.#waitForSlot();
+    return this.#nextSlot;
   }
 
   /** For cheap work that would otherwise repeat for every entry. */
@@ -58,15 +58,18 @@ export class TypingTurns {
     return this.#clock.now() - this.#typedAtMs;
   }
 
-  async #turn(): Promise<void> {
-    await after(everyMs);
+  async #waitForSlot(): Promise<void> {
+    await after(batchIntervalMs);
     if (this.#quietMs < nextKeyMs) {
       const key = new Promise<void>((pressed) => (this.#onKey = pressed));
       await Promise.race([key.then(() => after(drawnMs)), after(nextKeyMs)]);
       this.#onKey = undefined;
     }
-    this.#coming = undefined;
+    this.#nextSlot = undefined;
   }
 }
 
 const after = (ms: number) => new Promise<void>((done) => setTimeout(done, ms));
+
+/** @public Former names, for programs written against earlier releases. */
+export { TypingScheduler as TypingTurns };

@@ -6,30 +6,30 @@ import type { SpaceCore } from "./space-core.ts";
 export class UnsentFiles {
   readonly #core: SpaceCore;
   /** Counts upload events, so that a database read that overlaps one is repeated. */
-  #filesHeard = 0;
+  #eventCount = 0;
 
   constructor(core: SpaceCore) {
     this.#core = core;
   }
 
   async readOutgoing(): Promise<void> {
-    let heard: number;
+    let countBefore: number;
     let outgoing: readonly BlobId[];
     do {
-      heard = this.#filesHeard;
+      countBefore = this.#eventCount;
       outgoing = await outgoingFiles(this.#core.device.kv, this.#core.tag);
-    } while (heard !== this.#filesHeard);
+    } while (countBefore !== this.#eventCount);
     this.#core.outgoing.set(new Set(outgoing));
   }
 
   filesGoOut(files: readonly BlobId[]): void {
-    this.#filesHeard++;
+    this.#eventCount++;
     this.#core.outgoing.set(new Set([...this.#core.outgoing.get(), ...files]));
   }
 
   fileMoved(file: BlobId, way: "in" | "out"): void {
     if (way === "in") return this.#core.onFile.emit(file);
-    this.#filesHeard++;
+    this.#eventCount++;
     const outgoing = new Set(this.#core.outgoing.get());
     if (outgoing.delete(file)) this.#core.outgoing.set(outgoing);
   }

@@ -38,7 +38,7 @@ export class BulkThread implements Bulk {
    * Pending requests by id. Each callback gets the reply, or undefined to do the work on this
    * thread.
    */
-  readonly #asked = new Map<number, (answer: FromBulk | undefined) => void>();
+  readonly #pending = new Map<number, (answer: FromBulk | undefined) => void>();
   #worker: Worker | undefined;
   #isReady = false;
   #isBroken = false;
@@ -56,7 +56,7 @@ export class BulkThread implements Bulk {
   }
 
   check(placed: PlacedRun, publicKey: Uint8Array): Promise<CheckedRun> | undefined {
-    if (!this.#takes(placed.run.entries)) return undefined;
+    if (!this.#accepts(placed.run.entries)) return undefined;
     return this.#ask(packCheck(++this.#lastId, placed, publicKey)).then((answer) =>
       answer?.kind === "checked" ? unpackChecked(answer) : checkRun(this.#suite, placed, publicKey),
     );
@@ -66,7 +66,7 @@ export class BulkThread implements Bulk {
     entries: HashedEntries,
     keys: readonly (SealingKey | undefined)[],
   ): Promise<readonly OpenedBody[]> | undefined {
-    if (!this.#takes(entries.run.entries)) return undefined;
+    if (!this.#accepts(entries.run.entries)) return undefined;
     return this.#ask(packOpen(++this.#lastId, entries, keys)).then((answer) =>
       answer?.kind === "opened" ? unpackOpened(answer) : openBodies(this.#suite, entries, keys),
     );
@@ -78,7 +78,7 @@ export class BulkThread implements Bulk {
     this.#stop();
   }
 
-  #takes(entries: readonly Entry[]): boolean {
+  #accepts(entries: readonly Entry[]): boolean {
     if (this.#worker === undefined) this.#start();
     return (
       this.#isReady &&
@@ -90,7 +90,7 @@ export class BulkThread implements Bulk {
   #ask(message: ToBulk): Promise<FromBulk | undefined> {
     clearTimeout(this.#idle);
     return new Promise((settle) => {
-      this.#asked.set(message.id, settle);
+      this.#pending.set(message.id, settle);
       this.#worker?.postMessage(message, [message.bytes.buffer]);
     });
   }
@@ -99,7 +99,9 @@ export class BulkThread implements Bulk {
     if (this.#isBroken || this.#worker !== undefined) return;
     try {
       const worker = this.#newWorker();
-      worker.addEventListener("message", ({ data }: MessageEvent<FromBulk>) => this.#hear(data));
+      worker.addEventListener("message", ({ data }: MessageEvent<FromBulk>) =>
+        this.#onMessage(data),
+      );
       for (const failure of ["error", "messageerror"] as const) {
         worker.addEventListener(failure, (event) => {
           // The error is handled here, and the page works without the worker.
@@ -113,20 +115,20 @@ export class BulkThread implements Bulk {
     }
   }
 
-  #hear(answer: FromBulk): void {
+  #onMessage(answer: FromBulk): void {
     if (answer.kind === "ready") {
       this.#isReady = true;
-      return this.#rest();
+      return this.#resetIdleTimer();
     }
-    const settle = this.#asked.get(answer.id);
-    this.#asked.delete(answer.id);
-    this.#rest();
+    const settle = this.#pending.get(answer.id);
+    this.#pending.delete(answer.id);
+    this.#resetIdleTimer();
     settle?.(answer);
   }
 
-  #rest(): void {
+  #resetIdleTimer(): void {
     clearTimeout(this.#idle);
-    if (this.#asked.size === 0) this.#idle = setTimeout(() => this.#stop(), idleMsMax);
+    if (this.#pending.size === 0) this.#idle = setTimeout(() => this.#stop(), idleMsMax);
   }
 
   #stop(): void {
@@ -134,8 +136,8 @@ export class BulkThread implements Bulk {
     this.#worker?.terminate();
     this.#worker = undefined;
     this.#isReady = false;
-    const asked = [...this.#asked.values()];
-    this.#asked.clear();
+    const asked = [...this.#pending.values()];
+    this.#pending.clear();
     for (const settle of asked) settle(undefined);
   }
 }

@@ -16,7 +16,7 @@ import { type SpaceDirectory, personalSpace } from "../core/space-directory.ts";
 import type { StorageWatch } from "../core/storage-state.ts";
 
 /** Problems that explain why the device has no identity. They are cleared once it has one. */
-const isOfNobody = ({ kind }: Trouble): boolean =>
+const isMissingIdentityProblem = ({ kind }: Trouble): boolean =>
   kind === "storage evicted" || kind === "signed out";
 
 const changeable = (me: OwnIdentity | undefined): unknown => [
@@ -67,7 +67,7 @@ export class Account {
     const identity = await this.record.add(await newPerson(this.#device, name));
     this.identity.set(identity);
     this.#storage.rememberKept();
-    this.#device.troubles.over(isOfNobody);
+    this.#device.troubles.over(isMissingIdentityProblem);
     await this.#held.foundPersonal(identity);
     this.#device.tabs.post({ kind: "records" });
     void this.#storage.look();
@@ -157,7 +157,7 @@ export class Account {
     const before = this.identity.get();
     if (identity !== undefined && !sameValue(changeable(identity), changeable(before)))
       this.identity.set(identity);
-    if (identity !== undefined) this.#device.troubles.over(isOfNobody);
+    if (identity !== undefined) this.#device.troubles.over(isMissingIdentityProblem);
     await this.#held.follow(records);
     this.#device.troubles.storage("records", undefined);
   }

@@ -58,9 +58,9 @@ export interface LinkingPlace {
   readonly onLinked: () => Promise<void>;
 }
 
-const sayEveryMs = 700;
+const resendEveryMs = 700;
 /** How many times the final message is repeated, since it is not acknowledged. */
-const lastWords = 8;
+const finalRepeats = 8;
 
 /**
  * @param carried the link or words that the other device shows. If undefined, this device generates
@@ -102,10 +102,10 @@ class LiveLinking implements Linking {
   readonly #meetingPlace: MeetingPlace;
   #party: LinkingHost | LinkingGuest | undefined;
   #meeting: Meeting | undefined;
-  #said: Uint8Array | undefined;
-  #lastWords = lastWords;
-  #isBringing = false;
-  #isTurnedAway = false;
+  #lastSent: Uint8Array | undefined;
+  #finalRepeatsLeft = finalRepeats;
+  #isRegistering = false;
+  #isRefused = false;
   #timer: ReturnType<typeof setInterval> | undefined;
 
   static async begin(place: LinkingPlace, at: MeetingPlace): Promise<LiveLinking> {
@@ -113,7 +113,7 @@ class LiveLinking implements Linking {
     const { device } = place;
     linking.#party = await partyOf(place, {
       ...{ env: device.env, suite: device.suite, space: at.space.tag },
-      onChanged: () => linking.#look(),
+      onChanged: () => linking.#updateState(),
     });
     linking.#meeting = await Meeting.open({
       ...{ env: device.env, suite: device.suite, relay: at.relay, space: at.space },
@@ -122,13 +122,13 @@ class LiveLinking implements Linking {
       onHeard: (from, plain) => {
         linking.#party
           ?.hear(from, plain)
-          .then(() => linking.#answer())
+          .then(() => linking.#sendIfChanged())
           .catch((error: unknown) => device.troubles.storage("linking", error));
       },
-      onChanged: () => linking.#look(),
+      onChanged: () => linking.#updateState(),
       onBug: device.onBug,
     });
-    linking.#timer = setInterval(() => linking.#tick(), sayEveryMs);
+    linking.#timer = setInterval(() => linking.#tick(), resendEveryMs);
     return linking;
   }
 
@@ -141,50 +141,50 @@ class LiveLinking implements Linking {
   compared(areSame: boolean): void {
     this.#party
       ?.compared(areSame)
-      .then(() => this.#answer())
+      .then(() => this.#sendIfChanged())
       .catch((error: unknown) => this.#place.device.troubles.storage("linking", error));
   }
 
   close(): void {
     this.#party?.end("stopped");
-    this.#answer();
+    this.#sendIfChanged();
   }
 
   #tick(): void {
     this.#party?.tick();
     const kind = this.#party?.state.kind;
-    if ((kind === "linked" || kind === "ended") && this.#lastWords-- <= 0) {
+    if ((kind === "linked" || kind === "ended") && this.#finalRepeatsLeft-- <= 0) {
       clearInterval(this.#timer);
       this.#meeting?.close();
       return;
     }
-    this.#say();
-    this.#look();
+    this.#send();
+    this.#updateState();
   }
 
   /** Sends the current message immediately if it has changed. */
-  #answer(): void {
-    if (this.#party?.saying !== this.#said) this.#say();
+  #sendIfChanged(): void {
+    if (this.#party?.saying !== this.#lastSent) this.#send();
   }
 
-  #say(): void {
+  #send(): void {
     const saying = this.#party?.saying;
-    this.#said = saying;
+    this.#lastSent = saying;
     if (saying !== undefined) this.#meeting?.say(saying);
   }
 
-  #look(): void {
+  #updateState(): void {
     const [party, relay] = [this.#party?.state, this.#meeting?.state];
     if (party === undefined) return;
     const isOver = party.kind === "linked" || party.kind === "ended";
-    if (relay?.kind === "connected") this.#answerOnce();
+    if (relay?.kind === "connected") this.#sendOnConnect();
     const needsToken = relay?.kind === "refused" && relay.code === codes.unknownSpace;
-    if (needsToken && !isOver) this.#bringSpace();
+    if (needsToken && !isOver) this.#registerSpace();
     const wasAway =
       this.state.get().kind === "no relay" &&
       relay?.kind !== "connected" &&
-      !(needsToken && !this.#isTurnedAway);
-    const isRefused = relay?.kind === "refused" && this.#isTurnedAway;
+      !(needsToken && !this.#isRefused);
+    const isRefused = relay?.kind === "refused" && this.#isRefused;
     if (isOver || !(relay?.kind === "waiting" || isRefused || wasAway)) this.state.set(party);
     else if (!wasAway) {
       const { relay: origin } = this.#meetingPlace;
@@ -192,28 +192,28 @@ class LiveLinking implements Linking {
     }
   }
 
-  #isThere = false;
+  #hasConnected = false;
   /** Sends the current message as soon as the device first connects. */
-  #answerOnce(): void {
-    if (this.#isThere) return;
-    this.#isThere = true;
-    this.#say();
+  #sendOnConnect(): void {
+    if (this.#hasConnected) return;
+    this.#hasConnected = true;
+    this.#send();
   }
 
   /**
    * On a private relay, the device with an identity registers the temporary space. The other device
    * waits for that.
    */
-  #bringSpace(): void {
-    if (this.#isBringing) return;
-    this.#isBringing = true;
+  #registerSpace(): void {
+    if (this.#isRegistering) return;
+    this.#isRegistering = true;
     const { device, identity } = this.#place;
     const { relay, space } = this.#meetingPlace;
     const bring = async () => {
       const answer = identity && (await bringOwn(device, relay, space));
-      this.#isTurnedAway = answer?.kind === "refused";
+      this.#isRefused = answer?.kind === "refused";
       this.#meeting?.connectNow();
-      setTimeout(() => (this.#isBringing = false), this.#isTurnedAway ? askAgainMs : tryAgainMs);
+      setTimeout(() => (this.#isRegistering = false), this.#isRefused ? askAgainMs : tryAgainMs);
     };
     bring().catch((error: unknown) => device.troubles.storage("linking", error));
   }

@@ -21,10 +21,10 @@ const seenKey = (device: DeviceId): string => `device/${device}/seen`;
 /**
  * How often the last-seen time is updated. Every update stays in the log forever, so this is rare.
  */
-const tellAgainMs = 20 * 3_600_000;
+const lastSeenIntervalMs = 20 * 3_600_000;
 
 /** Publishes this device's name if it has none, and its last-seen time if that is outdated. */
-export async function tellOfDevice(
+export async function publishDeviceInfo(
   { platform, env }: Device,
   personal: PersonalSettings,
   device: DeviceId,
@@ -34,8 +34,9 @@ export async function tellOfDevice(
     await personal.set(name, nameOfBrowser(platform.describe()));
   }
   const now = env.clock.now();
-  const told = Number(personal.get(seenKey(device)).get() ?? 0);
-  if (Math.abs(now - told) > tellAgainMs) await personal.set(seenKey(device), String(now));
+  const publishedMs = Number(personal.get(seenKey(device)).get() ?? 0);
+  if (Math.abs(now - publishedMs) > lastSeenIntervalMs)
+    await personal.set(seenKey(device), String(now));
 }
 
 export function ownDevices(
@@ -50,14 +51,14 @@ export function ownDevices(
       const own = new Map<DeviceId, OwnDevice>();
       for (const { device, replica } of members.get(core.me)?.replicas ?? []) {
         if (hasErasedItself(personal, device)) continue;
-        const heard = facts.find((fact) => fact.replica === replica);
-        const times = [Number(settings.get(seenKey(device)) ?? 0), heard?.heardAtMs ?? 0];
+        const presenceFact = facts.find((fact) => fact.replica === replica);
+        const times = [Number(settings.get(seenKey(device)) ?? 0), presenceFact?.heardAtMs ?? 0];
         const custody = reportedCustody(personal, device);
         own.set(device, {
           device,
           name: settings.get(deviceNameKey(device)) ?? "A device",
           isThis: replica === core.replica,
-          isHere: replica === core.replica || (heard?.presence ?? "offline") !== "offline",
+          isHere: replica === core.replica || (presenceFact?.presence ?? "offline") !== "offline",
           isTold: settings.has(outKey(device)),
           seenAtMs: Math.max(...times) || undefined,
           custody,
@@ -108,3 +109,6 @@ export function nameOfBrowser(userAgent: string): string {
   if (browser === undefined) return system ?? "A device";
   return system === undefined ? browser : `${browser} on ${system}`;
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { publishDeviceInfo as tellOfDevice };

@@ -18,7 +18,7 @@ import {
   ownSpaceKey,
   tagOfOwnSpace,
 } from "@skein/shared/space/own-space.ts";
-import { isLetGo, nextStep } from "@skein/shared/space/parting.ts";
+import { isDeletedLocally, nextStep } from "@skein/shared/space/parting.ts";
 import { relayOrigin } from "../../transport/address.ts";
 import type { Device } from "../core/device.ts";
 import type { OwnIdentity } from "../core/identity.ts";
@@ -26,7 +26,7 @@ import { copySeeds, fits } from "../invites/invites.ts";
 import { addressesToHand, keysToHand, shownKeys, withKeysOfRelay } from "../core/key-record.ts";
 import { type Observable, sameValue, Soon } from "../../platform/observable.ts";
 import { awaitsAddress, movedRecord } from "../relays/moved-record.ts";
-import { tellOfDevice } from "./own-devices.ts";
+import { publishDeviceInfo } from "./own-devices.ts";
 import type { PersonalSettings } from "../core/settings.ts";
 import {
   cancelForgedSignOuts,
@@ -64,28 +64,28 @@ export interface OwnSpacesHost {
   reload?(): Promise<void>;
 }
 
-const lookEveryMs = 100;
+const checkEveryMs = 100;
 
 export class OwnSpaces {
   readonly #device: Device;
   readonly #cores: Observable<readonly SpaceCore[]>;
   readonly #host: OwnSpacesHost;
   readonly #records: SpaceRecords;
-  readonly #look = Soon.serial(lookEveryMs, () => this.#run());
+  readonly #check = Soon.serial(checkEveryMs, () => this.#run());
   readonly #followed = new Map<SpaceCore, () => void>();
-  readonly #undo: (() => void)[] = [];
+  readonly #unsubscribers: (() => void)[] = [];
   /** Spaces whose keys wait to be listed. */
   readonly #withheld = new Set<SpaceTag>();
   #unfollowSettings: () => void = () => {};
   #closed = false;
 
   constructor(device: Device, cores: Observable<readonly SpaceCore[]>, host: OwnSpacesHost) {
-    trackTask(device, "listing own spaces", this.#look);
+    trackTask(device, "listing own spaces", this.#check);
     this.#device = device;
     this.#cores = cores;
     this.#host = host;
     this.#records = new SpaceRecords(device.kv);
-    this.#undo.push(
+    this.#unsubscribers.push(
       cores.subscribe(() => this.#follow()),
       host.status.subscribe(() => this.#retryWithheld()),
       host.personal.subscribe(() => this.#follow()),
@@ -96,11 +96,11 @@ export class OwnSpaces {
   close(): void {
     this.#closed = true;
     this.#unfollowSettings();
-    for (const undo of [...this.#undo, ...this.#followed.values()]) undo();
+    for (const undo of [...this.#unsubscribers, ...this.#followed.values()]) undo();
   }
 
   #follow(): void {
-    const ask = () => this.#look.ask();
+    const ask = () => this.#check.ask();
     for (const core of this.#cores.get()) {
       if (this.#followed.has(core)) continue;
       const stops = [
@@ -119,7 +119,7 @@ export class OwnSpaces {
   }
 
   #retryWithheld(): void {
-    if (this.#withheld.size > 0) this.#look.ask();
+    if (this.#withheld.size > 0) this.#check.ask();
   }
 
   async #run(): Promise<void> {
@@ -145,7 +145,8 @@ export class OwnSpaces {
     const me = this.#host.me();
     await cancelForgedSignOuts(personal, me.deviceId);
     // Parallel copies would fork the log over this every day.
-    if (!this.#device.platform.staleCopy) await tellOfDevice(this.#device, personal, me.deviceId);
+    if (!this.#device.platform.staleCopy)
+      await publishDeviceInfo(this.#device, personal, me.deviceId);
     const name = personal.get(nameKey).get();
     if (name !== undefined) await this.#host.called(name);
     // Only the first device publishes the name. A linked device waits for it.
@@ -174,17 +175,17 @@ export class OwnSpaces {
     for (const tag of new Set([...recordByTag.keys(), ...listed])) {
       if (this.#closed) return;
       const record = recordByTag.get(tag);
-      const there = trustedListing(personal, tag, record);
+      const listing = trustedListing(personal, tag, record);
       // Leave values that a newer version wrote unchanged.
-      if (record?.kind === "personal" || there === "unknown") continue;
-      const within = record?.within ?? (there?.state === "in" ? there.within : undefined);
-      const step = nextStep(record, there?.state ?? "nothing", within && recordByTag.get(within));
-      if (step === "enter" && there?.state === "in" && !isOut) {
-        if (record?.retained === undefined) await this.#enter(tag, there);
-        else await this.#reopen(tag, there.keys);
+      if (record?.kind === "personal" || listing === "unknown") continue;
+      const within = record?.within ?? (listing?.state === "in" ? listing.within : undefined);
+      const step = nextStep(record, listing?.state ?? "nothing", within && recordByTag.get(within));
+      if (step === "enter" && listing?.state === "in" && !isOut) {
+        if (record?.retained === undefined) await this.#enter(tag, listing);
+        else await this.#reopen(tag, listing.keys);
       }
       if (record === undefined || record.retained !== undefined) continue;
-      if (step === "list") await this.#level(personal, tag, record, there);
+      if (step === "list") await this.#syncKeys(personal, tag, record, listing);
       else if (step === "list as left") await this.#listAsLeft(personal, tag, record);
       // Retaining a space also changes the records of its conversations, so start again.
       else if (step === "follow" && (await this.#retains(personal, tag, record)))
@@ -232,29 +233,29 @@ export class OwnSpaces {
   }
 
   /** Syncs the keys between the local record and the list, in favour of whichever is newer. */
-  async #level(
+  async #syncKeys(
     personal: PersonalSettings,
     tag: SpaceTag,
     record: SpaceRecord,
-    there: OwnSpace | undefined,
+    listing: OwnSpace | undefined,
   ): Promise<void> {
     const here = ownSpaceOf(record);
     if (here === undefined) return;
     const core = this.#cores.get().find((each) => each.tag === tag);
     // Listed once per move: two devices that disagree would otherwise overwrite each other for ever.
     const hasMoved = record.isMoveUnlisted === true && core !== undefined;
-    if (there?.state !== "in" || isAhead(here.keys, there.keys)) {
+    if (listing?.state !== "in" || isAhead(here.keys, listing.keys)) {
       if (!(await this.#list(personal, tag, record, here))) return;
     } else {
       const { addresses } = here.keys;
-      if (hasMoved && !sameValue(addresses, there.keys.addresses)) {
-        const moved = { ...there, keys: { ...there.keys, addresses } };
+      if (hasMoved && !sameValue(addresses, listing.keys.addresses)) {
+        const moved = { ...listing, keys: { ...listing.keys, addresses } };
         if (!(await this.#list(personal, tag, record, moved))) return;
       }
-      await this.#take(tag, there.keys);
+      await this.#adoptKeys(tag, listing.keys);
       // A new device can enter a space from the list before the rest of the list has arrived.
       const { relay } = this.#device;
-      if (there.keys.addresses.includes(relay) && awaitsAddress(record, relay)) {
+      if (listing.keys.addresses.includes(relay) && awaitsAddress(record, relay)) {
         await core?.changeRecord((held) =>
           awaitsAddress(held, relay) ? movedRecord(held, relay) : held,
         );
@@ -270,7 +271,7 @@ export class OwnSpaces {
   }
 
   /** Adopts newer keys that another of the user's devices received after a rotation. */
-  async #take(tag: SpaceTag, keys: InviteKeys): Promise<void> {
+  async #adoptKeys(tag: SpaceTag, keys: InviteKeys): Promise<void> {
     const core = this.#cores.get().find((each) => each.tag === tag);
     const isNewer = (record: SpaceRecord) =>
       record.ahead === undefined && record.undelivered === undefined && isAhead(keys, record);
@@ -317,10 +318,10 @@ function trustedListing(
   tag: SpaceTag,
   record: SpaceRecord | undefined,
 ): OwnSpace | "unknown" | undefined {
-  const there = listedIn(personal, tag);
-  const isLeft = there !== "unknown" && there?.state === "left";
-  const isHere = record !== undefined && !isLetGo(record);
-  return isHere && !isLeft && isByRevoked(personal, ownSpaceKey(tag)) ? undefined : there;
+  const listing = listedIn(personal, tag);
+  const isLeft = listing !== "unknown" && listing?.state === "left";
+  const isHere = record !== undefined && !isDeletedLocally(record);
+  return isHere && !isLeft && isByRevoked(personal, ownSpaceKey(tag)) ? undefined : listing;
 }
 
 /**
@@ -376,9 +377,11 @@ export function isListed(
   tag: SpaceTag,
   record: SpaceRecord,
 ): boolean {
-  const there = personal && listedIn(personal, tag);
-  if (there === "unknown") return true;
-  return there?.state === "in" && record.isAnew !== true && !isAhead(keysOf(record), there.keys);
+  const listing = personal && listedIn(personal, tag);
+  if (listing === "unknown") return true;
+  return (
+    listing?.state === "in" && record.isAnew !== true && !isAhead(keysOf(record), listing.keys)
+  );
 }
 
 /** Builds the record with which this device joins a space from the user's list. */

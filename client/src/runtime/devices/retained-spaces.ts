@@ -3,7 +3,7 @@
  * devices close it but keep its data and keys for 30 days, and do not announce the departure.
  */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
-import { isLetGo } from "@skein/shared/space/parting.ts";
+import { isDeletedLocally } from "@skein/shared/space/parting.ts";
 import type { Device } from "../core/device.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { recordAfter, type SpaceRecord, SpaceRecords } from "../core/space-records.ts";
@@ -21,7 +21,7 @@ export async function retainSpace(
   const records = new SpaceRecords(kv);
   const untilMs = env.clock.now() + retentionMs;
   const retain = (record: SpaceRecord): SpaceRecord => {
-    if (isLetGo(record) || record.left === "leaving") return record;
+    if (isDeletedLocally(record) || record.left === "leaving") return record;
     const gone = recordAfter(recordAfter(record, "listed as left"), "over");
     return { ...gone, retained: { untilMs, record } };
   };

@@ -28,14 +28,14 @@ export interface SigningOut {
   readonly isClosed: () => boolean;
 }
 
-const lookEveryMs = 250;
+const pollEveryMs = 250;
 /**
  * A longer poll step suggests that the device slept. A hidden tab's timers fire once a second, and
  * after a few minutes once a minute.
  */
 const stepMsMax = 2_000;
 /** How much connected time unsent data gets to reach other devices. After that it is lost. */
-const sendsForMs = 60_000;
+const sendTimeoutMs = 60_000;
 
 /** Resolves without erasing anything if the sign-out is cancelled. */
 export async function signOut(place: SigningOut): Promise<void> {
@@ -62,7 +62,7 @@ async function markGone({ device, me, personal }: SigningOut): Promise<boolean> 
   const managing = devices.filter((each) => reportedCustody(personal, each) !== "none");
   const author = authorOf(personal, outKey(me));
   const groups = managing.some((each) => each === author) ? [devices, managing] : [devices];
-  if (groups.some((group) => whoStays(group, personal.all.get()) === me)) {
+  if (groups.some((group) => survivingDevice(group, personal.all.get()) === me)) {
     await personal.set(outKey(me), "");
     return false;
   }
@@ -80,12 +80,12 @@ async function untilSent(
   cores: () => readonly SpaceCore[],
 ): Promise<boolean> {
   const { clock } = device.env;
-  let [leftMs, beforeMs] = [sendsForMs, 0];
+  let [leftMs, beforeMs] = [sendTimeoutMs, 0];
   while (!isClosed() && (await mustSignOut(personal, me))) {
     const beganAtMs = clock.now();
     const there = status.get().spaces.get(core.tag);
     if (leftMs <= 0 || (there?.equal === true && (await areSent(device, cores())))) return true;
-    await new Promise((done) => setTimeout(done, lookEveryMs));
+    await new Promise((done) => setTimeout(done, pollEveryMs));
     const stepMs = Math.max(0, clock.now() - beganAtMs);
     // Time asleep does not count, because there was no connection. Two long steps in a row are a
     // hidden tab's throttled timer, not sleep.
@@ -111,12 +111,12 @@ async function areSent({ kv }: Device, cores: readonly SpaceCore[]): Promise<boo
  * lose everything. In that case the device that was signed out last is kept, and this returns it.
  * Returns undefined while some device is not signed out.
  */
-function whoStays(
+function survivingDevice(
   devices: readonly DeviceId[],
   settings: ReadonlyMap<string, string>,
 ): DeviceId | undefined {
   const left = devices.filter((device) => !settings.has(goneKey(device)));
   if (left.some((device) => !settings.has(outKey(device)))) return undefined;
-  const toldAt = (device: DeviceId) => Number(settings.get(outKey(device)));
-  return left.toSorted((a, b) => toldAt(b) - toldAt(a) || (a < b ? -1 : 1))[0];
+  const requestedAt = (device: DeviceId) => Number(settings.get(outKey(device)));
+  return left.toSorted((a, b) => requestedAt(b) - requestedAt(a) || (a < b ? -1 : 1))[0];
 }

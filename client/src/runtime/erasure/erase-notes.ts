@@ -71,10 +71,10 @@ export async function eraseNotes(options: EraseOptions): Promise<boolean> {
   const { vector } = await store.applied(core.tag);
   if (!(await scan.readLocal(before.scannedTo, vector, isClosed))) return false;
   const documents = [...new Set([...added, ...scan.documents])];
-  const going = await filesOf(core, documents);
-  await keepSharedFiles(core, going);
+  const doomedFiles = await filesOf(core, documents);
+  await keepSharedFiles(core, doomedFiles);
   if (isClosed() || core.rules.deletions.erased.get() !== erased) return false;
-  await files.dropPlaced(going);
+  await files.dropPlaced(doomedFiles);
   await scan.restateDependencies();
   if (isClosed()) return false;
   await deleteDocumentRows(kv, core.tag, documents);

@@ -4,7 +4,7 @@
  */
 import { nameOfObject } from "@skein/shared/chat/file.ts";
 import { type ChannelFile, filesAfter } from "@skein/shared/device/file-rows.ts";
-import { keptVersions, versionText } from "@skein/shared/device/version-rows.ts";
+import { readStoredVersions, versionText } from "@skein/shared/device/version-rows.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { SpaceCore } from "../core/space-core.ts";
@@ -68,7 +68,7 @@ async function fileNamesIn(
   const texts = [snapshot?.bytes, ...[...updates, ...named].map(({ payload }) => payload)].map(
     (bytes) => decoder.decode(bytes),
   );
-  for (const number of (await keptVersions(kv, tag, note)).versions.keys())
+  for (const number of (await readStoredVersions(kv, tag, note)).versions.keys())
     texts.push((await versionText(kv, tag, note, number))?.content ?? "");
   return texts.flatMap((text) => text.match(/[0-9a-f]{64,}/gu) ?? []).join();
 }

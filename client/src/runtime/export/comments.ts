@@ -51,23 +51,23 @@ export async function readThreads(
   }
   const nameOf = ({ id, lamport }: Stamp): string =>
     nameOfStamp({ id: { ...id, replica: core.signerOf(id.replica) }, lamport });
-  const beginnings = new Map<string, string>();
+  const roots = new Map<string, string>();
   const threads = new Map<string, SavedMessage[]>();
   for (const amended of pages.toReversed().flat()) {
     const { message, answers, isDeleted } = amended;
     const name = nameOf(message);
     const above = answers && nameOf(answers);
-    const beginning = above === undefined ? name : (beginnings.get(above) ?? above);
-    beginnings.set(name, beginning);
+    const root = above === undefined ? name : (roots.get(above) ?? above);
+    roots.set(name, root);
     if (isDeleted) continue;
     const member = core.memberOf(core.signerOf(message.id.replica));
-    const thread = threads.get(beginning) ?? [];
+    const thread = threads.get(root) ?? [];
     thread.push({
       at: new Date(shownMs(message.timeMs)).toISOString(),
       author: savedName(core, member),
       text: textToShow(core, textOf(amended)).text,
     });
-    threads.set(beginning, thread);
+    threads.set(root, thread);
   }
   return threads;
 }

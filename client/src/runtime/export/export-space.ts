@@ -181,25 +181,25 @@ function pathsOf(tree: NoteTree): ReadonlyMap<string, string> {
     ...tree.childrenOf(undefined).map((note) => ({ note, folder: "notes", isInBin: false })),
   ];
   // No recursion, because members can nest the tree to any depth.
-  for (const { note, folder: above, isInBin } of open) {
-    const goes = !isInBin && tree.is("trashed", note.id);
-    const folder = goes ? above.replace(/^notes/u, "notes/bin") : above;
+  for (const { note, folder: above, isInBin: isInTrash } of open) {
+    const entersTrash = !isInTrash && tree.is("trashed", note.id);
+    const folder = entersTrash ? above.replace(/^notes/u, "notes/bin") : above;
     const inside = tree.childrenOf(note.id);
     if (note.kind !== "folder") {
       paths.set(note.id, `${folder}/${nameFor(note.title, folder, ".md")}`);
     }
     if (inside.length === 0) continue;
-    const isDeep = folder.split("/").length > foldersMax;
+    const isDeep = folder.split("/").length > folderDepthMax;
     const inner = isDeep ? folder : `${folder}/${nameFor(note.title, folder)}`;
     for (const child of inside) {
-      open.push({ note: child, folder: inner, isInBin: isInBin || goes });
+      open.push({ note: child, folder: inner, isInBin: isInTrash || entersTrash });
     }
   }
   return paths;
 }
 
 /** The maximum directory depth. Some systems reject longer paths. */
-const foldersMax = 12;
+const folderDepthMax = 12;
 
 /** Exports the files that the note's content refers to, once each. */
 async function exportNoteFiles(
@@ -250,7 +250,7 @@ async function exportChannels(
 }
 
 /** Thrown when some of a file's chunks are not on this device. */
-class FileLacks extends Error {}
+class IncompleteFileError extends Error {}
 
 class FileWriter {
   missing = 0;
@@ -294,7 +294,7 @@ class FileWriter {
       await this.#target.write(path, wholeOf(this.#files, object));
       return true;
     } catch (error) {
-      if (error instanceof FileLacks) return false;
+      if (error instanceof IncompleteFileError) return false;
       throw error;
     }
   }
@@ -302,7 +302,7 @@ class FileWriter {
 
 async function* wholeOf(files: SpaceFiles, object: ObjectRef): AsyncGenerator<Uint8Array> {
   const end = yield* files.read(object);
-  if (end !== "whole") throw new FileLacks();
+  if (end !== "whole") throw new IncompleteFileError();
 }
 
 async function readNote(

@@ -3,7 +3,7 @@ import {
   type AttachedFile,
   filesMax,
   type PlacedFile,
-  wordsSaid,
+  authoredText,
 } from "@skein/shared/chat/file.ts";
 import { type OrderKey, orderKey } from "@skein/shared/chat/order-key.ts";
 import { countedReactions } from "@skein/shared/chat/poll.ts";
@@ -41,7 +41,7 @@ export async function savedMessages(
     for (const { file } of attached) files.push(await save(file));
     const edited = versions.length > 1;
     const { text, poll } = textToShow(core, textOf(amended));
-    const said = wordsSaid(
+    const exportedText = authoredText(
       text,
       versions.length - 1,
       attached.map(({ file }) => file),
@@ -55,7 +55,7 @@ export async function savedMessages(
     messages.push({
       at: new Date(shownMs(message.timeMs)).toISOString(),
       author: savedName(core, core.memberOf(core.signerOf(message.id.replica))),
-      text: said,
+      text: exportedText,
       ...(poll && { poll: true }),
       ...(files.length > 0 && { files }),
       ...(answers !== undefined && { answers }),

@@ -1,7 +1,7 @@
 import type { MemberId } from "@skein/shared/id/id.ts";
 import { namesakesIn } from "../members/safety.ts";
 import type { SpaceCore } from "../core/space-core.ts";
-import { toldApart } from "../api/members.ts";
+import { disambiguatedName } from "../api/members.ts";
 
 /**
  * A member's name in an export. It always marks duplicate names, because an export has no ids and
@@ -10,5 +10,5 @@ import { toldApart } from "../api/members.ts";
 export function savedName(core: SpaceCore, member: MemberId | undefined): string {
   if (member === undefined) return "";
   const namesake = namesakesIn(core).get(member);
-  return toldApart({ name: core.nameOf(member), namesake, isVerified: false });
+  return disambiguatedName({ name: core.nameOf(member), namesake, isVerified: false });
 }

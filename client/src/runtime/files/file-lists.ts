@@ -3,7 +3,7 @@ import { type AttachedFile, fileKind, nameOfObject, objectsOf } from "@skein/sha
 import { type OrderKey, orderKey } from "@skein/shared/chat/order-key.ts";
 import { signedId } from "@skein/shared/crdt/op/amendment.ts";
 import { type ChannelFile, filesAfter } from "@skein/shared/device/file-rows.ts";
-import { type FileShelf, isWhole } from "@skein/shared/device/file-shelf.ts";
+import { type DeviceFileStore, isWhole } from "@skein/shared/device/file-shelf.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import type { BlobId, DocumentId } from "@skein/shared/id/id.ts";
@@ -19,7 +19,7 @@ export { type ListedFile, type FilePage, roomOf } from "../api/files.ts";
 
 const pageFiles = 60;
 /** The batch size when scanning all file rows. */
-const readAtOnce = 256;
+const scanBatchSize = 256;
 const deleteKind = 0x32;
 
 /** Whether an entry adds files to a channel or may remove some. */
@@ -74,12 +74,12 @@ async function listedFile(
  */
 export async function filesWhere(
   core: SpaceCore,
-  shelf: FileShelf,
+  shelf: DeviceFileStore,
   isHere: boolean,
 ): Promise<readonly ListedFile[]> {
   const kept = new Set<BlobId>();
   for (const file of await shelf.all()) if (isWhole(file)) kept.add(nameOfObject(file.object));
-  return filesThat(core, ({ object }) => kept.has(nameOfObject(object)) === isHere);
+  return filesMatching(core, ({ object }) => kept.has(nameOfObject(object)) === isHere);
 }
 
 /** Lists the files whose content or preview is one of these objects, largest first. */
@@ -88,14 +88,14 @@ export async function filesOf(
   objects: readonly BlobId[],
 ): Promise<readonly ListedFile[]> {
   if (objects.length === 0) return [];
-  return filesThat(core, (file) => hasAny(file, objects));
+  return filesMatching(core, (file) => hasAny(file, objects));
 }
 
 export async function largestFiles(
   core: SpaceCore,
   countMax: number,
 ): Promise<readonly ListedFile[]> {
-  const all = await filesThat(core, () => true);
+  const all = await filesMatching(core, () => true);
   const distinct = new Map(all.map((listed) => [nameOfObject(listed.file.object), listed]));
   return [...distinct.values()].slice(0, countMax);
 }
@@ -103,9 +103,9 @@ export async function largestFiles(
 export const hasAny = (file: AttachedFile, objects: readonly BlobId[]): boolean =>
   objectsOf(file).some((object) => objects.includes(nameOfObject(object)));
 
-async function filesThat(
+async function filesMatching(
   core: SpaceCore,
-  isMeant: (file: AttachedFile) => boolean,
+  matches: (file: AttachedFile) => boolean,
 ): Promise<readonly ListedFile[]> {
   const { kv } = core.device;
   const files: ListedFile[] = [];
@@ -113,15 +113,15 @@ async function filesThat(
   for (;;) {
     const from = after;
     const placed = await kv.read([stores.files], (tx) =>
-      filesAfter(tx, core.tag, from, readAtOnce),
+      filesAfter(tx, core.tag, from, scanBatchSize),
     );
-    const meant = placed.filter(({ file }) => isMeant(file));
+    const meant = placed.filter(({ file }) => matches(file));
     for (const each of meant) {
       const listed = await listedFile(core, each);
       if (listed !== undefined) files.push(listed);
     }
     const last = placed.at(-1);
-    if (last === undefined || placed.length < readAtOnce) break;
+    if (last === undefined || placed.length < scanBatchSize) break;
     after = [last.channel, orderKey(last)];
   }
   return files.sort((a, b) => b.file.object.size - a.file.object.size);

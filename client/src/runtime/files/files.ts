@@ -8,17 +8,17 @@ import {
   type Blob as SealedPiece,
   objectKeyBytes,
   type ObjectRef,
-  pieceBytes,
-  pieceOpener,
-  pieceSealer,
-  piecesOf,
+  objectChunkBytes,
+  chunkDecryptor,
+  chunkEncryptor,
+  objectChunkCount,
 } from "@skein/shared/crypto/sealed-object.ts";
 import { DraftFiles } from "@skein/shared/device/draft-files.ts";
-import { FileShelf, isWhole, partPieces } from "@skein/shared/device/file-shelf.ts";
-import type { Standstill, Transfer } from "@skein/shared/device/file-transfers.ts";
+import { DeviceFileStore, isWhole, chunksPerPart } from "@skein/shared/device/file-shelf.ts";
+import type { StallReason, Transfer } from "@skein/shared/device/file-transfers.ts";
 import type { OrderKey } from "@skein/shared/chat/order-key.ts";
 import type { BlobId, DocumentId } from "@skein/shared/id/id.ts";
-import { pieceIdOf } from "@skein/shared/log/blob.ts";
+import { fileChunkIdOf } from "@skein/shared/log/blob.ts";
 import { changesFiles, filesIn, filesOf, filesWhere, hasAny, largestFiles } from "./file-lists.ts";
 import type { LeaderLink } from "../core/leader-link.ts";
 import {
@@ -49,7 +49,7 @@ export type { FilePlace } from "../api/files.ts";
 export class SpaceFiles implements SpaceFilesApi {
   readonly #core: SpaceCore;
   readonly #link: LeaderLink;
-  readonly #shelf: FileShelf;
+  readonly #blobStore: DeviceFileStore;
   readonly #drafts: DraftFiles;
   readonly changes = new Cell(0);
   readonly onDraft = new Events<DocumentId>();
@@ -61,7 +61,7 @@ export class SpaceFiles implements SpaceFilesApi {
   constructor(core: SpaceCore, link: LeaderLink) {
     this.#core = core;
     this.#link = link;
-    this.#shelf = new FileShelf(core.device.kv, core.tag);
+    this.#blobStore = new DeviceFileStore(core.device.kv, core.tag);
     this.#drafts = new DraftFiles(core.device.kv, core.tag);
     // These subscriptions are never removed: a space lives as long as the tab.
     core.onFile.on((name) => {
@@ -100,28 +100,28 @@ export class SpaceFiles implements SpaceFilesApi {
     if (file.size === 0 && file instanceof Blob) await file.arrayBuffer();
     const { env, suite } = this.#core.device;
     const key = env.random.bytes(objectKeyBytes);
-    const seal = await pieceSealer(suite, key, file.size);
+    const seal = await chunkEncryptor(suite, key, file.size);
     const chunks: BlobId[] = [];
     const object: ObjectRef = { key, size: file.size, chunks };
     try {
       let pieces: SealedPiece[] = [];
-      for (let index = 0; index < piecesOf(file.size); index++) {
-        const begin = index * pieceBytes;
-        const plain = await file.slice(begin, begin + pieceBytes).arrayBuffer();
+      for (let index = 0; index < objectChunkCount(file.size); index++) {
+        const begin = index * objectChunkBytes;
+        const plain = await file.slice(begin, begin + objectChunkBytes).arrayBuffer();
         signal.throwIfAborted();
         const piece = await seal(index, new Uint8Array(plain));
         chunks.push(piece.id);
         pieces.push(piece);
-        if (pieces.length < partPieces) continue;
-        await this.#shelf.putPart(pieces, env.clock.now());
+        if (pieces.length < chunksPerPart) continue;
+        await this.#blobStore.putPart(pieces, env.clock.now());
         pieces = [];
         onBytes(begin + plain.byteLength);
       }
-      await this.#shelf.keepChosen(object, pieces, env.clock.now());
+      await this.#blobStore.keepChosen(object, pieces, env.clock.now());
       signal.throwIfAborted();
     } catch (error) {
-      await this.#shelf.dropParts(object);
-      await this.#shelf.drop(object, "chosen");
+      await this.#blobStore.dropParts(object);
+      await this.#blobStore.drop(object, "chosen");
       throw error;
     }
     return object;
@@ -130,30 +130,30 @@ export class SpaceFiles implements SpaceFilesApi {
   async draft(channel: DocumentId): Promise<readonly AttachedFile[]> {
     const files = await this.#drafts.of(channel);
     const kept = await Promise.all(
-      files.map(({ object }) => this.#shelf.kept(nameOfObject(object))),
+      files.map(({ object }) => this.#blobStore.kept(nameOfObject(object))),
     );
     return files.filter((_, at) => isWhole(kept[at]));
   }
 
   async intoDraft(channel: DocumentId, file: AttachedFile, place: number): Promise<void> {
     await this.#drafts.put(channel, file, place);
-    this.#tellDraft(channel);
+    this.#announceDraft(channel);
   }
 
   async discard(channel: DocumentId, file: AttachedFile): Promise<void> {
     await this.#drafts.drop(channel, [file]);
-    this.#tellDraft(channel);
-    for (const object of objectsOf(file)) await this.#shelf.drop(object, "chosen");
+    this.#announceDraft(channel);
+    for (const object of objectsOf(file)) await this.#blobStore.drop(object, "chosen");
   }
 
   async sent(channel: DocumentId, files: readonly AttachedFile[]): Promise<void> {
     await this.#drafts.drop(channel, files);
-    this.#tellDraft(channel);
+    this.#announceDraft(channel);
     // If the draft was reloaded in between, the sent files would be back in the composer.
     this.onDraft.emit(channel);
   }
 
-  #tellDraft(channel: DocumentId): void {
+  #announceDraft(channel: DocumentId): void {
     this.#core.device.tabs.post({ kind: "draft", space: this.#core.tag, channel });
   }
 
@@ -163,7 +163,7 @@ export class SpaceFiles implements SpaceFilesApi {
   ): Promise<readonly AttachedFile[]> {
     const { tag, device } = this.#core;
     const objects = files.flatMap(objectsOf);
-    const lost = await this.#shelf.say(objects, device.env.clock.now());
+    const lost = await this.#blobStore.say(objects, device.env.clock.now());
     if (lost.length > 0) {
       return files.filter((file) => objectsOf(file).some((object) => lost.includes(object)));
     }
@@ -181,7 +181,7 @@ export class SpaceFiles implements SpaceFilesApi {
   place(object: ObjectRef): Observable<FilePlace> {
     const name = nameOfObject(object);
     const isHere = this.#cellOf(name);
-    if (isHere.get() === undefined) this.#look(name, isHere);
+    if (isHere.get() === undefined) this.#loadPresence(name, isHere);
     return derived(
       [isHere, this.#transfers],
       (here, transfers): FilePlace => {
@@ -206,7 +206,7 @@ export class SpaceFiles implements SpaceFilesApi {
     );
   }
 
-  watchStanding(stands: Standstill, onNames: (names: readonly string[]) => void): () => void {
+  watchStanding(stands: StallReason, onNames: (names: readonly string[]) => void): () => void {
     const standing = derived(
       [this.#transfers, this.#core.outgoing],
       (transfers, outgoing) =>
@@ -272,7 +272,7 @@ export class SpaceFiles implements SpaceFilesApi {
         parts.push(new Blob([value.slice()]));
         continue;
       }
-      if (value === "lacking") await this.#forget(object);
+      if (value === "lacking") await this.#discardCorrupted(object);
       return value === "whole" ? new Blob(parts, { type }) : undefined;
     }
   }
@@ -280,9 +280,9 @@ export class SpaceFiles implements SpaceFilesApi {
   async *read(
     object: ObjectRef,
   ): AsyncGenerator<Uint8Array, "whole" | "lacking" | "something else"> {
-    const open = await pieceOpener(this.#core.device.suite, object);
+    const open = await chunkDecryptor(this.#core.device.suite, object);
     for (const [index, id] of object.chunks.entries()) {
-      const sealed = await this.#soundPiece(id);
+      const sealed = await this.#verifiedChunk(id);
       if (sealed === undefined) return "lacking";
       const piece = await open(index, sealed);
       // The chunk matches its hash but does not decrypt. Downloading it again would not help, and
@@ -293,24 +293,26 @@ export class SpaceFiles implements SpaceFilesApi {
     return "whole";
   }
 
-  async #soundPiece(id: BlobId): Promise<Uint8Array | undefined> {
-    const sealed = await this.#shelf.piece(id);
-    return sealed && (await pieceIdOf(this.#core.device.suite, sealed)) === id ? sealed : undefined;
+  async #verifiedChunk(id: BlobId): Promise<Uint8Array | undefined> {
+    const sealed = await this.#blobStore.piece(id);
+    return sealed && (await fileChunkIdOf(this.#core.device.suite, sealed)) === id
+      ? sealed
+      : undefined;
   }
 
   /**
    * Discards corrupted or missing chunks so that they are downloaded again, unless this device has
    * the only copy.
    */
-  async #forget(object: ObjectRef): Promise<void> {
+  async #discardCorrupted(object: ObjectRef): Promise<void> {
     const pieces = new Set(object.chunks);
     const outgoing = this.#core.outgoing.get();
-    const isOnlyHere = (await this.#shelf.outgoing()).some(
+    const isOnlyHere = (await this.#blobStore.outgoing()).some(
       (own) => outgoing.has(nameOfObject(own)) && own.chunks.some((id) => pieces.has(id)),
     );
     for (const id of isOnlyHere ? [] : pieces) {
-      if ((await this.#soundPiece(id)) !== undefined) continue;
-      await this.#shelf.spoilt(object, id, this.#core.device.env.clock.now());
+      if ((await this.#verifiedChunk(id)) !== undefined) continue;
+      await this.#blobStore.spoilt(object, id, this.#core.device.env.clock.now());
     }
     this.#cellOf(nameOfObject(object)).set(false);
   }
@@ -320,11 +322,11 @@ export class SpaceFiles implements SpaceFilesApi {
   }
 
   here(): Promise<readonly ListedFile[]> {
-    return filesWhere(this.#core, this.#shelf, true);
+    return filesWhere(this.#core, this.#blobStore, true);
   }
 
   missing(): Promise<readonly ListedFile[]> {
-    return filesWhere(this.#core, this.#shelf, false);
+    return filesWhere(this.#core, this.#blobStore, false);
   }
 
   largest(countMax: number): Promise<readonly ListedFile[]> {
@@ -351,7 +353,7 @@ export class SpaceFiles implements SpaceFilesApi {
 
   get #transfers(): Observable<ReadonlyMap<BlobId, Transfer>> {
     return derived([this.#link.status], ({ spaces }) => {
-      return spaces.get(this.#core.tag)?.transfers ?? nothing;
+      return spaces.get(this.#core.tag)?.transfers ?? noTransfers;
     });
   }
 
@@ -359,9 +361,9 @@ export class SpaceFiles implements SpaceFilesApi {
     return getOrInsert(this.#isHere, name, () => new Cell<boolean | undefined>(undefined));
   }
 
-  #look(name: BlobId, isHere: Cell<boolean | undefined>): void {
+  #loadPresence(name: BlobId, isHere: Cell<boolean | undefined>): void {
     const { troubles } = this.#core.device;
-    this.#shelf.kept(name).then(
+    this.#blobStore.kept(name).then(
       (kept) => {
         isHere.set(isWhole(kept));
         troubles.storage(`files ${this.#core.tag}`, undefined);
@@ -371,4 +373,4 @@ export class SpaceFiles implements SpaceFilesApi {
   }
 }
 
-const nothing: ReadonlyMap<BlobId, Transfer> = new Map();
+const noTransfers: ReadonlyMap<BlobId, Transfer> = new Map();

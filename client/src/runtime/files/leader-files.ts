@@ -17,7 +17,7 @@ import { AmendedMessage } from "@skein/shared/crdt/op/amendment.ts";
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
 import { type ChannelFile, filesAfter } from "@skein/shared/device/file-rows.ts";
 import { DraftFiles } from "@skein/shared/device/draft-files.ts";
-import { FileShelf, isWhole, type KeptFile } from "@skein/shared/device/file-shelf.ts";
+import { DeviceFileStore, isWhole, type StoredFile } from "@skein/shared/device/file-shelf.ts";
 import { FileTransfers } from "@skein/shared/device/file-transfers.ts";
 import { Records } from "@skein/shared/device/records.ts";
 import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
@@ -37,7 +37,7 @@ const renewEveryMs = dayMs;
 /** The delay after connecting. Syncing comes first, but many sessions are short. */
 const renewAfterMs = 10_000;
 /** How often to check whether a renewal is due while connected. */
-const lookEveryMs = 3_600_000;
+const checkEveryMs = 3_600_000;
 /**
  * The delay before uploading lost files again. Deletions that this device has missed usually arrive
  * by then.
@@ -47,17 +47,17 @@ const restoreAfterMs = 500;
 const checkedPieces = 4;
 /** Any write to the space cancels an attempt. */
 const reclaimAttemptsMax = 3;
-const readAtOnce = 64;
+const scanBatchSize = 64;
 /**
  * When abandoned files are deleted. `chosen`: attached but in no draft, because its tab died.
  * `coming`: partly downloaded, and nobody has or wants the rest.
  */
-const forgottenAfterMs = { chosen: dayMs, coming: 30 * dayMs } as const;
+const abandonedAfterMs = { chosen: dayMs, coming: 30 * dayMs } as const;
 /** The operation kind of a message deletion. */
 const deleteKind = 0x32;
 
 /** The key under which the time of the last complete renewal is stored. */
-const renewalOf = ({ tag }: SpaceCore): string => `files/${tag}`;
+const renewalKeyOf = ({ tag }: SpaceCore): string => `files/${tag}`;
 
 export interface LeaderFilesOptions {
   readonly core: SpaceCore;
@@ -75,7 +75,7 @@ export interface LeaderFilesOptions {
 }
 
 export class LeaderFiles implements Sleeper {
-  readonly shelf: FileShelf;
+  readonly shelf: DeviceFileStore;
   readonly transfers: FileTransfers;
   readonly #options: LeaderFilesOptions;
   readonly #renewals: Records<string, number>;
@@ -84,14 +84,14 @@ export class LeaderFiles implements Sleeper {
   #stopKeeping: () => void = () => {};
   #renewAtMs = Number.POSITIVE_INFINITY;
   /** The retry delay after a renewal that may have missed files. */
-  #renewAgainMs = renewAfterMs;
+  #renewRetryMs = renewAfterMs;
   #closed = false;
 
   constructor(options: LeaderFilesOptions) {
     const { core, sessions, onChanged } = options;
     const { device, tag } = core;
     this.#options = options;
-    this.shelf = new FileShelf(device.kv, tag);
+    this.shelf = new DeviceFileStore(device.kv, tag);
     this.#renewals = new Records(device.kv, "meta", { form: 1, upgrade: () => 0 });
     this.transfers = new FileTransfers({
       clock: device.env.clock,
@@ -101,41 +101,45 @@ export class LeaderFiles implements Sleeper {
       onDone: (object, way, source) => {
         // The file came from a peer. Its author now considers it sent and may never upload it to a
         // relay, so make a renewal due.
-        if (source?.withRelay === false) this.#try(this.#renewals.update(renewalOf(core), () => 0));
-        if (way === "in") this.#tell(object, way);
-        else this.#try(this.shelf.sent(object).then(() => this.#tell(object, way)));
+        if (source?.withRelay === false)
+          this.#inBackground(this.#renewals.update(renewalKeyOf(core), () => 0));
+        if (way === "in") this.#announceTransfer(object, way);
+        else
+          this.#inBackground(
+            this.shelf.sent(object).then(() => this.#announceTransfer(object, way)),
+          );
       },
       onShared: (object) => {
         const atMs = device.env.clock.now();
         const kept = this.shelf.keep({ object, as: "shared", atMs });
-        this.#try(kept.then(() => this.#tell(object, "out")));
+        this.#inBackground(kept.then(() => this.#announceTransfer(object, "out")));
       },
       onChanged,
       onBug: device.onBug,
     });
     const undo = [
-      core.onApplied.on((entries) => this.#try(this.#dropDeleted(entries))),
-      core.onHollow.on(({ objects }) => this.#try(this.#dropGone(objects))),
+      core.onApplied.on((entries) => this.#inBackground(this.#dropDeleted(entries))),
+      core.onHollow.on(({ objects }) => this.#inBackground(this.#dropGone(objects))),
     ];
     this.#undo = () => undo.forEach((each) => each());
-    this.#try(this.transfers.send());
-    this.#try(this.#forget());
+    this.#inBackground(this.transfers.send());
+    this.#inBackground(this.#deleteAbandoned());
     if (device.platform.keepsFiles === true) {
       this.#stopKeeping = core.onApplied.on((all) => this.#fetchAll(all.flatMap(objectsIn)));
-      this.#try(this.#fetchMissing());
+      this.#inBackground(this.#fetchMissing());
     }
   }
 
   /** Called when a relay or peer connects. */
   connected(): void {
     this.transfers.connected();
-    this.#renewAgainMs = renewAfterMs;
+    this.#renewRetryMs = renewAfterMs;
     this.#renewWithin(renewAfterMs);
     for (const session of this.#options.sessions()) {
       if (!session.withRelay || session.mode !== "write" || this.#checkedRelays.has(session))
         continue;
       this.#checkedRelays.add(session);
-      this.#try(this.#checkForLoss(session));
+      this.#inBackground(this.#checkForLoss(session));
     }
   }
 
@@ -154,7 +158,7 @@ export class LeaderFiles implements Sleeper {
       .map(({ object }) => ({ ...object, chunks: object.chunks.slice(-checkedPieces) }));
     const lacking = await lackingAt(relay, ends);
     if (lacking === undefined || lacking.size === 0 || this.#closed) return;
-    await this.#renewals.update(renewalOf(core), () => 0);
+    await this.#renewals.update(renewalKeyOf(core), () => 0);
     this.#renewWithin(restoreAfterMs);
     this.#options.onLoss?.();
     onChanged();
@@ -162,7 +166,7 @@ export class LeaderFiles implements Sleeper {
 
   async renewalDueMs(): Promise<number> {
     const { core } = this.#options;
-    const lastMs = (await this.#renewals.get(renewalOf(core))) ?? 0;
+    const lastMs = (await this.#renewals.get(renewalKeyOf(core))) ?? 0;
     return Math.min(lastMs, core.device.env.clock.now()) + renewEveryMs;
   }
 
@@ -178,8 +182,8 @@ export class LeaderFiles implements Sleeper {
     this.transfers.tick();
     const now = this.#options.core.device.env.clock.now();
     if (now < this.#renewAtMs) return;
-    this.#renewAtMs = now + lookEveryMs;
-    this.#try(this.#renew());
+    this.#renewAtMs = now + checkEveryMs;
+    this.#inBackground(this.#renew());
   }
 
   close(): void {
@@ -189,7 +193,7 @@ export class LeaderFiles implements Sleeper {
     this.transfers.close();
   }
 
-  #tell(object: ObjectRef, way: "in" | "out"): void {
+  #announceTransfer(object: ObjectRef, way: "in" | "out"): void {
     const { core } = this.#options;
     const file = nameOfObject(object);
     core.fileMoved(file, way);
@@ -221,7 +225,7 @@ export class LeaderFiles implements Sleeper {
     while (!this.#closed) {
       const from = after;
       const files = await device.kv.read([stores.files], (tx) =>
-        filesAfter(tx, tag, from, readAtOnce),
+        filesAfter(tx, tag, from, scanBatchSize),
       );
       const last = files.at(-1);
       if (last === undefined) return;
@@ -231,22 +235,22 @@ export class LeaderFiles implements Sleeper {
   }
 
   /** Deletes abandoned attachments and partial downloads. */
-  async #forget(): Promise<void> {
+  async #deleteAbandoned(): Promise<void> {
     const { device, tag } = this.#options.core;
     const now = device.env.clock.now();
     const drafted = await new DraftFiles(device.kv, tag).names();
-    const isForgotten = ({ object, as, atMs }: KeptFile): boolean => {
+    const isAbandoned = ({ object, as, atMs }: StoredFile): boolean => {
       if (as !== "chosen" && as !== "coming") return false;
       const name = nameOfObject(object);
       // The user may have just resumed the download.
       const isWanted = drafted.has(name) || this.transfers.facts.has(name);
-      return !isWanted && now - atMs > forgottenAfterMs[as];
+      return !isWanted && now - atMs > abandonedAfterMs[as];
     };
     const all = await this.shelf.all();
-    if (!all.some(isForgotten)) return;
-    const others = piecesBut(all, isForgotten);
+    if (!all.some(isAbandoned)) return;
+    const others = chunksExcept(all, isAbandoned);
     for (const kept of all)
-      if (isForgotten(kept)) await this.shelf.drop(kept.object, kept.as, others);
+      if (isAbandoned(kept)) await this.shelf.drop(kept.object, kept.as, others);
   }
 
   /** Deletes the files of messages that these entries delete, and cancels their transfers. */
@@ -267,22 +271,22 @@ export class LeaderFiles implements Sleeper {
 
   /** Deletes the objects that only deleted messages refer to. */
   async dropUnnamed(objects: readonly ObjectRef[]): Promise<void> {
-    if (objects.length > 0) await this.#drop(await this.#unnamed(objects));
+    if (objects.length > 0) await this.#drop(await this.#unreferenced(objects));
   }
 
   /**
    * Returns the objects that share no chunk with a remaining message. A member could refer to
    * someone else's file and then delete that message.
    */
-  async #unnamed(
+  async #unreferenced(
     objects: readonly ObjectRef[],
-    going: ReadonlySet<string> = new Set(),
+    erasing: ReadonlySet<string> = new Set(),
   ): Promise<readonly ObjectRef[]> {
     const pieces = new Set(objects.flatMap(({ chunks }) => chunks));
     const named = new Set<BlobId>();
     for await (const files of this.#allFiles()) {
       for (const placed of files) {
-        if (going.has(`${placed.id.replica}:${placed.id.seq}`)) continue;
+        if (erasing.has(`${placed.id.replica}:${placed.id.seq}`)) continue;
         const chunks = objectsOf(placed.file).flatMap((object) => object.chunks);
         const common = chunks.filter((id) => pieces.has(id));
         if (common.length === 0 || (await this.#isDeleted(placed.channel, placed))) continue;
@@ -301,8 +305,8 @@ export class LeaderFiles implements Sleeper {
   async dropOf(entries: readonly OpenedEntry[]): Promise<void> {
     const objects = entries.flatMap(({ plain }) => (plain ? objectsIn(plain) : []));
     if (objects.length === 0) return;
-    const going = new Set(entries.map(({ replica, seq }) => `${replica}:${seq}`));
-    await this.#drop(await this.#unnamed(objects, going));
+    const erasing = new Set(entries.map(({ replica, seq }) => `${replica}:${seq}`));
+    await this.#drop(await this.#unreferenced(objects, erasing));
   }
 
   /**
@@ -311,9 +315,9 @@ export class LeaderFiles implements Sleeper {
    */
   async dropPlaced(files: readonly PlacedFile[]): Promise<void> {
     if (files.length === 0) return;
-    const going = new Set(files.map(({ id }) => `${id.replica}:${id.seq}`));
+    const erasing = new Set(files.map(({ id }) => `${id.replica}:${id.seq}`));
     const objects = files.flatMap(({ file }) => objectsOf(file));
-    await this.#drop(await this.#unnamed(objects, going));
+    await this.#drop(await this.#unreferenced(objects, erasing));
   }
 
   /**
@@ -325,17 +329,17 @@ export class LeaderFiles implements Sleeper {
     for (const [at, object] of objects.entries()) {
       if (kept[at]?.as !== "chosen") continue;
       this.transfers.leave(object);
-      this.#tell(object, "out");
+      this.#announceTransfer(object, "out");
     }
     const left = objects.filter((_, at) => kept[at] !== undefined && kept[at].as !== "chosen");
-    if (left.length > 0) await this.#drop(await this.#unnamed(left));
+    if (left.length > 0) await this.#drop(await this.#unreferenced(left));
   }
 
   async #drop(objects: readonly ObjectRef[]): Promise<void> {
     for (const object of objects) {
       this.transfers.leave(object);
       await this.shelf.drop(object);
-      this.#tell(object, "out");
+      this.#announceTransfer(object, "out");
     }
     const { device, tag } = this.#options.core;
     if (objects.length > 0) await setHasRelayBlobs(device.kv, tag, true);
@@ -362,7 +366,7 @@ export class LeaderFiles implements Sleeper {
   async #renew(): Promise<void> {
     const { core, sessions, isAtRest, renewMore, onChanged } = this.#options;
     const { clock } = core.device.env;
-    const name = renewalOf(core);
+    const name = renewalKeyOf(core);
     // Use the absolute difference, because the clock may have been set back.
     if (Math.abs(clock.now() - ((await this.#renewals.get(name)) ?? 0)) < renewEveryMs) return;
     const relay = [...sessions()].find(({ withRelay, isClosed }) => withRelay && !isClosed);
@@ -383,8 +387,8 @@ export class LeaderFiles implements Sleeper {
       await this.#reclaim(relay);
       return;
     }
-    this.#renewWithin(this.#renewAgainMs);
-    this.#renewAgainMs *= 2;
+    this.#renewWithin(this.#renewRetryMs);
+    this.#renewRetryMs *= 2;
     // `wakeAtMs` has changed.
     onChanged();
   }
@@ -419,7 +423,7 @@ export class LeaderFiles implements Sleeper {
     if (lacking === undefined) return undefined;
     const freed = objects.filter(({ chunks }) => !chunks.some((id) => lacking.has(id)));
     const names = new Set(freed.map(nameOfObject));
-    const others = piecesBut(await this.shelf.all(), ({ object }) =>
+    const others = chunksExcept(await this.shelf.all(), ({ object }) =>
       names.has(nameOfObject(object)),
     );
     for (const object of freed) await this.shelf.drop(object, undefined, others);
@@ -451,7 +455,7 @@ export class LeaderFiles implements Sleeper {
   }
 
   /** Its message stops saying "Sent" until the relay has the file again. */
-  async #markUnsent({ object, atMs }: KeptFile): Promise<void> {
+  async #markUnsent({ object, atMs }: StoredFile): Promise<void> {
     const { core } = this.#options;
     if ((await this.shelf.say([object], atMs)).length > 0) return;
     const files = [nameOfObject(object)];
@@ -463,7 +467,7 @@ export class LeaderFiles implements Sleeper {
    * Runs work in the background and reports a storage failure. The next leader or the next check
    * repeats the work.
    */
-  #try(work: Promise<unknown>): void {
+  #inBackground(work: Promise<unknown>): void {
     const { device, tag } = this.#options.core;
     work.then(
       () => device.troubles.storage(`files ${tag}`, undefined),
@@ -478,8 +482,10 @@ export class LeaderFiles implements Sleeper {
  * The chunks of the files that are kept. A member may have built a file that is being deleted from
  * the same chunks.
  */
-const piecesBut = (all: readonly KeptFile[], goes: (file: KeptFile) => boolean): Set<BlobId> =>
-  new Set(all.flatMap((file) => (goes(file) ? [] : file.object.chunks)));
+const chunksExcept = (
+  all: readonly StoredFile[],
+  isExcluded: (file: StoredFile) => boolean,
+): Set<BlobId> => new Set(all.flatMap((file) => (isExcluded(file) ? [] : file.object.chunks)));
 
 const objectsIn = ({ operations }: Pick<ReadyEntry, "operations">): readonly ObjectRef[] =>
   operations.flatMap((operation) => {

@@ -12,7 +12,7 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { NoteFiles as NoteFilesApi } from "../api/files.ts";
 
-const readAtOnce = 256;
+const scanBatchSize = 256;
 
 export class NoteFiles implements NoteFilesApi {
   readonly #core: SpaceCore;
@@ -45,7 +45,7 @@ export class NoteFiles implements NoteFilesApi {
     while (!this.#known.has(name)) {
       const from = after;
       const others = await device.kv.read([stores.files], (tx) =>
-        filesAfter(tx, tag, from, readAtOnce),
+        filesAfter(tx, tag, from, scanBatchSize),
       );
       const last = others.at(-1);
       if (last === undefined) return undefined;

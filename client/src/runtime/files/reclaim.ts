@@ -5,7 +5,7 @@
 import { fileKind, fileOf, objectsOf } from "@skein/shared/chat/file.ts";
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
 import { openHeld } from "@skein/shared/device/opening.ts";
-import { namesOf, RegisterBoard } from "@skein/shared/device/register-board.ts";
+import { namesOf, RegisterValues } from "@skein/shared/device/register-board.ts";
 import type { BlobId } from "@skein/shared/id/id.ts";
 import { ownFirst } from "@skein/shared/log/branch.ts";
 import type { LogHead } from "@skein/shared/log/store.ts";
@@ -53,7 +53,7 @@ export async function reclaim(
   if (graceMs === undefined || (await store.applied(tag)).version !== version) return false;
 
   const names = (await namesOf(keyring, topics)).map(([name]) => name);
-  const board = new RegisterBoard(keyring);
+  const board = new RegisterValues(keyring);
   await board.know(topics);
   for (const register of registers) {
     if (names.includes(register.name) && !(await board.take(register))) return false;

@@ -2,11 +2,11 @@
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { dominates, type VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
-import { decodePastIndex } from "@skein/shared/device/handed-past.ts";
-import type { RegisterBoard } from "@skein/shared/device/register-board.ts";
+import { decodeHistoryIndex } from "@skein/shared/device/handed-past.ts";
+import type { RegisterValues } from "@skein/shared/device/register-board.ts";
 import { blobsOf, vectorOf } from "@skein/shared/device/snapshot/manifest.ts";
 import { type MemberOf, offersOf } from "@skein/shared/device/snapshot/notice.ts";
-import { SnapshotShelf } from "@skein/shared/device/snapshot/shelf.ts";
+import { SnapshotStore } from "@skein/shared/device/snapshot/shelf.ts";
 import { SnapshotSource } from "@skein/shared/device/snapshot/source.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import { isRevokedLog } from "@skein/shared/space/membership-revocation.ts";
@@ -16,12 +16,12 @@ import type { RelayStorage } from "./relay-storage.ts";
 /** Returns false if something that the relay has could not be read or renewed. */
 export async function renewPublished(
   core: SpaceCore,
-  board: RegisterBoard,
+  board: RegisterValues,
   session: Session,
   relay: RelayStorage,
 ): Promise<boolean> {
   const { tag: space, device } = core;
-  const shelf = new SnapshotShelf(device.kv, space);
+  const shelf = new SnapshotStore(device.kv, space);
   const source = new SnapshotSource({
     suite: device.suite,
     space,
@@ -40,7 +40,7 @@ export async function renewPublished(
 }
 
 interface Renewal {
-  readonly board: RegisterBoard;
+  readonly board: RegisterValues;
   readonly source: SnapshotSource;
   readonly relay: RelayStorage;
   /** Undefined for read-only and removed members, who must not be able to prevent reclaiming. */
@@ -81,7 +81,7 @@ async function renewHistories({ board, source, relay, writerOf }: Renewal): Prom
     const plain = await source.object(index, false);
     if (plain === undefined && !(await isGone(relay, index))) return false;
     if (plain === undefined || plain === "void") continue;
-    const packs = decodePastIndex(plain);
+    const packs = decodeHistoryIndex(plain);
     if (isMalformed(packs) && writerOf(author) === undefined) continue;
     if (isMalformed(packs)) return false;
     const chunks = [...index.chunks, ...packs.flatMap(({ object }) => object.chunks)];

@@ -3,16 +3,16 @@
  * that does it (history/past-post.ts) is loaded on demand.
  */
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
-import type { RegisterDesk } from "@skein/shared/device/register-desk.ts";
+import type { OwnRegisterStore } from "@skein/shared/device/register-desk.ts";
 import type { MemberOf } from "@skein/shared/device/snapshot/notice.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
-import type { PastPost } from "./past-post.ts";
+import type { HistoryExchange } from "./past-post.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
-export interface LeaderPastsOptions {
+export interface LeaderHistoriesOptions {
   readonly core: SpaceCore;
-  readonly desk: RegisterDesk;
+  readonly desk: OwnRegisterStore;
   readonly sessions: () => Iterable<Session>;
   readonly object: (ref: ObjectRef) => Promise<Uint8Array | "void" | undefined>;
   readonly memberOf: MemberOf;
@@ -24,8 +24,8 @@ export interface LeaderPastsOptions {
   readonly onDue: () => void;
 }
 
-export class LeaderPasts {
-  readonly #options: LeaderPastsOptions;
+export class LeaderHistories {
+  readonly #options: LeaderHistoriesOptions;
   readonly #undo: () => void;
   /**
    * The version of each other device's register that was last checked since this tab became the
@@ -33,10 +33,10 @@ export class LeaderPasts {
    */
   readonly #seen = new Map<ReplicaId, number>();
   /** Resolves with undefined if the module could not be loaded. The next job tries again. */
-  #post: Promise<PastPost | undefined> | undefined;
+  #exchange: Promise<HistoryExchange | undefined> | undefined;
   #isClosed = false;
 
-  constructor(options: LeaderPastsOptions) {
+  constructor(options: LeaderHistoriesOptions) {
     this.#options = options;
     this.#undo = options.core.registersVersion.subscribe(() => this.look());
   }
@@ -44,14 +44,14 @@ export class LeaderPasts {
   close(): void {
     this.#isClosed = true;
     this.#undo();
-    void this.#post?.then((post) => post?.close());
+    void this.#exchange?.then((exchange) => exchange?.close());
   }
 
   /** Called after this device published a snapshot or renewed its leases. */
   kept(job: "published" | "renewed"): void {
     const { desk } = this.#options;
     const isNew = desk.handedOn.index === undefined && desk.notice.published !== undefined;
-    this.#do((post) => (job === "published" || isNew ? post.handOn() : post.renew()));
+    this.#run((exchange) => (job === "published" || isNew ? exchange.handOn() : exchange.renew()));
     // Histories that were unavailable may be available now.
     this.#seen.clear();
     this.look();
@@ -59,7 +59,7 @@ export class LeaderPasts {
 
   /** Called after another device's snapshot was installed. */
   arrived(): void {
-    this.#do((post) => post.forgetLooks());
+    this.#run((exchange) => exchange.forgetLooks());
     this.#seen.clear();
   }
 
@@ -67,24 +67,24 @@ export class LeaderPasts {
   look(): void {
     const { core, isSettled } = this.#options;
     if (this.#isClosed || !isSettled()) return;
-    const news = [...core.board.pasts].filter(
+    const updated = [...core.board.pasts].filter(
       ([replica, { number }]) =>
         replica !== core.replica && number > (this.#seen.get(replica) ?? 0),
     );
-    if (news.length === 0) return;
-    for (const [replica, { number }] of news) this.#seen.set(replica, number);
-    this.#do((post) => post.take());
+    if (updated.length === 0) return;
+    for (const [replica, { number }] of updated) this.#seen.set(replica, number);
+    this.#run((exchange) => exchange.take());
   }
 
-  #do(job: (post: PastPost) => Promise<void>): void {
+  #run(job: (exchange: HistoryExchange) => Promise<void>): void {
     const { device, tag } = this.#options.core;
     if (this.#isClosed) return;
-    this.#post ??= this.#load().catch(() => {
-      this.#post = undefined;
+    this.#exchange ??= this.#load().catch(() => {
+      this.#exchange = undefined;
       this.#seen.clear();
       return undefined;
     });
-    const doing = this.#post.then((post) => post && job(post));
+    const doing = this.#exchange.then((exchange) => exchange && job(exchange));
     doing.then(
       () => device.troubles.storage(`pasts ${tag}`, undefined),
       (error: unknown) => {
@@ -93,9 +93,9 @@ export class LeaderPasts {
     );
   }
 
-  async #load(): Promise<PastPost> {
+  async #load(): Promise<HistoryExchange> {
     const { core, desk, sessions, object, memberOf, onDue } = this.#options;
-    const { PastPost: Post } = await import("./past-post.ts");
+    const { HistoryExchange: Post } = await import("./past-post.ts");
     return new Post({
       ...{ core, desk, sessions, object, memberOf },
       untilIdle: () => this.#untilIdle(),
@@ -116,3 +116,6 @@ export class LeaderPasts {
     }
   }
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { LeaderHistories as LeaderPasts, type LeaderHistoriesOptions as LeaderPastsOptions };

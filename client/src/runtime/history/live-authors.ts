@@ -4,13 +4,13 @@
  */
 import type * as Y from "yjs";
 import { peerSeed, yjsClientId } from "@skein/shared/crdt/engine/peer.ts";
-import type { MovedLetters } from "@skein/shared/device/version-rows.ts";
+import type { MovedTextRange } from "@skein/shared/device/version-rows.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import type { OpenNote } from "../api/notes.ts";
 import { Events } from "../../platform/observable.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { Authorship, type Written } from "../../model/history/authorship.ts";
-import { movedLetters, writersOf } from "../notes/past.ts";
+import { readMovedText, writersOf } from "../notes/past.ts";
 import type { WrittenBy, LiveAuthors as LiveAuthorsApi, Author } from "../api/history.ts";
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 
@@ -26,26 +26,28 @@ export class LiveAuthors implements LiveAuthorsApi {
   readonly #note: DocumentId;
   readonly #fragment: Y.XmlFragment;
   #authorship: Authorship;
-  readonly #stopLearning: () => void;
+  readonly #unsubscribe: () => void;
   /** Maps Yjs client ids to replicas. The value is undefined if the writer is unknown. */
   readonly #writers = new Map<number, ReplicaId | undefined>();
-  #isLooking = false;
+  #isResolving = false;
   #isClosed = false;
 
   static async open(core: SpaceCore, note: OpenNote): Promise<LiveAuthors> {
-    const moved = await movedLetters(core, note.id);
+    const moved = await readMovedText(core, note.id);
     const authors = new LiveAuthors(core, note, moved);
-    await authors.#look(authors.#strangersAmong(authors.#authorship.of(authors.#fragment)));
+    await authors.#resolveWriters(
+      authors.#unknownClientsIn(authors.#authorship.of(authors.#fragment)),
+    );
     return authors;
   }
 
-  private constructor(core: SpaceCore, note: OpenNote, moved: readonly MovedLetters[]) {
+  private constructor(core: SpaceCore, note: OpenNote, moved: readonly MovedTextRange[]) {
     this.#core = core;
     this.#note = note.id;
     this.#fragment = note.doc.getXmlFragment(note.fragment);
     this.#authorship = new Authorship(note.doc, moved);
-    this.#stopLearning = core.onPast.on((known) => {
-      if (known === note.id) this.#learn(note);
+    this.#unsubscribe = core.onPast.on((known) => {
+      if (known === note.id) this.#reloadAuthorship(note);
     });
     // Attribute this tab's edits to its user even before they are in a log.
     for (let counter = 0; counter < ownPeersMax; counter++) {
@@ -64,13 +66,13 @@ export class LiveAuthors implements LiveAuthorsApi {
       if (last !== undefined && last[1] === author) last[0] += count;
       else written.push([count, author]);
     }
-    this.#meet(this.#strangersAmong(letters));
+    this.#resolveInBackground(this.#unknownClientsIn(letters));
     return written;
   }
 
   close(): void {
     this.#isClosed = true;
-    this.#stopLearning();
+    this.#unsubscribe();
     this.#authorship.close();
   }
 
@@ -78,9 +80,9 @@ export class LiveAuthors implements LiveAuthorsApi {
    * Reloads authorship after other devices have shared who wrote text that was moved before this
    * device had the note.
    */
-  #learn(note: OpenNote): void {
+  #reloadAuthorship(note: OpenNote): void {
     const { troubles } = this.#core.device;
-    movedLetters(this.#core, note.id).then(
+    readMovedText(this.#core, note.id).then(
       (moved) => {
         if (this.#isClosed) return;
         this.#authorship.close();
@@ -99,27 +101,27 @@ export class LiveAuthors implements LiveAuthorsApi {
     return getOrInsert(authors, id, () => ({ id, name: this.#core.nameOf(id) }));
   }
 
-  #strangersAmong(letters: readonly Written[]): readonly number[] {
+  #unknownClientsIn(letters: readonly Written[]): readonly number[] {
     const clients = new Set(letters.map(([, client]) => client));
     return [...clients].filter((client) => !this.#writers.has(client));
   }
 
   /** Looks up client ids that have newly appeared in the document. */
-  #meet(strangers: readonly number[]): void {
-    if (this.#isLooking || strangers.length === 0) return;
-    this.#isLooking = true;
+  #resolveInBackground(unknownClients: readonly number[]): void {
+    if (this.#isResolving || unknownClients.length === 0) return;
+    this.#isResolving = true;
     const { troubles } = this.#core.device;
-    this.#look(strangers)
+    this.#resolveWriters(unknownClients)
       .then(
         () => this.onKnown.emit(),
         (error: unknown) => troubles.storage("authors", error),
       )
       .finally(() => {
-        this.#isLooking = false;
+        this.#isResolving = false;
       });
   }
 
-  async #look(clients: readonly number[]): Promise<void> {
+  async #resolveWriters(clients: readonly number[]): Promise<void> {
     if (clients.length === 0) return;
     const writers = await writersOf(this.#core, this.#note, clients, []);
     // A writer that is unknown now stays unknown, because a session is always announced before its

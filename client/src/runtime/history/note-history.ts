@@ -24,7 +24,7 @@ import type { OpenNotes } from "../notes/open-notes.ts";
 import { Cell, Soon } from "../../platform/observable.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { shownMs } from "../core/shown-ms.ts";
-import { type PastText, type PastVersion, readPast, sinceEver } from "../notes/past.ts";
+import { type PastText, type PastVersion, readNoteHistory, unknownStartMs } from "../notes/past.ts";
 import type {
   Author,
   NoteVersion,
@@ -49,13 +49,13 @@ export const restoringOrigin: unknown = ySyncPluginKey;
 
 const readAfterMs = 500;
 /** This device's own entries are applied almost immediately as long as there is a leader tab. */
-const ownWithinMs = 1_500;
+const appliedMsMax = 1_500;
 
 export class NoteHistory implements NoteHistoryApi {
   readonly versions = new Cell<readonly NoteVersion[]>([]);
   readonly named = new Cell<readonly NoteVersion[]>([]);
   readonly #options: NoteHistoryOptions;
-  readonly #undo: (() => void)[];
+  readonly #unsubscribers: (() => void)[];
   readonly #read = Soon.serial(readAfterMs, () => this.#readAgain());
   #past: readonly PastVersion[] = [];
   #named: ReadonlyMap<string, FoundVersion<KeptOperation>> = new Map();
@@ -72,7 +72,7 @@ export class NoteHistory implements NoteHistoryApi {
     this.#options = options;
     const { core, note } = options;
     const ask = () => this.#read.ask();
-    this.#undo = [
+    this.#unsubscribers = [
       core.onApplied.on((entries) => {
         if (entries.some(({ document }) => document === note)) ask();
       }),
@@ -113,14 +113,14 @@ export class NoteHistory implements NoteHistoryApi {
   async name(key: string, name: string): Promise<boolean> {
     const named = this.#named.get(key);
     if (named !== undefined) {
-      await this.#say([encodeVersionName(named.series, shortened(name))]);
+      await this.#append([encodeVersionName(named.series, shortened(name))]);
       return true;
     }
     const { random, clock } = this.#options.core.device.env;
     const versions = this.versions.get();
     // For the newest version, use the live document, which includes what was just typed.
     const isNow = versions[0]?.key === key;
-    const content = isNow ? await this.#now() : (await this.read(key))?.content;
+    const content = isNow ? await this.#currentContent() : (await this.read(key))?.content;
     if (content === undefined) throw new Error("the version cannot be read");
     const toMs = versions.find((each) => each.key === key)?.toMs;
     const pieces = encodeNamedVersion(
@@ -132,34 +132,34 @@ export class NoteHistory implements NoteHistoryApi {
       random.bytes(8),
     );
     if (pieces === undefined) return false;
-    await this.#say(pieces);
+    await this.#append(pieces);
     return true;
   }
 
   async unname(key: string): Promise<() => Promise<void>> {
     const named = this.#named.get(key);
     if (named === undefined) return async () => {};
-    await this.#say([encodeVersionName(named.series, "")]);
-    return () => this.#say([encodeVersionName(named.series, named.name)]);
+    await this.#append([encodeVersionName(named.series, "")]);
+    return () => this.#append([encodeVersionName(named.series, named.name)]);
   }
 
   close(): void {
     this.#isClosed = true;
-    for (const undo of this.#undo) undo();
+    for (const undo of this.#unsubscribers) undo();
   }
 
   /** Appends each operation in its own entry. Resolves once the lists show the result. */
-  async #say(operations: readonly RawOperation[]): Promise<void> {
+  async #append(operations: readonly RawOperation[]): Promise<void> {
     const { core, note } = this.#options;
     let seq = 0;
     for (const operation of operations) {
       seq = (await core.append(note, () => [operation])).head.to;
     }
-    await core.untilApplied(seq, ownWithinMs);
+    await core.untilApplied(seq, appliedMsMax);
     await this.#readNow();
   }
 
-  async #now(): Promise<Content> {
+  async #currentContent(): Promise<Content> {
     const { notes, note } = this.#options;
     const open = await notes.carry(note);
     const live = new LiveContent(open.doc.getXmlFragment(open.fragment));
@@ -190,7 +190,7 @@ export class NoteHistory implements NoteHistoryApi {
   async #readNow(): Promise<void> {
     const { core, note, seen } = this.#options;
     const [{ versions }, operations] = await Promise.all([
-      readPast(core, note, seen),
+      readNoteHistory(core, note, seen),
       core.device.models.operations(core.tag, note),
     ]);
     this.#past = versions;
@@ -202,7 +202,7 @@ export class NoteHistory implements NoteHistoryApi {
             ...{ key, isNew, name: undefined },
             toldBy: from && (core.memberOf(from) === core.me ? "own" : this.#author(from)),
             people: [...people.values()].map((replica) => this.#author(replica)),
-            fromMs: fromMs === sinceEver ? undefined : shownMs(fromMs),
+            fromMs: fromMs === unknownStartMs ? undefined : shownMs(fromMs),
             toMs: shownMs(toMs),
           };
         })
@@ -229,7 +229,8 @@ export class NoteHistory implements NoteHistoryApi {
 }
 
 function shortened(name: string): string {
-  const letters = Array.from(name.toWellFormed().trim());
-  while (new TextEncoder().encode(letters.join("")).length > versionNameBytesMax) letters.pop();
-  return letters.join("") || "Untitled";
+  const characters = Array.from(name.toWellFormed().trim());
+  while (new TextEncoder().encode(characters.join("")).length > versionNameBytesMax)
+    characters.pop();
+  return characters.join("") || "Untitled";
 }

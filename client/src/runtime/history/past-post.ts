@@ -9,35 +9,35 @@ import {
   type Blob,
   type ObjectRef,
   objectKeyBytes,
-  pieceBytes,
+  objectChunkBytes,
   sealObject,
 } from "@skein/shared/crypto/sealed-object.ts";
 import {
-  decodePastIndex,
-  decodePasts,
-  encodePastIndex,
-  encodePasts,
-  type HandedPast,
-  lettersOf,
+  decodeHistoryIndex,
+  decodeHistories,
+  encodeHistoryIndex,
+  encodeHistories,
+  type SharedNoteHistory,
+  historySizeOf,
   type PackedNote,
-  pastBytesMax,
-  pastLettersMax,
-  type PastPack,
+  historyBytesMax,
+  historyCharactersMax,
+  type HistoryPack,
 } from "@skein/shared/device/handed-past.ts";
-import type { HeldPast } from "@skein/shared/device/register-board.ts";
-import type { RegisterDesk } from "@skein/shared/device/register-desk.ts";
-import type { HandedOn } from "@skein/shared/device/register-values.ts";
+import type { HeldNoteHistory } from "@skein/shared/device/register-board.ts";
+import type { OwnRegisterStore } from "@skein/shared/device/register-desk.ts";
+import type { SharedHistoryRef } from "@skein/shared/device/register-values.ts";
 import { Records } from "@skein/shared/device/records.ts";
 import type { DocumentId, MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import { ownFirst } from "@skein/shared/log/branch.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import { lackingAt } from "../files/leader-files.ts";
 import type { SpaceCore } from "../core/space-core.ts";
-import { lacksPast, pastToHandOn, takePast } from "./handed-versions.ts";
+import { lacksHistory, historyToShare, mergeSharedHistory } from "./handed-versions.ts";
 
-export interface PastPostOptions {
+export interface HistoryExchangeOptions {
   readonly core: SpaceCore;
-  readonly desk: RegisterDesk;
+  readonly desk: OwnRegisterStore;
   readonly sessions: () => Iterable<Session>;
   /** Downloads and decrypts an object. Resolves with undefined while it is unavailable. */
   readonly object: (ref: ObjectRef) => Promise<Uint8Array | "void" | undefined>;
@@ -51,7 +51,7 @@ export interface PastPostOptions {
 }
 
 /** Short histories are packed together, up to the size of one chunk. */
-const packBytes = pieceBytes - 1_024;
+const packBytes = objectChunkBytes - 1_024;
 
 /**
  * A published history that is younger than this is not published again, because relays store each
@@ -60,7 +60,7 @@ const packBytes = pieceBytes - 1_024;
 const freshMs = 24 * 3_600_000;
 
 /** The progress in reading one publisher's histories. */
-interface Look {
+interface ReadProgress {
   /** The version of the publisher's register. */
   readonly number: number;
   /** The objects that need not be fetched again, identified by their first chunks. */
@@ -80,20 +80,21 @@ interface Sealed {
   readonly blobs: readonly Blob[];
 }
 
-export class PastPost {
-  readonly #options: PastPostOptions;
-  readonly #looked: Records<string, ReadonlyMap<ReplicaId, Look>>;
+export class HistoryExchange {
+  readonly #options: HistoryExchangeOptions;
+  readonly #progress: Records<string, ReadonlyMap<ReplicaId, ReadProgress>>;
   /** Notes that had no history to publish, each with the update number at which it was checked. */
-  readonly #untold = new Map<DocumentId, number>();
-  #turn: Promise<void> = Promise.resolve();
+  readonly #withoutHistory = new Map<DocumentId, number>();
+  #queue: Promise<void> = Promise.resolve();
   #isClosed = false;
 
-  constructor(options: PastPostOptions) {
+  constructor(options: HistoryExchangeOptions) {
     this.#options = options;
     const { kv } = options.core.device;
-    this.#looked = new Records(kv, "meta", {
+    this.#progress = new Records(kv, "meta", {
       form: 3,
-      upgrade: (looks, form) => (form === 2 ? (looks as ReadonlyMap<ReplicaId, Look>) : new Map()),
+      upgrade: (looks, form) =>
+        form === 2 ? (looks as ReadonlyMap<ReplicaId, ReadProgress>) : new Map(),
     });
   }
 
@@ -106,13 +107,13 @@ export class PastPost {
    * within a day.
    */
   handOn(): Promise<void> {
-    return this.#next(async () => {
+    return this.#enqueue(async () => {
       const { core, desk } = this.#options;
       const all = [desk.handedOn, ...this.#offered().map(([, offered]) => offered)];
       const now = core.device.env.clock.now();
-      const isFresh = ({ index, atMs = 0 }: HandedOn) =>
+      const isFresh = ({ index, atMs = 0 }: SharedHistoryRef) =>
         index !== undefined && Math.abs(now - atMs) < freshMs;
-      if (!all.some(isFresh)) await this.#handOn();
+      if (!all.some(isFresh)) await this.#publish();
     });
   }
 
@@ -121,7 +122,7 @@ export class PastPost {
    * published last does this.
    */
   renew(): Promise<void> {
-    return this.#next(async () => {
+    return this.#enqueue(async () => {
       const { desk, onHandedOn } = this.#options;
       const { index, atMs = 0 } = desk.handedOn;
       const relay = this.#relay();
@@ -132,19 +133,19 @@ export class PastPost {
       }
       const packs = await this.#packsAt(index);
       if (packs.some(({ notes }) => notes.some(({ note }) => this.#isErased(note)))) {
-        await this.#handOn();
+        await this.#publish();
         // Nothing was left to publish, or the relay had no room.
         if (desk.handedOn.index === index) desk.setHandedOn({ index: undefined });
         return onHandedOn();
       }
       const lacking = await lackingAt(relay, [index, ...packs.map(({ object }) => object)]);
-      if (packs.length === 0 || (lacking !== undefined && lacking.size > 0)) await this.#handOn();
+      if (packs.length === 0 || (lacking !== undefined && lacking.size > 0)) await this.#publish();
     });
   }
 
   /** Fetches other devices' histories for the notes whose history this device lacks. */
   take(): Promise<void> {
-    return this.#next(() => this.#take());
+    return this.#enqueue(() => this.#take());
   }
 
   /**
@@ -152,8 +153,8 @@ export class PastPost {
    * can fill.
    */
   forgetLooks(): Promise<void> {
-    return this.#next(async () => {
-      await this.#looked.update(this.#looksName, () => undefined);
+    return this.#enqueue(async () => {
+      await this.#progress.update(this.#progressKey, () => undefined);
     });
   }
 
@@ -161,14 +162,14 @@ export class PastPost {
     return this.#options.core.rules.deletions.erased.get().has(note);
   }
 
-  get #looksName(): string {
+  get #progressKey(): string {
     return `pasts/${this.#options.core.tag}`;
   }
 
   /** Runs jobs one at a time. A failure does not affect the next job. */
-  #next(job: () => Promise<void>): Promise<void> {
-    const done = this.#turn.then(() => (this.#isClosed ? undefined : job()));
-    this.#turn = done.catch(() => {});
+  #enqueue(job: () => Promise<void>): Promise<void> {
+    const done = this.#queue.then(() => (this.#isClosed ? undefined : job()));
+    this.#queue = done.catch(() => {});
     return done;
   }
 
@@ -178,15 +179,15 @@ export class PastPost {
     );
   }
 
-  async #packsAt(index: ObjectRef | undefined): Promise<readonly PastPack[]> {
+  async #packsAt(index: ObjectRef | undefined): Promise<readonly HistoryPack[]> {
     const plain = index && (await this.#options.object(index));
-    const packs = plain instanceof Uint8Array ? decodePastIndex(plain) : [];
+    const packs = plain instanceof Uint8Array ? decodeHistoryIndex(plain) : [];
     return isMalformed(packs) ? [] : packs;
   }
 
   // Publishing
 
-  async #handOn(): Promise<void> {
+  async #publish(): Promise<void> {
     const { core, desk, onHandedOn } = this.#options;
     const relay = this.#relay();
     if (relay === undefined || !core.mayWrite) return;
@@ -198,47 +199,50 @@ export class PastPost {
         .toSorted((a, b) => (b.changedMs ?? 0) - (a.changedMs ?? 0))
         .map(({ document, upTo }) => [document, upTo] as const),
     );
-    const packs = await this.#stillTrue(relay, marks);
-    const told = new Set(packs.flatMap(({ notes }) => notes.map(({ note }) => note)));
-    let pasts: HandedPast[] = [];
-    let [bytes, letters] = [0, 0];
+    const packs = await this.#reusablePacks(relay, marks);
+    const published = new Set(packs.flatMap(({ notes }) => notes.map(({ note }) => note)));
+    let pasts: SharedNoteHistory[] = [];
+    let [bytes, characters] = [0, 0];
     const pack = async (): Promise<boolean> => {
       if (pasts.length === 0) return true;
       const inOrder = pasts.toSorted((a, b) => (a.note < b.note ? -1 : 1));
-      const sealed = await this.#seal(encodePasts(inOrder));
-      if (!(await bring(relay, sealed.blobs))) return false;
+      const sealed = await this.#seal(encodeHistories(inOrder));
+      if (!(await upload(relay, sealed.blobs))) return false;
       const notes = inOrder.map(({ note }): PackedNote => ({ note, mark: marks.get(note) ?? 0 }));
       packs.push({ object: sealed.ref, notes });
-      [pasts, bytes, letters] = [[], 0, 0];
+      [pasts, bytes, characters] = [[], 0, 0];
       return true;
     };
     for (const [note, mark] of marks) {
-      if (told.has(note) || this.#untold.get(note) === mark) continue;
+      if (published.has(note) || this.#withoutHistory.get(note) === mark) continue;
       await this.#options.untilIdle();
       if (this.#isClosed) return;
-      const past = await pastToHandOn(core, note);
-      const length = past === undefined ? 0 : encodePasts([past]).length;
-      const count = past === undefined ? 0 : lettersOf(past);
-      if (past === undefined || length > pastBytesMax || count > pastLettersMax) {
-        this.#untold.set(note, mark);
+      const past = await historyToShare(core, note);
+      const length = past === undefined ? 0 : encodeHistories([past]).length;
+      const count = past === undefined ? 0 : historySizeOf(past);
+      if (past === undefined || length > historyBytesMax || count > historyCharactersMax) {
+        this.#withoutHistory.set(note, mark);
         continue;
       }
-      const isFull = bytes + length > packBytes || letters + count > pastLettersMax;
+      const isFull = bytes + length > packBytes || characters + count > historyCharactersMax;
       if (isFull && !(await pack())) break;
       pasts.push(past);
       bytes += length;
-      letters += count;
+      characters += count;
     }
     await pack();
     if (packs.length === 0 || this.#isClosed) return;
-    const index = await this.#seal(encodePastIndex(packs));
-    if (!(await bring(relay, index.blobs))) return;
+    const index = await this.#seal(encodeHistoryIndex(packs));
+    if (!(await upload(relay, index.blobs))) return;
     desk.setHandedOn({ index: index.ref, atMs: core.device.env.clock.now() });
     onHandedOn();
   }
 
   /** The previously published packs whose notes have not changed and that the relay still has. */
-  async #stillTrue(relay: Session, marks: ReadonlyMap<DocumentId, number>): Promise<PastPack[]> {
+  async #reusablePacks(
+    relay: Session,
+    marks: ReadonlyMap<DocumentId, number>,
+  ): Promise<HistoryPack[]> {
     const before = await this.#packsAt(this.#options.desk.handedOn.index);
     const same = before.filter(({ notes }) =>
       notes.every(({ note, mark }) => marks.get(note) === mark),
@@ -258,34 +262,34 @@ export class PastPost {
 
   async #take(): Promise<void> {
     const { core } = this.#options;
-    const looked = new Map(await this.#looked.get(this.#looksName));
-    const news = this.#offered().filter(([replica, { number }]) => {
-      return (looked.get(replica)?.number ?? 0) < number;
+    const progressByReplica = new Map(await this.#progress.get(this.#progressKey));
+    const updated = this.#offered().filter(([replica, { number }]) => {
+      return (progressByReplica.get(replica)?.number ?? 0) < number;
     });
-    if (news.length === 0) return;
+    if (updated.length === 0) return;
     const heads = await core.device.store.heads(core.tag);
     // A device that has every log from its first entry already has the whole history.
     const hasAll = heads.every(({ from, branch }) => from <= ownFirst(branch));
-    for (const [replica, { number, index }] of news) {
+    for (const [replica, { number, index }] of updated) {
       if (this.#isClosed) return;
-      const before = looked.get(replica) ?? { number: 0, packs: [] };
-      const saw = async (look: Look) => {
-        looked.set(replica, look);
-        await this.#looked.update(this.#looksName, () => looked);
+      const before = progressByReplica.get(replica) ?? { number: 0, packs: [] };
+      const saveProgress = async (progress: ReadProgress) => {
+        progressByReplica.set(replica, progress);
+        await this.#progress.update(this.#progressKey, () => progressByReplica);
       };
       if (hasAll || index === undefined || (before.tries ?? 0) >= triesMax) {
-        await saw({ number, packs: before.packs });
+        await saveProgress({ number, packs: before.packs });
         continue;
       }
-      const all = await this.#takeFrom(replica, index, before, saw);
-      if (all !== undefined) await saw({ number, packs: all });
+      const all = await this.#takeFrom(replica, index, before, saveProgress);
+      if (all !== undefined) await saveProgress({ number, packs: all });
     }
   }
 
   /**
    * The other publishers. The user's own devices come first, because their histories are trusted.
    */
-  #offered(): readonly (readonly [ReplicaId, HeldPast])[] {
+  #offered(): readonly (readonly [ReplicaId, HeldNoteHistory])[] {
     const { core, memberOf } = this.#options;
     const rank = (replica: ReplicaId) => (memberOf(replica) === core.me ? 0 : 1);
     return [...core.board.pasts]
@@ -300,26 +304,27 @@ export class PastPost {
   async #takeFrom(
     replica: ReplicaId,
     index: ObjectRef,
-    before: Look,
-    saw: (look: Look) => Promise<void>,
+    before: ReadProgress,
+    saveProgress: (progress: ReadProgress) => Promise<void>,
   ): Promise<readonly string[] | undefined> {
     const { core, object, memberOf, onTaken, untilIdle } = this.#options;
     const by = { replica, isOwn: memberOf(replica) === core.me };
     const plain = await object(index);
     if (plain === undefined) return undefined;
-    const packs = plain === "void" ? [] : decodePastIndex(plain);
+    const packs = plain === "void" ? [] : decodeHistoryIndex(plain);
     if (isMalformed(packs)) return [];
     const names = packs.map(({ object: { chunks } }) => chunks[0] ?? "");
     const known = new Set(before.packs);
     const seen = new Set<string>(names.filter((name) => known.has(name)));
     let { tries = 0 } = before;
-    const keep = () => saw({ number: before.number, packs: [...seen], tries });
+    const keep = () => saveProgress({ number: before.number, packs: [...seen], tries });
     for (const [at, pack] of packs.entries()) {
       const name = names[at] ?? "";
       if (this.#isClosed) return undefined;
       if (seen.has(name)) continue;
       const lacking = new Set<DocumentId>();
-      for (const each of pack.notes) if (await lacksPast(core, each.note)) lacking.add(each.note);
+      for (const each of pack.notes)
+        if (await lacksHistory(core, each.note)) lacking.add(each.note);
       const held = lacking.size === 0 ? "void" : await object(pack.object);
       if (held === undefined) continue;
       if (held === "void") {
@@ -330,12 +335,13 @@ export class PastPost {
       if (this.#isClosed) return undefined;
       tries++;
       await keep();
-      const pasts = decodePasts(held);
+      const pasts = decodeHistories(held);
       for (const past of isMalformed(pasts) ? [] : pasts) {
         await untilIdle();
         if (this.#isClosed) return undefined;
         if (this.#isErased(past.note)) continue;
-        if (lacking.has(past.note) && (await takePast(core, past, by))) onTaken(past.note);
+        if (lacking.has(past.note) && (await mergeSharedHistory(core, past, by)))
+          onTaken(past.note);
       }
       seen.add(name);
       tries = 0;
@@ -346,10 +352,13 @@ export class PastPost {
 }
 
 /** Uploads the blobs. Returns false if the relay has no room or is disconnected. */
-async function bring(relay: Session, blobs: readonly Blob[]): Promise<boolean> {
+async function upload(relay: Session, blobs: readonly Blob[]): Promise<boolean> {
   for (const { bytes } of blobs) {
     const answer = await relay.askForBlob({ type: "blob", bytes });
     if (answer.type !== "kept" || answer.code !== 0) return false;
   }
   return true;
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { HistoryExchange as PastPost, type HistoryExchangeOptions as PastPostOptions };

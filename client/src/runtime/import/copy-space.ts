@@ -1,6 +1,6 @@
 /** Copies a space's notes and open channels into a new space, by exporting and importing them in one step. */
 import { readSpaceFile, spaceFileName } from "../../model/export/space-file.ts";
-import { bringer } from "../api/bring-file.ts";
+import { createFileDownloader } from "../api/bring-file.ts";
 import type { CopiedSpace } from "../api/app.ts";
 import type { Space } from "../api/space.ts";
 import { ExportRefused } from "../api/transfer.ts";
@@ -23,7 +23,7 @@ export async function copySpace(
   };
   const { missing, isBehind } = await source.exportTo(
     { write },
-    { bring: bringer(), after: (files, object) => files.free([object]) },
+    { bring: createFileDownloader(), after: (files, object) => files.free([object]) },
   );
   const file = readSpaceFile((await written.get(spaceFileName)?.text()) ?? "");
   if (typeof file === "string") throw new ExportRefused(`This space cannot be copied: ${file}`);

@@ -9,7 +9,7 @@ import { noteContent } from "@skein/shared/note/note-schema.ts";
 import { type NoteOperation, NoteSession } from "@skein/shared/note/note-session.ts";
 import type { Content } from "../../model/content/content.ts";
 import { LiveContent } from "../../model/content/live-content.ts";
-import { placeSaid, type SaidComment } from "./saved-comments.ts";
+import { anchorImportedComments, type ImportedComment } from "./saved-comments.ts";
 import { noteEntries } from "../notes/note-entries.ts";
 import type { NotePeer, NotePeers } from "../notes/note-peers.ts";
 import type { SpaceCore } from "../core/space-core.ts";
@@ -21,7 +21,7 @@ export interface FirstText {
   /** The embedded files. They must already be queued for upload with `SpaceFiles.say`. */
   readonly files: readonly AttachedFile[];
   /** Comments that are already written and need anchors in the text. */
-  readonly said?: readonly SaidComment[];
+  readonly said?: readonly ImportedComment[];
 }
 
 /** Resolves once everything is committed. */
@@ -47,7 +47,7 @@ export async function writeFirstText(
   const live = new LiveContent(noteContent(session.doc));
   live.put(bindAssignees(content, rosterOf(core)), undefined);
   live.close();
-  placeSaid(session.doc, said);
+  anchorImportedComments(session.doc, said);
   markInitialText(session.doc);
   session.flush();
   session.close();

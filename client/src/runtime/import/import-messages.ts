@@ -1,7 +1,7 @@
 /** Writes the messages of another app's chat into a channel, marked as imported. */
 import { limits } from "@skein/shared/protocol/limits.ts";
 import { type AttachedFile, fileNameOf, filePiecesMax, filesMax } from "@skein/shared/chat/file.ts";
-import { piecesOf } from "@skein/shared/crypto/sealed-object.ts";
+import { objectChunkCount } from "@skein/shared/crypto/sealed-object.ts";
 import { splitText } from "../../model/chat/split-text.ts";
 import { matchMessages } from "../../model/import/chats/match-messages.ts";
 import { importedHeader } from "../../model/chat/imported.ts";
@@ -11,7 +11,7 @@ import type { SpaceFiles } from "../api/files.ts";
 import type { MessageImport } from "../api/transfer.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { type EarlierMessage, earlierMessages } from "./earlier-messages.ts";
-import { sayMessages, timeOf } from "./saved-messages.ts";
+import { importSavedMessages, timeOf } from "./saved-messages.ts";
 
 const progressEveryMs = 250;
 
@@ -21,14 +21,14 @@ export async function importMessages(
   job: MessageImport,
 ): Promise<void> {
   const failed = Promise.withResolvers<never>();
-  const over = new AbortController();
-  const signal = AbortSignal.any([job.signal, over.signal]);
+  const failure = new AbortController();
+  const signal = AbortSignal.any([job.signal, failure.signal]);
   // On a full disk a write waits for free space. Fail the import instead of keeping the user
   // waiting.
   const undo = core.onTrouble.on((error) => {
     if (error === undefined) return;
     failed.reject(error);
-    over.abort(error);
+    failure.abort(error);
   });
   const keep = async (file: SavedFile): Promise<AttachedFile | undefined> => {
     const blob = await job.open(file);
@@ -61,8 +61,8 @@ export async function importMessages(
     const isOwn = [...pairs.values()].every((each) => each.isOwn);
     if (job.confirm?.({ isSameChat, isOwn, added }) === false) return;
     const all = [...messages, ...(await lateFiles(job, messages, pairs, earlier))];
-    let toldAtMs = -Infinity;
-    await sayMessages(core, job.channel, {
+    let reportedAtMs = -Infinity;
+    await importSavedMessages(core, job.channel, {
       messages: all,
       written: new Map(Array.from(pairs, ([place, { stamp }]) => [place, stamp])),
       notes: new Map(),
@@ -70,8 +70,8 @@ export async function importMessages(
       keep,
       beforeEntry(done) {
         const nowMs = core.device.env.clock.now();
-        if (Math.abs(nowMs - toldAtMs) >= progressEveryMs) {
-          toldAtMs = nowMs;
+        if (Math.abs(nowMs - reportedAtMs) >= progressEveryMs) {
+          reportedAtMs = nowMs;
           job.onProgress(done, all.length);
         }
         signal.throwIfAborted();
@@ -138,7 +138,7 @@ function marked({ messages, source }: MessageImport): Part[] {
     const texts = splitText(text.toWellFormed(), limits.postBytesMax - header.length * 3);
     const fit =
       files.length <= filesMax &&
-      files.reduce((sum, { size }) => sum + piecesOf(size) + 1, 0) <= filePiecesMax;
+      files.reduce((sum, { size }) => sum + objectChunkCount(size) + 1, 0) <= filePiecesMax;
     const groups = fit ? [files] : files.map((file) => [file]);
     for (let index = 0; index < Math.max(texts.length, groups.length); index++) {
       parts.push({

@@ -18,7 +18,7 @@ import { adviceFor } from "../../model/import/detect-source.ts";
 import { fileNode, line } from "../../model/import/foreign-text.ts";
 import { type Remark, remarksAsNote, reportPages } from "../../model/import/remarks.ts";
 import { type VaultNote, VaultReader } from "../../model/import/vault-reader.ts";
-import { sayComments } from "./saved-comments.ts";
+import { importSavedComments } from "./saved-comments.ts";
 import type { Vault, VaultFile } from "../../model/import/vault-file.ts";
 import { folderOf, type Item, nameOf, withoutNotionId } from "../../model/import/vault-map.ts";
 import type { SpaceFiles } from "../api/files.ts";
@@ -36,12 +36,12 @@ export interface ImportPlace {
 }
 
 /** The number of notes that are read concurrently. Each may wait for its images. */
-const atOnce = 6;
+const concurrency = 6;
 /** The number of notes that are added to the catalog in one batch. */
-const listedTogether = 60;
+const catalogBatchSize = 60;
 
 /** The minimum interval between progress reports. */
-const toldEveryMs = 100;
+const progressEveryMs = 100;
 
 /** A note's content, ready to be written once its files are queued for upload. */
 interface PlacedText {
@@ -66,7 +66,7 @@ class VaultImport {
   readonly #vault: Vault;
   readonly #options: ImportOptions;
   /** Aborts the import, on cancellation or failure. */
-  readonly #over = new AbortController();
+  readonly #abort = new AbortController();
   readonly #reader: VaultReader;
   readonly #earlier: EarlierNotes;
   /** The items that this import has added to the catalog, each with its parent folder. */
@@ -78,13 +78,13 @@ class VaultImport {
   readonly #filledFolders = new Set<string>();
   readonly #kept = new Map<string, Promise<AttachedFile | undefined>>();
   /** The stored files that are not queued for upload yet. */
-  #staying: AttachedFile[] = [];
+  #unqueuedFiles: AttachedFile[] = [];
   readonly #comments: ReadonlyMap<string, readonly SavedComment[]>;
   /** Maps the ids that notes had in an export to their new ids. */
   readonly #notes = new Map<string, DocumentId>();
   #top: DocumentId | undefined;
   #done = 0;
-  #toldAtMs = 0;
+  #reportedAtMs = 0;
   #total = 0;
   #fileCount = 0;
 
@@ -93,7 +93,7 @@ class VaultImport {
     this.#vault = vault;
     this.#options = options;
     this.#earlier = new EarlierNotes(place.core, place.catalog);
-    this.#reader = new VaultReader((source) => this.#earlier.idFor(source), this.#over.signal);
+    this.#reader = new VaultReader((source) => this.#earlier.idFor(source), this.#abort.signal);
     this.#comments = new Map(vault.notes?.map(({ path, comments }) => [path, comments]));
   }
 
@@ -103,7 +103,7 @@ class VaultImport {
     const failed = Promise.withResolvers<never>();
     const end = (reason: unknown) => {
       failed.reject(reason);
-      this.#over.abort(reason);
+      this.#abort.abort(reason);
     };
     const cancel = () => end(signal.reason);
     signal.addEventListener("abort", cancel);
@@ -116,7 +116,7 @@ class VaultImport {
       signal.throwIfAborted();
       return await Promise.race([this.#run(), failed.promise]);
     } catch (error) {
-      this.#over.abort(error);
+      this.#abort.abort(error);
       for (const [id, parent] of signal.aborted ? this.#created : []) {
         if (parent === undefined || !this.#created.has(parent)) await catalog.trashNote(id, true);
       }
@@ -139,12 +139,12 @@ class VaultImport {
       }
     }
     this.#total = files.length * 2;
-    await inTurns(
+    await forEachConcurrently(
       files.filter(({ format }) => format !== undefined),
       async (file) => {
-        this.#over.signal.throwIfAborted();
+        this.#abort.signal.throwIfAborted();
         await reader.readHead(file);
-        this.#tell(file.path);
+        this.#reportProgress(file.path);
       },
     );
     const texts = [...reader.notes.values()].filter(({ id }) => !this.#earlier.found.has(id));
@@ -158,10 +158,10 @@ class VaultImport {
     texts.sort(byPlace);
     const isAlone = reader.notes.size === 1 && files.length === 1;
     if (isAlone) this.#top = [...reader.notes.values()][0]?.id;
-    for (let at = 0; at < texts.length; at += listedTogether) {
-      const together = texts.slice(at, at + listedTogether);
+    for (let at = 0; at < texts.length; at += catalogBatchSize) {
+      const together = texts.slice(at, at + catalogBatchSize);
       const placed: PlacedText[] = [];
-      await inTurns(together, async (text) => {
+      await forEachConcurrently(together, async (text) => {
         placed.push(await this.#placed(text));
       });
       await this.#write(placed);
@@ -184,29 +184,29 @@ class VaultImport {
   }
 
   async #placed(note: VaultNote): Promise<PlacedText> {
-    this.#over.signal.throwIfAborted();
+    this.#abort.signal.throwIfAborted();
     const { id, path } = note;
     const { nodes, tags } = await this.#reader.readBody(note);
     const files = new Map<string, AttachedFile>();
     const placed = await this.#withFiles(nodes, files, path);
     for (const file of files.keys()) this.#holders.set(file, id);
-    this.#tell(path);
+    this.#reportProgress(path);
     return { id, path, nodes: placed, files: [...files.values()], tags };
   }
 
   /** Commits the notes together, which is many times faster than one by one. */
   async #write(texts: readonly PlacedText[]): Promise<void> {
     const { core, files, peers } = this.#place;
-    const staying = this.#staying.splice(0);
+    const unqueued = this.#unqueuedFiles.splice(0);
     // Send notes before images, whose upload keeps the page busy for much longer.
-    if (staying.length > 0) await files.say(staying, "later");
+    if (unqueued.length > 0) await files.say(unqueued, "later");
     const writing: Promise<void>[] = [];
-    await inTurns(texts, async ({ id, path, nodes, files: named }) => {
-      this.#over.signal.throwIfAborted();
+    await forEachConcurrently(texts, async ({ id, path, nodes, files: named }) => {
+      this.#abort.signal.throwIfAborted();
       const content = contentOf(nodes);
       const comments = this.#comments.get(path);
       const saying = comments && { comments, notes: this.#notes, namesAuthors: true };
-      const said = saying && (await sayComments(core, id, saying));
+      const said = saying && (await importSavedComments(core, id, saying));
       const written = writeFirstText(core, peers, id, {
         ...{ content, files: named },
         ...(said && { said }),
@@ -216,7 +216,7 @@ class VaultImport {
       writing.push(written);
     });
     await Promise.all(writing);
-    this.#over.signal.throwIfAborted();
+    this.#abort.signal.throwIfAborted();
   }
 
   /**
@@ -259,10 +259,10 @@ class VaultImport {
   }
 
   #keep(file: VaultFile): Promise<AttachedFile | undefined> {
-    return getOrInsert(this.#kept, file.path, () => this.#keepAnew(file));
+    return getOrInsert(this.#kept, file.path, () => this.#storeFile(file));
   }
 
-  async #keepAnew(file: VaultFile): Promise<AttachedFile | undefined> {
+  async #storeFile(file: VaultFile): Promise<AttachedFile | undefined> {
     const { path, size } = file;
     const { files } = this.#place;
     if (size > this.#options.fileBytesMax) {
@@ -275,13 +275,13 @@ class VaultImport {
       if (blob !== undefined) this.#reader.remark("left out", path, "is empty");
       return undefined;
     }
-    const { signal } = this.#over;
+    const { signal } = this.#abort;
     const drawn = await previewOf(blob);
     const small = drawn && (await files.keep(drawn.bytes, () => {}, signal));
     const object = await files.keep(blob, () => {}, signal);
     const preview = small && drawn && { width: drawn.width, height: drawn.height, object: small };
     const kept = { name: fileNameOf(nameOf(path)), object, preview };
-    this.#staying.push(kept);
+    this.#unqueuedFiles.push(kept);
     this.#fileCount++;
     return kept;
   }
@@ -293,7 +293,7 @@ class VaultImport {
   async #keepOthers(others: readonly VaultFile[]): Promise<number> {
     const left = others.filter((file) => !this.#kept.has(file.path));
     const holders = [...this.#earlier.found, ...this.#earlier.all("files")];
-    if (holders.length > 0) await untilCurrent(this.#place.core, this.#over.signal);
+    if (holders.length > 0) await untilCurrent(this.#place.core, this.#abort.signal);
     const unnamed = await this.#earlier.newFiles(left, holders, this.#place.files, (file) =>
       this.#reader.blobOf(file),
     );
@@ -303,8 +303,8 @@ class VaultImport {
       const files = new Map<string, AttachedFile>();
       const nodes: SavedNode[] = [];
       for (const file of inIt) {
-        this.#over.signal.throwIfAborted();
-        this.#tell(file.path);
+        this.#abort.signal.throwIfAborted();
+        this.#reportProgress(file.path);
         const isKept = (await this.#keep(file)) !== undefined;
         if (!isKept) continue;
         nodes.push(...(await this.#withFiles([fileNode(file.path)], files, folder)));
@@ -403,11 +403,11 @@ class VaultImport {
     return ids;
   }
 
-  #tell(path: string): void {
+  #reportProgress(path: string): void {
     this.#done++;
     const nowMs = this.#place.core.device.env.clock.now();
-    if (Math.abs(nowMs - this.#toldAtMs) < toldEveryMs) return;
-    this.#toldAtMs = nowMs;
+    if (Math.abs(nowMs - this.#reportedAtMs) < progressEveryMs) return;
+    this.#reportedAtMs = nowMs;
     this.#options.onProgress({ done: this.#done, total: this.#total, name: nameOf(path) });
   }
 }
@@ -429,7 +429,10 @@ function byPlace(a: Item, b: Item): number {
 }
 
 /** Processes items with limited concurrency, yielding to the event loop after each. */
-async function inTurns<T>(items: readonly T[], work: (item: T) => Promise<void>): Promise<void> {
+async function forEachConcurrently<T>(
+  items: readonly T[],
+  work: (item: T) => Promise<void>,
+): Promise<void> {
   const left = items.values();
   const worker = async () => {
     for (const item of left) {
@@ -437,5 +440,5 @@ async function inTurns<T>(items: readonly T[], work: (item: T) => Promise<void>)
       await new Promise((done) => setTimeout(done));
     }
   };
-  await Promise.all(Array.from({ length: atOnce }, worker));
+  await Promise.all(Array.from({ length: concurrency }, worker));
 }

@@ -15,13 +15,13 @@ import {
 } from "@skein/shared/note/comment-places.ts";
 import { commentsOn } from "@skein/shared/note/comments-channel.ts";
 import { noteContent } from "@skein/shared/note/note-schema.ts";
-import { movedNotes } from "../api/note-links.ts";
+import { remapNoteLinks } from "../api/note-links.ts";
 import type { SavedComment, SavedMessage } from "../../model/export/space-file.ts";
 import { nameOfStamp } from "../messages/message-views.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { timeOf } from "./saved-messages.ts";
 
-export interface CommentsToSay {
+export interface CommentsToImport {
   readonly comments: readonly SavedComment[];
   /** Maps the notes' ids in the export to their new ids. */
   readonly notes: ReadonlyMap<string, DocumentId>;
@@ -32,32 +32,32 @@ export interface CommentsToSay {
 }
 
 /** The data needed to anchor an imported comment in the note. */
-export interface SaidComment {
+export interface ImportedComment {
   readonly name: string;
   readonly about: string | undefined;
   readonly isResolved: boolean;
 }
 
 /** Posts the comments. Resolves once all are committed. */
-export async function sayComments(
+export async function importSavedComments(
   core: SpaceCore,
   note: DocumentId,
-  { comments, notes, namesAuthors, findWritten }: CommentsToSay,
-): Promise<readonly SaidComment[]> {
+  { comments, notes, namesAuthors, findWritten }: CommentsToImport,
+): Promise<readonly ImportedComment[]> {
   const channel = commentsOn(core.device.suite, note);
   const mine = core.nameOf(core.me);
-  const say = async (
+  const postComment = async (
     { at, author, text }: SavedMessage,
-    answered?: Stamp,
+    parent?: Stamp,
   ): Promise<Stamp | undefined> => {
-    const said = movedNotes(text, notes);
+    const said = remapNoteLinks(text, notes);
     const isForeign = namesAuthors && author !== "" && author !== mine;
     const timeMs = timeOf(at);
     const found = findWritten?.(timeMs, said);
     if (found !== undefined) return found;
     const post = postOf(isForeign ? `${author}: ${said}` : said, timeMs) ?? postOf(said, timeMs);
     if (post === undefined) return undefined;
-    const answer = answered && encodeAmendment({ kind: "answer", message: answered });
+    const answer = parent && encodeAmendment({ kind: "answer", message: parent });
     const { head, index, lamport } = await core.append(
       channel,
       () => (answer ? [post, answer] : [post]),
@@ -67,9 +67,9 @@ export async function sayComments(
   };
   const threads = await Promise.all(
     comments.map(async ({ about, resolved, messages: [first, ...answers] }) => {
-      const written = first && (await say(first));
+      const written = first && (await postComment(first));
       if (written === undefined) return [];
-      await Promise.all(answers.map((answer) => say(answer, written)));
+      await Promise.all(answers.map((answer) => postComment(answer, written)));
       return [{ name: nameOfStamp(written), about, isResolved: resolved === true }];
     }),
   );
@@ -83,7 +83,7 @@ function postOf(text: string, timeMs: number): RawOperation | undefined {
 }
 
 /** Anchors the comments to their quoted text in the note's document. */
-export function placeSaid(doc: Y.Doc, said: readonly SaidComment[]): void {
+export function anchorImportedComments(doc: Y.Doc, said: readonly ImportedComment[]): void {
   const content = noteContent(doc);
   for (const { name, about, isResolved } of said) {
     if (about !== undefined) placeComment(doc, name, placeOf(content, about));
@@ -98,11 +98,11 @@ export function placeSaid(doc: Y.Doc, said: readonly SaidComment[]): void {
 function placeOf(content: Y.XmlFragment, quote: string): CommentPlace {
   const encoded = (position: Y.RelativePosition) => Y.encodeRelativePosition(position);
   for (const text of textsIn(content)) {
-    const at = wordsOf(text).indexOf(quote);
+    const at = plainTextOfXml(text).indexOf(quote);
     if (at < 0) continue;
     const place = (index: number, side: number) =>
       encoded(Y.createRelativePositionFromTypeIndex(text, index, side));
-    const hasTwin = Array.from(textsIn(content), wordsOf).join("\n").split(quote).length > 2;
+    const hasTwin = Array.from(textsIn(content), plainTextOfXml).join("\n").split(quote).length > 2;
     return {
       from: place(at, 0),
       to: place(at + quote.length, -1),
@@ -121,7 +121,16 @@ export function* textsIn(type: Y.XmlFragment): Generator<Y.XmlText> {
   }
 }
 
-export const wordsOf = (text: Y.XmlText): string =>
+export const plainTextOfXml = (text: Y.XmlText): string =>
   (text.toDelta() as readonly { readonly insert: unknown }[])
     .map(({ insert }) => (typeof insert === "string" ? insert : "\uFFFC"))
     .join("");
+
+/** @public Former names, for programs written against earlier releases. */
+export {
+  type CommentsToImport as CommentsToSay,
+  type ImportedComment as SaidComment,
+  importSavedComments as sayComments,
+  anchorImportedComments as placeSaid,
+  plainTextOfXml as wordsOf,
+};

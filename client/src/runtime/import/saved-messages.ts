@@ -13,14 +13,14 @@ import {
 import { withPollFooter } from "@skein/shared/chat/poll.ts";
 import { draftPost, postOf } from "@skein/shared/chat/post.ts";
 import type { RawOperation, Stamp } from "@skein/shared/crdt/crdt.ts";
-import { type Expiry, saidToExpireAtMs } from "@skein/shared/crdt/op/expiry.ts";
-import { piecesOf } from "@skein/shared/crypto/sealed-object.ts";
+import { type Expiry, claimedExpiryMs } from "@skein/shared/crdt/op/expiry.ts";
+import { objectChunkCount } from "@skein/shared/crypto/sealed-object.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import { movedNotes } from "../api/note-links.ts";
+import { remapNoteLinks } from "../api/note-links.ts";
 import type { SavedFile, SavedMessage } from "../../model/export/space-file.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
-export interface MessagesToSay {
+export interface MessagesToImport {
   readonly messages: readonly SavedMessage[];
   /** The messages that the channel already has, by index. They are skipped, but can get replies. */
   readonly written?: ReadonlyMap<number, Stamp>;
@@ -47,36 +47,37 @@ const queuedEntriesMax = 16;
 export const timeOf = (text: string): number => Math.max(0, Date.parse(text) || 0);
 
 /** Posts the messages. Resolves once all are committed. */
-export async function sayMessages(
+export async function importSavedMessages(
   core: SpaceCore,
   channel: DocumentId,
-  toSay: MessagesToSay,
+  toImport: MessagesToImport,
 ): Promise<void> {
   /** The stamps of the written messages, by their index in the export. */
-  const said = new Map<number, Stamp>(toSay.written);
+  const said = new Map<number, Stamp>(toImport.written);
   const append = (operations: readonly RawOperation[], expiry: Expiry | undefined) => {
-    const stays = expiry === undefined ? [] : [encodeAmendment({ ...expiry, kind: "expire" })];
-    return core.append(channel, () => [...operations, ...stays], {
-      disappears: stays.length > 0,
-      shares: stays.length === 0,
+    const expiryOperations =
+      expiry === undefined ? [] : [encodeAmendment({ ...expiry, kind: "expire" })];
+    return core.append(channel, () => [...operations, ...expiryOperations], {
+      disappears: expiryOperations.length > 0,
+      shares: expiryOperations.length === 0,
     });
   };
   const queued: Promise<void>[] = [];
   const flush = () => Promise.all(queued.splice(0));
   try {
-    for (const batch of batches(toSay)) {
+    for (const batch of batches(toImport)) {
       const [[done, first]] = batch;
       const lacksParent = first.answers !== undefined && !said.has(first.answers);
       if (lacksParent || queued.length >= queuedEntriesMax) await flush();
-      toSay.beforeEntry?.(done);
+      toImport.beforeEntry?.(done);
       const { at, disappearsAfterDays: days } = first;
       const expiry = days === undefined ? undefined : { writtenMs: timeOf(at), days };
-      if (expiry && saidToExpireAtMs(expiry) <= core.device.env.clock.now()) continue;
+      if (expiry && claimedExpiryMs(expiry) <= core.device.env.clock.now()) continue;
       const operations: RawOperation[] = [];
       const indexes = new Map<number, number>();
       for (const [place, message] of batch) {
-        const question = message.answers === undefined ? undefined : said.get(message.answers);
-        const { before, own, after } = await operationsOf(message, question, toSay);
+        const parent = message.answers === undefined ? undefined : said.get(message.answers);
+        const { before, own, after } = await operationsOf(message, parent, toImport);
         if (own.length > 0) indexes.set(place, operations.length + before.length);
         operations.push(...before, ...own, ...after);
       }
@@ -85,7 +86,7 @@ export async function sayMessages(
         for (const [place, offset] of indexes) {
           const id = { replica: core.signerOf(head.replica), seq: head.to, index: index + offset };
           said.set(place, { id, lamport });
-          const marks = marksOf(toSay.messages[place], operations[offset], { id, lamport });
+          const marks = marksOf(toImport.messages[place], operations[offset], { id, lamport });
           if (marks.length > 0) await append(marks, expiry);
         }
       });
@@ -124,8 +125,8 @@ function marksOf(
  */
 async function operationsOf(
   message: SavedMessage,
-  question: Stamp | undefined,
-  { notes, namesAuthors, keep }: MessagesToSay,
+  parent: Stamp | undefined,
+  { notes, namesAuthors, keep }: MessagesToImport,
 ): Promise<Record<"before" | "own" | "after", readonly RawOperation[]>> {
   const postsOf = (text: string): RawOperation[] => {
     const draft = draftPost(text, timeOf(message.at));
@@ -133,7 +134,7 @@ async function operationsOf(
   };
   const { attached, missing } = await filesOf(message, keep);
   const name = namesAuthors && message.author !== "" ? `${message.author}:` : "";
-  const moved = movedNotes(message.text, notes);
+  const moved = remapNoteLinks(message.text, notes);
   const text = message.poll === true && name === "" ? withPollFooter(moved) : moved;
   const body = [...(text === "" ? [] : [text]), ...missing].join("\n");
   const standsIn = body === "" && name === "";
@@ -142,18 +143,18 @@ async function operationsOf(
   const fits = whole.length > 0;
   const own = fits ? whole : postsOf(text);
   if (own.length > 0) {
-    if (question) own.push(encodeAmendment({ kind: "answer", message: question }));
+    if (parent) own.push(encodeAmendment({ kind: "answer", message: parent }));
     for (const file of attached) own.push(encodeFile({ ...file, back: own.length, standsIn }));
   }
   return { before: fits ? [] : postsOf(name), own, after: fits ? [] : postsOf(missing.join("\n")) };
 }
 
-async function filesOf({ files = [] }: SavedMessage, keep: MessagesToSay["keep"]) {
+async function filesOf({ files = [] }: SavedMessage, keep: MessagesToImport["keep"]) {
   const attached: AttachedFile[] = [];
   const missing: string[] = [];
   let pieces = 0;
   for (const saved of files) {
-    pieces += piecesOf(saved.size) + 1;
+    pieces += objectChunkCount(saved.size) + 1;
     const isRoom = attached.length < filesMax && pieces <= filePiecesMax;
     const file = isRoom ? await keep(saved) : undefined;
     if (file === undefined) missing.push(`${saved.name} is missing`);
@@ -168,10 +169,13 @@ type Placed = readonly [place: number, message: SavedMessage];
  * Whether a message needs its own entry. Files use up an entry's space, a reply must follow its
  * parent's entry, and an entry expires as a whole.
  */
-const standsAlone = ({ files = [], answers, disappearsAfterDays }: SavedMessage): boolean =>
+const needsOwnEntry = ({ files = [], answers, disappearsAfterDays }: SavedMessage): boolean =>
   files.length > 0 || answers !== undefined || disappearsAfterDays !== undefined;
 
-function* batches({ messages, written }: MessagesToSay): Generator<readonly [Placed, ...Placed[]]> {
+function* batches({
+  messages,
+  written,
+}: MessagesToImport): Generator<readonly [Placed, ...Placed[]]> {
   let batch: [Placed, ...Placed[]] | undefined;
   let bytes = 0;
   const utf8 = new TextEncoder();
@@ -180,7 +184,7 @@ function* batches({ messages, written }: MessagesToSay): Generator<readonly [Pla
     const size = utf8.encode(message.author + message.text).length;
     bytes += size;
     const isRoom = batch && batch.length < entryMessagesMax && bytes <= entryBytesMax;
-    if (batch && isRoom && !standsAlone(batch[0][1]) && !standsAlone(message)) {
+    if (batch && isRoom && !needsOwnEntry(batch[0][1]) && !needsOwnEntry(message)) {
       batch.push([place, message]);
       continue;
     }
@@ -190,3 +194,6 @@ function* batches({ messages, written }: MessagesToSay): Generator<readonly [Pla
   }
   if (batch) yield batch;
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { type MessagesToImport as MessagesToSay, importSavedMessages as sayMessages };

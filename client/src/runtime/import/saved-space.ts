@@ -5,7 +5,7 @@
  * still has that space restores it by syncing.
  */
 import { type AttachedFile, fileNameOf, nameOfObject } from "@skein/shared/chat/file.ts";
-import { type ObjectRef, pieceBytes } from "@skein/shared/crypto/sealed-object.ts";
+import { type ObjectRef, objectChunkBytes } from "@skein/shared/crypto/sealed-object.ts";
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import { tagOf } from "@skein/shared/space/catalog-view.ts";
 import { markInitialText } from "@skein/shared/note/initial-text.ts";
@@ -22,8 +22,8 @@ import {
   type SavedNote,
   type SpaceFile,
 } from "../../model/export/space-file.ts";
-import { placeSaid, sayComments } from "./saved-comments.ts";
-import { sayMessages, timeOf } from "./saved-messages.ts";
+import { anchorImportedComments, importSavedComments } from "./saved-comments.ts";
+import { importSavedMessages, timeOf } from "./saved-messages.ts";
 import { requireModeration } from "../api/moderation.ts";
 import { stringOf } from "../../model/note/source-syntax.ts";
 
@@ -105,7 +105,7 @@ export async function createFromSaved<Made extends NewSpace>(
     if (longestDays > disappearAfterDays) await space.setStays(channel, longestDays);
     if (longestDays > 0 || disappearAfterDays > 0)
       await space.setStays(channel, disappearAfterDays);
-    await sayMessages(space.core, channel, { messages, notes, keep, ...options });
+    await importSavedMessages(space.core, channel, { messages, notes, keep, ...options });
   }
   return space;
 }
@@ -124,7 +124,7 @@ async function fillNote(
   notes: ReadonlyMap<string, DocumentId>,
   { namesAuthors }: ImportOptions,
 ): Promise<void> {
-  const said = await sayComments(space.core, id, { comments, notes, namesAuthors });
+  const said = await importSavedComments(space.core, id, { comments, notes, namesAuthors });
   const open = await space.openNote(id);
   try {
     const names = new Map<string, string>(notes);
@@ -137,9 +137,9 @@ async function fillNote(
       names.set(file.id, nameOfObject(attached.object));
     }
     const live = new LiveContent(open.doc.getXmlFragment(open.fragment));
-    live.put(contentOf(content.map((node) => leadingTo(names, node))), undefined);
+    live.put(contentOf(content.map((node) => remapReferences(names, node))), undefined);
     live.close();
-    placeSaid(open.doc, said);
+    anchorImportedComments(open.doc, said);
     markInitialText(open.doc);
   } finally {
     await open.close();
@@ -149,7 +149,7 @@ async function fillNote(
 }
 
 /** Rewrites a node's references to notes and files to their ids in the new space. */
-function leadingTo(names: ReadonlyMap<string, string>, node: SavedNode): SavedNode {
+function remapReferences(names: ReadonlyMap<string, string>, node: SavedNode): SavedNode {
   const { type, attrs, content } = node;
   const field = { noteLink: "note", file: "file" }[type];
   const moved = field && names.get(String(attrs?.[field]));
@@ -158,7 +158,7 @@ function leadingTo(names: ReadonlyMap<string, string>, node: SavedNode): SavedNo
     ...node,
     ...(targets !== "" && { attrs: { ...attrs, targets } }),
     ...(field && moved !== undefined && { attrs: { ...attrs, [field]: moved } }),
-    ...(content !== undefined && { content: content.map((each) => leadingTo(names, each)) }),
+    ...(content !== undefined && { content: content.map((each) => remapReferences(names, each)) }),
   };
 }
 
@@ -171,16 +171,17 @@ async function keepFile(
   const source = path === undefined ? undefined : await read(path);
   if (source === undefined) return undefined;
   const small = preview?.path === undefined ? undefined : await read(preview.path);
-  const isSmall = small !== undefined && small.size <= pieceBytes;
+  const isSmall = small !== undefined && small.size <= objectChunkBytes;
   const file = {
     name: fileNameOf(name),
-    object: await sealed(files, source),
-    preview: preview && isSmall ? { ...preview, object: await sealed(files, small) } : undefined,
+    object: await storeEncrypted(files, source),
+    preview:
+      preview && isSmall ? { ...preview, object: await storeEncrypted(files, small) } : undefined,
   };
   await files.say([file]);
   return file;
 }
 
 /** Encrypts and stores a blob on this device, chunk by chunk. */
-const sealed = (files: SpaceFiles, source: Blob): Promise<ObjectRef> =>
+const storeEncrypted = (files: SpaceFiles, source: Blob): Promise<ObjectRef> =>
   files.keep(source, () => {}, new AbortController().signal);

@@ -46,7 +46,7 @@ export async function ask(
   return "asked";
 }
 
-export interface AskingOptions {
+export interface JoinRequesterOptions {
   readonly device: Device;
   readonly personal: Observable<PersonalSettings | undefined>;
   readonly me: () => OwnIdentity;
@@ -66,39 +66,39 @@ interface Waiting {
 
 const lookEveryMs = 100;
 /** The time allowed for a cancellation to reach the relay. */
-const farewellMs = 10_000;
+const cancelGraceMs = 10_000;
 /** How often to check that the invite link is still valid. */
 const readLinkEveryMs = 3_600_000;
 
-export class Asking {
-  readonly #options: AskingOptions;
+export class JoinRequester {
+  readonly #options: JoinRequesterOptions;
   readonly #waiting = new Map<string, Waiting>();
-  readonly #look = Soon.serial(lookEveryMs, () => this.#run());
-  readonly #undo: (() => void)[];
+  readonly #refresh = Soon.serial(lookEveryMs, () => this.#run());
+  readonly #cleanups: (() => void)[];
   readonly #readAtMs = new Map<string, number>();
   #unfollow: () => void = () => {};
   #closed = false;
 
-  constructor(options: AskingOptions) {
-    trackTask(options.device, "own join requests", this.#look);
+  constructor(options: JoinRequesterOptions) {
+    trackTask(options.device, "own join requests", this.#refresh);
     this.#options = options;
     const again = setInterval(() => {
-      if (this.#waiting.size > 0) this.#look.ask();
+      if (this.#waiting.size > 0) this.#refresh.ask();
     }, readLinkEveryMs);
-    this.#undo = [options.personal.subscribe(() => this.#follow()), () => clearInterval(again)];
+    this.#cleanups = [options.personal.subscribe(() => this.#follow()), () => clearInterval(again)];
     this.#follow();
   }
 
   close(): void {
     this.#closed = true;
     this.#unfollow();
-    for (const undo of this.#undo) undo();
+    for (const cleanup of this.#cleanups) cleanup();
     for (const { room } of this.#waiting.values()) room.close();
   }
 
   #follow(): void {
     this.#unfollow();
-    const ask = () => this.#look.ask();
+    const ask = () => this.#refresh.ask();
     this.#unfollow = this.#options.personal.get()?.changed.subscribe(ask) ?? (() => {});
     ask();
   }
@@ -110,14 +110,14 @@ export class Asking {
     const { troubles } = this.#options.device;
     try {
       await personal.ready;
-      await this.#compare(personal);
+      await this.#reconcile(personal);
       troubles.storage("asked", undefined);
     } catch (error) {
       troubles.storage("asked", error);
     }
   }
 
-  async #compare(personal: PersonalSettings): Promise<void> {
+  async #reconcile(personal: PersonalSettings): Promise<void> {
     const isOpen = ({ state }: Asked) => state === "new" || state === "waiting";
     const all = new Map(allAsked(personal.bytes).filter(([, asked]) => isOpen(asked)));
     for (const [key, waiting] of this.#waiting) {
@@ -135,7 +135,7 @@ export class Asking {
       if (asked.state === "new" && waiting.room.isRead) {
         await personal.set(key, encodeAsked({ ...asked, state: "waiting" }));
       }
-      await this.#hear(personal, key, waiting);
+      await this.#checkAnswers(personal, key, waiting);
     }
   }
 
@@ -147,7 +147,7 @@ export class Asking {
     const space = await anteroomOf(suite, asked.anteroom);
     const pair = await suite.signingPairFromSeed(asked.seed);
     const room = await Anteroom.open({
-      ...{ env, suite, space, pair, onBug, onChanged: () => this.#look.ask() },
+      ...{ env, suite, space, pair, onBug, onChanged: () => this.#refresh.ask() },
     });
     const answerSecret = await answerSecretOf(suite, asked);
     const { name, device: own, deviceCertificate } = me();
@@ -172,7 +172,7 @@ export class Asking {
     return waiting;
   }
 
-  async #hear(personal: PersonalSettings, key: string, waiting: Waiting): Promise<void> {
+  async #checkAnswers(personal: PersonalSettings, key: string, waiting: Waiting): Promise<void> {
     const { device, enter } = this.#options;
     const { asked, room, answerSecret } = waiting;
     const place = { anteroom: room.access.tag, asker: room.replica };
@@ -246,7 +246,7 @@ export class Asking {
       );
       if (!isBack) this.#options.transport.remove(room.access.tag);
       room.close();
-    }, farewellMs);
+    }, cancelGraceMs);
   }
 }
 
@@ -254,3 +254,6 @@ const isSame = (one: Asked, other: Asked): boolean =>
   one.relay === other.relay &&
   equalBytes(one.seed, other.seed) &&
   equalBytes(one.anteroom, other.anteroom);
+
+/** @public Former names, for programs written against earlier releases. */
+export { JoinRequester as Asking, type JoinRequesterOptions as AskingOptions };

@@ -39,7 +39,7 @@ export type { AskerFact, DeskFact } from "../core/status.ts";
 /** An unanswered request expires after this time, for both sides. */
 export const requestLifeMs = 30 * 86_400_000;
 
-export interface FrontDeskOptions {
+export interface JoinRequestInboxOptions {
   readonly device: Device;
   readonly cores: Observable<readonly SpaceCore[]>;
   readonly transport: Pick<RelayTransport, "add" | "remove" | "session"> &
@@ -47,7 +47,7 @@ export interface FrontDeskOptions {
   readonly onChanged: () => void;
 }
 
-interface OpenDesk {
+interface OpenAnteroom {
   readonly core: SpaceCore;
   readonly invite: Invite;
   readonly desk: Desk;
@@ -61,20 +61,20 @@ const lookEveryMs = 50;
  * The limit per link. The oldest requests are listed first, so a flood cannot hide anyone
  * permanently.
  */
-const askersMax = 200;
+const requestsMax = 200;
 
-export class FrontDesk {
-  readonly #options: FrontDeskOptions;
-  readonly #desks = new Map<InviteId, OpenDesk>();
+export class JoinRequestInbox {
+  readonly #options: JoinRequestInboxOptions;
+  readonly #desks = new Map<InviteId, OpenAnteroom>();
   readonly #followed = new Map<SpaceCore, () => void>();
-  readonly #look = Soon.serial(lookEveryMs, () => this.#run());
-  readonly #undo: () => void;
+  readonly #refresh = Soon.serial(lookEveryMs, () => this.#run());
+  readonly #unsubscribe: () => void;
   #closed = false;
 
-  constructor(options: FrontDeskOptions) {
-    trackTask(options.device, "join requests", this.#look);
+  constructor(options: JoinRequestInboxOptions) {
+    trackTask(options.device, "join requests", this.#refresh);
     this.#options = options;
-    this.#undo = options.cores.subscribe(() => this.#follow());
+    this.#unsubscribe = options.cores.subscribe(() => this.#follow());
     this.#follow();
   }
 
@@ -108,7 +108,7 @@ export class FrontDesk {
         answerTopic(asker),
         await sealAnswer(suite, env.random, place, answerSecret, answer),
       );
-      this.#look.ask();
+      this.#refresh.ask();
       return true;
     }
     return false;
@@ -116,22 +116,22 @@ export class FrontDesk {
 
   close(): void {
     this.#closed = true;
-    this.#undo();
-    for (const undo of this.#followed.values()) undo();
+    this.#unsubscribe();
+    for (const cleanup of this.#followed.values()) cleanup();
     for (const { room } of this.#desks.values()) room.close();
   }
 
   #follow(): void {
     const cores = this.#options.cores.get();
-    const ask = () => this.#look.ask();
-    for (const [core, undo] of this.#followed) {
+    const ask = () => this.#refresh.ask();
+    for (const [core, cleanup] of this.#followed) {
       if (cores.includes(core)) continue;
-      undo();
+      cleanup();
       this.#followed.delete(core);
     }
     for (const core of cores) {
       if (core.record.get().kind !== "shared" || this.#followed.has(core)) continue;
-      const undo = [
+      const cleanup = [
         core.membership.subscribe(ask),
         core.record.subscribe(ask),
         core.onMissed.on(ask),
@@ -139,7 +139,7 @@ export class FrontDesk {
           if (entries.some(({ document }) => document === core.documents.settings)) ask();
         }),
       ];
-      this.#followed.set(core, () => undo.forEach((each) => each()));
+      this.#followed.set(core, () => cleanup.forEach((each) => each()));
     }
     ask();
   }
@@ -160,21 +160,21 @@ export class FrontDesk {
   /** Opens the anterooms of valid links, and closes all others. */
   async #open(): Promise<void> {
     const { device, transport } = this.#options;
-    const standing = new Set<InviteId>();
+    const valid = new Set<InviteId>();
     for (const core of this.#followed.keys()) {
       for (const [invite, desk] of await desksOf(core)) {
         if (this.#closed) return;
         const { invite: id } = invite;
-        standing.add(id);
+        valid.add(id);
         const held = this.#desks.get(id);
         if (held !== undefined && sameDesk(held.desk, desk)) {
           transport.move?.(held.room.access.tag, core.record.get().relays);
           continue;
         }
-        if (held !== undefined) this.#shut(held);
+        if (held !== undefined) this.#closeAnteroom(held);
         const { suite, env, onBug } = device;
         const room = await Anteroom.open({
-          ...{ env, suite, onBug, onChanged: () => this.#look.ask() },
+          ...{ env, suite, onBug, onChanged: () => this.#refresh.ask() },
           space: await anteroomOf(suite, desk.secret),
           pair: await suite.newSigningPair(),
         });
@@ -183,23 +183,23 @@ export class FrontDesk {
         transport.add(room.access, core.record.get().relays);
       }
     }
-    for (const [id, desk] of this.#desks) if (!standing.has(id)) this.#shut(desk);
+    for (const [id, desk] of this.#desks) if (!valid.has(id)) this.#closeAnteroom(desk);
   }
 
-  #shut({ invite, room }: OpenDesk): void {
+  #closeAnteroom({ invite, room }: OpenAnteroom): void {
     this.#desks.delete(invite.invite);
     this.#options.transport.remove(room.access.tag);
     room.close();
   }
 
-  async #requestsAt(desk: OpenDesk): Promise<OpenDesk["requests"]> {
+  async #requestsAt(desk: OpenAnteroom): Promise<OpenAnteroom["requests"]> {
     const { suite, env } = this.#options.device;
     const { core, room, agreement, invite } = desk;
-    const found: OpenDesk["requests"][number][] = [];
+    const found: OpenAnteroom["requests"][number][] = [];
     const oldestMs = env.clock.now() - requestLifeMs;
     const left = [...(await room.read(requestTopic))].sort((a, b) => a.number - b.number);
     for (const { from: asker, number: atMs, plain } of left) {
-      if (found.length >= askersMax) break;
+      if (found.length >= requestsMax) break;
       if (atMs < oldestMs) continue;
       const place = { anteroom: room.access.tag, asker };
       const known = desk.requests.find(({ fact }) => fact.asker === asker && fact.atMs === atMs);
@@ -244,13 +244,13 @@ async function desksOf(core: SpaceCore): Promise<readonly (readonly [Invite, Des
   const { invites, memberByReplica } = core.membership.get();
   const isOwner = seeds.role === "owner" && removed === undefined && left === undefined;
   const now = device.env.clock.now();
-  const standing = invites.filter(
+  const valid = invites.filter(
     ({ revoked, role, expiresMs = now }) =>
       !revoked &&
       (role !== "owner" || managesOwners(core.membership.get(), core.me)) &&
       expiresMs > now - requestLifeMs,
   );
-  if (!isOwner || standing.length === 0) return [];
+  if (!isOwner || valid.length === 0) return [];
   const desks = new Map<Invite, Desk | Malformed>();
   const said = await device.models.operations(tag, documents.settings);
   for (const operation of said.toSorted((a, b) => a.lamport - b.lamport)) {
@@ -258,7 +258,7 @@ async function desksOf(core: SpaceCore): Promise<readonly (readonly [Invite, Des
     if (setting.kind !== "known") continue;
     const id = inviteOfDesk(setting.op.key);
     const author = memberByReplica.get(operation.id.replica);
-    const invite = standing.find((each) => each.invite === id && each.by === author);
+    const invite = valid.find((each) => each.invite === id && each.by === author);
     if (invite !== undefined) desks.set(invite, decodeDesk(setting.op.value ?? new Uint8Array()));
   }
   return [...desks].flatMap(([invite, desk]) => (isMalformed(desk) ? [] : [[invite, desk]]));
@@ -267,3 +267,6 @@ async function desksOf(core: SpaceCore): Promise<readonly (readonly [Invite, Des
 const sameDesk = (a: Desk, b: Desk): boolean =>
   a.secret.every((byte, at) => byte === b.secret[at]) &&
   a.agreementSeed.every((byte, at) => byte === b.agreementSeed[at]);
+
+/** @public Former names, for programs written against earlier releases. */
+export { JoinRequestInbox as FrontDesk, type JoinRequestInboxOptions as FrontDeskOptions };

@@ -127,7 +127,7 @@ export async function createInvite(
       await link.ask({ kind: "uninvite", space: tag, codeHash });
       return { kind: "failed", detail: brought.detail };
     }
-    await tellOfDesk(core, id, desk);
+    await publishJoinRequestKeys(core, id, desk);
   }
   await core.appendMembership({ kind: "invite", publicKey, role, expiresMs, uses, codeHash });
   const url = formatInviteLink(answer.relay, token);
@@ -144,7 +144,7 @@ export async function createInvite(
 }
 
 /** Publishes a link's request keys, so that other owners' devices receive its join requests too. */
-export const tellOfDesk = (core: SpaceCore, invite: InviteId, desk: Desk) =>
+export const publishJoinRequestKeys = (core: SpaceCore, invite: InviteId, desk: Desk) =>
   core.append(core.documents.settings, () => [
     encodeSetting({ key: deskKey(invite), value: encodeDesk(desk) }),
   ]);
@@ -195,7 +195,7 @@ export async function inviteByHand(core: SpaceCore, link: LeaderLink): Promise<H
   return { kind: "code", code };
 }
 
-export interface SealedAnew {
+export interface SealInviteOptions {
   /** The existing token, when an invite is uploaded again. */
   readonly token?: InviteToken;
   readonly inviteSeed?: Uint8Array | undefined;
@@ -210,7 +210,7 @@ export async function sealInvite(
   core: SpaceCore,
   role: Role,
   expiresMs: number | undefined,
-  made: SealedAnew = {},
+  made: SealInviteOptions = {},
 ) {
   const { suite, env } = core.device;
   const record = core.record.get();
@@ -288,7 +288,7 @@ export async function findInvite(
 ): Promise<FoundInvite | InviteRefusal> {
   const carried = parseHandInvite(text);
   if (typeof carried === "string") return refusal(carried, "");
-  if (carried !== undefined) return readCarried(device, cores, carried);
+  if (carried !== undefined) return readManualInvite(device, cores, carried);
   const link = parseInviteLink(text);
   if (link.kind === "refusal") {
     return link.reason === "not a link"
@@ -311,7 +311,7 @@ export async function findInvite(
   return { preview: previewOf(opened, mine, relay), link, relay, asking: opened.asking };
 }
 
-async function readCarried(
+async function readManualInvite(
   device: Device,
   cores: readonly SpaceCore[],
   { token, preview, keys, offer }: HandInvite,
@@ -490,3 +490,6 @@ function relaysOf(served: RelayOrigin, addresses: readonly string[]): RelayOrigi
   }
   return [...relays];
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { type SealInviteOptions as SealedAnew, publishJoinRequestKeys as tellOfDesk };

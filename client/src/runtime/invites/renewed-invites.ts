@@ -9,7 +9,7 @@ import { isSpent } from "@skein/shared/space/closing.ts";
 import { parseInviteLink } from "@skein/shared/space/invite-link.ts";
 import { type Invite, mayInvite } from "@skein/shared/space/membership.ts";
 import { relayOrigin } from "../../transport/address.ts";
-import { bringAnteroom, expiryAtRelay, sealInvite, tellOfDesk } from "./invites.ts";
+import { bringAnteroom, expiryAtRelay, sealInvite, publishJoinRequestKeys } from "./invites.ts";
 import type { KeysAside } from "../core/keys-aside.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { OwnLink } from "../core/space-records.ts";
@@ -60,8 +60,8 @@ export async function renewInvites(
       expiresMs: expiryAtRelay(env, expiresMs),
     });
     if (answer.kind === "refused") continue;
-    if (desk !== undefined) await tellOfDesk(core, offered.invite, desk);
-    await note(core, invite, { underKeys, version: inviteVersion(preview) });
+    if (desk !== undefined) await publishJoinRequestKeys(core, offered.invite, desk);
+    await updateLink(core, invite, { underKeys, version: inviteVersion(preview) });
   }
   return true;
 }
@@ -86,7 +86,7 @@ export async function withdrawOwnInvites(core: SpaceCore, request: Ask): Promise
     if (offered === undefined || !isSpent(core.membership.get(), offered)) continue;
     const { codeHash } = offered;
     if ((await request({ type: "uninvite", codeHash })).kind === "refused") return false;
-    await note(core, link.invite, { isWithdrawn: true });
+    await updateLink(core, link.invite, { isWithdrawn: true });
   }
   return true;
 }
@@ -96,8 +96,8 @@ const keptFromLinks = ({ keys, against }: KeysAside) => (against.size > 0 ? keys
 const offerOf = ({ membership }: SpaceCore, { invite }: OwnLink): Invite | undefined =>
   membership.get().invites.find((each) => each.invite === invite);
 
-const note = (core: SpaceCore, invite: string, news: Partial<OwnLink>): Promise<void> =>
+const updateLink = (core: SpaceCore, invite: string, change: Partial<OwnLink>): Promise<void> =>
   core.changeRecord((record) => ({
     ...record,
-    links: record.links.map((each) => (each.invite === invite ? { ...each, ...news } : each)),
+    links: record.links.map((each) => (each.invite === invite ? { ...each, ...change } : each)),
   }));

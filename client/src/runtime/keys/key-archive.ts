@@ -7,7 +7,7 @@ import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { epochIdOf } from "@skein/shared/crypto/keyring.ts";
 import { openRegister } from "@skein/shared/crypto/sealed-register.ts";
 import { type RegisterTopic, topicName } from "@skein/shared/device/register-board.ts";
-import type { RegisterDesk } from "@skein/shared/device/register-desk.ts";
+import type { OwnRegisterStore } from "@skein/shared/device/register-desk.ts";
 import type { EpochId } from "@skein/shared/id/id.ts";
 import type { StoredRegister } from "@skein/shared/log/store.ts";
 import type { Replica } from "@skein/shared/replica.ts";
@@ -17,7 +17,7 @@ import {
   decodeKeyPage,
   keyPages,
 } from "@skein/shared/space/key-pages.ts";
-import { isLetGo } from "@skein/shared/space/parting.ts";
+import { isDeletedLocally } from "@skein/shared/space/parting.ts";
 import { contentKeyOf } from "@skein/shared/space/rotation.ts";
 import { type Events, Soon } from "../../platform/observable.ts";
 import { hashOf, knownCertificate } from "../core/key-record.ts";
@@ -30,7 +30,7 @@ import { readEpochs } from "./key-change.ts";
 interface KeyArchiveOptions {
   readonly core: SpaceCore;
   readonly replica: Replica;
-  readonly desk: RegisterDesk;
+  readonly desk: OwnRegisterStore;
   readonly registers: { readBack(topic: RegisterTopic, replica: Replica): Promise<void> };
   readonly broadcast: { readonly onRegister: Events<void> };
 }
@@ -41,7 +41,7 @@ export class KeyArchive implements LeaderService {
   readonly #options: KeyArchiveOptions;
   readonly #onDue: () => void;
   readonly #look = Soon.serial(lookAfterMs, () => this.#run());
-  readonly #undo: readonly (() => void)[];
+  readonly #cleanups: readonly (() => void)[];
   readonly #opened = new WeakMap<StoredRegister, ReadonlyMap<EpochId, Uint8Array>>();
   /** The archived keys as last published, concatenated. */
   #published: Uint8Array = new Uint8Array();
@@ -56,7 +56,7 @@ export class KeyArchive implements LeaderService {
     this.#onDue = onDue;
     trackTask(core.device, "key archive", this.#look);
     const look = (): void => this.#requestLook();
-    this.#undo = [
+    this.#cleanups = [
       core.record.subscribe(look),
       core.onApplied.on(look),
       broadcast.onRegister.on(look),
@@ -79,7 +79,7 @@ export class KeyArchive implements LeaderService {
 
   close(): void {
     this.#isClosed = true;
-    for (const undo of this.#undo) undo();
+    for (const cleanup of this.#cleanups) cleanup();
   }
 
   #requestLook(): void {
@@ -87,7 +87,7 @@ export class KeyArchive implements LeaderService {
   }
 
   get #isOver(): boolean {
-    return this.#isClosed || isLetGo(this.#options.core.record.get());
+    return this.#isClosed || isDeletedLocally(this.#options.core.record.get());
   }
 
   async #run(): Promise<void> {

@@ -56,7 +56,7 @@ export async function readEpochs({ device, tag, documents }: SpaceCore): Promise
 export const changeMember = (
   core: SpaceCore,
   change?: MemberChange,
-  isApart = false,
+  forcesRotation = false,
   excludes: readonly MemberId[] = [],
 ): Promise<boolean> =>
   // The lock keeps two tabs from each rotating the keys.
@@ -73,17 +73,19 @@ export const changeMember = (
     // current keys.
     const isRemoval = change?.kind === "remove";
     const plan = revocationPlan(core, after, epoch, excludes);
-    if (gone.length + above.length === 0 && !isRemoval && !isApart && !plan.needsRotation) {
+    if (gone.length + above.length === 0 && !isRemoval && !forcesRotation && !plan.needsRotation) {
       // Do not share keys that came from a relay until the log explains them. They may be meant to
       // exclude someone.
-      const isUntold = epoch === undefined && certificates.length > 1;
-      const recipients = isUntold ? [] : lacking.filter(({ device }) => !plan.excluded.has(device));
+      const isUnexplained = epoch === undefined && certificates.length > 1;
+      const recipients = isUnexplained
+        ? []
+        : lacking.filter(({ device }) => !plan.excluded.has(device));
       const contentKey = contentKeyOf(suite, newest, contentKeys);
       if (contentKey === undefined || (change === undefined && recipients.length === 0)) {
         return false;
       }
       const grants = await epochsFor(core, [newest], { seeds, contentKey }, recipients);
-      await say(core, change, recipients.length === 0 ? [] : grants);
+      await appendKeyChange(core, change, recipients.length === 0 ? [] : grants);
       return true;
     }
     const before = { certificate: newest, admin: seeds.admin };
@@ -105,7 +107,7 @@ export const changeMember = (
       asksForSight(after) || revocations.length > 0
         ? ({ kind: "seen", logs: [] } as const)
         : undefined;
-    await say(core, change ?? sight, [...revocations, ...epochs]);
+    await appendKeyChange(core, change ?? sight, [...revocations, ...epochs]);
     const coming = { ...keys, contentKeys: [keys.contentKey] };
     await core.changeRecord((record) => withKeysAhead(record, coming, true));
     return true;
@@ -133,7 +135,11 @@ export const leave = (core: SpaceCore): Promise<void> =>
       ({ role, device }) => role === "owner" && !excluded.has(device),
     );
     if (heirs.length === 0) return;
-    await say(core, undefined, await epochsFor(core, [newest], { seeds, contentKey }, heirs));
+    await appendKeyChange(
+      core,
+      undefined,
+      await epochsFor(core, [newest], { seeds, contentKey }, heirs),
+    );
   });
 
 /**
@@ -211,7 +217,7 @@ async function epochsFor(
  * Appends the change and the epoch operations in as few entries as possible. Short operations share
  * an entry with the first long one.
  */
-async function say(
+async function appendKeyChange(
   core: SpaceCore,
   change: MembershipOperation | undefined,
   epochs: readonly RawOperation[],

@@ -25,7 +25,7 @@ import {
   withKeysOfRelay,
   withKeysToRead,
 } from "../core/key-record.ts";
-import { unheardWords } from "./pleas.ts";
+import { unsentRulings } from "./pleas.ts";
 import { recoveryKeys } from "./recovery-grants.ts";
 import type { SignedEpochs } from "./signed-epochs.ts";
 import type { SpaceCore } from "../core/space-core.ts";
@@ -68,7 +68,7 @@ export class KeyIntake {
       if (grant === undefined) continue;
       if (isNewest) {
         await core.changeRecord((record) => ({ ...record, seeds: grant.seeds }));
-      } else await this.#goOn(epochs, epoch, grant);
+      } else await this.#adopt(epochs, epoch, grant);
     }
   }
 
@@ -88,7 +88,7 @@ export class KeyIntake {
    * Adopts the epoch's keys as the newest if its certificate extends this device's chain. Otherwise
    * stores them for decryption only.
    */
-  async #goOn(epochs: Epochs, epoch: Epoch, { seeds, contentKey }: EpochGrant): Promise<void> {
+  async #adopt(epochs: Epochs, epoch: Epoch, { seeds, contentKey }: EpochGrant): Promise<void> {
     const core = this.#core;
     const { suite } = core.device;
     const newest = knownCertificate(suite, core.record.get().certificates.at(-1));
@@ -116,12 +116,12 @@ export class KeyIntake {
     const { certificates, contentKeys } = core.record.get();
     // Keys that came from a relay and are not in the log yet must be assumed known to every former
     // member.
-    const told = await this.#signed.among(epochs, isAtRelay);
-    const chain = [...told, ...untoldEpochs(suite, certificates, told)];
+    const logged = await this.#signed.among(epochs, isAtRelay);
+    const chain = [...logged, ...untoldEpochs(suite, certificates, logged)];
     // An invite omits old certificates. Until the log has filled that gap, keys before it would look like rivals
     // of the newest, and be combined into a key that nobody else derives.
     const afterGap = certificates[1] === undefined ? 1 : knownCertificate(suite, certificates[1]).n;
-    const isWhole = afterGap === 1 || told.some(({ n }) => n >= afterGap - 1);
+    const isWhole = afterGap === 1 || logged.some(({ n }) => n >= afterGap - 1);
     const all = isWhole ? chain : chain.filter(({ n }) => n >= afterGap);
     const membership = core.membership.get();
     const wanted = writingKey(suite, membership, all, contentKeys, this.#allJoinAncestors);
@@ -187,7 +187,7 @@ export class KeyIntake {
       if (!isRevoked && !handed.gone.includes(core.me)) return;
       // The author of these keys may not have seen this device's removal or demotion of them. A
       // refused key request has no grants at all.
-      if (handed.grants.length > 0 && (await unheardWords(core)).length > 0) return;
+      if (handed.grants.length > 0 && (await unsentRulings(core)).length > 0) return;
       await core.changeRecord((each) => ({ ...each, removed: each.removed ?? { by: undefined } }));
       return;
     }

@@ -40,9 +40,12 @@ export interface LeaderKeysOptions extends LackingKeysOptions {
 /** The time that each owner device gets to act before the next one does. */
 export const turnMs = 4_000;
 /** The rate limit for automatic rotations, since another member could keep provoking them. */
-export const changes = { atOnce: 8, perSecond: 1 / 60 };
-export const pleaMsMax = 60_000;
+export const rotationRateLimit = { atOnce: 8, perSecond: 1 / 60 };
+export const keyRequestMsMax = 60_000;
 export const changeAgainMs = 3_000;
 /** The time for this tab's own write to be applied. */
 export const soonMs = 500;
 export const never = Number.POSITIVE_INFINITY;
+
+/** @public Former names, for programs written against earlier releases. */
+export { rotationRateLimit as changes, keyRequestMsMax as pleaMsMax };

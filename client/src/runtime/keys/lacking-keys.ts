@@ -45,9 +45,9 @@ const answersMin = 4;
  */
 const triedTogetherMax = 16;
 /** After this many attempts, any online device that can reply has done so. */
-const patienceAttempts = 3;
+const attemptsMax = 3;
 /** A time limit, since an author could encrypt each entry with a different key that nobody gets. */
-const patienceMs = 60_000;
+const waitMsMax = 60_000;
 
 const never = Number.POSITIVE_INFINITY;
 
@@ -76,8 +76,8 @@ export class LackingKeys {
   get isOver(): boolean {
     return [...this.#options.locked()].every(
       ([log, epoch]) =>
-        (this.#attempts >= patienceAttempts && this.#asked.get(log) === epoch) ||
-        this.#now >= (this.#lockedSinceMs.get(log) ?? never) + patienceMs,
+        (this.#attempts >= attemptsMax && this.#asked.get(log) === epoch) ||
+        this.#now >= (this.#lockedSinceMs.get(log) ?? never) + waitMsMax,
     );
   }
 
@@ -102,8 +102,8 @@ export class LackingKeys {
     }
     if (this.#now < this.#askAtMs) return;
     this.#attempts++;
-    if (epochs !== undefined && (await this.#keep(this.#derivable(epochs)))) return;
-    if (await this.#keep(await this.#handed())) return;
+    if (epochs !== undefined && (await this.#storeNeeded(this.#derivable(epochs)))) return;
+    if (await this.#storeNeeded(await this.#handed())) return;
     this.#askAtMs = this.#now + Math.min(firstAskMs * 2 ** this.#attempts, askMsMax);
     // Rotate through the logs, since anyone can add more undecryptable ones than a request holds.
     const from = ((this.#attempts - 1) % Math.ceil(locked.size / logsMax)) * logsMax;
@@ -132,17 +132,19 @@ export class LackingKeys {
     if (certificates.length > 1 && !newest) return;
     const id = core.memberOf(from);
     const member = id && core.membership.get().members.get(id);
-    const asking = member && member.replicas.find(({ replica }) => replica === from);
-    if (asking === undefined || member === undefined || member.hasLeft) return;
-    if (revocationPlan(core, core.membership.get(), newest).excluded.has(asking.device)) return;
+    const requester = member && member.replicas.find(({ replica }) => replica === from);
+    if (requester === undefined || member === undefined || member.hasLeft) return;
+    if (revocationPlan(core, core.membership.get(), newest).excluded.has(requester.device)) return;
     // The log's author certainly has the key, and replies first.
     const isOurs = logs.some(({ replica }) => replica === core.replica);
     if (!isOurs && (attempt < 2 || env.random.fraction() * othersHere() > answersMin)) return;
     const asked = new Set(logs.map(({ epoch }) => epoch));
-    const known = this.#isStuck ? this.#all(epochs) : this.#past(epochs, signed, member.id);
+    const known = this.#isStuck
+      ? this.#all(epochs)
+      : this.#supersededKeys(epochs, signed, member.id);
     const given = known.filter((key) => asked.has(epochIdOf(suite, key)));
     if (given.length === 0) return;
-    const { agreement } = asking.deviceKeys;
+    const { agreement } = requester.deviceKeys;
     const sealed = await sealToKey(suite, agreement, concatBytes(...given), bytesOfId(core.tag));
     if (sealed !== undefined) whisper(from, { kind: "keys", ...sealed });
   }
@@ -160,7 +162,7 @@ export class LackingKeys {
     const count = plain.length / contentKeyBytes;
     const keyAt = (_: unknown, at: number) =>
       plain.slice(at * contentKeyBytes, (at + 1) * contentKeyBytes);
-    await this.#keep(Array.from({ length: count }, keyAt));
+    await this.#storeNeeded(Array.from({ length: count }, keyAt));
   }
 
   /** Keys granted to this device, including in unapplied logs. */
@@ -195,7 +197,11 @@ export class LackingKeys {
    * The superseded keys that may be shared. Only owners share the current ones: their holders must
    * be recorded in the log, or nobody would rotate them when a holder leaves.
    */
-  #past(epochs: Epochs, signed: readonly Epoch[], asking: MemberId): readonly Uint8Array[] {
+  #supersededKeys(
+    epochs: Epochs,
+    signed: readonly Epoch[],
+    requester: MemberId,
+  ): readonly Uint8Array[] {
     const { core } = this.#options;
     const { suite } = core.device;
     const { contentKeys } = core.record.get();
@@ -206,13 +212,13 @@ export class LackingKeys {
         : (contentKeyOf(suite, epoch.certificate, contentKeys) ?? []),
     );
     const inUse = [...newest, ...contentKeys.slice(-1)];
-    const isLevel = this.#options.isLevel();
-    const { keys, against } = keysAside(core, epochs, isLevel);
-    const allowed = against.has(asking) ? releasedKeys(core, epochs, asking, keys) : keys;
+    const isInSync = this.#options.isLevel();
+    const { keys, against } = keysAside(core, epochs, isInSync);
+    const allowed = against.has(requester) ? releasedKeys(core, epochs, requester, keys) : keys;
     // Entries that are still unread may say whom these keys exclude.
-    const setAside = isLevel && this.isOver ? keys.filter((key) => !allowed.includes(key)) : keys;
-    const kept = [...inUse, ...setAside];
-    return this.#all(epochs).filter((key) => !kept.some((each) => equalBytes(each, key)));
+    const setAside = isInSync && this.isOver ? keys.filter((key) => !allowed.includes(key)) : keys;
+    const withheld = [...inUse, ...setAside];
+    return this.#all(epochs).filter((key) => !withheld.some((each) => equalBytes(each, key)));
   }
 
   /**
@@ -229,7 +235,7 @@ export class LackingKeys {
   }
 
   /** Stores the keys that decrypt a blocked log. Returns whether there were any. */
-  async #keep(keys: readonly Uint8Array[]): Promise<boolean> {
+  async #storeNeeded(keys: readonly Uint8Array[]): Promise<boolean> {
     const { core, locked } = this.#options;
     const lacking = new Set(locked().values());
     const needed = keys.filter((key) => lacking.has(epochIdOf(core.device.suite, key)));

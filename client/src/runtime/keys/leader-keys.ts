@@ -18,7 +18,7 @@ import { membershipKinds } from "@skein/shared/space/membership-operation.ts";
 import type { Recipient } from "@skein/shared/space/rotation.ts";
 import { isSplit } from "@skein/shared/space/writing-key.ts";
 import { Allowance } from "@skein/shared/sync/allowance.ts";
-import { isLetGo } from "@skein/shared/space/parting.ts";
+import { isDeletedLocally } from "@skein/shared/space/parting.ts";
 import { isRevokedLog } from "@skein/shared/space/membership-revocation.ts";
 import type { Network } from "../api/sync.ts";
 import { changeMember, handBack, readEpochs } from "./key-change.ts";
@@ -26,15 +26,15 @@ import { hashOf, knownCertificate, shownKeys } from "../core/key-record.ts";
 import { keysAside } from "../core/keys-aside.ts";
 import { LackingKeys } from "./lacking-keys.ts";
 import { Soon } from "../../platform/observable.ts";
-import { answerPlea } from "./pleas.ts";
+import { answerKeyRequest } from "./pleas.ts";
 import { renewInvites, withdrawInvites, withdrawOwnInvites } from "../invites/renewed-invites.ts";
 import { SignedEpochs } from "./signed-epochs.ts";
-import { GoneOutside } from "../conversations/gone-outside.ts";
+import { DepartedMembers } from "../conversations/gone-outside.ts";
 import {
   type LeaderKeysOptions,
   turnMs,
-  changes,
-  pleaMsMax,
+  rotationRateLimit,
+  keyRequestMsMax,
   changeAgainMs,
   soonMs,
   never,
@@ -56,14 +56,14 @@ const readAgainMs = 15_000;
  * A new member's device is identified within this time. One that is still unknown is not a
  * member's.
  */
-const strangersMs = 60_000;
+const unknownDevicesMs = 60_000;
 const tryAgainMs = 3_000;
 /** The log normally explains a relay's keys (who made them, and for whom) well within this time. */
-const toldWithinMs = 30_000;
+const explainedWithinMs = 30_000;
 /**
  * A locked-out owner requests keys at least this often, and any holder of the owner keys replies.
  */
-const askedWithinMs = 2 * pleaMsMax;
+const askedWithinMs = 2 * keyRequestMsMax;
 
 export class LeaderKeys {
   readonly revocations: RevocationDelivery | undefined;
@@ -72,12 +72,12 @@ export class LeaderKeys {
   readonly #signed: SignedEpochs;
   readonly #intake: KeyIntake;
   readonly #delivery: KeyDelivery;
-  readonly #entry: RelayReentry;
-  readonly #goneOutside: GoneOutside;
+  readonly #reentry: RelayReentry;
+  readonly #goneOutside: DepartedMembers;
   readonly #allowance: Allowance;
   readonly #closings: Allowance;
   readonly #look: Soon;
-  readonly #undo: (() => void)[];
+  readonly #cleanups: (() => void)[];
   #epochs: Promise<Epochs> | undefined;
   /** Serializes the processing of rotations from relays. */
   #taking: Promise<void> = Promise.resolve();
@@ -85,9 +85,9 @@ export class LeaderKeys {
   #again = false;
   #isAtRelay = false;
   /** Since when the relay's keys have been missing from the log. */
-  #untoldSinceMs = never;
+  #unexplainedSinceMs = never;
   /** Whether that had timed out at the last check, so that no further wake-up is needed. */
-  #wasNobodys = false;
+  #wereKeysOrphaned = false;
   /** Since when an owner action has been due. */
   #dueSinceMs = never;
   /** The retry time after a storage error. */
@@ -106,10 +106,10 @@ export class LeaderKeys {
     this.#signed = new SignedEpochs(core);
     this.#intake = new KeyIntake(core, this.#signed);
     this.#delivery = new KeyDelivery(options, () => this.#isAtRelay);
-    this.#entry = new RelayReentry(options);
-    this.#goneOutside = new GoneOutside(core, options.parent);
-    this.#allowance = new Allowance(core.device.env, changes);
-    this.#closings = new Allowance(core.device.env, changes);
+    this.#reentry = new RelayReentry(options);
+    this.#goneOutside = new DepartedMembers(core, options.parent);
+    this.#allowance = new Allowance(core.device.env, rotationRateLimit);
+    this.#closings = new Allowance(core.device.env, rotationRateLimit);
     this.#look = new Soon(
       () => void trackWork(core.device, "keys", this.#run()),
       options.soon ?? ((run) => setTimeout(run, lookEveryMs)),
@@ -117,12 +117,12 @@ export class LeaderKeys {
     trackTask(core.device, "keys", this.#look);
     const look = () => this.#look.ask();
     let contentKeys = countOfKeys(core.record.get());
-    let shown = this.#entry.shown;
-    this.#undo = [
+    let shown = this.#reentry.shown;
+    this.#cleanups = [
       core.membership.subscribe(look),
       options.parent?.membership.subscribe(look) ?? (() => {}),
       this.revocations?.outdated.subscribe(look) ?? (() => {}),
-      core.onApplied.on((entries) => this.#heard(entries)),
+      core.onApplied.on((entries) => this.#onApplied(entries)),
       core.onNewKeys.on(() => this.expectKeys()),
       core.onMissed.on(() => {
         this.#epochs = undefined;
@@ -130,9 +130,9 @@ export class LeaderKeys {
       }),
       core.record.subscribe(() => {
         // The record of a space that was left has no keys.
-        if (isLetGo(core.record.get())) return;
+        if (isDeletedLocally(core.record.get())) return;
         const [before, count] = [shown, contentKeys];
-        shown = this.#entry.shown;
+        shown = this.#reentry.shown;
         contentKeys = countOfKeys(core.record.get());
         if (contentKeys !== count) options.reconsider();
         if (shown !== before) options.onAccess();
@@ -144,7 +144,7 @@ export class LeaderKeys {
 
   /** The key request to broadcast while the relay accepts none of this device's keys. */
   get plea(): Uint8Array | undefined {
-    return this.#entry.plea;
+    return this.#reentry.plea;
   }
 
   /**
@@ -155,17 +155,17 @@ export class LeaderKeys {
     const wasAtRelay = this.#isAtRelay;
     this.#isAtRelay = network.kind === "connected";
     if (this.#isAtRelay && !wasAtRelay) {
-      this.#entry.pleas = 0;
-      this.#entry.plea = undefined;
+      this.#reentry.pleas = 0;
+      this.#reentry.plea = undefined;
       this.#delivery.retryNow();
       this.#look.ask();
     }
-    return this.#entry.seen(network);
+    return this.#reentry.seen(network);
   }
 
   /** The user asked to retry, and may have been readmitted. */
   tryAgain(): void {
-    this.#entry.pleas = 0;
+    this.#reentry.pleas = 0;
   }
 
   /** Handles another device's key request, if this device is able to. */
@@ -173,8 +173,8 @@ export class LeaderKeys {
     const answered = async (): Promise<void> => {
       const epochs = await this.#epochs;
       if (epochs === undefined || !this.#isAtRelay || !this.#hasReadAll) return;
-      if (this.#isTold(epochs) || this.#isNobodys) {
-        await answerPlea(this.#options, epochs, from, plea);
+      if (this.#isExplained(epochs) || this.#areKeysOrphaned) {
+        await answerKeyRequest(this.#options, epochs, from, plea);
       }
     };
     answered().catch((error: unknown) => this.#failed(error));
@@ -213,10 +213,10 @@ export class LeaderKeys {
 
   wakeAtMs(): number {
     return Math.min(
-      this.#entry.wakeAtMs(),
+      this.#reentry.wakeAtMs(),
       this.#delivery.wakeAtMs(),
       this.#actAtMs,
-      this.#wasNobodys ? never : this.#untoldSinceMs + toldWithinMs,
+      this.#wereKeysOrphaned ? never : this.#unexplainedSinceMs + explainedWithinMs,
       this.#tryAgainAtMs,
       this.#isAtRelay ? this.#closeAtMs : never,
       this.#lacking.wakeAtMs(),
@@ -230,7 +230,7 @@ export class LeaderKeys {
     this.revocations?.tick(() => this.#hasReadAll);
     const lacking = async () => this.#lacking.tick(await this.#epochs);
     lacking().catch((error: unknown) => this.#failed(error));
-    this.#entry.tick(this.#taking).catch((error: unknown) => this.#failed(error));
+    this.#reentry.tick(this.#taking).catch((error: unknown) => this.#failed(error));
     if (now >= this.wakeAtMs()) this.#look.ask();
     this.#goneOutside.tick(now);
   }
@@ -239,7 +239,7 @@ export class LeaderKeys {
     this.#closed = true;
     this.#delivery.release();
     this.revocations?.close();
-    for (const undo of this.#undo) undo();
+    for (const cleanup of this.#cleanups) cleanup();
   }
 
   get #now(): number {
@@ -250,8 +250,8 @@ export class LeaderKeys {
    * Whether the log is not expected to explain the newest keys any more. They may come from a
    * device whose entries are ignored and that would hold them forever, or from `handBack`.
    */
-  get #isNobodys(): boolean {
-    return this.#now >= this.#untoldSinceMs + toldWithinMs;
+  get #areKeysOrphaned(): boolean {
+    return this.#now >= this.#unexplainedSinceMs + explainedWithinMs;
   }
 
   get #isRevoked(): boolean {
@@ -267,7 +267,7 @@ export class LeaderKeys {
    * Whether the newest rotation is in the log. A device that has not read it may not know who was
    * removed.
    */
-  #isTold(epochs: Epochs): boolean {
+  #isExplained(epochs: Epochs): boolean {
     const { core } = this.#options;
     const { certificates } = core.record.get();
     if (certificates.length === 1) return true;
@@ -279,7 +279,7 @@ export class LeaderKeys {
    */
   #knowsWhy(epochs: Epochs): boolean {
     const isShown = this.#isAtRelay && this.#options.core.record.get().ahead === undefined;
-    return isShown && this.#isTold(epochs) && this.#hasReadAll;
+    return isShown && this.#isExplained(epochs) && this.#hasReadAll;
   }
 
   /** When this device performs the due action, unless another owner has. */
@@ -288,18 +288,19 @@ export class LeaderKeys {
     return this.#dueSinceMs + turnMs * this.#options.othersFirst(this.#goneOutside.due(this.#now));
   }
 
-  #heard(entries: readonly ReadyEntry[]): void {
+  #onApplied(entries: readonly ReadyEntry[]): void {
     const { membership } = this.#options.core.documents;
-    const said = entries.flatMap(({ replica, seq, lamport, document, operations }) =>
-      document !== membership
-        ? []
-        : operations.map((raw, index) => ({ ...raw, id: { replica, seq, index }, lamport })),
+    const membershipOperations = entries.flatMap(
+      ({ replica, seq, lamport, document, operations }) =>
+        document !== membership
+          ? []
+          : operations.map((raw, index) => ({ ...raw, id: { replica, seq, index }, lamport })),
     );
-    if (!said.some(({ kind }) => kind === membershipKinds.epoch)) return;
+    if (!membershipOperations.some(({ kind }) => kind === membershipKinds.epoch)) return;
     this.#signed.forgetRootless();
     this.#delivery.retryNow();
     this.#epochs = this.#epochs?.then((epochs) => {
-      for (const operation of said) epochs.hear(operation);
+      for (const operation of membershipOperations) epochs.hear(operation);
       return epochs;
     });
     this.#look.ask();
@@ -308,7 +309,7 @@ export class LeaderKeys {
   async #run(): Promise<void> {
     this.#again = this.#running;
     const { core } = this.#options;
-    if (this.#running || this.#closed || isLetGo(core.record.get())) return;
+    if (this.#running || this.#closed || isDeletedLocally(core.record.get())) return;
     this.#running = true;
     this.#tryAgainAtMs = never;
     try {
@@ -321,9 +322,9 @@ export class LeaderKeys {
       await this.#noteEntrance();
       if (!this.#closed) await this.#delivery.takeOver();
       if (!this.#closed) await this.#delivery.deliver(epochs);
-      if (!this.#closed) await this.#seeTo(epochs);
+      if (!this.#closed) await this.#rotateIfNeeded(epochs);
       if (!this.#closed) await this.#closeLinks();
-      if (!this.#closed) await this.#seeToInvites(epochs);
+      if (!this.#closed) await this.#maintainInvites(epochs);
       core.device.troubles.storage(`keys ${core.tag}`, undefined);
     } catch (error) {
       this.#epochs = undefined;
@@ -362,7 +363,7 @@ export class LeaderKeys {
   // Owner duties
 
   /** Runs in a session with the new keys, because delivering them ended the previous session. */
-  async #seeToInvites(epochs: Epochs): Promise<void> {
+  async #maintainInvites(epochs: Epochs): Promise<void> {
     const { core, request } = this.#options;
     const { ahead, isToWithdraw } = core.record.get();
     if (!this.#isAtRelay || ahead !== undefined) return;
@@ -378,17 +379,17 @@ export class LeaderKeys {
     const isRenewed = await renewInvites(core, request, () => this.#knowsWhy(epochs), aside);
     // No event signals that all entries have arrived, so poll. A rotation reaching the log triggers
     // a run by itself.
-    if (!isRenewed && this.#isTold(epochs)) this.#tryAgainAtMs = this.#now + soonMs;
+    if (!isRenewed && this.#isExplained(epochs)) this.#tryAgainAtMs = this.#now + soonMs;
   }
 
-  async #seeTo(epochs: Epochs): Promise<void> {
+  async #rotateIfNeeded(epochs: Epochs): Promise<void> {
     const { core } = this.#options;
     // A personal space's devices hold editor keys on purpose, and only the seed rotates it
     // (personal-keys.ts).
     if (core.record.get().kind === "personal") return;
     const { certificates, seeds, removed: isOver, left, ahead } = core.record.get();
     const epoch = epochs.get(hashOf(core.device.suite, certificates.at(-1)));
-    const isUntold = epoch === undefined && certificates.length > 1;
+    const isUnexplained = epoch === undefined && certificates.length > 1;
     const { gone, above, lacking } = holdingOf(core.membership.get(), epoch);
     const removed = this.#goneOutside.due(this.#now);
     const { needsRotation, excluded } = revocationPlan(core, core.membership.get(), epoch);
@@ -400,18 +401,20 @@ export class LeaderKeys {
     // rotation.
     const isNewest = this.#isAtRelay && ahead === undefined;
     const told = isNewest ? await this.#signed.among(epochs, this.#isAtRelay) : [];
-    const isApart = isNewest && isSplit(core.membership.get(), told, { n, hash: toHex(hash) });
-    if (!isUntold || !this.#isAtRelay) this.#untoldSinceMs = never;
-    else this.#untoldSinceMs = Math.min(this.#untoldSinceMs, this.#now);
-    const isNobodys = this.#isNobodys;
-    this.#wasNobodys = isNobodys;
-    const isDue = isUntold ? isNobodys : count > 0 || isApart || needsRotation || isVoided;
+    const isKeySplit = isNewest && isSplit(core.membership.get(), told, { n, hash: toHex(hash) });
+    if (!isUnexplained || !this.#isAtRelay) this.#unexplainedSinceMs = never;
+    else this.#unexplainedSinceMs = Math.min(this.#unexplainedSinceMs, this.#now);
+    const areKeysOrphaned = this.#areKeysOrphaned;
+    this.#wereKeysOrphaned = areKeysOrphaned;
+    const isDue = isUnexplained
+      ? areKeysOrphaned
+      : count > 0 || isKeySplit || needsRotation || isVoided;
     // A former owner must not rotate: it would hold the new keys, and so need to rotate again.
     const me = core.membership.get().members.get(core.me);
     const isOwner = seeds.role === "owner" && me?.role === "owner" && !me.hasLeft;
     // A departing owner has already passed the keys on in the log (key-change.ts).
     const mayHandBack =
-      isNewest && !isUntold && !isOwner && seeds.role === "owner" && left === undefined;
+      isNewest && !isUnexplained && !isOwner && seeds.role === "owner" && left === undefined;
     const waitsForOwnersMs = mayHandBack ? this.#waitsForOwnersMs(lacking) : never;
     const isToHandBack = waitsForOwnersMs < never;
     if (this.#isRevoked || (!isToHandBack && (!isDue || !isOwner || isOver !== undefined))) {
@@ -427,7 +430,10 @@ export class LeaderKeys {
     // Grant existing keys only after reading everything, since an unread entry may remove the
     // recipient.
     const isNew =
-      needsRotation || isApart || isNobodys || gone.length + above.length + removed.length > 0;
+      needsRotation ||
+      isKeySplit ||
+      areKeysOrphaned ||
+      gone.length + above.length + removed.length > 0;
     if (!isToHandBack && !isNew && !this.#hasReadAll) {
       if (!this.#isAtRelay) this.#dueSinceMs = this.#now + readAgainMs;
       return;
@@ -438,7 +444,7 @@ export class LeaderKeys {
     await changeMember(
       core,
       member && { kind: "remove", member, cut: [] },
-      isApart || isNobodys || isVoided,
+      isKeySplit || areKeysOrphaned || isVoided,
     );
   }
 
@@ -482,7 +488,7 @@ export class LeaderKeys {
     }
     if (!this.#isAtRelay || this.#now < this.#closeAtMs) return;
     this.#closeAtMs = this.#now + changeAgainMs;
-    const knowsAll = !hasStrangers() || this.#now >= this.#openSinceMs + strangersMs;
+    const knowsAll = !hasStrangers() || this.#now >= this.#openSinceMs + unknownDevicesMs;
     if (knowsAll && this.#hasReadAll && this.#closings.take() > 0)
       await core.appendMembership(closing);
   }

@@ -45,13 +45,13 @@ import { revocationPlan } from "./revocation-plan.ts";
  * A grace period: a joiner may have used a link in time and then gone offline, or have a wrong
  * clock.
  */
-const lateMs = 24 * 60 * 60_000;
+const inviteGraceMs = 24 * 60 * 60_000;
 /** Room for about fifty operations, which is half of an ephemeral message. */
-const unheardBytesMax = 8_192;
+const unsentBytesMax = 8_192;
 /** An excluded device cannot publish its `features` register, so its request says that it has updated. */
 const supportsRevocation: RawOperation = { kind: 0x03, payload: new Uint8Array() };
 
-export async function sealPlea(core: SpaceCore): Promise<Uint8Array> {
+export async function encryptKeyRequest(core: SpaceCore): Promise<Uint8Array> {
   const { suite } = core.device;
   const { certificates: known, contentKeys } = core.record.get();
   // List only certificates whose content key this device has, so that it can decrypt the reply.
@@ -61,7 +61,7 @@ export async function sealPlea(core: SpaceCore): Promise<Uint8Array> {
     .map((each) => knownCertificate(suite, each).hash);
   const operations = [
     ...(await core.admission()),
-    ...(await unheardWords(core)),
+    ...(await unsentRulings(core)),
     supportsRevocation,
   ];
   const [firstKey = new Uint8Array()] = contentKeys;
@@ -74,7 +74,7 @@ export async function sealPlea(core: SpaceCore): Promise<Uint8Array> {
  * This device's removals and role changes that nobody else has yet, newest first. Those that do not
  * fit never matter.
  */
-export async function unheardWords(core: SpaceCore): Promise<readonly RawOperation[]> {
+export async function unsentRulings(core: SpaceCore): Promise<readonly RawOperation[]> {
   const { device, tag, documents, log } = core;
   const { storedTo } = core.sent.get();
   const said = await device.models.operations(tag, documents.membership);
@@ -82,33 +82,33 @@ export async function unheardWords(core: SpaceCore): Promise<readonly RawOperati
     said.filter(({ id }) => id.replica === log && id.seq > storedTo),
     ({ id }) => id.seq,
   );
-  const words: RawOperation[] = [];
+  const rulings: RawOperation[] = [];
   let bytes = 0;
   for (const [seq, entry] of [...entries].sort(([a], [b]) => b - a)) {
     const inOrder = entry.toSorted((a, b) => a.id.index - b.id.index);
-    const end = inOrder.findIndex(({ kind }) => !wordKinds.has(kind));
+    const end = inOrder.findIndex(({ kind }) => !rulingKinds.has(kind));
     const operations = inOrder.slice(0, end < 0 ? undefined : end);
     const [first] = operations;
     if (first === undefined || first.kind === membershipKinds.seen) continue;
-    const word = encodeUnheardWord({ seq, lamport: first.lamport, operations });
-    bytes += word.payload.length;
-    if (bytes > unheardBytesMax) break;
-    words.push(word);
+    const ruling = encodeUnheardWord({ seq, lamport: first.lamport, operations });
+    bytes += ruling.payload.length;
+    if (bytes > unsentBytesMax) break;
+    rulings.push(ruling);
   }
-  return words;
+  return rulings;
 }
 
 /**
  * A removal or role change is first in its entry, followed by what its author had seen
  * (membership-sight.ts).
  */
-const wordKinds: ReadonlySet<number> = new Set([
+const rulingKinds: ReadonlySet<number> = new Set([
   membershipKinds.remove,
   membershipKinds.role,
   membershipKinds.seen,
 ]);
 
-export interface PleaDesk {
+export interface KeyRequestContext {
   readonly core: SpaceCore;
   /** For a conversation, the space that it belongs to. */
   readonly parent: SpaceCore | undefined;
@@ -119,8 +119,8 @@ export interface PleaDesk {
  * Leaves the requested keys at the relay, or a notice that the requester is no longer a member.
  * False if this device cannot decide.
  */
-export async function answerPlea(
-  { core, parent, request }: PleaDesk,
+export async function answerKeyRequest(
+  { core, parent, request }: KeyRequestContext,
   epochs: Epochs,
   from: ReplicaId,
   plea: Plea,
@@ -154,7 +154,7 @@ export async function answerPlea(
   if (excluded.has(deviceId) && !isUpdated) return false;
   const isOutside = parent?.membership.get().members.get(memberId)?.removedBy !== undefined;
   const role =
-    (isOutside ? undefined : await letInByTheirWords(core, from, plea, memberId)) ??
+    (isOutside ? undefined : await readmitByRulings(core, from, plea, memberId)) ??
     roleOf(core, from, memberId, claims);
   const agreement = introduced.device.agreement;
   const recipients: Recipient[] = role ? [{ device: introduced.deviceId, agreement, role }] : [];
@@ -180,18 +180,18 @@ export async function answerPlea(
  * Every key holder must appear in the log, and those operations may never arrive, so this device
  * writes the role itself.
  */
-async function letInByTheirWords(
+async function readmitByRulings(
   core: SpaceCore,
   from: ReplicaId,
   { operations }: Plea,
   member: MemberId,
 ): Promise<Role | undefined> {
-  const words = operations.flatMap((operation) => decodeUnheardWord(operation) ?? []);
+  const rulings = operations.flatMap((operation) => decodeUnheardWord(operation) ?? []);
   const membership = core.membership.get();
   const isOut = membership.members.get(member)?.hasLeft === true;
   const mayLetIn = mayGiveRole(membership, core.me, member) && outranksRemovers(membership, member);
-  if (!isOut || words.length === 0 || !mayLetIn) return undefined;
-  const known = (await core.supposing(from, words)).members.get(member);
+  if (!isOut || rulings.length === 0 || !mayLetIn) return undefined;
+  const known = (await core.supposing(from, rulings)).members.get(member);
   if (known === undefined || known.hasLeft) return undefined;
   const { role } = known;
   return (await changeMember(core, { kind: "role", member, role })) ? role : undefined;
@@ -256,8 +256,16 @@ function roleOf(
   const joined = claims.find((claim) => claim.kind === "joined")?.invite;
   const mayStillJoin = ({ revoked, expiresMs, usesAllowed, usesMade }: Invite): boolean =>
     !revoked &&
-    (expiresMs === undefined || nowMs < expiresMs + lateMs) &&
+    (expiresMs === undefined || nowMs < expiresMs + inviteGraceMs) &&
     (usesAllowed === undefined || usesMade < usesAllowed);
   const offer = invites.find((each) => each.invite === joined && mayStillJoin(each));
   return offer && !isKnownToRevoked(core.membership.get(), offer) ? offer.role : undefined;
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export {
+  encryptKeyRequest as sealPlea,
+  answerKeyRequest as answerPlea,
+  type KeyRequestContext as PleaDesk,
+  unsentRulings as unheardWords,
+};

@@ -1,27 +1,27 @@
 /** Regains access after a relay refuses this device's keys, by newer keys or a key request. */
 import { codes } from "@skein/shared/protocol/codes.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
-import { isLetGo } from "@skein/shared/space/parting.ts";
+import { isDeletedLocally } from "@skein/shared/space/parting.ts";
 import type { Network } from "../api/sync.ts";
 import { hashOf, shownKeys } from "../core/key-record.ts";
 import { deriveNextKeys } from "../devices/personal-keys.ts";
-import { sealPlea } from "./pleas.ts";
-import { type LeaderKeysOptions, pleaMsMax, never } from "./key-options.ts";
+import { encryptKeyRequest } from "./pleas.ts";
+import { type LeaderKeysOptions, keyRequestMsMax, never } from "./key-options.ts";
 
-const firstPleaMs = 1_000;
-const removedPleasMax = 3;
+const firstKeyRequestMs = 1_000;
+const removedKeyRequestsMax = 3;
 /** Rotations of the personal space that a device follows before a relay first admits it. */
 const recoveryStepsMax = 1_000;
-const toldAfterMs = 5_000;
+const showRefusalAfterMs = 5_000;
 
 export class RelayReentry {
   readonly #options: LeaderKeysOptions;
-  #isShutOut = false;
+  #isLockedOut = false;
   /** Since when relays have been refusing this device. */
   #outSinceMs = never;
-  #isUntold = false;
+  #isRefusalHidden = false;
   pleas = 0;
-  #getInAtMs = never;
+  #reenterAtMs = never;
   /** The keys that were presented when the relay refused. */
   #refused = "";
   #isOutdated = false;
@@ -34,44 +34,45 @@ export class RelayReentry {
   }
 
   seen(network: Network): Network {
-    const isShutOut = network.kind === "refused" && network.code === codes.unproven;
-    this.#isShutOut = isShutOut;
-    this.#isOutdated = isShutOut && network.reason === "keys have changed";
+    const isLockedOut = network.kind === "refused" && network.code === codes.unproven;
+    this.#isLockedOut = isLockedOut;
+    this.#isOutdated = isLockedOut && network.reason === "keys have changed";
     if (network.kind === "connected") this.#outdated = "";
-    if (this.#isShutOut && this.#getInAtMs === never && this.#mayPlead) {
+    if (this.#isLockedOut && this.#reenterAtMs === never && this.#mayRequestKeys) {
       this.#refused = this.shown;
-      this.#getInAtMs =
-        this.#now + (this.pleas === 0 ? 0 : Math.min(firstPleaMs * 2 ** this.pleas, pleaMsMax));
+      this.#reenterAtMs =
+        this.#now +
+        (this.pleas === 0 ? 0 : Math.min(firstKeyRequestMs * 2 ** this.pleas, keyRequestMsMax));
       this.#options.onDue();
     }
     if (network.kind === "connected") this.#outSinceMs = never;
-    else if (this.#isShutOut) this.#outSinceMs = Math.min(this.#outSinceMs, this.#now);
-    this.#isUntold = this.#isShutOut && this.#now < this.#tellAtMs;
+    else if (this.#isLockedOut) this.#outSinceMs = Math.min(this.#outSinceMs, this.#now);
+    this.#isRefusalHidden = this.#isLockedOut && this.#now < this.#showRefusalAtMs;
     // This also hides the refusal during a departure, which would discard unsent entries on seeing
     // it (leaving.ts).
     const { removed } = this.#options.core.record.get();
-    const isComing = removed === undefined && this.#now < this.#tellAtMs;
-    return isShutOut && isComing ? { kind: "connecting", relay: network.relay } : network;
+    const isComing = removed === undefined && this.#now < this.#showRefusalAtMs;
+    return isLockedOut && isComing ? { kind: "connecting", relay: network.relay } : network;
   }
 
   wakeAtMs(): number {
-    return Math.min(this.#getInAtMs, this.#isUntold ? this.#tellAtMs : never);
+    return Math.min(this.#reenterAtMs, this.#isRefusalHidden ? this.#showRefusalAtMs : never);
   }
 
   /** @param taking resolves once the rotations received so far are processed. */
   async tick(taking: Promise<void>): Promise<void> {
-    const isDue = this.#now >= this.#getInAtMs;
-    if (isDue) this.#getInAtMs = never;
-    if (this.#isUntold && this.#now >= this.#tellAtMs) {
-      this.#isUntold = false;
+    const isDue = this.#now >= this.#reenterAtMs;
+    if (isDue) this.#reenterAtMs = never;
+    if (this.#isRefusalHidden && this.#now >= this.#showRefusalAtMs) {
+      this.#isRefusalHidden = false;
       this.#options.onChanged();
     }
-    if (isDue) await this.#getIn(taking);
+    if (isDue) await this.#reenter(taking);
   }
 
   /** When the user is told that this device is locked out. */
-  get #tellAtMs(): number {
-    return this.#outSinceMs + toldAfterMs;
+  get #showRefusalAtMs(): number {
+    return this.#outSinceMs + showRefusalAfterMs;
   }
 
   /** Identifies the keys currently presented to relays. */
@@ -82,16 +83,18 @@ export class RelayReentry {
   }
 
   /** A removed device makes a few requests, in case it was readmitted, and then stops. */
-  get #mayPlead(): boolean {
+  get #mayRequestKeys(): boolean {
     const record = this.#options.core.record.get();
     const { removed } = record;
-    return !isLetGo(record) && (removed === undefined || this.pleas < removedPleasMax);
+    return (
+      !isDeletedLocally(record) && (removed === undefined || this.pleas < removedKeyRequestsMax)
+    );
   }
 
-  async #getIn(taking: Promise<void>): Promise<void> {
+  async #reenter(taking: Promise<void>): Promise<void> {
     const { core, onAccess } = this.#options;
     await taking;
-    if (!this.#isShutOut || !this.#mayPlead) return;
+    if (!this.#isLockedOut || !this.#mayRequestKeys) return;
     if (this.shown !== this.#refused) {
       // The relay may have refused the newer keys already, and will not report that again.
       this.#options.onChanged();
@@ -115,8 +118,8 @@ export class RelayReentry {
     }
     this.#outdated = this.#isOutdated ? this.shown : "";
     this.pleas++;
-    this.plea = await sealPlea(core);
-    if (this.#isShutOut) onAccess();
+    this.plea = await encryptKeyRequest(core);
+    if (this.#isLockedOut) onAccess();
   }
 
   get #now(): number {

@@ -3,7 +3,7 @@
  * device those from the parent space and from readers' registers. The work is derived from stored state,
  * so it survives restarts.
  */
-import type { RegisterDesk } from "@skein/shared/device/register-desk.ts";
+import type { OwnRegisterStore } from "@skein/shared/device/register-desk.ts";
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import type { Replica } from "@skein/shared/replica.ts";
 import {
@@ -29,7 +29,7 @@ import { olderDevices } from "./revocation-plan.ts";
 interface DeliveryOptions {
   readonly core: SpaceCore;
   readonly parent: SpaceCore | undefined;
-  readonly desk: RegisterDesk;
+  readonly desk: OwnRegisterStore;
   readonly replica: Replica;
   /** Whether `core` has taken in all that the replica has applied. */
   readonly isCurrent: () => boolean;

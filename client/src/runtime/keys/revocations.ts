@@ -11,7 +11,7 @@ import { recentActs } from "./device-acts.ts";
 import { changeMember } from "./key-change.ts";
 import { RevocationWatch } from "./revocation-state.ts";
 import { olderDevices } from "./revocation-plan.ts";
-import { spaceTitle } from "../api/space-words.ts";
+import { spaceTitle } from "../api/space-text.ts";
 import { describeSpace } from "../conversations/describe-space.ts";
 
 interface Directory extends SpaceDirectory {

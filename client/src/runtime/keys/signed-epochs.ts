@@ -52,16 +52,16 @@ export class SignedEpochs {
     const core = this.#core;
     const { suite } = core.device;
     const own = this.#ownCertificates;
-    const row: Epoch[] = [];
+    const chain: Epoch[] = [];
     let at: Epoch | undefined = epoch;
     while (at !== undefined && !own.has(at.hash) && !this.#verdicts.has(at.hash)) {
-      row.push(at);
+      chain.push(at);
       at = epochs.get(at.previous);
     }
-    const root = own.get(at?.hash ?? row.at(-1)?.previous ?? "");
+    const root = own.get(at?.hash ?? chain.at(-1)?.previous ?? "");
     let before = root ?? at?.certificate;
     let isSigned = root === undefined ? at && this.#verdicts.get(at.hash) : true;
-    for (const { hash, certificate } of row.toReversed()) {
+    for (const { hash, certificate } of chain.toReversed()) {
       if (isSigned === true && before !== undefined) {
         const parent = knownCertificate(suite, before);
         const judged = await checkCertificates(suite, core.tag, [certificate], parent);

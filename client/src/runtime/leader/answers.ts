@@ -5,8 +5,8 @@ import type { HandAnswer } from "../api/sync.ts";
 import type { Device } from "../core/device.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { SpaceTokens } from "../core/space-tokens.ts";
-import type { Answer, Question } from "../core/tabs.ts";
-import type { FrontDesk } from "../invites/front-desk.ts";
+import type { Answer, LeaderRequest } from "../core/tabs.ts";
+import type { JoinRequestInbox } from "../invites/front-desk.ts";
 import { makeCode, takeCode } from "../peers/hand-codes.ts";
 import type { Searches } from "../search/searches.ts";
 import type { LeaderNetwork } from "./leader-network.ts";
@@ -18,14 +18,14 @@ interface AnswerSources {
   readonly spaces: LedSpaces;
   readonly searches: Searches;
   readonly tokens: SpaceTokens;
-  readonly frontDesk: FrontDesk;
+  readonly frontDesk: JoinRequestInbox;
   /**
    * Also returns a space that is idle or not started yet, since searching needs only the database.
    */
   coreOf(space: SpaceTag): SpaceCore | undefined;
 }
 
-export async function answerTab(sources: AnswerSources, question: Question): Promise<Answer> {
+export async function answerTab(sources: AnswerSources, question: LeaderRequest): Promise<Answer> {
   const { device, network, spaces, searches, tokens, frontDesk } = sources;
   if (question.kind === "search") {
     const core = sources.coreOf(question.space);

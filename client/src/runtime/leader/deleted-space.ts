@@ -30,6 +30,6 @@ export async function deleteAtRelay(
   await spaces.whenConnected(space);
   const core = spaces.get(space)?.core;
   if (core === undefined || network.transport.session(space) === undefined) return false;
-  const { letGoAtRelay } = await import("../spaces/ending-at-relay.ts");
-  return letGoAtRelay(core, (request) => network.transport.request(space, request));
+  const { deleteSpaceAtRelay } = await import("../spaces/ending-at-relay.ts");
+  return deleteSpaceAtRelay(core, (request) => network.transport.request(space, request));
 }

@@ -1,16 +1,16 @@
 /** Stores the summary of an open conversation whenever it has no work left, so that the next page need not open it. */
 import { dominates } from "@skein/shared/clock/version-vector.ts";
-import { leftEntries, nextExpiryMs } from "@skein/shared/device/expiry-rows.ts";
-import { readDoubt } from "@skein/shared/device/hollowing.ts";
+import { dueRelayErasures, nextExpiryMs } from "@skein/shared/device/expiry-rows.ts";
+import { readAlreadySentRange } from "@skein/shared/device/hollowing.ts";
 import { unsaidSight } from "@skein/shared/space/membership-sight.ts";
 import { sameValue } from "../../platform/observable.ts";
-import { GoneOutside } from "../conversations/gone-outside.ts";
+import { DepartedMembers } from "../conversations/gone-outside.ts";
 import type { HandingOver } from "../conversations/handing-over.ts";
 import { IdleContext, isSettled } from "../conversations/idle-context.ts";
 import { type IdleSummary, putSummary, readBacklog } from "../conversations/idle-rows.ts";
 import type { PersonalSettings } from "../core/settings.ts";
 import { hasUnsentPushes } from "../push/sender.ts";
-import { readTold } from "../unread/told-rows.ts";
+import { readNotifiedState } from "../unread/told-rows.ts";
 import type { OpenSpace } from "../core/open-space.ts";
 import type { LedSpace } from "./led-space.ts";
 import { addWorkSource, namesWhere } from "../core/pending-work.ts";
@@ -64,7 +64,7 @@ export function maintainSummary(options: SummaryOptions): () => void {
     timer = own;
   };
   const changed = (): void => schedule(quietMs.first);
-  const undo = [
+  const cleanups = [
     addWorkSource(core.device, () => ({ pending: namesWhere({ summary: isFirstAttempt }) })),
     ...[core.vector, core.head, core.sent, core.outgoing, core.record, core.registersVersion].map(
       (source) => source.subscribe(changed),
@@ -81,7 +81,7 @@ export function maintainSummary(options: SummaryOptions): () => void {
   return () => {
     clearTimeout(timer);
     timer = undefined;
-    for (const each of undo) each();
+    for (const each of cleanups) each();
   };
 }
 
@@ -116,7 +116,7 @@ function isIdle({ space, parent, led }: SummaryOptions): boolean {
   const { core, tag } = space;
   const { env, privacy } = core.device;
   const sharing = privacy.sharing(tag).get();
-  const gone = new GoneOutside(core, parent.core);
+  const gone = new DepartedMembers(core, parent.core);
   return (
     led.isIdle &&
     space.isCounted &&
@@ -146,11 +146,11 @@ async function nextWorkMs({ space: { core, tag }, led, epoch }: SummaryOptions):
   const { kv } = core.device;
   const [{ hasWork, hasLeases }, told, doubt, hasPushes, expiryMs, [left]] = await Promise.all([
     readBacklog(kv, tag),
-    readTold(kv, epoch, tag),
-    readDoubt(kv, tag),
+    readNotifiedState(kv, epoch, tag),
+    readAlreadySentRange(kv, tag),
     hasUnsentPushes(core),
     nextExpiryMs(kv, tag),
-    leftEntries(kv, tag, Infinity, 1),
+    dueRelayErasures(kv, tag, Infinity, 1),
   ]);
   // A notification may be on the screen, to be closed when the user returns.
   const isNotifying =

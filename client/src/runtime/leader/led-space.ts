@@ -11,7 +11,7 @@ import type { Network } from "../api/sync.ts";
 import type { CarriedSignals } from "../conversations/carried-signals.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { PeerFacts, SpaceStatus } from "../core/status.ts";
-import type { Wish } from "../core/tabs.ts";
+import type { LeaderCommand } from "../core/tabs.ts";
 import type { LeaderKeys } from "../keys/leader-keys.ts";
 import type { Handing } from "../outbox/handing.ts";
 import type { LeaderPresence } from "../peers/leader-presence.ts";
@@ -33,7 +33,7 @@ export interface LedSpace {
   status(network: Network, peers: PeerFacts): SpaceStatus;
   leasesDueMs(): Promise<number>;
   keepMark(document: DocumentId, vector: VersionVector): Promise<void>;
-  moveFiles(wish: Extract<Wish, { kind: "send files" }>): void;
+  moveFiles(wish: Extract<LeaderCommand, { kind: "send files" }>): void;
   freeFiles(files: {
     readonly objects: readonly ObjectRef[];
   }): Promise<readonly BlobId[] | undefined>;

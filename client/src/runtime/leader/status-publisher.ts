@@ -8,7 +8,7 @@ import type { Device } from "../core/device.ts";
 import { trackTask } from "../core/pending-work.ts";
 import type { SpaceTokens } from "../core/space-tokens.ts";
 import type { LeaderStatus, SpaceStatus } from "../core/status.ts";
-import type { FrontDesk } from "../invites/front-desk.ts";
+import type { JoinRequestInbox } from "../invites/front-desk.ts";
 import type { LeaderRelays } from "../relays/leader-relays.ts";
 import type { LeaderNetwork } from "./leader-network.ts";
 import type { LedSpaces } from "./led-spaces.ts";
@@ -21,7 +21,7 @@ interface StatusSources {
   readonly spaces: LedSpaces;
   readonly tokens: SpaceTokens;
   readonly relays: LeaderRelays;
-  readonly frontDesk: FrontDesk;
+  readonly frontDesk: JoinRequestInbox;
   readonly watches: IdleWatches | undefined;
 }
 

@@ -73,7 +73,7 @@ const isClearRow = (store: string, key: Key): boolean => store === stores.meta &
 /**
  * Replaces the database during an erase. Reads and writes never settle, so no errors are reported.
  */
-const silent: Omit<Kv, "close"> = {
+const stalledKv: Omit<Kv, "close"> = {
   read: () => new Promise(() => {}),
   write: () => new Promise(() => {}),
 };
@@ -116,7 +116,7 @@ export class DeviceLock {
     this.#timer = new LockTimer(platform, name, {
       onActivity: (atMs) => this.#post({ kind: "touched", atMs }),
       onIdle: () => void this.lockNow(),
-      onLockedElsewhere: () => this.#hear({ kind: "begin anew" }),
+      onLockedElsewhere: () => this.#onMessage({ kind: "begin anew" }),
     });
     this.#records = new Records(kv, "meta");
     this.kv = {
@@ -130,7 +130,7 @@ export class DeviceLock {
       },
     };
     this.#channel = platform.newChannel(`${name}/lock`);
-    this.#channel.onmessage = ({ data }: MessageEvent<Message>) => this.#hear(data);
+    this.#channel.onmessage = ({ data }: MessageEvent<Message>) => this.#onMessage(data);
   }
 
   /**
@@ -159,7 +159,7 @@ export class DeviceLock {
       },
       setItem: (key, value) => {
         // A page that closes because of an erase must not store its drafts.
-        if (this.#rows === silent) return;
+        if (this.#rows === stalledKv) return;
         const row = this.#seal?.seal("marks", key, value);
         marks.setItem(key, row === undefined ? value : sealedMark + toHex(row.bytes));
       },
@@ -181,11 +181,11 @@ export class DeviceLock {
       isWhole: !isNew && stored?.isWhole === true,
     }));
     await this.#use(keys);
-    this.#tellState({ hasPassphrase: true, idleMinutes: held?.idleMinutes });
+    this.#setState({ hasPassphrase: true, idleMinutes: held?.idleMinutes });
     if (!isNew) return this.#post({ kind: "read again" });
     this.#post({ kind: "begin anew" });
     // A suspended tab may write a few rows before it is notified, so the next start checks again.
-    await this.#sealRest(false);
+    await this.#encryptExistingRows(false);
   }
 
   /** Restores the same passphrase in a database that the browser has erased. */
@@ -207,7 +207,7 @@ export class DeviceLock {
       keys,
       isWhole: stored?.isWhole ?? false,
     }));
-    this.#tellState({ hasPassphrase: false, idleMinutes: undefined });
+    this.#setState({ hasPassphrase: false, idleMinutes: undefined });
     this.#post({ kind: "read again" });
   }
 
@@ -216,7 +216,7 @@ export class DeviceLock {
       recordKey,
       (stored) => stored && { ...stored, idleMinutes },
     );
-    this.#tellState({ ...this.state.get(), idleMinutes });
+    this.#setState({ ...this.state.get(), idleMinutes });
     this.#post({ kind: "read again" });
   }
 
@@ -227,18 +227,18 @@ export class DeviceLock {
     this.#keys = undefined;
     this.#timer.markLocked();
     this.#options.onHide?.();
-    await this.#clearScreen();
+    await this.#clearNotifications();
     this.#options.onLocked();
   }
 
   /** Another tab is erasing the device, or has erased it. */
   erasedElsewhere(): void {
-    if (this.#rows === silent) return;
-    this.#rows = silent;
+    if (this.#rows === stalledKv) return;
+    this.#rows = stalledKv;
     this.#timer.stop();
     this.#options.onHide?.();
     // This also runs if the erasing tab dies. The reload then finds whatever data remains.
-    void this.#options.platform.locks.request(this.#erasing, () => this.#options.onErased());
+    void this.#options.platform.locks.request(this.#eraseLockName, () => this.#options.onErased());
   }
 
   async #begin(): Promise<void> {
@@ -263,10 +263,10 @@ export class DeviceLock {
       }
       await this.#opened.promise;
     }
-    this.#tellState({ hasPassphrase: stored.sealed !== undefined, idleMinutes });
+    this.#setState({ hasPassphrase: stored.sealed !== undefined, idleMinutes });
     if (stored.isWhole) return;
     const { onUnsealed } = this.#options;
-    this.#sealRest(true).then(() => onUnsealed(undefined), onUnsealed);
+    this.#encryptExistingRows(true).then(() => onUnsealed(undefined), onUnsealed);
   }
 
   async #unlock(passphrase: string): Promise<boolean> {
@@ -288,9 +288,9 @@ export class DeviceLock {
     const { kv, platform, name, onErased } = this.#options;
     const rows = this.#rows;
     try {
-      await platform.locks.request(this.#erasing, async () => {
+      await platform.locks.request(this.#eraseLockName, async () => {
         this.#post({ kind: "erasing" });
-        this.#rows = silent;
+        this.#rows = stalledKv;
         await new Promise((done) => setTimeout(done, stopsWithinMs));
         await kv.write(deviceStores, "strict", async (tx) => {
           for (const store of deviceStores) {
@@ -312,17 +312,17 @@ export class DeviceLock {
       this.#rows = rows;
       throw error;
     }
-    await this.#clearScreen(true);
+    await this.#clearNotifications(true);
     onErased();
   }
 
   /** The name of the Web Lock that is held during an erase. */
-  get #erasing(): string {
+  get #eraseLockName(): string {
     return `${this.#options.name}/erasing`;
   }
 
   /** Closes notifications and clears the badge. */
-  async #clearScreen(endsPush = false): Promise<void> {
+  async #clearNotifications(endsPush = false): Promise<void> {
     const clear = async () => {
       const port = await this.#options.platform.loadNotifications?.();
       for (const { tag } of (await port?.shown()) ?? []) await port?.close(tag);
@@ -353,7 +353,7 @@ export class DeviceLock {
   }
 
   /** Encrypts existing rows, including any that another tab wrote before it was notified. */
-  async #sealRest(isWhole: boolean): Promise<void> {
+  async #encryptExistingRows(isWhole: boolean): Promise<void> {
     const keys = this.#keys;
     const { platform, name, kv } = this.#options;
     if (keys === undefined) return;
@@ -361,13 +361,13 @@ export class DeviceLock {
       const { sealAll } = await loadSealed();
       const seal = await this.#sealOf(keys);
       for (const store of deviceStores) await sealAll(kv, store, seal, isClearRow);
-      this.#sealMarks();
+      this.#encryptMarks();
       await this.#records.update(recordKey, (stored) => stored && { ...stored, isWhole });
     });
   }
 
   /** Encrypts the drafts in `localStorage`, which stay there until their channel is reopened. */
-  #sealMarks(): void {
+  #encryptMarks(): void {
     const { marks } = this;
     if (marks === undefined) return;
     for (const key of keysOf(marks)) {
@@ -376,7 +376,7 @@ export class DeviceLock {
     }
   }
 
-  #hear(message: Message): void {
+  #onMessage(message: Message): void {
     switch (message.kind) {
       case "ask":
         this.#timer.check();
@@ -387,7 +387,7 @@ export class DeviceLock {
         return;
       case "begin anew":
         this.#acceptsKeysUntilMs = 0;
-        if (this.#rows === silent) return;
+        if (this.#rows === stalledKv) return;
         this.#keys = undefined;
         if (this.#isWaiting) return;
         this.#timer.stop();
@@ -423,7 +423,7 @@ export class DeviceLock {
     this.#stored = stored;
     if (this.#isWaiting || stored === undefined) return;
     const { sealed, idleMinutes } = stored;
-    this.#tellState({ hasPassphrase: sealed !== undefined, idleMinutes });
+    this.#setState({ hasPassphrase: sealed !== undefined, idleMinutes });
   }
 
   get #random() {
@@ -434,7 +434,7 @@ export class DeviceLock {
     this.#channel.postMessage(message);
   }
 
-  #tellState(state: LockState): void {
+  #setState(state: LockState): void {
     this.state.set(state);
     if (state.hasPassphrase && this.#keys !== undefined) this.#timer.start(state.idleMinutes);
     else this.#timer.stop();

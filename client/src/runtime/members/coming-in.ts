@@ -4,7 +4,7 @@
  * introduction without dependencies would sort before all of them (`SpaceCore.introduce`). A device
  * that may write introduces itself in its log, and a read-only one in a register.
  */
-import type { RegisterDesk } from "@skein/shared/device/register-desk.ts";
+import type { OwnRegisterStore } from "@skein/shared/device/register-desk.ts";
 import { prefixOf } from "@skein/shared/id/id.ts";
 import { dependenciesMax } from "@skein/shared/log/plain.ts";
 import type { Replica } from "@skein/shared/replica.ts";
@@ -15,11 +15,11 @@ import type { SpaceCore } from "../core/space-core.ts";
 import { hasLeftBy } from "./members.ts";
 
 /** If catching up takes longer than this, the device introduces itself anyway. */
-const comesInAfterMs = 10_000;
+const catchUpTimeoutMs = 10_000;
 
-export interface ComingInOptions {
+export interface DeviceIntroductionOptions {
   readonly core: SpaceCore;
-  readonly desk: RegisterDesk;
+  readonly desk: OwnRegisterStore;
   readonly replica: Replica;
   readonly effects: Effects;
   /** Whether a relay or peer is connected. */
@@ -29,18 +29,18 @@ export interface ComingInOptions {
   readonly onChanged: () => void;
 }
 
-export class ComingIn implements Sleeper {
-  readonly #options: ComingInOptions;
+export class DeviceIntroduction implements Sleeper {
+  readonly #options: DeviceIntroductionOptions;
   /** When a relay or peer first connected. */
-  #metAtMs = Number.POSITIVE_INFINITY;
+  #connectedAtMs = Number.POSITIVE_INFINITY;
   #isUnderWay = false;
 
-  constructor(options: ComingInOptions) {
+  constructor(options: DeviceIntroductionOptions) {
     this.#options = options;
   }
 
   wakeAtMs(): number {
-    return this.#waits ? this.#metAtMs + comesInAfterMs : Number.POSITIVE_INFINITY;
+    return this.#waits ? this.#connectedAtMs + catchUpTimeoutMs : Number.POSITIVE_INFINITY;
   }
 
   /** Also called whenever more entries may have arrived. */
@@ -48,30 +48,32 @@ export class ComingIn implements Sleeper {
     if (!this.#waits) return;
     const { core, effects, hasAll } = this.#options;
     const nowMs = core.device.env.clock.now();
-    this.#metAtMs = Math.min(this.#metAtMs, nowMs);
+    this.#connectedAtMs = Math.min(this.#connectedAtMs, nowMs);
     // A demoted member does not wait. They are not new, and never get in sync while they hold
     // entries that no relay accepts.
-    if (!hasAll() && !core.isIntroduced && nowMs < this.#metAtMs + comesInAfterMs) return;
+    if (!hasAll() && !core.isIntroduced && nowMs < this.#connectedAtMs + catchUpTimeoutMs) return;
     this.#isUnderWay = true;
-    effects.start(core.mayWrite ? core.introduce() : this.#comeInToRead(), () => {
+    effects.start(core.mayWrite ? core.introduce() : this.#introduceAsReader(), () => {
       // A read-only member who is later allowed to write introduces the device again.
       this.#isUnderWay = false;
     });
   }
 
   get #waits(): boolean {
-    return !this.#isIn && !this.#isUnderWay && this.#options.isMet();
+    return !this.#isIntroduced && !this.#isUnderWay && this.#options.isMet();
   }
 
   /** Whether the introduction is written or no longer needed. */
-  get #isIn(): boolean {
+  get #isIntroduced(): boolean {
     const { core, desk } = this.#options;
     const { left, removed, admission } = core.record.get();
     if (left === "gone" || left === "away" || removed !== undefined) return true;
     if (core.mayWrite) return core.isIntroduced || ("isDone" in admission && admission.isDone);
-    const said = desk.introduction;
-    if (said === undefined) return false;
-    return left === "leaving" ? hasLeftBy(core, said) : said.lamport > this.#earlierDeparture;
+    const introduction = desk.introduction;
+    if (introduction === undefined) return false;
+    return left === "leaving"
+      ? hasLeftBy(core, introduction)
+      : introduction.lamport > this.#earlierDeparture;
   }
 
   /**
@@ -93,7 +95,7 @@ export class ComingIn implements Sleeper {
    * Introduces a read-only device. The register holds what a log's first entry would
    * (shared/space/membership.ts, rule 10).
    */
-  async #comeInToRead(): Promise<void> {
+  async #introduceAsReader(): Promise<void> {
     const { core, desk, replica, onChanged } = this.#options;
     const leaves = core.record.get().left === "leaving";
     const operations = [
@@ -117,3 +119,6 @@ export class ComingIn implements Sleeper {
     onChanged();
   }
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { DeviceIntroduction as ComingIn, type DeviceIntroductionOptions as ComingInOptions };

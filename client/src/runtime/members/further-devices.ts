@@ -36,7 +36,10 @@ export const furtherDevices = (core: SpaceCore): Observable<readonly FurtherDevi
  * Acknowledges all current devices.
  * @param coming the user's own devices, which will join this space if they have not yet.
  */
-export function knowDevices(core: SpaceCore, coming: readonly DeviceId[] = []): Promise<void> {
+export function acknowledgeDevices(
+  core: SpaceCore,
+  coming: readonly DeviceId[] = [],
+): Promise<void> {
   const { members } = core.membership.get();
   const counts: Record<MemberId, number> = {};
   const others: Record<MemberId, readonly DeviceId[]> = {};
@@ -84,7 +87,7 @@ export class FirstDevices {
     // existing devices.
     if (admission.kind === "named" && !this.#hasReadAll()) return;
     this.#isWriting = true;
-    knowDevices(core, devicesOf(meIn(this.#personal())))
+    acknowledgeDevices(core, devicesOf(meIn(this.#personal())))
       // The next call tries again.
       .catch(() => {})
       .finally(() => (this.#isWriting = false));
@@ -116,3 +119,6 @@ const isSignedOut = ({ board }: SpaceCore, { replicas }: Member, device: DeviceI
 
 export const hasRevokedDevices = ({ membership }: SpaceCore): Observable<boolean> =>
   derived([membership], ({ revoked = [] }) => revoked.length > 0);
+
+/** @public Former names, for programs written against earlier releases. */
+export { acknowledgeDevices as knowDevices };

@@ -11,44 +11,44 @@ import { addWorkSource, namesWhere } from "../core/pending-work.ts";
 const waitMsMin = 500;
 const waitMsForEachDevice = 50;
 
-export class LeaderSight {
+export class SeenEntriesReporter {
   readonly #core: SpaceCore;
-  readonly #undo: readonly (() => void)[];
+  readonly #unsubscribers: readonly (() => void)[];
   #waiting: ReturnType<typeof setTimeout> | undefined;
 
   constructor(core: SpaceCore) {
     this.#core = core;
-    const look = () => this.#look();
-    this.#undo = [
-      core.membership.subscribe(look),
-      core.vector.subscribe(look),
+    const check = () => this.#schedule();
+    this.#unsubscribers = [
+      core.membership.subscribe(check),
+      core.vector.subscribe(check),
       addWorkSource(core.device, () => ({
         pending: namesWhere({ "confirming a removal": this.#waiting !== undefined }),
       })),
     ];
-    look();
+    check();
   }
 
   close(): void {
     clearTimeout(this.#waiting);
-    for (const undo of this.#undo) undo();
+    for (const undo of this.#unsubscribers) undo();
   }
 
-  #look(): void {
-    if (this.#waiting !== undefined || this.#unsaid().length === 0) return;
+  #schedule(): void {
+    if (this.#waiting !== undefined || this.#unreported().length === 0) return;
     const devices = this.#core.membership.get().memberByReplica.size;
     const spread = 1 + this.#core.device.env.random.fraction();
     this.#waiting = setTimeout(
       () => {
         this.#waiting = undefined;
-        this.#say();
+        this.#report();
       },
       spread * (waitMsMin + waitMsForEachDevice * devices),
     );
   }
 
-  #say(): void {
-    const logs = this.#unsaid();
+  #report(): void {
+    const logs = this.#unreported();
     if (logs.length === 0) return;
     // The log reports its own write failures.
     this.#core.appendMembership({ kind: "seen", logs }).catch(() => {});
@@ -58,10 +58,13 @@ export class LeaderSight {
    * The applied positions that no operation covers yet. Empty for a member who may not write, whose
    * claim would be ignored.
    */
-  #unsaid() {
+  #unreported() {
     const membership = this.#core.membership.get();
     const me = membership.members.get(this.#core.me);
     const mayWrite = me !== undefined && me.role !== "reader" && !me.hasLeft;
     return mayWrite ? unsaidSight(membership, this.#core.vector.get()) : [];
   }
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { SeenEntriesReporter as LeaderSight };

@@ -50,7 +50,9 @@ export function memberRows(
   isActive: Observable<boolean>,
   settings: Observable<ReadonlyMap<string, string> | undefined>,
 ): Observable<readonly MemberRow[]> {
-  const whole = derived([core.vector], (vector) => (isTold(core, vector) ? vector : undefined));
+  const whole = derived([core.vector], (vector) =>
+    publishesFullClock(core, vector) ? vector : undefined,
+  );
   // Select this space's part, because the status changes with any activity in any space.
   const present = derived(
     [status],
@@ -67,11 +69,11 @@ export function memberRows(
       _registers,
       head,
       vector,
-      { presence: told, peers, isConnected },
+      { presence: presenceFacts, peers, isConnected },
       active,
       set,
     ): readonly MemberRow[] => {
-      const facts = new Map(told.map((fact) => [fact.replica, fact] as const));
+      const facts = new Map(presenceFacts.map((fact) => [fact.replica, fact] as const));
       const direct = new Set(peers);
       const pathOf = (replica: ReplicaId): DeviceRow["path"] => {
         if (direct.has(replica)) return "direct";
@@ -80,10 +82,10 @@ export function memberRows(
       };
       const seen = (fact: PresenceFact | undefined): LastSeen | undefined => {
         if (fact === undefined) return undefined;
-        const teller = fact.via === undefined ? undefined : memberByReplica.get(fact.via);
+        const reporter = fact.via === undefined ? undefined : memberByReplica.get(fact.via);
         return {
           atMs: fact.heardAtMs,
-          via: teller === undefined ? undefined : core.nameOf(teller),
+          via: reporter === undefined ? undefined : core.nameOf(reporter),
         };
       };
       const alike = namesakesIn(core);
@@ -100,11 +102,11 @@ export function memberRows(
             presence: isThis ? here : (facts.get(replica)?.presence ?? "offline"),
             lastSeen: seen(facts.get(replica)),
             path: isThis ? undefined : pathOf(replica),
-            behind: isThis ? nothing : behindOf(core, replica, head, vector),
+            behind: isThis ? notBehind : behindOf(core, replica, head, vector),
           };
         });
-        const heard = replicas.flatMap(({ replica }) => facts.get(replica) ?? []);
-        const there = heard.filter(({ presence }) => presence !== "offline").sort(byPresence);
+        const ownFacts = replicas.flatMap(({ replica }) => facts.get(replica) ?? []);
+        const there = ownFacts.filter(({ presence }) => presence !== "offline").sort(byPresence);
         const isMe = id === core.me;
         return {
           id,
@@ -112,7 +114,7 @@ export function memberRows(
           role,
           isMe,
           presence: best(devices),
-          lastSeen: seen(latest(heard)),
+          lastSeen: seen(latest(ownFacts)),
           where: there.find(({ where }) => where !== undefined)?.where,
           typingIn: there.find(({ typing }) => typing)?.where,
           devices,
@@ -126,13 +128,13 @@ export function memberRows(
   );
 }
 
-const nothing: Behind = { count: 0, of: "everybody" };
+const notBehind: Behind = { count: 0, of: "everybody" };
 
 /**
  * Whether the space has few enough logs for devices to publish their whole clock after every
  * change.
  */
-const isTold = ({ device }: SpaceCore, vector: VersionVector): boolean =>
+const publishesFullClock = ({ device }: SpaceCore, vector: VersionVector): boolean =>
   renewEveryMs(device.platform.registers ?? registerPace, vector.size, false) === 0;
 
 /**
@@ -150,7 +152,7 @@ function behindOf(
   // from before this tab opened.
   const ofMine = Math.max(seqOf(clock, core.log), core.ledger.deliveredTo(replica, core.log));
   const lacksMine = Math.max(0, head - ofMine);
-  if (whole === undefined || usesInboxes(core) || !isTold(core, clock)) {
+  if (whole === undefined || usesInboxes(core) || !publishesFullClock(core, clock)) {
     return ofMine === 0 ? undefined : { count: lacksMine, of: "this device" };
   }
   if (clock.size === 0) return undefined;

@@ -9,7 +9,7 @@ import { derived, type Observable } from "../../platform/observable.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
 /** @public */
-export { toldApart } from "../api/members.ts";
+export { disambiguatedName } from "../api/members.ts";
 
 export const verifiedValue = "1";
 
@@ -69,3 +69,6 @@ export function namesakesIn(core: SpaceCore): Namesakes {
 
 /** Normalizes a name so that names which look alike at a glance compare equal. */
 const folded = (name: string): string => name.normalize("NFKC").trim().toLowerCase();
+
+/** @public Former names, for programs written against earlier releases. */
+export { disambiguatedName as toldApart } from "../api/members.ts";

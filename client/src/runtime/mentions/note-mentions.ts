@@ -18,8 +18,8 @@ import { Cell, type Observable, Soon } from "../../platform/observable.ts";
 import type { OpenNotes } from "../notes/open-notes.ts";
 import { updateKind } from "../core/operation-kinds.ts";
 import type { SpaceCore } from "../core/space-core.ts";
-import { naming } from "../../model/text/words.ts";
-import { linkWords } from "../../model/mentions/link-words.ts";
+import { titlePattern } from "../../model/text/words.ts";
+import { linkFirstMention } from "../../model/mentions/link-words.ts";
 
 /** @public */
 export type { Mentions, LinkedMention } from "../api/notes.ts";
@@ -33,14 +33,14 @@ export interface NoteMentionsOptions {
 }
 
 /** The delay before the list is refreshed after an edit. */
-const askAgainAfterMs = 700;
+const refreshAfterMs = 700;
 const linkingOrigin = "links a mention";
 
 export class NoteMentions implements NoteMentionsApi {
   readonly mentions = new Cell<Mentions>({ kind: "looking" });
   readonly #options: NoteMentionsOptions;
-  readonly #undo: readonly (() => void)[];
-  readonly #ask = Soon.after(askAgainAfterMs, () => void this.#askNow());
+  readonly #unsubscribers: readonly (() => void)[];
+  readonly #refresh = Soon.after(refreshAfterMs, () => void this.#query());
   /** The title in the last query. */
   #title: string;
   #asked = 0;
@@ -50,29 +50,31 @@ export class NoteMentions implements NoteMentionsApi {
     this.#options = options;
     const { core, rows } = options;
     this.#title = this.#titleNow;
-    this.#undo = [
+    this.#unsubscribers = [
       core.onApplied.on((entries) => {
         const isText = entries.some(({ operations }) =>
           operations.some(({ kind }) => kind === updateKind),
         );
-        if (isText) this.#ask.ask();
+        if (isText) this.#refresh.ask();
       }),
-      core.onMissed.on(() => this.#ask.ask()),
+      core.onMissed.on(() => this.#refresh.ask()),
       rows.subscribe(() => {
-        if (this.#titleNow !== this.#title) this.#ask.ask();
+        if (this.#titleNow !== this.#title) this.#refresh.ask();
       }),
     ];
-    void this.#askNow();
+    void this.#query();
   }
 
   async linkIn(from: DocumentId): Promise<LinkedMention> {
     const { core, notes, note } = this.#options;
     const title = this.#titleNow;
-    const said = naming(title);
-    if (said === undefined) return { kind: "gone" };
+    const pattern = titlePattern(title);
+    if (pattern === undefined) return { kind: "gone" };
     const link = new Element("noteLink", { note, title }, []);
     const place = { core, notes, note: from };
-    const changed = await changeNote(place, linkingOrigin, (now) => linkWords(now, said, link));
+    const changed = await changeNote(place, linkingOrigin, (now) =>
+      linkFirstMention(now, pattern, link),
+    );
     if (changed.kind === "refused") return changed;
     if (changed.kind === "same") return { kind: "gone" };
     const { before, after } = changed;
@@ -86,7 +88,7 @@ export class NoteMentions implements NoteMentionsApi {
 
   close(): void {
     this.#isClosed = true;
-    for (const undo of this.#undo) undo();
+    for (const undo of this.#unsubscribers) undo();
   }
 
   get #titleNow(): string {
@@ -94,7 +96,7 @@ export class NoteMentions implements NoteMentionsApi {
     return rows.get().find(({ id }) => id === note)?.title ?? "";
   }
 
-  async #askNow(): Promise<void> {
+  async #query(): Promise<void> {
     if (this.#isClosed) return;
     const { core, link, note } = this.#options;
     this.#title = this.#titleNow;
@@ -104,6 +106,6 @@ export class NoteMentions implements NoteMentionsApi {
     if (found !== undefined) this.mentions.set({ kind: "found", found });
     // If a refresh fails, the previous result is kept.
     else if (this.mentions.get().kind === "looking") this.mentions.set({ kind: "failed" });
-    if (found === undefined || found.isReading) this.#ask.ask();
+    if (found === undefined || found.isReading) this.#refresh.ask();
   }
 }

@@ -24,7 +24,7 @@ import {
   signedId,
 } from "@skein/shared/crdt/op/amendment.ts";
 import type { Message } from "@skein/shared/crdt/op/channel.ts";
-import { answerIn, type AnswerRow } from "@skein/shared/device/answer-rows.ts";
+import { replyRowOf, type ReplyRow } from "@skein/shared/device/answer-rows.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import { ChannelReads } from "./channel-reads.ts";
@@ -60,7 +60,7 @@ const nameOfStamp = (stamp: Stamp): string => orderKey(stamp);
 export const pinsShownMax = 500;
 
 /** Messages this close in Lamport time are read as one range, including everything between them. */
-const nearTimes = 50;
+const rangeGapMax = 50;
 
 export class ChannelAmendments {
   /** Incremented on every change. */
@@ -77,7 +77,7 @@ export class ChannelAmendments {
   /** Files by the id of their message. */
   readonly #files = new Map<string, MessageFiles>();
   /** Replies by the name of their parent message. */
-  readonly #answers = new Map<string, MessageAnswers>();
+  readonly #replies = new Map<string, MessageReplies>();
   readonly #pins = new Map<string, Delivered<Amendment>>();
   readonly #authors: Authors;
   #folded: FoldedPins | undefined;
@@ -128,7 +128,7 @@ export class ChannelAmendments {
 
   /** The number of replies to a loaded message, anywhere in the channel. */
   answersTo(message: Stamp): number {
-    const replies = this.#answers.get(nameOfStamp(this.stampOf(message)))?.replies.values() ?? [];
+    const replies = this.#replies.get(nameOfStamp(this.stampOf(message)))?.replies.values() ?? [];
     return [...replies].filter((reply) => !this.isRefused(reply)).length;
   }
 
@@ -177,7 +177,7 @@ export class ChannelAmendments {
    */
   add(amendments: readonly Delivered<Amendment>[]): boolean {
     const pins = this.#pins.size;
-    let news = false;
+    let isChanged = false;
     for (const amendment of amendments) {
       const { kind } = amendment.op;
       const isPin = kind === "pin" || kind === "unpin";
@@ -189,10 +189,10 @@ export class ChannelAmendments {
       const name = keyOfId(amendment.id);
       if (held.has(name)) continue;
       held.set(name, amendment);
-      news = true;
+      isChanged = true;
     }
-    this.#addAnswers(amendments.flatMap((amendment) => answerIn(amendment) ?? []));
-    if (!news) return false;
+    this.#addReplies(amendments.flatMap((amendment) => replyRowOf(amendment) ?? []));
+    if (!isChanged) return false;
     if (this.#pins.size !== pins) this.#folded = undefined;
     this.#changed();
     return true;
@@ -242,7 +242,7 @@ export class ChannelAmendments {
     const spans: { readonly first: number; last: number }[] = [];
     for (const time of messages.map(({ lamport }) => lamport).sort((a, b) => a - b)) {
       const span = spans.at(-1);
-      if (span !== undefined && time - span.last <= nearTimes) span.last = time;
+      if (span !== undefined && time - span.last <= rangeGapMax) span.last = time;
       else spans.push({ first: time, last: time });
     }
     await Promise.all(spans.map(({ first, last }) => this.#readTimes(first, last)));
@@ -254,15 +254,17 @@ export class ChannelAmendments {
    */
   async vanished(shown: readonly Message[]): Promise<readonly Message[]> {
     const applied = this.#core.vector.get();
-    const passing = [...shown, ...this.#named.values()]
+    const disappearing = [...shown, ...this.#named.values()]
       .flatMap((message) => message ?? [])
       .filter(
         (message) =>
           covers(applied, message.id.replica, message.id.seq) &&
           this.of(message).expiry !== undefined,
       );
-    const found = await Promise.all(passing.map((message) => this.find(this.stampOf(message))));
-    return passing.filter((_, at) => found[at] === undefined);
+    const found = await Promise.all(
+      disappearing.map((message) => this.find(this.stampOf(message))),
+    );
+    return disappearing.filter((_, at) => found[at] === undefined);
   }
 
   /**
@@ -276,7 +278,7 @@ export class ChannelAmendments {
     const named = new Set([...this.#named.values()].map((message) => message?.lamport));
     const isOutside = (time: number) => (time < first || time > last) && !named.has(time);
     for (const time of this.#byTime.keys()) if (isOutside(time)) this.#byTime.delete(time);
-    for (const held of [this.#files, this.#answers]) {
+    for (const held of [this.#files, this.#replies]) {
       for (const [key, { lamport }] of held) if (isOutside(lamport)) held.delete(key);
     }
   }
@@ -298,14 +300,14 @@ export class ChannelAmendments {
    * Loads messages anywhere in the channel, at two transactions each. Messages that were not found
    * earlier are looked up again. One that `named` does not return afterwards may be about to be
    * reapplied (`Read.isVoid`).
-   * @param atHand messages whose amendments are already loaded. They are not read again, unless
+   * @param loaded messages whose amendments are already loaded. They are not read again, unless
    * their log has forked.
    */
-  async readNamed(stamps: readonly Stamp[], atHand: readonly Message[] = []): Promise<void> {
+  async readNamed(stamps: readonly Stamp[], loaded: readonly Message[] = []): Promise<void> {
     const missing = stamps.filter((stamp) => this.named(stamp) === undefined);
     const sought = new Map(missing.map((stamp) => [nameOfStamp(stamp), stamp]));
     // Search backwards, because most replies are to recent messages.
-    for (const message of atHand.toReversed()) {
+    for (const message of loaded.toReversed()) {
       if (sought.size === 0) break;
       const stamp = this.stampOf(message);
       // In a forked log two messages can share a name. Let `find` choose, so that the result does
@@ -330,7 +332,7 @@ export class ChannelAmendments {
     const isNameOf = (name: string) => name.startsWith(`${replica}:${seq}:`);
     this.reads.remove({ replica, seq });
     for (const name of this.#files.keys()) if (isNameOf(name)) this.#files.delete(name);
-    for (const { replies } of this.#answers.values()) {
+    for (const { replies } of this.#replies.values()) {
       for (const name of replies.keys()) if (isNameOf(name)) replies.delete(name);
     }
     for (const held of [this.#pins, ...this.#byTime.values()]) {
@@ -347,7 +349,7 @@ export class ChannelAmendments {
     this.reads.beginAnew();
     this.#byTime.clear();
     this.#files.clear();
-    this.#answers.clear();
+    this.#replies.clear();
     this.#pins.clear();
     this.#named.clear();
     this.#folded = undefined;
@@ -384,21 +386,21 @@ export class ChannelAmendments {
     return this.reads.run(async ({ stands }) => {
       const beside = await device.models.besideMessages(tag, this.#channel, first, last);
       this.add(beside.amendments.filter(stands));
-      this.#addAnswers(beside.answers.filter(stands));
+      this.#addReplies(beside.answers.filter(stands));
       this.addFiles(beside.files.filter(stands));
     });
   }
 
-  #addAnswers(answers: readonly AnswerRow[]): void {
-    let news = false;
+  #addReplies(answers: readonly ReplyRow[]): void {
+    let isChanged = false;
     for (const { id, lamport, answered } of answers) {
       const name = nameOfStamp(answered);
-      const held = this.#answers.get(name) ?? { lamport: answered.lamport, replies: new Map() };
-      news ||= !held.replies.has(keyOfId(id));
+      const held = this.#replies.get(name) ?? { lamport: answered.lamport, replies: new Map() };
+      isChanged ||= !held.replies.has(keyOfId(id));
       held.replies.set(keyOfId(id), { id, lamport });
-      this.#answers.set(name, held);
+      this.#replies.set(name, held);
     }
-    if (news) this.#changed();
+    if (isChanged) this.#changed();
   }
 
   #foldPins(): FoldedPins {
@@ -439,7 +441,7 @@ interface MessageFiles {
   readonly files: readonly FileOperation[];
 }
 
-interface MessageAnswers {
+interface MessageReplies {
   readonly lamport: number;
   readonly replies: Map<string, Stamp>;
 }

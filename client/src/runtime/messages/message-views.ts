@@ -3,13 +3,13 @@
  * message. An unchanged message keeps the same object.
  */
 import { compareStamps, keyOfId, type Stamp } from "@skein/shared/crdt/crdt.ts";
-import { type FileOperation, wordsSaid } from "@skein/shared/chat/file.ts";
+import { type FileOperation, authoredText } from "@skein/shared/chat/file.ts";
 import { countedReactions, isVote, pollOf } from "@skein/shared/chat/poll.ts";
 import type { MemberId } from "@skein/shared/id/id.ts";
 import type { AmendedMessage } from "@skein/shared/crdt/op/amendment.ts";
 import type { Message as StoredMessage } from "@skein/shared/crdt/op/channel.ts";
 import { expiresAtMs, ownExpiresAtMs } from "@skein/shared/crdt/op/expiry.ts";
-import type { KeptMessage } from "@skein/shared/device/message-rows.ts";
+import type { MessageRecord } from "@skein/shared/device/message-rows.ts";
 import { plainName } from "../../model/files/file-words.ts";
 import type { Message, Quote, Reaction } from "../api/chat.ts";
 import { authorsIn, type ChannelAmendments } from "./channel-amendments.ts";
@@ -109,8 +109,12 @@ export class MessageViews {
     if (core.rules.isBlocked(author))
       return { message, state: "here", authorName, text: "Blocked message" };
     const { text } = textToShow(core, amended.versions.at(-1)?.text ?? "");
-    const said = wordsSaid(text, amended.versions.length - 1, this.#amendments.filesOf(stored));
-    return { message, state: "here", authorName, text: said || plainName(text) };
+    const shownText = authoredText(
+      text,
+      amended.versions.length - 1,
+      this.#amendments.filesOf(stored),
+    );
+    return { message, state: "here", authorName, text: shownText || plainName(text) };
   }
 
   /** The fields of a view that come from the message's amendments. */
@@ -143,7 +147,7 @@ export class MessageViews {
       isDeleted,
       earlier: versions
         .slice(0, -1)
-        .filter(({ text }, version) => wordsSaid(text, version, files) !== "")
+        .filter(({ text }, version) => authoredText(text, version, files) !== "")
         .map((version) => ({
           text: textToShow(core, version.text).text,
           timeMs: shownMs(version.timeMs),
@@ -204,7 +208,7 @@ export class MessageViews {
         core,
         more.isDeleted
           ? ""
-          : wordsSaid(versions.at(-1)?.text ?? "", versions.length - 1, more.files),
+          : authoredText(versions.at(-1)?.text ?? "", versions.length - 1, more.files),
       ),
       atMs: shownMs(timeMs),
       pending: stored === undefined,
@@ -235,7 +239,7 @@ export function expiresMs(
   { message, expiry }: AmendedMessage,
 ): number | undefined {
   // A message that was just written here has no `appliedAtMs` yet, so its own timestamp is used.
-  const { appliedAtMs = message.timeMs }: Partial<KeptMessage> = message;
+  const { appliedAtMs = message.timeMs }: Partial<MessageRecord> = message;
   const dueMs = expiry && expiresAtMs(expiry, appliedAtMs);
   const { replica, seq } = message.id;
   if (dueMs === undefined || replica !== core.log) return dueMs;

@@ -24,7 +24,7 @@ export type Changed =
 export async function changeNote(
   { core, notes, note }: NoteToChange,
   origin: unknown,
-  become: (now: Content) => Content,
+  transform: (now: Content) => Content,
 ): Promise<Changed> {
   if (!core.mayWrite) return { kind: "refused" };
   const open = await notes.carry(note);
@@ -32,7 +32,7 @@ export async function changeNote(
     if (open.readOnly.get()) return { kind: "refused" };
     const live = new LiveContent(open.doc.getXmlFragment(open.fragment));
     const before = live.content;
-    const after = become(before);
+    const after = transform(before);
     live.put(after, origin);
     const isSame = live.content === before;
     live.close();

@@ -10,7 +10,7 @@ import type { SpaceCatalog } from "../catalog/catalog.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
 const firstAfterMs = 10_000;
-const againAfterMs = 60_000;
+const intervalMs = 60_000;
 
 export interface CompactionOptions {
   readonly core: SpaceCore;
@@ -25,19 +25,19 @@ export interface CompactionOptions {
 export function compactWhileLeading(options: CompactionOptions): () => void {
   const { device, tag } = options.core;
   let timer: ReturnType<typeof setTimeout>;
-  let over = false;
-  const plan = (afterMs: number) => {
+  let isStopped = false;
+  const schedule = (afterMs: number) => {
     timer = setTimeout(() => {
-      compactLongTails(options, () => over)
+      compactLongTails(options, () => isStopped)
         .catch((error: unknown) => device.troubles.storage(`compaction ${tag}`, error))
         .finally(() => {
-          if (!over) plan(againAfterMs);
+          if (!isStopped) schedule(intervalMs);
         });
     }, afterMs);
   };
-  plan(firstAfterMs);
+  schedule(firstAfterMs);
   return () => {
-    over = true;
+    isStopped = true;
     clearTimeout(timer);
     device.troubles.storage(`compaction ${tag}`, undefined);
   };
@@ -46,27 +46,27 @@ export function compactWhileLeading(options: CompactionOptions): () => void {
 /** Returns the documents whose tails were replaced. */
 export async function compactLongTails(
   { core, catalog, leaderEpoch, readMark, onFenced }: CompactionOptions,
-  isOver: () => boolean,
+  shouldStop: () => boolean,
 ): Promise<readonly DocumentId[]> {
   const { device, tag, documents } = core;
   const compacted: DocumentId[] = [];
   for (const { document, wantsSnapshot } of await device.models.tails(tag)) {
     if (!wantsSnapshot) continue;
     await device.typing.longPause();
-    if (isOver()) break;
+    if (shouldStop()) break;
     if (core.rules.deletions.erased.get().has(document)) continue;
     // Store the version history first, because it is derived from the updates that are about to be
     // replaced.
     if (document !== documents.catalog) {
-      const { keepPast } = await import("./past.ts");
-      await keepPast(core, document, readMark(document));
+      const { storeNoteHistory } = await import("./past.ts");
+      await storeNoteHistory(core, document, readMark(document));
     }
-    if (isOver()) break;
+    if (shouldStop()) break;
     const snapshot =
       document === documents.catalog
         ? await catalog.snapshot()
         : await (await import("./note-snapshot.ts")).noteSnapshot(core, document);
-    if (isOver()) break;
+    if (shouldStop()) break;
     // A document with edits that are not in a log yet cannot be snapshotted. A later run handles
     // it.
     if (snapshot === undefined) continue;

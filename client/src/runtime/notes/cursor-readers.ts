@@ -6,9 +6,9 @@
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import type { PresenceFact } from "../core/status.ts";
 
-const smallCrowd = 20;
+const broadcastDevicesMax = 20;
 /** For more recipients than this, one broadcast is cheaper than encrypting for each. */
-const singlyMax = 8;
+const unicastMax = 8;
 
 /** The other devices that should see this device's cursor in the note. */
 export function cursorReaders(
@@ -16,7 +16,8 @@ export function cursorReaders(
   presence: readonly PresenceFact[],
 ): ReadonlySet<ReplicaId> {
   const here = presence.filter((each) => each.presence !== "offline");
-  const readers = here.length <= smallCrowd ? here : here.filter(({ where }) => where === note);
+  const readers =
+    here.length <= broadcastDevicesMax ? here : here.filter(({ where }) => where === note);
   return new Set(readers.map(({ replica }) => replica));
 }
 
@@ -27,5 +28,5 @@ export function cursorAddresses(
 ): readonly (ReplicaId | undefined)[] {
   const hereCount = presence.filter((each) => each.presence !== "offline").length;
   if (readers.size === 0) return [];
-  return hereCount <= smallCrowd || readers.size > singlyMax ? [undefined] : [...readers];
+  return hereCount <= broadcastDevicesMax || readers.size > unicastMax ? [undefined] : [...readers];
 }

@@ -23,7 +23,7 @@ interface Changes {
   readonly removed: readonly number[];
 }
 
-const fromOutside = Symbol("from outside");
+const remoteOrigin = Symbol("from outside");
 
 export class Cursors {
   readonly awareness: Awareness;
@@ -39,7 +39,7 @@ export class Cursors {
     this.#send = send;
     this.#isSaved = isSaved;
     this.awareness.on("update", ({ added, updated, removed }: Changes, origin: unknown) => {
-      if (origin === fromOutside) return;
+      if (origin === remoteOrigin) return;
       const { clientID } = this.awareness;
       if (removed.includes(clientID)) this.#sendNow();
       else if (added.includes(clientID) || updated.includes(clientID)) this.#sendSoon();
@@ -67,7 +67,7 @@ export class Cursors {
     if (clients.includes(awareness.clientID)) return;
     const isNew = clients.some((client) => !awareness.states.has(client));
     try {
-      applyAwarenessUpdate(awareness, update, fromOutside);
+      applyAwarenessUpdate(awareness, update, remoteOrigin);
     } catch {
       // The state is not valid JSON, so it is ignored.
       return;

@@ -15,7 +15,7 @@ export interface NotePeer {
   readonly counter: number;
 }
 
-interface Book {
+interface PeerState {
   /** The first unused counter. */
   next: number;
   resumable: NotePeer | undefined;
@@ -27,7 +27,7 @@ export class NotePeers {
   readonly #suite: VerifyingSuite;
   readonly #replica: ReplicaId;
   readonly #nonce: Uint8Array;
-  readonly #books = new Map<DocumentId, Book>();
+  readonly #states = new Map<DocumentId, PeerState>();
 
   /** @param nonce the nonce of the tab's writer session. */
   constructor(suite: VerifyingSuite, replica: ReplicaId, nonce: Uint8Array) {
@@ -38,13 +38,13 @@ export class NotePeers {
 
   /** Returns an unused peer, or the one that was last passed to `giveBack`. */
   next(document: DocumentId): NotePeer {
-    const book = this.#book(document);
-    const { resumable } = book;
+    const state = this.#stateOf(document);
+    const { resumable } = state;
     if (resumable !== undefined) {
-      book.resumable = undefined;
+      state.resumable = undefined;
       return resumable;
     }
-    const counter = book.next++;
+    const counter = state.next++;
     const seed = peerSeed(this.#suite, this.#replica, document, this.#nonce, counter);
     return { client: yjsClientId(seed), clock: 0, counter };
   }
@@ -54,18 +54,18 @@ export class NotePeers {
    * entries up to `seq`.
    */
   giveBack(document: DocumentId, peer: NotePeer, clock: number, seq: number): void {
-    const book = this.#book(document);
-    book.resumable = { ...peer, clock };
-    book.writtenTo = Math.max(book.writtenTo, seq);
+    const state = this.#stateOf(document);
+    state.resumable = { ...peer, clock };
+    state.writtenTo = Math.max(state.writtenTo, seq);
   }
 
   /** The last own entry that must be applied to the note before a peer can be reused. */
   writtenTo(document: DocumentId): number {
-    return this.#book(document).writtenTo;
+    return this.#stateOf(document).writtenTo;
   }
 
-  #book(document: DocumentId): Book {
-    return getOrInsert(this.#books, document, () => ({
+  #stateOf(document: DocumentId): PeerState {
+    return getOrInsert(this.#states, document, () => ({
       next: 0,
       resumable: undefined,
       writtenTo: 0,

@@ -30,7 +30,7 @@ import type { SpaceCore } from "../core/space-core.ts";
 import { scheduleWork } from "../core/pending-work.ts";
 
 /** This device's own entries are applied almost immediately as long as there is a leader tab. */
-const ownWithinMs = 1_500;
+const appliedMsMax = 1_500;
 /** A note counts as read after it has been visible in an active tab for this long. */
 const seenAfterMs = 1_000;
 
@@ -62,7 +62,7 @@ export class LiveNote {
   readonly #authors: NoteAuthors;
   readonly #session: NoteSession<NotePeer>;
   readonly #cursors: Cursors;
-  readonly #undo: (() => void)[] = [];
+  readonly #unsubscribers: (() => void)[] = [];
   /** For each replica, the last entry that the document includes. */
   readonly #vector: Map<ReplicaId, number>;
   readonly #ownSeq: Cell<number>;
@@ -86,15 +86,19 @@ export class LiveNote {
     await core.know([{ kind: "read", document }]);
     // Wait for this tab's recent edits: the document must include them before their client id is
     // reused.
-    await core.untilApplied(peers.writtenTo(document), ownWithinMs);
-    return new LiveNote(options, await LiveNote.#whole(options));
+    await core.untilApplied(peers.writtenTo(document), appliedMsMax);
+    return new LiveNote(options, await LiveNote.#readComplete(options));
   }
 
   /**
    * Reads the note from the database, waiting for any snapshot parts that a new device is still
    * downloading.
    */
-  static async #whole({ core, document, onWanted }: LiveNoteOptions): Promise<DocumentState> {
+  static async #readComplete({
+    core,
+    document,
+    onWanted,
+  }: LiveNoteOptions): Promise<DocumentState> {
     for (;;) {
       // Subscribe before reading, so that a part that arrives in between is not missed.
       const filled = core.untilFilled(document);
@@ -116,12 +120,12 @@ export class LiveNote {
     this.files = new NoteFiles(core, document);
     this.#authors = new NoteAuthors(suite, document);
     this.#vector = new Map(state.snapshot?.vector);
-    this.#cover(state.updates);
+    this.#advanceVector(state.updates);
     this.#ownSeq = new Cell(this.#vector.get(core.replica) ?? 0);
     this.#upTo = state.upTo;
     this.#session = new NoteSession<NotePeer>({
       clock: env.clock,
-      emit: (effect) => this.#do(effect),
+      emit: (effect) => this.#handleEffect(effect),
       nextPeer: () => peers.next(document),
       snapshot: state.snapshot?.bytes,
       tail: this.#authors.authored(state.updates),
@@ -137,7 +141,7 @@ export class LiveNote {
     this.#cursors = new Cursors(this.doc, options.onCursor, () => this.#session.saved);
     this.awareness = this.#cursors.awareness;
     this.level = this.#levels();
-    this.#undo.push(
+    this.#unsubscribers.push(
       core.onApplied.on((entries) => {
         if (entries.some((entry) => entry.document === document)) this.#pull();
       }),
@@ -151,7 +155,7 @@ export class LiveNote {
         this.trouble.set(troubled ? core.device.troubles.troubleOf(error) : undefined);
       }),
       platform.page.onHide(() => this.#session.flush()),
-      platform.page.active.subscribe(() => this.#look()),
+      platform.page.active.subscribe(() => this.#scheduleMarkRead()),
     );
     const onUpdate = (_: Y.Doc, transactions: readonly Y.Transaction[]) => {
       if (transactions.some(({ local, changed }) => local && changed.size > 0)) {
@@ -162,10 +166,10 @@ export class LiveNote {
       if (now !== undefined) this.#cursors.follow(now.client);
     };
     doc.on("afterAllTransactions", onUpdate);
-    this.#undo.push(() => doc.off("afterAllTransactions", onUpdate));
+    this.#unsubscribers.push(() => doc.off("afterAllTransactions", onUpdate));
     // Catch up on entries that were applied between the read and the subscription.
     this.#pull();
-    this.#look();
+    this.#scheduleMarkRead();
   }
 
   get isHeld(): boolean {
@@ -176,9 +180,9 @@ export class LiveNote {
   get shared(): Omit<OpenNote, "changedBy" | "cover" | "close"> {
     const { id, fragment, doc, awareness, level, readOnly, trouble, files } = this;
     const hold = (isHeld: boolean) => {
-      const isLetGo = this.#isHeld && !isHeld;
+      const isReleased = this.#isHeld && !isHeld;
       this.#isHeld = isHeld;
-      if (isLetGo && this.#closing === undefined) this.#pull();
+      if (isReleased && this.#closing === undefined) this.#pull();
     };
     return { id, fragment, doc, awareness, level, readOnly, trouble, files, hold };
   }
@@ -223,7 +227,7 @@ export class LiveNote {
   /** Adds (1) or removes (-1) a view that shows the note. */
   countViewers(by: 1 | -1): void {
     this.#viewers += by;
-    this.#look();
+    this.#scheduleMarkRead();
   }
 
   /** Resolves once a relay has also stored all current edits. */
@@ -258,7 +262,7 @@ export class LiveNote {
   async #close(): Promise<void> {
     const { peers } = this.#options;
     this.#cancelSeen?.();
-    for (const undo of this.#undo) undo();
+    for (const undo of this.#unsubscribers) undo();
     this.#cursors.close();
     if (this.doc !== this.#session.doc) this.doc.destroy();
     this.#session.close();
@@ -273,7 +277,7 @@ export class LiveNote {
     peers.giveBack(this.id, resumable.peer, resumable.clock, this.#ownSeq.get());
   }
 
-  #do(effect: NoteEffect<NotePeer>): void {
+  #handleEffect(effect: NoteEffect<NotePeer>): void {
     const { onBug, env } = this.#options.core.device;
     switch (effect.kind) {
       case "persist":
@@ -369,7 +373,7 @@ export class LiveNote {
     const { models } = core.device;
     const after = await models.updatesAfter(core.tag, document, this.#upTo);
     if (this.#closing !== undefined || this.#isHeld) return;
-    if (after !== undefined) return this.#take(after.updates, after.upTo);
+    if (after !== undefined) return this.#applyUpdates(after.updates, after.upTo);
     // Either a compaction replaced some of the missing updates with a snapshot, or the space
     // restarted from a snapshot that lacks this note. In both cases, read the whole document.
     const { snapshot, updates, upTo, pending } = await models.document(core.tag, document);
@@ -381,27 +385,27 @@ export class LiveNote {
     for (const [replica, seq] of snapshot?.vector ?? []) {
       this.#vector.set(replica, Math.max(seq, this.#vector.get(replica) ?? 0));
     }
-    this.#take(updates, upTo);
+    this.#applyUpdates(updates, upTo);
   }
 
-  #take(updates: readonly TailUpdate[], upTo: number): void {
+  #applyUpdates(updates: readonly TailUpdate[], upTo: number): void {
     this.#upTo = Math.max(this.#upTo, upTo);
     if (updates.length === 0) return;
     this.#session.receive(this.#authors.authored(updates));
-    this.#cover(updates);
+    this.#advanceVector(updates);
     this.#ownSeq.set(this.#vector.get(this.#options.core.replica) ?? 0);
     if (schemaOf(this.#session.doc) > noteSchemaVersion) this.readOnly.set(true);
-    this.#look();
+    this.#scheduleMarkRead();
   }
 
-  #cover(updates: readonly TailUpdate[]): void {
+  #advanceVector(updates: readonly TailUpdate[]): void {
     for (const { id } of updates) {
       this.#vector.set(id.replica, Math.max(id.seq, this.#vector.get(id.replica) ?? 0));
     }
   }
 
   /** Restarts the timer that marks the note as read while the user is viewing it. */
-  #look(): void {
+  #scheduleMarkRead(): void {
     this.#cancelSeen?.();
     const { core, onSeen } = this.#options;
     const isSeen = this.#viewers > 0 && core.device.platform.page.active.get();

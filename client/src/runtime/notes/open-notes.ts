@@ -25,7 +25,7 @@ export interface OpenNotesOptions {
   readonly onWanted: (document: DocumentId) => void;
 }
 
-interface Shared {
+interface SharedSession {
   readonly opening: Promise<LiveNote>;
   live?: LiveNote;
   users: number;
@@ -34,7 +34,7 @@ interface Shared {
 export class OpenNotes {
   readonly #renamedAt = new Cell<Readonly<Record<DocumentId, number>>>({});
   readonly #options: OpenNotesOptions;
-  readonly #open = new Map<DocumentId, Shared>();
+  readonly #open = new Map<DocumentId, SharedSession>();
   /**
    * Sessions that are closing. A new session waits for the previous one, which releases its client
    * id once its edits are in the log.
@@ -55,7 +55,7 @@ export class OpenNotes {
         const shared = this.#open.get(document);
         if (shared !== undefined) whenOpen(shared, (live) => live.hearCursor(update, from, nonce));
       }),
-      link.status.subscribe(() => this.#meet()),
+      link.status.subscribe(() => this.#resendCursors()),
     ];
   }
 
@@ -156,7 +156,7 @@ export class OpenNotes {
   }
 
   /** Sends the cursor again when a device appears that has not seen it. */
-  #meet(): void {
+  #resendCursors(): void {
     for (const [document, shared] of this.#open) {
       const readers = cursorReaders(document, this.#presence);
       const known = this.#readers.get(document);
@@ -171,7 +171,7 @@ export class OpenNotes {
     return link.status.get().spaces.get(core.tag)?.presence ?? [];
   }
 
-  async #leave(note: DocumentId, shared: Shared, live: LiveNote): Promise<void> {
+  async #leave(note: DocumentId, shared: SharedSession, live: LiveNote): Promise<void> {
     shared.users--;
     if (shared.users > 0) return live.flush();
     if (this.#open.get(note) === shared) {
@@ -185,7 +185,7 @@ export class OpenNotes {
   }
 }
 
-function whenOpen({ opening }: Shared, task: (live: LiveNote) => void): void {
+function whenOpen({ opening }: SharedSession, task: (live: LiveNote) => void): void {
   opening.then(task, () => {
     // The failure is reported to the caller that opened the note.
   });

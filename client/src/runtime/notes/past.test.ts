@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import * as Y from "yjs";
 import { peerSeed, yjsClientId } from "@skein/shared/crdt/engine/peer.ts";
 import { nobleSuite } from "@skein/shared/crypto/noble-suite.ts";
-import type { HandedPast } from "@skein/shared/device/handed-past.ts";
+import type { SharedNoteHistory } from "@skein/shared/device/handed-past.ts";
 import { MemoryDisk } from "@skein/shared/device/memory-kv.ts";
 import { ReadModels } from "@skein/shared/device/read-models.ts";
 import { deviceStores, stores } from "@skein/shared/device/stores.ts";
@@ -21,8 +21,14 @@ import { noteContent } from "@skein/shared/note/note-schema.ts";
 import { NoteSession } from "@skein/shared/note/note-session.ts";
 import { plainText } from "../../model/content/content.ts";
 import { readNodes } from "../../model/export/space-file.ts";
-import { pastToHandOn, takePast } from "../history/handed-versions.ts";
-import { keepPast, type NotesHolder, type PastVersion, readPast, sinceEver } from "./past.ts";
+import { historyToShare, mergeSharedHistory } from "../history/handed-versions.ts";
+import {
+  storeNoteHistory,
+  type NotesHolder,
+  type PastVersion,
+  readNoteHistory,
+  unknownStartMs,
+} from "./past.ts";
 
 const minuteMs = 60_000;
 const dayMs = 24 * 60 * minuteMs;
@@ -59,7 +65,7 @@ class Desk {
 
   /** As the tab that leads does it, where there are many updates. */
   async compact(): Promise<void> {
-    await keepPast(this.core, note, new Map());
+    await storeNoteHistory(this.core, note, new Map());
     const { upTo } = await this.models.document(space, note);
     const bytes = this.people[0]?.session.snapshot();
     if (bytes === undefined) throw new Error("something is in no log yet");
@@ -159,14 +165,14 @@ it("goes on with the sitting in which a compaction came", async () => {
   const ana = await Writer.at(desk, 1);
   await ana.edit((content) => content.push([line("Carrots")]));
   await desk.compact();
-  const [before] = (await readPast(desk.core, note, undefined)).versions;
+  const [before] = (await readNoteHistory(desk.core, note, undefined)).versions;
   desk.nowMs += minuteMs;
   await ana.edit((content) => content.push([line("Beans")]));
-  const { versions } = await readPast(desk.core, note, undefined);
+  const { versions } = await readNoteHistory(desk.core, note, undefined);
   expect(versions).toHaveLength(1);
   expect(versions[0]?.version.key).toBe(before?.version.key);
   await desk.compact();
-  const kept = (await readPast(desk.core, note, undefined)).versions;
+  const kept = (await readNoteHistory(desk.core, note, undefined)).versions;
   expect(kept).toHaveLength(1);
   expect(kept[0] && plainText(await desk.contentOf(kept[0]))).toBe("Carrots\nBeans");
 });
@@ -181,9 +187,9 @@ it("keeps fewer versions the older they are, with all who had a part in them", a
   }
   desk.nowMs += 100 * dayMs;
   await ana.edit((content) => content.push([line("new")]));
-  expect((await readPast(desk.core, note, undefined)).versions).toHaveLength(7);
+  expect((await readNoteHistory(desk.core, note, undefined)).versions).toHaveLength(7);
   await desk.compact();
-  const { versions } = await readPast(desk.core, note, undefined);
+  const { versions } = await readNoteHistory(desk.core, note, undefined);
   const texts = await Promise.all(
     versions.map(async (each) => plainText(await desk.contentOf(each))),
   );
@@ -205,7 +211,7 @@ it("begins with what the note said when the device came to know it", async () =>
   });
   desk.nowMs += 10 * minuteMs;
   await ana.edit((content) => content.push([line("Beans")]));
-  const [first, second] = (await readPast(desk.core, note, undefined)).versions;
+  const [first, second] = (await readNoteHistory(desk.core, note, undefined)).versions;
   expect(first?.version).toMatchObject({ fromMs: 0, by: [ana.replica, ben.replica] });
   expect(first?.text).toMatchObject({
     letters: [
@@ -236,13 +242,13 @@ it("is told by another device what the note said before, and who wrote it", asyn
   desk.nowMs += 10 * minuteMs;
   await ana.edit((content) => content.push([line("Kale")]));
   await desk.compact();
-  const known = await readPast(desk.core, note, undefined);
+  const known = await readNoteHistory(desk.core, note, undefined);
   const texts = async () => {
-    const { versions } = await readPast(desk.core, note, undefined);
+    const { versions } = await readNoteHistory(desk.core, note, undefined);
     return Promise.all(versions.map(async (each) => plainText(await desk.contentOf(each))));
   };
   const told = await texts();
-  const handed = await pastToHandOn(desk.core, note);
+  const handed = await historyToShare(desk.core, note);
   if (handed === undefined) throw new Error("nothing to tell");
 
   await forgetVersions(desk);
@@ -252,8 +258,8 @@ it("is told by another device what the note said before, and who wrote it", asyn
   await ana.edit((content) => content.push([line("Peas")]));
   await desk.compact();
   const by = { replica: ben.replica, isOwn: false };
-  expect(await takePast(desk.core, handed, by)).toBe(true);
-  const { versions, moved } = await readPast(desk.core, note, undefined);
+  expect(await mergeSharedHistory(desk.core, handed, by)).toBe(true);
+  const { versions, moved } = await readNoteHistory(desk.core, note, undefined);
   expect(await texts()).toEqual([...told, `${told.at(-1)}\nPeas`]);
   expect(versions.map(({ version }) => version.from)).toEqual([
     ...told.map(() => ben.replica),
@@ -266,7 +272,7 @@ it("is told by another device what the note said before, and who wrote it", asyn
   expect(moved).toEqual(known.moved);
   expect(known.moved).toHaveLength(1);
   // The gap is closed.
-  expect(await takePast(desk.core, handed, by)).toBe(false);
+  expect(await mergeSharedHistory(desk.core, handed, by)).toBe(false);
 });
 
 it("takes nothing for its past that no editor would have written", async () => {
@@ -275,7 +281,7 @@ it("takes nothing for its past that no editor would have written", async () => {
   await ana.edit((content) => content.push([line("Carrots")]));
   desk.nowMs += 10 * minuteMs;
   await ana.edit((content) => content.push([line("Beans")]));
-  const handed = await pastToHandOn(desk.core, note);
+  const handed = await historyToShare(desk.core, note);
   const version = handed?.versions[0];
   if (handed === undefined || version === undefined) throw new Error("nothing to tell");
   const versions = [
@@ -283,7 +289,7 @@ it("takes nothing for its past that no editor would have written", async () => {
     { ...version, blocks: ['"words"'] },
   ];
   const by = { replica: ana.replica, isOwn: true };
-  expect(await takePast(desk.core, { ...handed, versions }, by)).toBe(false);
+  expect(await mergeSharedHistory(desk.core, { ...handed, versions }, by)).toBe(false);
 });
 
 it("keeps what is written later, whatever others tell, and believes who knows more of a gap", async () => {
@@ -294,26 +300,26 @@ it("keeps what is written later, whatever others tell, and believes who knows mo
     desk.nowMs += 10 * minuteMs;
   }
   await desk.compact();
-  const handed = await pastToHandOn(desk.core, note);
+  const handed = await historyToShare(desk.core, note);
   const [first, ...others] = handed?.versions ?? [];
   if (handed === undefined || first === undefined) throw new Error("nothing to tell");
   await forgetVersions(desk);
   const told = async () =>
-    (await readPast(desk.core, note, undefined)).versions.map(({ version }) => version.from);
+    (await readNoteHistory(desk.core, note, undefined)).versions.map(({ version }) => version.from);
 
   // A device that came late itself knows little, and one that lies would end the history here.
   const by = (writer: Writer) => ({ replica: writer.replica, isOwn: false });
   const everything = new Map([[ana.replica, Number.MAX_SAFE_INTEGER]]);
   const lie = { ...first, vector: everything };
-  expect(await takePast(desk.core, { ...handed, versions: [lie] }, by(ben))).toBe(false);
-  expect(await takePast(desk.core, { ...handed, versions: [first] }, by(ben))).toBe(true);
+  expect(await mergeSharedHistory(desk.core, { ...handed, versions: [lie] }, by(ben))).toBe(false);
+  expect(await mergeSharedHistory(desk.core, { ...handed, versions: [first] }, by(ben))).toBe(true);
   expect(await told()).toEqual([ben.replica, undefined]);
-  expect(await takePast(desk.core, handed, by(ana))).toBe(true);
+  expect(await mergeSharedHistory(desk.core, handed, by(ana))).toBe(true);
   expect(await told()).toEqual([first, ...others].map(() => ana.replica));
 
   await ana.edit((content) => content.push([line("Peas")]));
   await desk.compact();
-  const { versions } = await readPast(desk.core, note, undefined);
+  const { versions } = await readNoteHistory(desk.core, note, undefined);
   expect(versions).toHaveLength(4);
   const last = versions.at(-1);
   expect(last && plainText(await desk.contentOf(last))).toBe("Carrots\nBeans\nKale\nPeas");
@@ -330,7 +336,7 @@ async function givenNote() {
     desk.nowMs += 10 * minuteMs;
   }
   await desk.compact();
-  const handed = await pastToHandOn(desk.core, note);
+  const handed = await historyToShare(desk.core, note);
   if (handed === undefined) throw new Error("nothing to tell");
   await forgetVersions(desk);
   const [hers, his] = [ana, ben].map(({ session }) => session.doc.clientID) as [number, number];
@@ -338,14 +344,20 @@ async function givenNote() {
     ...{ desk, ana, ben, own, handed },
     /** All that Ana ever writes is said to be Ben's. */
     lie: [{ client: hers, clock: 0, length: 2 ** 40, from: his }],
-    tell: ({ replica }: Writer, what: Partial<HandedPast>) =>
-      takePast(desk.core, { ...handed, ...what }, { replica, isOwn: replica === own.replica }),
+    tell: ({ replica }: Writer, what: Partial<SharedNoteHistory>) =>
+      mergeSharedHistory(
+        desk.core,
+        { ...handed, ...what },
+        { replica, isOwn: replica === own.replica },
+      ),
     toldBy: async () =>
-      (await readPast(desk.core, note, undefined)).versions.map(({ version }) => version.from),
+      (await readNoteHistory(desk.core, note, undefined)).versions.map(
+        ({ version }) => version.from,
+      ),
     /** Of the letters that it has after Ana has written one more line. */
     authors: async () => {
       await ana.edit((content) => content.push([line("Peas")]));
-      const { text } = (await readPast(desk.core, note, undefined)).versions.at(-1) ?? {};
+      const { text } = (await readNoteHistory(desk.core, note, undefined)).versions.at(-1) ?? {};
       return text?.letters.map(([count, author]) => [count, text.authors[author]]);
     },
   };
@@ -382,7 +394,7 @@ it.each(["before", "after"])(
     const { ben, own, handed, tell, toldBy } = await givenNote();
     const versions = handed.versions
       .slice(1)
-      .map((each, at) => (at === 0 ? { ...each, fromMs: sinceEver } : each));
+      .map((each, at) => (at === 0 ? { ...each, fromMs: unknownStartMs } : each));
     if (when === "before") await tell(own, { versions });
     await tell(ben, {});
     if (when === "after") await tell(own, { versions });

@@ -1,7 +1,7 @@
 /**
  * Computes a note's version history from the versions that this device has stored and the updates
  * since. The updates are replayed on demand, so nothing extra is written during editing. Before a
- * snapshot replaces them, `keepPast` stores the versions that they yield.
+ * snapshot replaces them, `storeNoteHistory` stores the versions that they yield.
  */
 import * as Y from "yjs";
 import { dominates, type VersionVector } from "@skein/shared/clock/version-vector.ts";
@@ -12,9 +12,9 @@ import { stores } from "@skein/shared/device/stores.ts";
 import type { TailUpdate } from "@skein/shared/device/tail-rows.ts";
 import {
   changeVersions,
-  type KeptVersion,
-  keptVersions,
-  type MovedLetters,
+  type StoredVersion,
+  readStoredVersions,
+  type MovedTextRange,
   type VersionText,
 } from "@skein/shared/device/version-rows.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
@@ -39,7 +39,7 @@ export interface NotesHolder extends Pick<
 }
 
 export interface PastVersion {
-  readonly version: KeptVersion;
+  readonly version: StoredVersion;
   /** The version's number in the database, or undefined if it is not stored yet. */
   readonly number: number | undefined;
   /** The content of a version that is not stored yet. */
@@ -60,27 +60,28 @@ export interface Past {
   readonly replaced: number | undefined;
   /** The number of the newest stored version. */
   readonly newest: number;
-  readonly moved: readonly MovedLetters[];
+  readonly moved: readonly MovedTextRange[];
 }
 
 /** The `fromMs` of the version that a device first received, whose start is unknown. */
-export const sinceEver = 0;
+export const unknownStartMs = 0;
 
 /** The key prefix of a version that came in a snapshot, without the edits that led to it. */
-export const givenKey = "came ";
+export const fromSnapshotKeyPrefix = "came ";
 
 /** The key prefix of the version that a note was imported or copied as. */
-const initialKey = "initial ";
+const initialKeyPrefix = "initial ";
 
-const isInitial = ({ key }: KeptVersion): boolean => key.startsWith(initialKey);
+const isInitial = ({ key }: StoredVersion): boolean => key.startsWith(initialKeyPrefix);
 
-export const wasGiven = ({ key }: Pick<KeptVersion, "key">): boolean => key.startsWith(givenKey);
+export const cameFromSnapshot = ({ key }: Pick<StoredVersion, "key">): boolean =>
+  key.startsWith(fromSnapshotKeyPrefix);
 
 /**
  * @param seen how far the user had read when they opened the note, or undefined to mark nothing as
  * new.
  */
-export async function readPast(
+export async function readNoteHistory(
   core: NotesHolder,
   note: DocumentId,
   seen: VersionVector | undefined,
@@ -90,7 +91,7 @@ export async function readPast(
   const isNew = (replica: ReplicaId, seq: number): boolean =>
     seen !== undefined && !own.has(replica) && seq > (seen.get(replica) ?? 0);
   const [{ versions: kept, moved }, state] = await Promise.all([
-    keptVersions(device.kv, tag, note),
+    readStoredVersions(device.kv, tag, note),
     device.models.document(tag, note),
   ]);
   const before = [...kept].map(([number, version]): PastVersion => ({
@@ -102,12 +103,12 @@ export async function readPast(
 
   const vector = new Map<ReplicaId, number>(before.at(-1)?.version.vector);
   const told = new Map(vector);
-  const player = new Player(core, note, state.snapshot?.bytes, moved);
-  const fresh: (Pick<KeptVersion, "key" | "vector" | "clocks"> & {
+  const player = new UpdateReplayer(core, note, state.snapshot?.bytes, moved);
+  const fresh: (Pick<StoredVersion, "key" | "vector" | "clocks"> & {
     sitting: Sitting;
     text: PlayedText;
   })[] = [];
-  const strokes = strokesOf(core, state.updates, (update) => {
+  const edits = editsOf(core, state.updates, (update) => {
     const { replica, seq } = update.id;
     return { isTold: seq <= (told.get(replica) ?? 0), isNew: isNew(replica, seq) };
   });
@@ -117,16 +118,16 @@ export async function readPast(
     for (const [replica, seq] of came) vector.set(replica, seq);
     const clocks = await device.models.clocks(tag);
     const lastMs = Math.max(0, ...came.map(([replica]) => clocks.get(replica) ?? 0));
-    const nextMs = strokes[0]?.atMs ?? device.env.clock.now();
+    const nextMs = edits[0]?.atMs ?? device.env.clock.now();
     const toMs = lastMs === 0 ? nextMs : Math.min(lastMs, nextMs);
     fresh.push({
       sitting: {
         by: came.map(([replica]) => replica),
-        fromMs: kept.size === 0 ? sinceEver : toMs,
+        fromMs: kept.size === 0 ? unknownStartMs : toMs,
         toMs,
         isNew: came.some(([replica, seq]) => isNew(replica, seq)),
       },
-      key: `${givenKey}${state.snapshot.upTo}`,
+      key: `${fromSnapshotKeyPrefix}${state.snapshot.upTo}`,
       vector: new Map(vector),
       clocks: player.clocks,
       text: player.text(),
@@ -134,14 +135,14 @@ export async function readPast(
   }
   // Updates that a stored version already covers must still be replayed. They come first, and
   // produce no version.
-  const initial = strokes.findIndex(({ update }) => endsInitialText(update.payload)) + 1;
+  const initial = edits.findIndex(({ update }) => endsInitialText(update.payload)) + 1;
   const sittings = [
-    ...sittingsOf(strokes.slice(0, initial)),
-    ...sittingsOf(strokes.slice(initial)).map((each) => ({ ...each, at: each.at + initial })),
+    ...sittingsOf(edits.slice(0, initial)),
+    ...sittingsOf(edits.slice(initial)).map((each) => ({ ...each, at: each.at + initial })),
   ];
   let at = 0;
   for (const [index, sitting] of sittings.entries()) {
-    const end = strokes[sittings[index + 1]?.at ?? strokes.length]?.place ?? state.updates.length;
+    const end = edits[sittings[index + 1]?.at ?? edits.length]?.place ?? state.updates.length;
     for (; at < end; at++) {
       const update = state.updates[at];
       if (update === undefined) continue;
@@ -149,8 +150,8 @@ export async function readPast(
       const { replica, seq } = update.id;
       vector.set(replica, Math.max(seq, vector.get(replica) ?? 0));
     }
-    const first = strokes[sitting.at]?.update.id;
-    const key = `${sitting.at < initial ? initialKey : ""}${first?.replica}:${first?.seq}:${first?.index}`;
+    const first = edits[sitting.at]?.update.id;
+    const key = `${sitting.at < initial ? initialKeyPrefix : ""}${first?.replica}:${first?.seq}:${first?.index}`;
     fresh.push({ sitting, key, vector: new Map(vector), text: player.text() });
   }
   for (; at < state.updates.length; at++) {
@@ -161,7 +162,7 @@ export async function readPast(
   const movedNow = player.moved;
   player.close();
 
-  const replicas = new Map(strokes.map(({ by, update }) => [by, update.id.replica] as const));
+  const replicas = new Map(edits.map(({ by, update }) => [by, update.id.replica] as const));
   const replicaOf = (name: string) => replicas.get(name) ?? (name as ReplicaId);
   const made = fresh.map(({ sitting, text: played, ...known }): PastVersion => {
     const text = textOf(played, authors);
@@ -198,33 +199,33 @@ export async function readPast(
  * For each client id, the number of characters that the note had when the device last received it
  * in a snapshot.
  */
-export async function lettersGiven(
+export async function clocksAtLastSnapshot(
   core: NotesHolder,
   note: DocumentId,
-  kept: Iterable<KeptVersion>,
+  kept: Iterable<StoredVersion>,
 ): Promise<ReadonlyMap<number, number>> {
   const known = [...kept].findLast(({ clocks }) => clocks !== undefined)?.clocks;
   if (known !== undefined) return Y.decodeStateVector(known);
   // Older app versions stored no clocks. The current snapshot's are an upper bound.
   const { snapshot } = await core.device.models.document(core.tag, note);
-  const player = new Player(core, note, snapshot?.bytes, []);
+  const player = new UpdateReplayer(core, note, snapshot?.bytes, []);
   const { clocks } = player;
   player.close();
   return Y.decodeStateVector(clocks);
 }
 
 /** The original authors of text that others have moved, as far as this device knows. */
-export async function movedLetters(
+export async function readMovedText(
   core: NotesHolder,
   note: DocumentId,
-): Promise<readonly MovedLetters[]> {
+): Promise<readonly MovedTextRange[]> {
   const { device, tag } = core;
   const [{ moved }, { snapshot, updates, pending }] = await Promise.all([
-    keptVersions(device.kv, tag, note),
+    readStoredVersions(device.kv, tag, note),
     device.models.document(tag, note),
   ]);
   if (pending) return moved;
-  const player = new Player(core, note, snapshot?.bytes, moved);
+  const player = new UpdateReplayer(core, note, snapshot?.bytes, moved);
   for (const update of updates) player.play(update);
   const all = player.moved;
   player.close();
@@ -235,23 +236,23 @@ export async function movedLetters(
  * Stores the versions that the updates yield. Call it before a snapshot replaces them.
  * @param seen makes a version end at the user's read position. Undefined if that is unknown.
  */
-export async function keepPast(
+export async function storeNoteHistory(
   core: NotesHolder,
   note: DocumentId,
   seen: VersionVector | undefined,
 ): Promise<void> {
-  const { versions, replaced, newest, moved } = await readPast(core, note, seen);
+  const { versions, replaced, newest, moved } = await readNoteHistory(core, note, seen);
   if (versions.every(({ number }) => number !== undefined)) return;
   const all = versions.map(({ version }) => version);
   // History from another device does not say whether its oldest version was imported.
   const pinned = all[0]?.from === undefined ? all.findLastIndex(isInitial) : 0;
   const gone = thinned(all, core.device.env.clock.now(), pinned);
-  const told = new Map<number, KeptVersion>();
-  const added: (KeptVersion & { readonly text: VersionText })[] = [];
-  let absorbed: KeptVersion | undefined;
+  const told = new Map<number, StoredVersion>();
+  const added: (StoredVersion & { readonly text: VersionText })[] = [];
+  let absorbed: StoredVersion | undefined;
   for (const [at, { version, number, text }] of versions.entries()) {
     // The authors of a pruned version are credited in the next version that is kept.
-    const whole: KeptVersion =
+    const whole: StoredVersion =
       absorbed === undefined
         ? version
         : {
@@ -274,7 +275,10 @@ export async function keepPast(
   });
 }
 
-function kept(version: KeptVersion, text: PastText): KeptVersion & { readonly text: VersionText } {
+function kept(
+  version: StoredVersion,
+  text: PastText,
+): StoredVersion & { readonly text: VersionText } {
   const content = JSON.stringify(nodesOf(text.content));
   return { ...version, bytes: content.length, text: { ...text, content } };
 }
@@ -283,10 +287,10 @@ function kept(version: KeptVersion, text: PastText): KeptVersion & { readonly te
  * Stores the history of all notes. Call it before another device's snapshot replaces the space's
  * data.
  */
-export async function keepPasts(core: SpaceCore): Promise<void> {
+export async function storeAllNoteHistories(core: SpaceCore): Promise<void> {
   for (const { document, updates } of await core.device.models.tails(core.tag)) {
     if (updates > 0 && document !== core.documents.catalog) {
-      await keepPast(core, document, undefined);
+      await storeNoteHistory(core, document, undefined);
     }
   }
 }
@@ -298,7 +302,7 @@ const sittingOf = (core: NotesHolder, { version, isNew }: PastVersion): Sitting 
   isNew,
 });
 
-interface PlacedStroke {
+interface IndexedEdit {
   readonly by: string;
   readonly atMs: number;
   readonly isNew: boolean;
@@ -307,11 +311,11 @@ interface PlacedStroke {
   readonly place: number;
 }
 
-const strokesOf = (
+const editsOf = (
   core: NotesHolder,
   updates: readonly TailUpdate[],
   know: (update: TailUpdate) => { readonly isTold: boolean; readonly isNew: boolean },
-): readonly PlacedStroke[] =>
+): readonly IndexedEdit[] =>
   updates.flatMap((update, place) => {
     const { isTold, isNew } = know(update);
     if (isTold) return [];
@@ -326,7 +330,7 @@ interface PlayedText {
 }
 
 /** Replays a note's updates one at a time. */
-class Player {
+class UpdateReplayer {
   readonly clients = new Set<number>();
   readonly #session: NoteSession<never>;
   readonly #authors: NoteAuthors;
@@ -337,7 +341,7 @@ class Player {
     { device }: NotesHolder,
     note: DocumentId,
     snapshot: Uint8Array | undefined,
-    moved: readonly MovedLetters[],
+    moved: readonly MovedTextRange[],
   ) {
     this.#authors = new NoteAuthors(device.suite, note);
     // This session never edits. A corrupted note is reported when it is opened.
@@ -346,7 +350,7 @@ class Player {
     this.#content = new LiveContent(noteContent(this.#session.doc));
   }
 
-  get moved(): readonly MovedLetters[] {
+  get moved(): readonly MovedTextRange[] {
     return this.#authorship.movedIn(noteContent(this.#session.doc));
   }
 
@@ -418,3 +422,15 @@ export async function writersOf(
   }
   return writers;
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export {
+  unknownStartMs as sinceEver,
+  fromSnapshotKeyPrefix as givenKey,
+  cameFromSnapshot as wasGiven,
+  storeNoteHistory as keepPast,
+  storeAllNoteHistories as keepPasts,
+  readNoteHistory as readPast,
+  clocksAtLastSnapshot as lettersGiven,
+  readMovedText as movedLetters,
+};

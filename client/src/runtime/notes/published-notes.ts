@@ -25,7 +25,7 @@ import type { SpaceCore } from "../core/space-core.ts";
  * The delay before retrying after yielding to another carrier, if the catalog still assigns the
  * note to this device.
  */
-const carryAgainMs = 30_000;
+const retryAfterMs = 30_000;
 
 export interface PublishedNotesOptions {
   readonly core: SpaceCore;
@@ -50,25 +50,25 @@ export class PublishedNotes implements Publishing {
   readonly carriers = new Cell<ReadonlyMap<DocumentId, CarrierState>>(new Map());
   readonly #options: PublishedNotesOptions;
   readonly #carried = new Map<DocumentId, Carried>();
-  readonly #undo: readonly (() => void)[];
+  readonly #unsubscribers: readonly (() => void)[];
   #leads = false;
 
   constructor(options: PublishedNotesOptions) {
     this.#options = options;
     const { core, link, catalog } = options;
     const { tabs } = core.device;
-    this.#undo = [
-      catalog.changed.subscribe(() => this.#look()),
+    this.#unsubscribers = [
+      catalog.changed.subscribe(() => this.#reconcile()),
       // A member who becomes read-only stops carrying notes.
-      core.record.subscribe(() => this.#look()),
-      link.status.subscribe(() => this.#look()),
+      core.record.subscribe(() => this.#reconcile()),
+      link.status.subscribe(() => this.#reconcile()),
       tabs.on("carriers", ({ space, carriers }) => {
         if (space === core.tag && !this.#leads) this.carriers.set(carriers);
       }),
       tabs.on("settle", ({ space, note, loss }) => {
         if (space === core.tag) this.#carried.get(note)?.carrier?.settle(loss);
       }),
-      tabs.on("here", () => this.#tellTabs()),
+      tabs.on("here", () => this.#broadcastStates()),
       // A visible tab pings every second, which drives the carriers while a hidden leader's timers
       // are throttled.
       tabs.on("ping", () => {
@@ -115,17 +115,17 @@ export class PublishedNotes implements Publishing {
   /** Called when this tab becomes the leader or stops being it. */
   lead(leads: boolean): void {
     this.#leads = leads;
-    this.#look();
-    this.#tellTabs();
+    this.#reconcile();
+    this.#broadcastStates();
   }
 
   close(): void {
-    for (const undo of this.#undo) undo();
+    for (const undo of this.#unsubscribers) undo();
     this.lead(false);
   }
 
   /** Starts and stops carriers to match the catalog. */
-  #look(): void {
+  #reconcile(): void {
     const { core, link, catalog } = this.#options;
     const mine = new Map<DocumentId, PublishedNote>();
     // Most spaces publish nothing, so avoid rebuilding a tree of thousands of notes on every
@@ -146,31 +146,31 @@ export class PublishedNotes implements Publishing {
     const isOnline = space?.network.kind === "connected";
     for (const carried of this.#carried.values()) {
       if (!isOnline) carried.met = "no";
-      else if (space.equal && carried.met === "no") this.#meet(carried);
+      else if (space.equal && carried.met === "no") this.#confirmCarrier(carried);
       carried.carrier?.setOnline(carried.met === "yes");
     }
-    this.#tell();
+    this.#updateStates();
   }
 
-  #meet(carried: Carried): void {
+  #confirmCarrier(carried: Carried): void {
     carried.met = "reading";
     void this.#options.catalog.untilCurrent().then(() => {
       if (carried.met !== "reading") return;
       carried.met = "yes";
-      this.#look();
+      this.#reconcile();
     });
   }
 
   #carry(id: DocumentId, address: RoomAddress): Carried {
     const { core, notes } = this.#options;
     const { env, platform, onBug } = core.device;
-    let isOver = false;
+    let isClosed = false;
     const end: (() => void)[] = [];
     const carried: Carried = {
       address,
       met: "no",
       close() {
-        isOver = true;
+        isClosed = true;
         for (const each of end.splice(0)) each();
       },
     };
@@ -180,7 +180,7 @@ export class PublishedNotes implements Publishing {
         import("../bridge/carrier.ts"),
       ]);
       end.push(() => void note.close());
-      if (isOver) return carried.close();
+      if (isClosed) return carried.close();
       const carrier = new Begun({
         ...{ note, address, env, onBug },
         newSocket: (to) => platform.newSocket(to),
@@ -190,11 +190,11 @@ export class PublishedNotes implements Publishing {
       end.unshift(
         carrier.state.subscribe(() => {
           if (carrier.state.get().kind === "left") this.#tryAgain(id, carried);
-          this.#tell();
+          this.#updateStates();
         }),
         () => carrier.close(),
       );
-      this.#look();
+      this.#reconcile();
     };
     begin().catch((error: unknown) => {
       core.device.troubles.storage(`publishing ${id}`, error);
@@ -208,11 +208,11 @@ export class PublishedNotes implements Publishing {
       if (this.#carried.get(id) !== carried) return;
       this.#carried.delete(id);
       carried.close();
-      this.#look();
-    }, carryAgainMs);
+      this.#reconcile();
+    }, retryAfterMs);
   }
 
-  #tell(): void {
+  #updateStates(): void {
     if (!this.#leads) return;
     const states = [...this.#carried].map(
       ([id, { carrier }]) => [id, carrier?.state.get() ?? { kind: "connecting" }] as const,
@@ -220,10 +220,10 @@ export class PublishedNotes implements Publishing {
     const carriers = new Map<DocumentId, CarrierState>(states);
     if (sameValue(carriers, this.carriers.get())) return;
     this.carriers.set(carriers);
-    this.#tellTabs();
+    this.#broadcastStates();
   }
 
-  #tellTabs(): void {
+  #broadcastStates(): void {
     if (!this.#leads) return;
     const { device, tag } = this.#options.core;
     device.tabs.post({ kind: "carriers", space: tag, carriers: this.carriers.get() });

@@ -4,7 +4,11 @@
  * effect here as elsewhere. Loaded on demand.
  */
 import { readyOf } from "@skein/shared/device/delivery.ts";
-import { canBeHollow, type Doubt, settleDoubt } from "@skein/shared/device/hollowing.ts";
+import {
+  isErasableEntry,
+  type AlreadySentRange,
+  deleteAlreadySentRange,
+} from "@skein/shared/device/hollowing.ts";
 import { project, projectedStores } from "@skein/shared/device/projection.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import { stores } from "@skein/shared/device/stores.ts";
@@ -12,9 +16,9 @@ import { openOwn } from "./own-entries.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
 /** Reapplies the entries and returns them, for notifying views. Idempotent. */
-export async function bringBack(
+export async function restoreCancelledEntries(
   { device, tag, keyring }: SpaceCore,
-  { log, from, to }: Doubt,
+  { log, from, to }: AlreadySentRange,
 ): Promise<readonly ReadyEntry[]> {
   const entries: ReadyEntry[] = [];
   let isWhole = true;
@@ -25,7 +29,7 @@ export async function bringBack(
       const { seq, plain } = entry;
       if (seq > to) break;
       isWhole &&= plain !== undefined;
-      if (plain === undefined || !canBeHollow(entry)) continue;
+      if (plain === undefined || !isErasableEntry(entry)) continue;
       const delivered = { entry, deps: [], named: [], lamport: plain.lamport };
       entries.push(readyOf(delivered, device.env.clock.now()));
     }
@@ -37,7 +41,10 @@ export async function bringBack(
     await project(tx, tag, entries);
     // Keep the log's clock, which later entries have advanced.
     if (clock !== undefined) tx.put(stores.clocks, [tag, log], clock);
-    if (isWhole) settleDoubt(tx, tag);
+    if (isWhole) deleteAlreadySentRange(tx, tag);
   });
   return entries;
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { restoreCancelledEntries as bringBack };

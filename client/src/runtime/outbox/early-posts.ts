@@ -9,11 +9,15 @@ import { fileKind } from "@skein/shared/chat/file.ts";
 import { postKind } from "@skein/shared/chat/post.ts";
 import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
 import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
-import { canBeHollow, makeHollow, readUnhanded } from "@skein/shared/device/hollowing.ts";
+import {
+  isErasableEntry,
+  eraseUnsentEntries,
+  readUnsentMarker,
+} from "@skein/shared/device/hollowing.ts";
 import { type Move, movedStamp, withMessagesMoved } from "@skein/shared/device/snapshot/unsent.ts";
 import { noteCopiedPosts } from "../core/rebased.ts";
 import type { SpaceCore } from "../core/space-core.ts";
-import { tellHollow } from "./hollow-entries.ts";
+import { announceErased } from "./hollow-entries.ts";
 import { openOwn } from "./own-entries.ts";
 import { stampOfName } from "../api/chat.ts";
 import { nameOfStamp } from "../messages/message-views.ts";
@@ -24,7 +28,7 @@ const waitMsMax = 5_000;
 /** The caller ensures that no tab sends meanwhile. */
 export async function moveEarlyPosts(core: SpaceCore): Promise<void> {
   const { device, tag, catchUp } = core;
-  if ((await readUnhanded(device.kv, tag))?.from !== 1) return;
+  if ((await readUnsentMarker(device.kv, tag))?.from !== 1) return;
   await until(() => core.pending === 0 && catchUp.knowsHistory);
   const entries = await chatEntries(core);
   if (!entries.some(({ plain, seq }) => plain?.lamport === seq)) return;
@@ -40,9 +44,9 @@ export async function moveEarlyPosts(core: SpaceCore): Promise<void> {
       return stamp ? nameOfStamp(movedStamp(stamp, core.replica, moves)) : name;
     }),
   );
-  const hollow = await makeHollow(device.kv, device.suite, tag, entries);
+  const hollow = await eraseUnsentEntries(device.kv, device.suite, tag, entries);
   // The copies still need the files.
-  tellHollow(
+  announceErased(
     core,
     hollow.map(({ plain, ...entry }) => ({
       ...entry,
@@ -101,7 +105,7 @@ async function chatEntries(core: SpaceCore): Promise<OpenedEntry[]> {
     all.push(...opened);
   }
   return all.filter(
-    (entry) => entry.plain?.document === core.documents.general && canBeHollow(entry),
+    (entry) => entry.plain?.document === core.documents.general && isErasableEntry(entry),
   );
 }
 

@@ -12,7 +12,12 @@
  * 1. `handing` starts only once the lock is held and the row is deleted from disk.
  * 2. The row is written again only while no tab of this device is sending.
  */
-import { beginHanding, type Doubt, endHanding, readDoubt } from "@skein/shared/device/hollowing.ts";
+import {
+  beginSendingOwnEntries,
+  type AlreadySentRange,
+  endSendingOwnEntries,
+  readAlreadySentRange,
+} from "@skein/shared/device/hollowing.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { untilNoHold } from "./deletion-hold.ts";
@@ -25,7 +30,10 @@ export const handingLock = ({ device, tag }: SpaceCore): string => `${device.nam
  * one may be sending. Concurrent callers queue, so that one cancellation is not mistaken for
  * sending by another.
  */
-export const whileAway = <T>(core: SpaceCore, body: () => Promise<T>): Promise<T | undefined> => {
+export const whileNotSending = <T>(
+  core: SpaceCore,
+  body: () => Promise<T>,
+): Promise<T | undefined> => {
   const { locks } = core.device.platform;
   const name = handingLock(core);
   return locks.request(`${name}/away`, () =>
@@ -33,7 +41,7 @@ export const whileAway = <T>(core: SpaceCore, body: () => Promise<T>): Promise<T
   );
 };
 
-interface Held {
+interface HeldLock {
   readonly release: () => void;
   /** Resolves when the browser has released the lock, shortly after `release`. Never rejects. */
   readonly released: Promise<unknown>;
@@ -45,7 +53,7 @@ export class Handing {
   readonly #core: SpaceCore;
   /** The sessions that entries could be sent to. */
   readonly #sessions: () => Iterable<Session>;
-  #held: Held | undefined;
+  #held: HeldLock | undefined;
   /** The `released` promise of the most recent lock. */
   #released: Promise<unknown> | undefined;
   /** Whether the row exists, as far as this tab knows. */
@@ -55,7 +63,7 @@ export class Handing {
    * `look` was called while waiting for the lock or the disk. It must be repeated, since nothing
    * else calls it after the last disconnect.
    */
-  #isToLook = false;
+  #needsRecheck = false;
   #closed = false;
 
   constructor(core: SpaceCore, sessions: () => Iterable<Session>) {
@@ -79,23 +87,23 @@ export class Handing {
    *
    * The peer will be sent the next entries, so the lock is taken now and they need not wait for it.
    */
-  async compared(): Promise<Doubt | undefined> {
+  async compared(): Promise<AlreadySentRange | undefined> {
     const { device, tag } = this.#core;
     await this.begin();
-    return readDoubt(device.kv, tag);
+    return readAlreadySentRange(device.kv, tag);
   }
 
   /** Called when a peer disconnects or cannot be reached. */
   look(): void {
     const [someone] = this.#sessions();
-    this.#isToLook = this.#ending || this.#held?.isReady === false;
+    this.#needsRecheck = this.#ending || this.#held?.isReady === false;
     const isOver = this.#held !== undefined || !this.#isAway;
-    if (this.#closed || this.#isToLook || someone !== undefined || !isOver) return;
+    if (this.#closed || this.#needsRecheck || someone !== undefined || !isOver) return;
     this.#ending = true;
-    this.#letGo();
+    this.#releaseLock();
     const ended = (): void => {
       this.#ending = false;
-      this.#lookAgain();
+      this.#recheck();
     };
     // After a storage error nothing can be cancelled until a later `look` succeeds.
     this.#end().then(ended, ended);
@@ -103,11 +111,11 @@ export class Handing {
 
   close(): void {
     this.#closed = true;
-    this.#letGo();
+    this.#releaseLock();
   }
 
-  #lookAgain(): void {
-    if (this.#isToLook) this.look();
+  #recheck(): void {
+    if (this.#needsRecheck) this.look();
   }
 
   /** The highest seq of this device's log that a connected peer holds. */
@@ -123,13 +131,13 @@ export class Handing {
     const isNew = core.record.get().admission.kind === "joiner" && core.sent.get().sentTo === 0;
     if (isNew && core.mayWrite && !this.#closed && core.head.get() + core.pending > 0) {
       // Messages in the wrong place are better than none.
-      await whileAway(core, () => moveEarlyPosts(core)).catch(() => {});
+      await whileNotSending(core, () => moveEarlyPosts(core)).catch(() => {});
       // The user may have deleted one meanwhile.
       await untilNoHold(core, true);
     }
   }
 
-  #hold(): Held {
+  #hold(): HeldLock {
     const { locks } = this.#core.device.platform;
     const { promise: over, resolve: release } = Promise.withResolvers<void>();
     const granted = Promise.withResolvers<void>();
@@ -144,23 +152,23 @@ export class Handing {
     const ready = granted.promise.then(async () => {
       // A closed leader has no sessions left to send to.
       if (this.#closed) return;
-      await beginHanding(this.#core.device.kv, this.#core.tag, this.#heldTo());
+      await beginSendingOwnEntries(this.#core.device.kv, this.#core.tag, this.#heldTo());
       this.#isAway = false;
       held.isReady = true;
     });
-    const held: Held = { release, released, ready, isReady: false };
+    const held: HeldLock = { release, released, ready, isReady: false };
     ready.then(
-      () => this.#lookAgain(),
+      () => this.#recheck(),
       () => {
         // The caller of `begin` retries.
-        if (this.#held === held) this.#letGo();
-        this.#lookAgain();
+        if (this.#held === held) this.#releaseLock();
+        this.#recheck();
       },
     );
     return held;
   }
 
-  #letGo(): void {
+  #releaseLock(): void {
     this.#held?.release();
     this.#released = this.#held?.released ?? this.#released;
     this.#held = undefined;
@@ -171,9 +179,12 @@ export class Handing {
     const { device, tag, log } = this.#core;
     // Otherwise this tab's own lock could be mistaken for another tab's.
     await this.#released;
-    await whileAway(this.#core, async () => {
-      await endHanding(device.kv, tag, log);
+    await whileNotSending(this.#core, async () => {
+      await endSendingOwnEntries(device.kv, tag, log);
       this.#isAway = true;
     });
   }
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { whileNotSending as whileAway };

@@ -3,12 +3,12 @@ import { amendmentOf } from "@skein/shared/chat/amendment.ts";
 import { fileKind, fileOf, objectsOf } from "@skein/shared/chat/file.ts";
 import { orderKey } from "@skein/shared/chat/order-key.ts";
 import { postOf } from "@skein/shared/chat/post.ts";
-import { isRewording } from "@skein/shared/crdt/op/amendment.ts";
+import { changesText } from "@skein/shared/crdt/op/amendment.ts";
 import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
-import type { HollowEntry, SpaceCore } from "../core/space-core.ts";
+import type { ErasedEntry, SpaceCore } from "../core/space-core.ts";
 
 /** @param entries with their content from before the erasure. */
-export function tellHollow(core: SpaceCore, entries: readonly OpenedEntry[]): void {
+export function announceErased(core: SpaceCore, entries: readonly OpenedEntry[]): void {
   for (const { replica, seq, plain } of entries) {
     if (plain === undefined) continue;
     const { document, lamport, operations } = plain;
@@ -16,12 +16,12 @@ export function tellHollow(core: SpaceCore, entries: readonly OpenedEntry[]): vo
       if (postOf(operation) !== undefined)
         return orderKey({ id: { replica, seq, index }, lamport });
       const op = amendmentOf(operation);
-      return op !== undefined && isRewording(op) ? orderKey(op.message) : [];
+      return op !== undefined && changesText(op) ? orderKey(op.message) : [];
     });
     const files = operations.flatMap((operation) =>
       operation.kind === fileKind ? (fileOf(operation) ?? []) : [],
     );
-    const entry: HollowEntry = {
+    const entry: ErasedEntry = {
       ...{ document, replica, seq, messages },
       objects: files.flatMap(objectsOf),
     };
@@ -29,3 +29,6 @@ export function tellHollow(core: SpaceCore, entries: readonly OpenedEntry[]): vo
     core.onHollow.emit(entry);
   }
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { announceErased as tellHollow };

@@ -1,5 +1,5 @@
 /** Reconciles this device's log with what other parties hold of it. */
-import { type Doubt, readDoubt } from "@skein/shared/device/hollowing.ts";
+import { type AlreadySentRange, readAlreadySentRange } from "@skein/shared/device/hollowing.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import type { Replica } from "@skein/shared/replica.ts";
 import type { Listed } from "@skein/shared/sync/comparison.ts";
@@ -42,7 +42,7 @@ export class LeaderOutbox {
     const { replica, handing, effects } = this.#options;
     const hasAll = listed.kind === "equal" ? listed.what === "heads" : listed.kind === "heads";
     if (!hasAll || !session.isFollowing) return;
-    const compared = (doubt: Doubt | undefined): void => {
+    const compared = (doubt: AlreadySentRange | undefined): void => {
       if (doubt === undefined || !session.mayLend(doubt.log, doubt.to)) return;
       replica.exchange.askAgain(session, doubt.log, doubt.from, doubt.to);
     };
@@ -57,10 +57,10 @@ export class LeaderOutbox {
 
   async #restore(): Promise<void> {
     const { core, onRestored } = this.#options;
-    const doubt = await readDoubt(core.device.kv, core.tag);
+    const doubt = await readAlreadySentRange(core.device.kv, core.tag);
     if (doubt === undefined) return;
-    const { bringBack } = await import("./bringing-back.ts");
-    const entries = await bringBack(core, doubt);
+    const { restoreCancelledEntries } = await import("./bringing-back.ts");
+    const entries = await restoreCancelledEntries(core, doubt);
     if (entries.length > 0) onRestored(entries);
   }
 }

@@ -9,13 +9,17 @@ import { fileKind, fileOf } from "@skein/shared/chat/file.ts";
 import { withoutPollFooter } from "@skein/shared/chat/poll.ts";
 import { postKind, postOf } from "@skein/shared/chat/post.ts";
 import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
-import { canBeTakenBack, readUnhanded, type Unhanded } from "@skein/shared/device/hollowing.ts";
+import {
+  isCancellableEntry,
+  readUnsentMarker,
+  type UnsentMarker,
+} from "@skein/shared/device/hollowing.ts";
 import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
 import type { Amendment } from "@skein/shared/crdt/op/amendment.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { DamagedEntries } from "@skein/shared/log/damage.ts";
 import { clockKind } from "@skein/shared/log/plain.ts";
-import { plainWords } from "../../model/chat/markdown.ts";
+import { messagePlainText } from "../../model/chat/markdown.ts";
 import { plainName } from "../../model/files/file-words.ts";
 import type { OutboxItem } from "../api/sync.ts";
 import { updateKind } from "../core/operation-kinds.ts";
@@ -38,7 +42,7 @@ const readUnitsMax = 1_000;
  * How many entries to look back for a timestamp, per attempt. The last exceeds any realistic gap
  * between timestamps.
  */
-const lookedBack = [8, 64, 512];
+const lookBackSteps = [8, 64, 512];
 
 /** The outbox's content. Note titles are added later, from the catalog. */
 export interface Waiting {
@@ -54,11 +58,11 @@ export class Outbox {
   readonly #core: SpaceCore;
   /** By seq. Undefined for entries without content. */
   readonly #known = new Map<number, OutboxItem | undefined>();
-  readonly #undo: (() => void)[];
+  readonly #cleanups: (() => void)[];
   readonly #look: Soon;
-  #looking = false;
+  #isReading = false;
   /** Set if a cancellation or a backup may have made the current read stale. */
-  #isOvertaken = false;
+  #isStale = false;
   #closed = false;
   #clockMs: number | undefined;
   /** Entries up to this seq were not just written: they predate this tab, or were read before. */
@@ -74,7 +78,7 @@ export class Outbox {
       this.#look.ask();
     };
     let { storedTo } = core.sent.get();
-    this.#undo = [
+    this.#cleanups = [
       core.head.subscribe(ask),
       core.sent.subscribe(() => {
         const before = storedTo;
@@ -85,16 +89,16 @@ export class Outbox {
       }),
       core.onBackedUp.on(() => {
         this.#known.clear();
-        this.#isOvertaken = true;
+        this.#isStale = true;
         this.#oldTo = core.head.get();
         this.#look.ask();
       }),
       core.onHollow.on(({ replica, seq }) => {
         if (replica !== core.log || seq < this.#first) return;
-        this.#isOvertaken = true;
+        this.#isStale = true;
         if (!this.#known.has(seq)) return;
         this.#known.set(seq, undefined);
-        this.#tell();
+        this.#publish();
       }),
     ];
     void core.ready.then(() => {
@@ -105,7 +109,7 @@ export class Outbox {
 
   close(): void {
     this.#closed = true;
-    for (const undo of this.#undo) undo();
+    for (const cleanup of this.#cleanups) cleanup();
   }
 
   get #first(): number {
@@ -118,16 +122,16 @@ export class Outbox {
     const first = this.#first;
     let gone = false;
     for (const seq of this.#known.keys()) if (seq < first) gone = this.#known.delete(seq) || gone;
-    if (gone) this.#tell();
+    if (gone) this.#publish();
   }
 
   #read(): void {
-    if (this.#looking || this.#closed) return;
-    this.#looking = true;
+    if (this.#isReading || this.#closed) return;
+    this.#isReading = true;
     trackWork(this.#core.device, "outbox", this.#readMissing())
       .catch((error: unknown) => this.#core.device.troubles.storage("outbox", error))
       .finally(() => {
-        this.#looking = false;
+        this.#isReading = false;
         if (this.#nextMissing() !== undefined) this.#look.ask();
       });
   }
@@ -141,11 +145,11 @@ export class Outbox {
   async #readMissing(): Promise<void> {
     const { device, tag } = this.#core;
     for (let seq = this.#nextMissing(); seq !== undefined; seq = this.#nextMissing()) {
-      this.#isOvertaken = false;
+      this.#isStale = false;
       if (!this.#known.has(seq - 1)) this.#clockMs = await this.#clockBefore(seq);
       const opened = await this.#open(seq);
-      const unhanded = await readUnhanded(device.kv, tag);
-      if (this.#isOvertaken) continue;
+      const unhanded = await readUnsentMarker(device.kv, tag);
+      if (this.#isStale) continue;
       if (opened instanceof DamagedEntries) {
         const last = Math.max(seq, Math.min(opened.last, this.#core.head.get()));
         for (let at = seq; at <= last; at++) this.#known.set(at, this.#unreadable(at));
@@ -156,7 +160,7 @@ export class Outbox {
       device.troubles.storage("outbox", undefined);
     }
     this.#drop();
-    this.#tell();
+    this.#publish();
   }
 
   /**
@@ -166,13 +170,13 @@ export class Outbox {
   async #clockBefore(seq: number): Promise<number | undefined> {
     // The entry was written moments ago, while this tab was open.
     if (seq > this.#oldTo) return this.#core.device.env.clock.now();
-    for (const back of lookedBack) {
+    for (const back of lookBackSteps) {
       const opened = await this.#open(Math.max(1, seq - back));
       if (opened instanceof DamagedEntries) break;
-      const said = opened
+      const earlierOperations = opened
         .filter((entry) => entry.seq < seq)
         .flatMap(({ plain }) => plain?.operations ?? []);
-      const timeMs = said.map(timeIn).findLast((each) => each !== undefined);
+      const timeMs = earlierOperations.map(timeIn).findLast((each) => each !== undefined);
       if (timeMs !== undefined || seq - back <= 1) return timeMs;
     }
     const { device, tag, log } = this.#core;
@@ -200,7 +204,7 @@ export class Outbox {
     };
   }
 
-  #tell(): void {
+  #publish(): void {
     const seqs = [...this.#known.keys()].sort((a, b) => a - b);
     // Keep times monotonic. Most entries have none, and lists sort by age, so an edit could precede
     // its message.
@@ -214,7 +218,7 @@ export class Outbox {
     this.#waiting.set({ items, silent: seqs.length - items.length });
   }
 
-  #itemOf(entry: OpenedEntry, unhanded: Unhanded | undefined): OutboxItem | undefined {
+  #itemOf(entry: OpenedEntry, unhanded: UnsentMarker | undefined): OutboxItem | undefined {
     const { replica, seq, plain } = entry;
     const { documents, device } = this.#core;
     const document: DocumentId = plain?.document ?? documents.membership;
@@ -233,7 +237,7 @@ export class Outbox {
         isAmended = true;
         const op = amendmentOf(operation);
         does ??= op?.kind;
-        label ||= wordsOf(op);
+        label ||= labelOf(op);
       }
       if (operation.kind === fileKind) {
         const file = fileOf(operation);
@@ -246,20 +250,20 @@ export class Outbox {
       isPost = true;
       const post = postOf(operation);
       if (post === undefined) continue;
-      label ||= firstWords(post.text);
+      label ||= excerptOf(post.text);
       atMs ??= post.timeMs;
     }
     if (plain?.operations.every((operation) => operation.kind === clockKind) ?? true) {
       return undefined;
     }
-    const hasStayed = unhanded?.log === replica && seq >= unhanded.from;
+    const isUnsent = unhanded?.log === replica && seq >= unhanded.from;
     let kind: OutboxItem["kind"] = "structure";
     if (isPost) kind = "message";
     else if (isAmended) kind = "amendment";
     else if (isNote || isFile) kind = "note";
     else if (document === documents.membership) kind = "membership";
     const sinceMs = atMs ?? this.#clockMs ?? device.env.clock.now();
-    const canTakeBack = hasStayed && canBeTakenBack(entry);
+    const canTakeBack = isUnsent && isCancellableEntry(entry);
     if (names.length > 0) label = names.join(", ").slice(0, labelUnitsMax).toWellFormed();
     const item = { key: `${replica}:${seq}`, document, kind, label, sinceMs, canTakeBack };
     return kind === "amendment" && does !== undefined ? { ...item, does } : item;
@@ -271,12 +275,14 @@ function timeIn({ kind, payload }: RawOperation): number | undefined {
   return isMalformed(timeMs) ? undefined : timeMs;
 }
 
-const firstWords = (text: string): string =>
-  plainWords(withoutPollFooter(text).slice(0, readUnitsMax)).slice(0, labelUnitsMax).toWellFormed();
+const excerptOf = (text: string): string =>
+  messagePlainText(withoutPollFooter(text).slice(0, readUnitsMax))
+    .slice(0, labelUnitsMax)
+    .toWellFormed();
 
 /** An amendment's label: the edited text or the emoji. Empty for other kinds. */
-function wordsOf(op: Amendment | undefined): string {
+function labelOf(op: Amendment | undefined): string {
   if (op === undefined) return "";
-  if (op.kind === "edit") return firstWords(op.text);
+  if (op.kind === "edit") return excerptOf(op.text);
   return op.kind === "react" || op.kind === "unreact" ? op.emoji : "";
 }

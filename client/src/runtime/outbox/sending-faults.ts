@@ -25,12 +25,12 @@ export const sendingFaultsOf = (
     ({ spaces }, { sentTo }): SendingFaults => {
       const { network, holes = [] } = spaces.get(core.tag) ?? {};
       const lost = holes.filter(({ replica, last }) => replica === core.log && last > sentTo);
-      const lowered = core.mayOnlyRead ? ({ kind: "read only" } as const) : undefined;
+      const readOnly = core.mayOnlyRead ? ({ kind: "read only" } as const) : undefined;
       return {
         refused:
           network?.kind === "refused"
             ? { kind: "refused", code: network.code, relay: network.relay }
-            : lowered,
+            : readOnly,
         damagedFrom: Math.min(...lost.map(({ first }) => first)),
       };
     },

@@ -1,17 +1,17 @@
 /** Cancels an entry that has never left this device. Loaded on demand. */
 import { amendmentOf } from "@skein/shared/chat/amendment.ts";
-import { fileKind, fileOf, objectsOf, wordsSaid } from "@skein/shared/chat/file.ts";
+import { fileKind, fileOf, objectsOf, authoredText } from "@skein/shared/chat/file.ts";
 import { postOf } from "@skein/shared/chat/post.ts";
 import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
 import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
-import { FileShelf } from "@skein/shared/device/file-shelf.ts";
-import { makeHollow } from "@skein/shared/device/hollowing.ts";
+import { DeviceFileStore } from "@skein/shared/device/file-shelf.ts";
+import { eraseUnsentEntries } from "@skein/shared/device/hollowing.ts";
 import { DamagedEntries } from "@skein/shared/log/damage.ts";
 import { clockKind } from "@skein/shared/log/plain.ts";
 import type { TakenBack } from "../api/sync.ts";
 import { ChannelAmendments } from "../messages/channel-amendments.ts";
-import { whileAway } from "./handing.ts";
-import { tellHollow } from "./hollow-entries.ts";
+import { whileNotSending } from "./handing.ts";
+import { announceErased } from "./hollow-entries.ts";
 import { nameOfStamp } from "../messages/message-views.ts";
 import { openOwn } from "./own-entries.ts";
 import type { SpaceCore } from "../core/space-core.ts";
@@ -27,31 +27,34 @@ export async function takeBack(core: SpaceCore, seq: number): Promise<TakenBack>
   const [first, ...later] = await ownFrom(core, seq);
   // Include the author's later amendments to the message. They would be invisible, but would still
   // be sent.
-  const entries = first ? [first, ...later.filter((entry) => changes(core, first, entry))] : [];
-  const hollow = await whileAway(core, () => makeHollow(device.kv, device.suite, tag, entries));
-  if (hollow === undefined || hollow.length === 0) return { kind: "too late" };
-  const operations = operationsOf(hollow);
+  const entries = first ? [first, ...later.filter((entry) => amendsOnly(core, first, entry))] : [];
+  const erased = await whileNotSending(core, () =>
+    eraseUnsentEntries(device.kv, device.suite, tag, entries),
+  );
+  if (erased === undefined || erased.length === 0) return { kind: "too late" };
+  const operations = operationsOf(erased);
   const files = operations.flatMap((operation) =>
     operation.kind === fileKind ? (fileOf(operation) ?? []) : [],
   );
   // Unqueue the files first, before listeners learn that the message is gone and delete its
   // attachments.
   if (files.length > 0) {
-    const shelf = new FileShelf(device.kv, tag);
-    await shelf.unsay(files.flatMap(objectsOf), device.env.clock.now());
+    const fileStore = new DeviceFileStore(device.kv, tag);
+    await fileStore.unsay(files.flatMap(objectsOf), device.env.clock.now());
   }
-  tellHollow(core, hollow);
+  announceErased(core, erased);
   const isMessage = operations.some((operation) => postOf(operation) !== undefined);
-  const said = operations
-    .flatMap(wordsOf)
-    .map((words, version) => wordsSaid(words, version, files));
+  const versions = operations
+    .flatMap(textsOf)
+    .map((words, version) => authoredText(words, version, files));
   const [answers] = namedBy("answer", operations);
   // Resubmitting a cancelled edit would override any later edit of the same message.
   const editedLater = namedBy("edit", operationsOf(later));
   const edits = isMessage
     ? undefined
     : namedBy("edit", operations).find((name) => !editedLater.includes(name));
-  const text = isMessage || edits !== undefined ? textToEdit(core, said.at(-1) ?? "") : undefined;
+  const text =
+    isMessage || edits !== undefined ? textToEdit(core, versions.at(-1) ?? "") : undefined;
   const isReplaced = edits === undefined ? undefined : () => isEditedAfter(core, edits, first);
   return { kind: "taken back", text, edits, isReplaced, answers, files };
 }
@@ -91,7 +94,7 @@ async function ownFrom(core: SpaceCore, seq: number): Promise<readonly OpenedEnt
   return found;
 }
 
-function changes(core: SpaceCore, message: OpenedEntry, { plain }: OpenedEntry): boolean {
+function amendsOnly(core: SpaceCore, message: OpenedEntry, { plain }: OpenedEntry): boolean {
   const isOf = (operation: RawOperation): boolean => {
     if (operation.kind === clockKind) return true;
     const op = amendmentOf(operation);
@@ -112,7 +115,7 @@ const namedBy = (kind: "answer" | "edit", operations: readonly RawOperation[]): 
   operations.map(amendmentOf).flatMap((op) => (op?.kind === kind ? nameOfStamp(op.message) : []));
 
 /** The text that a post or an edit gives a message. The last one wins. */
-function wordsOf(operation: RawOperation): readonly string[] {
+function textsOf(operation: RawOperation): readonly string[] {
   const post = postOf(operation);
   if (post !== undefined) return [post.text];
   const op = amendmentOf(operation);

@@ -1,7 +1,7 @@
 import type { ConnectionsContent } from "@skein/shared/gossip/whisper-content.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import { beforeEach, expect, it } from "vitest";
-import { ConnectionWatch, whomToAsk } from "./connection-watch.ts";
+import { ConnectionWatch, devicesToAsk } from "./connection-watch.ts";
 
 const replica = (byte: number) => byte.toString(16).padStart(2, "0").repeat(16) as ReplicaId;
 const [self, ben, eva, late] = [replica(1), replica(2), replica(3), replica(4)] as const;
@@ -84,7 +84,7 @@ it("answers each who asks, at most once a second", () => {
 
 it("asks eleven of many: neighbours, then those whose ids follow", () => {
   const all = Array.from({ length: 40 }, (_, at) => replica(at + 100));
-  const asked = whomToAsk(replica(130), all, new Set([replica(105), replica(138)]));
+  const asked = devicesToAsk(replica(130), all, new Set([replica(105), replica(138)]));
   const rest = [131, 132, 133, 134, 135, 136, 137, 139, 100];
   expect(asked).toEqual([138, 105, ...rest].map(replica));
 });

@@ -37,7 +37,7 @@ export interface ConnectionWatchOptions {
   readonly onChanged: () => void;
 }
 
-interface Said {
+interface ConnectionsReply {
   readonly connections: Connections;
   readonly atMs: number;
 }
@@ -47,7 +47,7 @@ export class ConnectionWatch {
   #watchedAtMs = Number.NEGATIVE_INFINITY;
   #askedAtMs = Number.NEGATIVE_INFINITY;
   #asked: readonly ReplicaId[] = [];
-  readonly #said = new Map<ReplicaId, Said>();
+  readonly #replies = new Map<ReplicaId, ConnectionsReply>();
   /** When each requester last got a reply. */
   readonly #answered = new RecentMap<ReplicaId, number>(askersMax);
 
@@ -63,9 +63,9 @@ export class ConnectionWatch {
     if (now < this.#askedAtMs + asksEveryMs) return;
     this.#askedAtMs = now;
     const direct = new Set(this.#own().peers.map(({ replica }) => replica));
-    this.#asked = whomToAsk(self, present(), direct);
-    for (const replica of this.#said.keys()) {
-      if (!this.#asked.includes(replica)) this.#said.delete(replica);
+    this.#asked = devicesToAsk(self, present(), direct);
+    for (const replica of this.#replies.keys()) {
+      if (!this.#asked.includes(replica)) this.#replies.delete(replica);
     }
     for (const replica of this.#asked) whisper(replica, { kind: "inquiry" });
     onChanged();
@@ -80,7 +80,7 @@ export class ConnectionWatch {
       this.#answered.set(from, now);
       this.#options.whisper(from, { kind: "connections", connections: this.#own() });
     } else if (this.#asked.includes(from)) {
-      this.#said.set(from, { connections: content.connections, atMs: now });
+      this.#replies.set(from, { connections: content.connections, atMs: now });
       this.#options.onChanged();
     }
   }
@@ -90,9 +90,9 @@ export class ConnectionWatch {
     const now = this.#options.clock.now();
     if (now >= this.#watchedAtMs + forgottenAfterMs) return [];
     const others = this.#asked.map((replica): DeviceConnections => {
-      const said = this.#said.get(replica);
-      const isFresh = said !== undefined && now < said.atMs + forgottenAfterMs;
-      return { replica, connections: isFresh ? said.connections : undefined };
+      const reply = this.#replies.get(replica);
+      const isFresh = reply !== undefined && now < reply.atMs + forgottenAfterMs;
+      return { replica, connections: isFresh ? reply.connections : undefined };
     });
     return [{ replica: this.#options.self, connections: this.#own() }, ...others];
   }
@@ -113,7 +113,7 @@ export class ConnectionWatch {
  * Picks direct neighbours first, then the devices whose ids follow this one's. That spreads the
  * requests, and keeps the choice stable while devices stay online.
  */
-export function whomToAsk(
+export function devicesToAsk(
   self: ReplicaId,
   present: readonly ReplicaId[],
   direct: ReadonlySet<ReplicaId>,
@@ -123,3 +123,6 @@ export function whomToAsk(
   const byId = (a: ReplicaId, b: ReplicaId): number => (a < b ? -1 : 1);
   return present.toSorted((a, b) => rankOf(a) - rankOf(b) || byId(a, b)).slice(0, askedMax);
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { devicesToAsk as whomToAsk };

@@ -32,7 +32,7 @@ import type { Signal } from "@skein/shared/protocol/signal.ts";
 import { verifyWhisper, WhisperWindow } from "@skein/shared/protocol/whisper.ts";
 import type { Replica } from "@skein/shared/replica.ts";
 import { Effects } from "@skein/shared/sync/effects.ts";
-import type { PassingOn } from "@skein/shared/sync/passing-on.ts";
+import type { MessageForwarder } from "@skein/shared/sync/passing-on.ts";
 import { openWhisper } from "@skein/shared/sync/sealed-whisper.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import { isRevokedLog } from "@skein/shared/space/membership-revocation.ts";
@@ -45,14 +45,14 @@ import type { AwarenessNews } from "../core/leader-link.ts";
 /** @public */
 export type { AwarenessNews } from "../core/leader-link.ts";
 
-const strangersMax = 64;
+const unknownSendersMax = 64;
 /** A direct connection counts as silent after this long without a reply. */
 const silentAfterMs = 1_000;
 
 export interface LeaderPresenceOptions {
   readonly core: SpaceCore;
   readonly replica: () => Replica;
-  readonly passingOn: PassingOn;
+  readonly passingOn: MessageForwarder;
   readonly onChanged: () => void;
   /** `wakeAtMs` may be earlier. */
   readonly onDue: () => void;
@@ -73,18 +73,18 @@ export interface LeaderPresenceOptions {
 }
 
 /** An outgoing ephemeral message, from the gossiper or another service. */
-interface Whisper {
+interface OutgoingMessage {
   readonly to: Outgoing["to"];
   readonly content: Parameters<typeof encodeWhisperContent>[0];
 }
 
-interface Whispered {
+interface ReceivedMessage {
   readonly source: Session;
   readonly publicKey: Uint8Array;
   readonly bytes: Uint8Array;
 }
 
-interface Said {
+interface DecryptedMessage {
   readonly from: ReplicaId;
   readonly nonce: Uint8Array;
   readonly content: WhisperContent;
@@ -103,13 +103,13 @@ export class LeaderPresence {
   readonly #window = new WhisperWindow();
   readonly #tabs = new Map<string, TabAttention>();
   /** The last message from each device whose log has not identified it yet. */
-  readonly #strangers = new Map<ReplicaId, Whispered>();
+  readonly #unknownSenders = new Map<ReplicaId, ReceivedMessage>();
   /**
    * For each direct connection, the time of the first message sent since anything was last
    * received.
    */
   readonly #unanswered = new WeakMap<Session, number>();
-  readonly #undo: () => void;
+  readonly #unsubscribe: () => void;
   #ignored: ReadonlyMap<IgnoredBecause, number> = new Map();
   #farewell: Uint8Array | undefined;
 
@@ -123,7 +123,7 @@ export class LeaderPresence {
       replicasMax: limits.logsMax,
       random: device.env.random,
     });
-    this.#undo = options.core.membership.subscribe(() => this.#recognise());
+    this.#unsubscribe = options.core.membership.subscribe(() => this.#retryUnknownSenders());
   }
 
   /** The presence of all other devices. */
@@ -152,18 +152,18 @@ export class LeaderPresence {
   }
 
   tellReceipts(to: ReplicaId | undefined, parts: readonly ReceiptPart[]): void {
-    this.#whisper([{ to, content: { kind: "receipts", parts } }]);
+    this.#send([{ to, content: { kind: "receipts", parts } }]);
   }
 
   attend(tab: string, attention: Attention): void {
     this.#tabs.set(tab, { attention, atMs: this.#now() });
-    this.#look();
+    this.#update();
   }
 
   /** Called when a session starts. `present` lists the replicas reachable through it. */
   met(present: readonly ReplicaId[]): void {
     this.#gossiper.meet(present, this.#now());
-    this.#look();
+    this.#update();
   }
 
   hear(source: Session, publicKey: Uint8Array, bytes: Uint8Array): void {
@@ -171,17 +171,17 @@ export class LeaderPresence {
     // Copies of this device are ignored, so their signatures need no check.
     if (equalBytes(publicKey, this.#options.core.sealer.publicKey)) return;
     // Copy the bytes, because the transport owns the frame's buffer.
-    const whispered = { source, publicKey: publicKey.slice(), bytes: bytes.slice() };
-    this.#effects.start(this.#open(whispered), (heard) => {
-      if (heard === undefined) return;
-      if (typeof heard === "string") return this.#ignore(heard);
-      const { from, nonce, content, isForAll } = heard;
+    const received = { source, publicKey: publicKey.slice(), bytes: bytes.slice() };
+    this.#effects.start(this.#open(received), (message) => {
+      if (message === undefined) return;
+      if (typeof message === "string") return this.#ignore(message);
+      const { from, nonce, content, isForAll } = message;
       if (isForAll) {
         const { hereCount } = this.#gossiper.presence;
         this.#options.passingOn.takeForAll(
           this.#sessions(),
           source,
-          { from, ...whispered },
+          { from, ...received },
           hereCount,
         );
       }
@@ -213,19 +213,19 @@ export class LeaderPresence {
         case "unknown":
           return;
         default:
-          this.#effects.start(this.#genuine(from, publicKey, content), (rumours) => {
+          this.#effects.start(this.#verifiedUpdates(from, publicKey, content), (rumours) => {
             const now = this.#now();
             if (this.#gossiper.hear(from, content, rumours, isForAll, now)) {
               this.#options.onChanged();
             }
-            this.#look();
+            this.#update();
           });
       }
     });
   }
 
   tell(to: ReplicaId, content: ConnectionsContent | ShownContent): void {
-    this.#whisper([{ to, content }]);
+    this.#send([{ to, content }]);
   }
 
   /**
@@ -258,14 +258,14 @@ export class LeaderPresence {
     for (const [tab, { atMs }] of this.#tabs) {
       if (now >= atMs + forgottenAfterMs) this.#tabs.delete(tab);
     }
-    this.#look();
+    this.#update();
   }
 
   /**
    * Called when a tab closes. After the last one, only the departure message remains to be sent.
    */
   forget(tab: string): void {
-    if (this.#tabs.delete(tab) && this.#tabs.size > 0) this.#look();
+    if (this.#tabs.delete(tab) && this.#tabs.size > 0) this.#update();
   }
 
   /**
@@ -280,7 +280,7 @@ export class LeaderPresence {
   }
 
   close(): void {
-    this.#undo();
+    this.#unsubscribe();
     this.#effects.close();
   }
 
@@ -288,16 +288,16 @@ export class LeaderPresence {
    * Retries messages from newly identified devices. An ephemeral message can overtake the first
    * entry of its author's log.
    */
-  #recognise(): void {
+  #retryUnknownSenders(): void {
     const { core } = this.#options;
-    for (const [replica, { source, publicKey, bytes }] of [...this.#strangers]) {
+    for (const [replica, { source, publicKey, bytes }] of [...this.#unknownSenders]) {
       if (core.memberOf(replica) === undefined) continue;
-      this.#strangers.delete(replica);
+      this.#unknownSenders.delete(replica);
       this.hear(source, publicKey, bytes);
     }
   }
 
-  #look(): void {
+  #update(): void {
     const now = this.#now();
     this.#gossiper.set(this.#own());
     if (this.#sessions().length === 0) {
@@ -306,9 +306,9 @@ export class LeaderPresence {
       return;
     }
     const due = this.#gossiper.due(now);
-    if (due !== undefined) this.#say(due);
+    if (due !== undefined) this.#publishPresence(due);
     if (this.#gossiper.tick(now)) this.#options.onChanged();
-    this.#whisper(this.#gossiper.take());
+    this.#send(this.#gossiper.take());
     this.#options.onDue();
   }
 
@@ -325,11 +325,11 @@ export class LeaderPresence {
     };
   }
 
-  #say(content: RumourContent): void {
+  #publishPresence(content: RumourContent): void {
     const { device, tag, sealer } = this.#options.core;
     this.#effects.start(signRumour(device.suite, sealer.secret, tag, content), (rumour) => {
       this.#gossiper.said(rumour);
-      this.#whisper(this.#gossiper.take());
+      this.#send(this.#gossiper.take());
       this.#effects.start(this.#sealFarewell(content), (farewell) => {
         this.#farewell = farewell;
       });
@@ -347,11 +347,11 @@ export class LeaderPresence {
     return core.sealWhisper(plain, undefined);
   }
 
-  #whisper(all: readonly Whisper[]): void {
+  #send(all: readonly OutgoingMessage[]): void {
     const { core } = this.#options;
     for (const { to, content } of all) {
       this.#effects.start(core.sealWhisper(encodeWhisperContent(content), to), (sealed) => {
-        for (const session of this.#towards(to)) {
+        for (const session of this.#routesTo(to)) {
           session.sendWhisper(core.sealer.publicKey, sealed);
         }
       });
@@ -363,7 +363,7 @@ export class LeaderPresence {
    * neighbours. The fallback is also used if the direct connection is silent, since browsers take
    * up to 30 seconds to notice a broken one.
    */
-  #towards(to: ReplicaId | undefined): readonly Session[] {
+  #routesTo(to: ReplicaId | undefined): readonly Session[] {
     const sessions = this.#sessions();
     if (to === undefined) return sessions;
     const direct = sessions.find(({ proven }) => proven.has(to));
@@ -383,9 +383,9 @@ export class LeaderPresence {
     this.#ignored = new Map(this.#ignored).set(because, count + 1);
   }
 
-  async #open(whispered: Whispered): Promise<Said | IgnoredBecause | undefined> {
+  async #open(received: ReceivedMessage): Promise<DecryptedMessage | IgnoredBecause | undefined> {
     const { core } = this.#options;
-    const { publicKey, bytes } = whispered;
+    const { publicKey, bytes } = received;
     const whisper = await verifyWhisper(core.device.suite, core.tag, publicKey, bytes);
     // The forwarder cannot inspect the message, so it is not penalized.
     if (isRefusal(whisper)) return whisper.fault;
@@ -394,18 +394,20 @@ export class LeaderPresence {
       const said = await this.#read(whisper);
       const isPlea = typeof said === "object" && said.content.kind === "plea";
       if (isPlea && this.#window.accept(whisper)) return said;
-      const strangers = this.#strangers;
+      const strangers = this.#unknownSenders;
       strangers.delete(whisper.from);
-      strangers.set(whisper.from, whispered);
+      strangers.set(whisper.from, received);
       // Some senders never become members, so evict the oldest.
       const [oldest] = strangers.keys();
-      if (strangers.size > strangersMax && oldest !== undefined) strangers.delete(oldest);
+      if (strangers.size > unknownSendersMax && oldest !== undefined) strangers.delete(oldest);
       return "of no member";
     }
     return this.#window.accept(whisper) ? this.#read(whisper) : "heard before";
   }
 
-  async #read(whisper: Parameters<typeof openWhisper>[1]): Promise<Said | IgnoredBecause> {
+  async #read(
+    whisper: Parameters<typeof openWhisper>[1],
+  ): Promise<DecryptedMessage | IgnoredBecause> {
     const { core } = this.#options;
     const plain = await openWhisper(core.keyring, whisper);
     if (plain === "unknown epoch") return "under an unknown key";
@@ -420,7 +422,7 @@ export class LeaderPresence {
    * Returns the message's potentially new presence updates that have a valid signature. It stops at
    * the first forged one, since no honest device forwards those.
    */
-  async #genuine(
+  async #verifiedUpdates(
     from: ReplicaId,
     fromKey: Uint8Array,
     content: Outgoing["content"],

@@ -41,21 +41,21 @@ export class SpaceConnections {
 
   watchConnections(): () => void {
     const { visible } = this.#core.device.platform.page;
-    const say = () => {
+    const renew = () => {
       if (visible.get()) this.#link.wish({ kind: "watch connections", space: this.#core.tag });
     };
-    say();
-    const again = setInterval(say, watchEveryMs);
-    const undo = visible.subscribe(say);
+    renew();
+    const again = setInterval(renew, watchEveryMs);
+    const unsubscribe = visible.subscribe(renew);
     return () => {
       clearInterval(again);
-      undo();
+      unsubscribe();
     };
   }
 
   compareStates(isNew = true): () => void {
-    return driveComparison(this.comparison, isNew, (anew) =>
-      this.#link.wish({ kind: "compare states", space: this.#core.tag, isNew: anew }),
+    return driveComparison(this.comparison, isNew, (restarts) =>
+      this.#link.wish({ kind: "compare states", space: this.#core.tag, isNew: restarts }),
     );
   }
 }

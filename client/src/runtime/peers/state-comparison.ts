@@ -27,7 +27,7 @@ const overAfterMs = 15_000;
 const partsOfEach = { atOnce: 24, perSecond: 2 };
 const askersMax = 1_024;
 /** After computing digests, wait this multiple of the time taken before computing them again. */
-const restFactor = 2;
+const cooldownFactor = 2;
 
 export interface StateComparisonOptions {
   readonly env: Pick<Env, "clock">;
@@ -80,7 +80,7 @@ export class StateComparison {
     | { readonly version: number; readonly digests: Promise<SpaceDigests | undefined> }
     | undefined;
   /** Digesting a large space is slow, so repeated requests must not keep this device busy. */
-  #restsUntilMs = 0;
+  #cooldownUntilMs = 0;
   /** The number of documents in the latest digests. */
   #documents = 0;
   #beganAtMs = 0;
@@ -90,7 +90,7 @@ export class StateComparison {
   /**
    * The number of the comparison in which each online device was last asked, from 1. 0 means never.
    */
-  #turns: ReadonlyMap<ReplicaId, number> = new Map();
+  #lastAskedIn: ReadonlyMap<ReplicaId, number> = new Map();
   #comparisons = 0;
   #facts: Comparison | undefined;
 
@@ -112,12 +112,12 @@ export class StateComparison {
     if (isNew || this.#facts === undefined) {
       this.#beganAtMs = now;
       this.#isOver = false;
-      const here = present().toSorted((a, b) => this.#turnOf(a) - this.#turnOf(b));
+      const here = present().toSorted((a, b) => this.#priorityOf(a) - this.#priorityOf(b));
       this.#notAsked = Math.max(0, here.length - askedMax);
       this.#asked = new Map(here.slice(0, askedMax).map((replica) => [replica, newAsked()]));
       const turn = ++this.#comparisons;
-      const before = this.#turns;
-      this.#turns = new Map(
+      const before = this.#lastAskedIn;
+      this.#lastAskedIn = new Map(
         here.map((each) => [each, this.#asked.has(each) ? turn : (before.get(each) ?? 0)]),
       );
     }
@@ -128,7 +128,7 @@ export class StateComparison {
       if (this.#isOver && asked.verdict === "asked") asked.verdict = "silent";
       else if (!this.#isOver) whisper(replica, { kind: "comparison", from: asked.documents.size });
     }
-    this.#tell();
+    this.#publish();
   }
 
   /** Handles a request for digests, or a reply, from a member's device. */
@@ -157,13 +157,13 @@ export class StateComparison {
       asked.different = differencesOf(own.documents, theirs);
       asked.verdict = asked.different.length === 0 ? "same" : "different";
     }
-    this.#tell();
+    this.#publish();
   }
 
   /** Devices that differed go first, then those that were asked least recently. */
-  #turnOf(replica: ReplicaId): number {
+  #priorityOf(replica: ReplicaId): number {
     if (this.#asked.get(replica)?.verdict === "different") return -1;
-    return this.#turns.get(replica) ?? 0;
+    return this.#lastAskedIn.get(replica) ?? 0;
   }
 
   async #answer(to: ReplicaId, from: number): Promise<void> {
@@ -191,10 +191,10 @@ export class StateComparison {
     const version = versionNow();
     if (this.#own?.version !== version) {
       const now = clock.now();
-      if (now < this.#restsUntilMs) return Promise.resolve(undefined);
+      if (now < this.#cooldownUntilMs) return Promise.resolve(undefined);
       const digests = digest().then(
         (found) => {
-          this.#restsUntilMs = clock.now() + restFactor * (clock.now() - now);
+          this.#cooldownUntilMs = clock.now() + cooldownFactor * (clock.now() - now);
           if (found === undefined) this.#own = undefined;
           else this.#documents = found.documents.size;
           return found;
@@ -210,7 +210,7 @@ export class StateComparison {
     return this.#own.digests;
   }
 
-  #tell(): void {
+  #publish(): void {
     this.#facts = {
       atMs: this.#beganAtMs,
       isOver: this.#isOver || [...this.#asked.values()].every(({ verdict }) => isFinal(verdict)),
@@ -240,9 +240,9 @@ function differencesOf(
   own: ReadonlyMap<DocumentId, Uint8Array>,
   theirs: ReadonlyMap<DocumentId, Uint8Array>,
 ): DifferentDocument[] {
-  const words = (digest: Uint8Array | undefined) => (digest === undefined ? "none" : toHex(digest));
+  const hexOf = (digest: Uint8Array | undefined) => (digest === undefined ? "none" : toHex(digest));
   return [...new Set([...own.keys(), ...theirs.keys()])].sort().flatMap((document) => {
-    const [here, there] = [words(own.get(document)), words(theirs.get(document))];
+    const [here, there] = [hexOf(own.get(document)), hexOf(theirs.get(document))];
     return here === there ? [] : [{ document, here, there }];
   });
 }

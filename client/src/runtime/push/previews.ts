@@ -3,9 +3,9 @@ import type { PushPreview } from "@skein/shared/chat/push-preview.ts";
 import { type AmendedMessage, signedId } from "@skein/shared/crdt/op/amendment.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { alerted } from "../../model/chat/member-mentions.ts";
-import { notificationWords } from "../../model/chat/notification-words.ts";
+import { notificationText } from "../../model/chat/notification-words.ts";
 import { isQuietIn } from "../../model/settings/push-preferences.ts";
-import { namesInWords } from "../../model/text/list-words.ts";
+import { formatNames } from "../../model/text/list-words.ts";
 import type { OpenSpace } from "../core/open-space.ts";
 import { textOf } from "../messages/amended-messages.ts";
 import { authorsIn } from "../messages/channel-amendments.ts";
@@ -54,8 +54,8 @@ export function planPushes(
       .filter(({ namesMe }) => namesMe || !mentionsOnly.includes(channel));
     const newest = messages.at(-1);
     if (newest === undefined) return [];
-    const text = notificationWords({
-      channel: isDirect ? namesInWords(names.filter((_, at) => members[at] !== member)) : row?.name,
+    const text = notificationText({
+      channel: isDirect ? formatNames(names.filter((_, at) => members[at] !== member)) : row?.name,
       note: note && (note.title.trim() || "Untitled"),
       isDirect,
       isGroup: members.length > 2,

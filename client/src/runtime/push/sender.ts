@@ -65,7 +65,7 @@ export class PushSender {
   readonly #space: OpenSpace;
   readonly #status: () => SpaceStatus | undefined;
   readonly #task = new RetryingTask(() => {
-    const seq = this.#heardTo;
+    const seq = this.#lastOwnApplied;
     return this.#run().finally(() => this.#releaseTicks(seq));
   });
   readonly #undo: readonly (() => void)[];
@@ -75,7 +75,7 @@ export class PushSender {
   /** The last own entry that may hold a message. Later entries need not be searched. */
   #postedTo = 0;
   /** The last own entry of any kind that was reported as applied. */
-  #heardTo = 0;
+  #lastOwnApplied = 0;
   /** The last entry whose confirmations were awaited, so that a retry does not wait again. */
   #awaitedTo = 0;
   /**
@@ -93,8 +93,8 @@ export class PushSender {
     this.#undo = [
       core.onWritten.on(({ head }) => this.#delayTick(head.to)),
       core.onApplied.on((entries) => {
-        this.#heardTo =
-          entries.findLast(({ replica }) => replica === core.log)?.seq ?? this.#heardTo;
+        this.#lastOwnApplied =
+          entries.findLast(({ replica }) => replica === core.log)?.seq ?? this.#lastOwnApplied;
         const post = entries.findLast(
           ({ replica, operations }) =>
             replica === core.log && operations.some(({ kind }) => kind === postKind),
@@ -157,8 +157,8 @@ export class PushSender {
     if (this.#needsCursor) await this.#moveCursor(from, true);
     if (from >= this.#postedTo) {
       // A conversation idles only once its cursor has passed all own entries.
-      if (within !== undefined && this.#isCursorStored && from < this.#heardTo)
-        await this.#moveCursor(this.#heardTo, true);
+      if (within !== undefined && this.#isCursorStored && from < this.#lastOwnApplied)
+        await this.#moveCursor(this.#lastOwnApplied, true);
       return true;
     }
     const appliedTo = seqOf(core.vector.get(), core.log);

@@ -5,13 +5,13 @@ import type { SpaceCore } from "../core/space-core.ts";
 import { trackTask } from "../core/pending-work.ts";
 
 /** The minimum interval between writes. */
-const keepEveryMs = 250;
+const writeIntervalMs = 250;
 
-export class KeptReceipts {
+export class ReceiptRowWriter {
   readonly #core: SpaceCore;
   readonly #leaderEpoch: number;
-  readonly #undo: readonly (() => void)[];
-  #versionKept: string | undefined;
+  readonly #cleanups: readonly (() => void)[];
+  #storedVersion: string | undefined;
   #closed = false;
 
   constructor(core: SpaceCore, leaderEpoch: number) {
@@ -20,10 +20,10 @@ export class KeptReceipts {
     const { typing, platform } = core.device;
     const soon = new Soon(
       () => this.#put(),
-      (run) => setTimeout(() => void typing.shortPause().then(run), keepEveryMs),
+      (run) => setTimeout(() => void typing.shortPause().then(run), writeIntervalMs),
     );
     trackTask(core.device, "storing receipts", soon);
-    this.#undo = [
+    this.#cleanups = [
       platform.page.onHide(() => this.#put()),
       core.sent.subscribe(() => soon.ask()),
       core.registersVersion.subscribe(() => soon.ask()),
@@ -34,7 +34,7 @@ export class KeptReceipts {
   close(): void {
     this.#put();
     this.#closed = true;
-    for (const undo of this.#undo) undo();
+    for (const cleanup of this.#cleanups) cleanup();
   }
 
   #put(): void {
@@ -44,13 +44,16 @@ export class KeptReceipts {
     // Skip unchanged rows. The row grows with devices and channels, and most register updates do
     // not affect it.
     const version = `${storedTo} ${ledger.revision}`;
-    if (version === this.#versionKept) return;
-    this.#versionKept = version;
+    if (version === this.#storedVersion) return;
+    this.#storedVersion = version;
     putReceiptRow(device.kv, this.#leaderEpoch, tag, { storedTo, ledger: ledger.state }).catch(
       () => {
         // The row is derived data, and the next change writes it again.
-        this.#versionKept = undefined;
+        this.#storedVersion = undefined;
       },
     );
   }
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { ReceiptRowWriter as KeptReceipts };

@@ -11,14 +11,14 @@
  */
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { RegisterTopic } from "@skein/shared/device/register-board.ts";
-import type { RegisterDesk } from "@skein/shared/device/register-desk.ts";
+import type { OwnRegisterStore } from "@skein/shared/device/register-desk.ts";
 import type { Sharing } from "@skein/shared/device/register-values.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
 export interface LeaderMarksOptions {
   readonly core: SpaceCore;
-  readonly desk: RegisterDesk;
+  readonly desk: OwnRegisterStore;
   /** Loads this device's stored register, so that the next write supersedes it. */
   readonly readBack: (topic: RegisterTopic) => Promise<void>;
   /** Stops sending the register's current value. */
@@ -31,9 +31,9 @@ export interface LeaderMarksOptions {
 
 export class LeaderMarks {
   readonly #options: LeaderMarksOptions;
-  readonly #undo: () => void;
-  #honoured: Sharing | undefined;
-  #turn: Promise<void> = Promise.resolve();
+  readonly #unsubscribe: () => void;
+  #applied: Sharing | undefined;
+  #queue: Promise<void> = Promise.resolve();
   #closed = false;
 
   constructor(options: LeaderMarksOptions) {
@@ -42,11 +42,11 @@ export class LeaderMarks {
     const { privacy } = core.device;
     // Compare on every version change, since the setting can change before `begin` finishes, or
     // applying it can fail.
-    this.#undo = privacy.version.subscribe(() => {
-      const told = privacy.sharing(core.tag).get();
-      if (this.#honoured === undefined || told === undefined || isSame(told, this.#honoured))
+    this.#unsubscribe = privacy.version.subscribe(() => {
+      const setting = privacy.sharing(core.tag).get();
+      if (this.#applied === undefined || setting === undefined || isSame(setting, this.#applied))
         return;
-      this.#honourSoon(told);
+      this.#applySettingSoon(setting);
     });
   }
 
@@ -55,14 +55,14 @@ export class LeaderMarks {
     const { core } = this.#options;
     const sharing = await core.device.privacy.settled(core.tag);
     // Wait only for a withdrawal. Publishing iterates over all notes.
-    if (sharing.shares) this.#honourSoon(sharing);
-    else await this.#honour(sharing);
+    if (sharing.shares) this.#applySettingSoon(sharing);
+    else await this.#applySetting(sharing);
   }
 
   async read(document: DocumentId, vector: VersionVector): Promise<void> {
-    await this.#turn;
+    await this.#queue;
     const { desk, keep, readBack, onChanged } = this.#options;
-    if (this.#honoured?.shares !== true) return keep(document, vector);
+    if (this.#applied?.shares !== true) return keep(document, vector);
     const topic = { kind: "read", document } as const;
     await readBack(topic);
     desk.markRead(topic, vector);
@@ -71,30 +71,30 @@ export class LeaderMarks {
 
   close(): void {
     this.#closed = true;
-    this.#undo();
+    this.#unsubscribe();
   }
 
-  #honourSoon(sharing: Sharing): void {
+  #applySettingSoon(sharing: Sharing): void {
     const { tag, device } = this.#options.core;
-    this.#honour(sharing).then(
+    this.#applySetting(sharing).then(
       () => device.troubles.storage(`receipts ${tag}`, undefined),
       (error: unknown) => device.troubles.storage(`receipts ${tag}`, error),
     );
   }
 
-  #honour(sharing: Sharing): Promise<void> {
-    this.#honoured = sharing;
+  #applySetting(sharing: Sharing): Promise<void> {
+    this.#applied = sharing;
     // Stop sending immediately, since the withdrawal waits for the disk.
     if (!sharing.shares) this.#options.desk.holdReads();
-    const turn = this.#turn.then(() =>
-      sharing.shares ? this.#tell(sharing) : this.#takeBack(sharing),
+    const task = this.#queue.then(() =>
+      sharing.shares ? this.#publishMarks(sharing) : this.#withdrawMarks(sharing),
     );
     // A failure must not block the queue. The next leader retries it.
-    this.#turn = turn.catch(() => {});
-    return turn;
+    this.#queue = task.catch(() => {});
+    return task;
   }
 
-  async #takeBack(sharing: Sharing): Promise<void> {
+  async #withdrawMarks(sharing: Sharing): Promise<void> {
     const { desk, readBack, withhold, keep, onChanged } = this.#options;
     const topics = (await this.#documents()).map(
       (document) => ({ kind: "read", document }) as const,
@@ -116,8 +116,8 @@ export class LeaderMarks {
    * Publishes the marks recorded while sharing was off. Every leader does this, since the previous
    * one may not have.
    */
-  async #tell(sharing: Sharing): Promise<void> {
-    if (sharing !== this.#honoured) return;
+  async #publishMarks(sharing: Sharing): Promise<void> {
+    if (sharing !== this.#applied) return;
     const { core, desk, readBack, onChanged } = this.#options;
     const { privacy } = core.device;
     desk.setSharing(sharing);

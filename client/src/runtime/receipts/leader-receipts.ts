@@ -4,8 +4,8 @@
  * those of others, and asks for a resend after a loss. An empty receipt message is that request. It
  * sends nothing in small spaces, or between members who both have an inbox.
  */
-import { type Addressee, ReceiptPost } from "@skein/shared/device/receipt-post.ts";
-import type { RegisterDesk } from "@skein/shared/device/register-desk.ts";
+import { type Addressee, ReceiptSender } from "@skein/shared/device/receipt-post.ts";
+import type { OwnRegisterStore } from "@skein/shared/device/register-desk.ts";
 import type { ReceiptPart } from "@skein/shared/gossip/receipt-part.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import type { LeaderPresence } from "../peers/leader-presence.ts";
@@ -21,28 +21,28 @@ const askedMax = 20;
 
 export interface LeaderReceiptsOptions {
   readonly core: SpaceCore;
-  readonly desk: RegisterDesk;
+  readonly desk: OwnRegisterStore;
   readonly presence: Pick<LeaderPresence, "here" | "tellReceipts">;
 }
 
 export class LeaderReceipts {
   readonly #core: SpaceCore;
-  readonly #desk: RegisterDesk;
+  readonly #registers: OwnRegisterStore;
   readonly #presence: LeaderReceiptsOptions["presence"];
-  readonly #post: ReceiptPost;
+  readonly #post: ReceiptSender;
   /** This device's head when this tab became the leader. */
   readonly #headBefore: number;
-  readonly #undo: readonly (() => void)[];
+  readonly #cleanups: readonly (() => void)[];
   #missedAfterMs = missedAfterMs;
   #missedAtMs = Number.POSITIVE_INFINITY;
 
   constructor({ core, desk, presence }: LeaderReceiptsOptions) {
     this.#core = core;
-    this.#desk = desk;
+    this.#registers = desk;
     this.#presence = presence;
-    this.#post = new ReceiptPost(core.device.env, desk);
+    this.#post = new ReceiptSender(core.device.env, desk);
     this.#headBefore = core.head.get();
-    this.#undo = [
+    this.#cleanups = [
       core.head.subscribe(() => {
         this.#missedAfterMs = missedAfterMs;
         this.#missedAtMs = this.#now() + missedAfterMs;
@@ -66,8 +66,8 @@ export class LeaderReceipts {
    */
   met(present: readonly ReplicaId[], wasCutOff: boolean): void {
     this.#post.tellAgain(present);
-    if (!wasCutOff || !this.#desk.isInLargeSpace) return;
-    const { routes } = this.#desk;
+    if (!wasCutOff || !this.#registers.isInLargeSpace) return;
+    const { routes } = this.#registers;
     if (routes?.isAddressing === true && routes.withoutInbox.size === 0) return;
     if (this.#core.head.get() > this.#headBefore) return this.#presence.tellReceipts(undefined, []);
     this.#askOwn();
@@ -86,15 +86,15 @@ export class LeaderReceipts {
   }
 
   wakeAtMs(): number {
-    if (!this.#desk.isInLargeSpace) return Number.POSITIVE_INFINITY;
+    if (!this.#registers.isInLargeSpace) return Number.POSITIVE_INFINITY;
     return Math.min(this.#post.wakeAtMs(), this.#missedAtMs);
   }
 
   /** Call this only while connected. */
   tick(): void {
-    if (!this.#desk.isInLargeSpace) return;
+    if (!this.#registers.isInLargeSpace) return;
     const core = this.#core;
-    const letters = this.#post.take(() => ({
+    const messages = this.#post.take(() => ({
       here: this.#withoutInbox(),
       me: core.me,
       memberOf: (log) => {
@@ -102,19 +102,19 @@ export class LeaderReceipts {
         return signer === core.replica ? undefined : core.memberOf(signer);
       },
     }));
-    for (const { to, parts } of letters) this.#presence.tellReceipts(to, parts);
-    if (this.#now() >= this.#missedAtMs) this.#askWhoIsMissed();
+    for (const { to, parts } of messages) this.#presence.tellReceipts(to, parts);
+    if (this.#now() >= this.#missedAtMs) this.#askUnacknowledged();
   }
 
   close(): void {
-    for (const undo of this.#undo) undo();
+    for (const cleanup of this.#cleanups) cleanup();
   }
 
   /**
    * Asks online devices that have not acknowledged the newest entry. A relay can drop ephemeral
    * messages without the sender knowing.
    */
-  #askWhoIsMissed(): void {
+  #askUnacknowledged(): void {
     const { ledger, log, head } = this.#core;
     const missed = this.#here().filter((each) => ledger.deliveredTo(each, log) < head.get());
     this.#missedAfterMs = Math.min(2 * this.#missedAfterMs, missedAfterMsMax);
@@ -134,7 +134,7 @@ export class LeaderReceipts {
 
   /** The present devices that addressed registers may not reach. */
   #withoutInbox(): readonly Addressee[] {
-    const { routes } = this.#desk;
+    const { routes } = this.#registers;
     if (routes?.isAddressing !== true) return this.#presence.here();
     return this.#presence.here().filter(({ replica }) => {
       const member = routes.memberOf(replica);

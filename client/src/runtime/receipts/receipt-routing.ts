@@ -1,6 +1,6 @@
 /** Decides which members get receipts through their inbox at the relay, and which need a broadcast. */
 import { hasInboxes } from "@skein/shared/device/inbox-sync.ts";
-import type { RegisterDesk } from "@skein/shared/device/register-desk.ts";
+import type { OwnRegisterStore } from "@skein/shared/device/register-desk.ts";
 import { registerPace } from "@skein/shared/device/register-pace.ts";
 import type { MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import type { Replica } from "@skein/shared/replica.ts";
@@ -16,7 +16,7 @@ const graceMs = 2_000;
 
 interface LedSpace {
   readonly core: SpaceCore;
-  readonly desk: RegisterDesk;
+  readonly desk: OwnRegisterStore;
   readonly replica: Replica;
   readonly presence: Pick<LeaderPresence, "here">;
 }

@@ -1,6 +1,6 @@
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { SpaceCore } from "../core/space-core.ts";
-import { ChannelWords } from "./channel-words.ts";
+import { ChannelIndexer } from "./channel-words.ts";
 // This import needs a bundler, so the SDK's search must not load this file.
 import { openIndex } from "./index-thread.ts";
 
@@ -20,7 +20,7 @@ export async function cacheChannel(
     isChanged ||= entries.some(({ document }) => document === channel);
   });
   try {
-    const words = new ChannelWords(core, index, channel, messagesAtOnce);
+    const words = new ChannelIndexer(core, index, channel, messagesAtOnce);
     await words.skipCached();
     while (words.gap !== undefined) {
       if (!(await mayContinue())) return false;

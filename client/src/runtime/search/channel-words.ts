@@ -12,14 +12,14 @@ import type { AmendedMessage } from "@skein/shared/crdt/op/amendment.ts";
 import type { Message } from "@skein/shared/crdt/op/channel.ts";
 import { nameOfPending, pendingRow } from "@skein/shared/device/snapshot/pending-rows.ts";
 import { stores } from "@skein/shared/device/stores.ts";
-import { KeptWords, type Span } from "@skein/shared/device/word-rows.ts";
+import { SearchIndexStore, type Span } from "@skein/shared/device/word-rows.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { RemoteIndex } from "./index-thread.ts";
 import {
   messageCount,
-  type MessageWords,
-  type SaidMessage,
-  wordsForm,
+  type MessageTerms,
+  type IndexedMessage,
+  termsFormatVersion,
 } from "../../model/search/message-scan.ts";
 import { amendedMessages, textOf } from "../messages/amended-messages.ts";
 import { authorsIn } from "../messages/channel-amendments.ts";
@@ -28,11 +28,11 @@ import type { SpaceCore } from "../core/space-core.ts";
 import { textToShow } from "../messages/mention-text.ts";
 
 /** The number of messages per batch. After an edit, the next search rebuilds one batch. */
-export const stretchMessages = 500;
+export const messagesPerBatch = 500;
 /** The number of batches per step: read from the cache, or built. */
-const stretchesAtOnce = { read: 16, made: 8 } as const;
+const batchesPerStep = { read: 16, made: 8 } as const;
 
-const open = Number.POSITIVE_INFINITY;
+const openEnd = Number.POSITIVE_INFINITY;
 
 interface Indexed extends Span {
   /** Some of its messages are still downloading. */
@@ -46,12 +46,12 @@ interface Read extends Indexed {
   readonly messages: readonly Message[];
 }
 
-export class ChannelWords {
+export class ChannelIndexer {
   readonly #core: SpaceCore;
   readonly #index: RemoteIndex;
   readonly #channel: DocumentId;
-  readonly #kept: KeptWords;
-  readonly #messagesAtOnce: number;
+  readonly #cache: SearchIndexStore;
+  readonly #batchSize: number;
   /** The indexed batches, newest first. They do not overlap. */
   #indexed: readonly Indexed[] = [];
   /**
@@ -63,8 +63,8 @@ export class ChannelWords {
     this.#core = core;
     this.#index = index;
     this.#channel = channel;
-    this.#kept = new KeptWords(core.device.kv, core.tag);
-    this.#messagesAtOnce = messagesAtOnce;
+    this.#cache = new SearchIndexStore(core.device.kv, core.tag);
+    this.#batchSize = messagesAtOnce;
   }
 
   get isPartial(): boolean {
@@ -78,16 +78,16 @@ export class ChannelWords {
 
   /** Treats what is cached as indexed, so that `read` only builds what the cache lacks. */
   async skipCached(): Promise<void> {
-    const spans = await this.#kept.spans(this.#channel);
+    const spans = await this.#cache.spans(this.#channel);
     // Outdated batches are replaced newest first, so if the oldest is current, all are.
-    const [oldest] = await this.#kept.stretches(this.#channel, spans.at(-1)?.to ?? 0, 1);
-    if (oldest === undefined || !isOfToday(oldest.words)) return;
+    const [oldest] = await this.#cache.stretches(this.#channel, spans.at(-1)?.to ?? 0, 1);
+    if (oldest === undefined || !isCurrentFormat(oldest.words)) return;
     this.#indexed = spans.map((span) => ({ ...span, isPartial: false }));
   }
 
   /** The newest time range that the index lacks. It ends at infinity if no newer batch exists. */
   get gap(): Span | undefined {
-    let to = open;
+    let to = openEnd;
     for (const indexed of this.#indexed) {
       if (indexed.to < to) return { from: indexed.to + 1, to };
       to = indexed.from - 1;
@@ -117,28 +117,29 @@ export class ChannelWords {
   async read(): Promise<void> {
     const { gap } = this;
     if (gap === undefined) return;
-    const [newest] = await this.#kept.stretches(this.#channel, gap.to, 1);
-    if (newest === undefined || newest.from < gap.from || !isOfToday(newest.words)) {
-      return this.#make(gap);
+    const [newest] = await this.#cache.stretches(this.#channel, gap.to, 1);
+    if (newest === undefined || newest.from < gap.from || !isCurrentFormat(newest.words)) {
+      return this.#build(gap);
     }
-    if (newest.to < gap.to) return this.#make({ from: newest.to + 1, to: gap.to });
-    for (const kept of await this.#kept.stretches(this.#channel, gap.to, stretchesAtOnce.read)) {
+    if (newest.to < gap.to) return this.#build({ from: newest.to + 1, to: gap.to });
+    for (const kept of await this.#cache.stretches(this.#channel, gap.to, batchesPerStep.read)) {
       const { from, to, words } = kept;
-      if (from >= gap.from && isOfToday(words)) this.#put({ from, to, isPartial: false }, words);
+      if (from >= gap.from && isCurrentFormat(words))
+        this.#put({ from, to, isPartial: false }, words);
     }
   }
 
-  async #make(gap: Span): Promise<void> {
+  async #build(gap: Span): Promise<void> {
     const [lease, areComing] = await Promise.all([this.#lease(), this.#areAmendmentsComing()]);
     this.#lacksAmendments ||= areComing;
     // Build only one batch at first, so that other channels' newest messages are not delayed.
-    const count = gap.to === open ? 1 : stretchesAtOnce.made;
+    const count = gap.to === openEnd ? 1 : batchesPerStep.made;
     const making: Promise<void>[] = [];
     try {
       for (let { to } = gap; to >= gap.from && making.length < count;) {
         const read = await this.#newestOf({ from: gap.from, to });
         // The worker and the disk process this batch while the next one is read.
-        const made = this.#makeOf(read, lease);
+        const made = this.#buildBatch(read, lease);
         made.catch(() => undefined);
         making.push(made);
         to = read.from - 1;
@@ -166,58 +167,53 @@ export class ChannelWords {
   async #lease(): Promise<string | undefined> {
     const { device, tag } = this.#core;
     const counts = await device.models.channel(tag, this.#channel);
-    if (!this.#isWorthKeeping(counts?.count ?? 0)) return undefined;
+    if (!this.#isWorthCaching(counts?.count ?? 0)) return undefined;
     const lease = toHex(device.env.random.bytes(8));
-    await this.#kept.lease(this.#channel, lease);
+    await this.#cache.lease(this.#channel, lease);
     return lease;
   }
 
-  async #makeOf({ messages, ...indexed }: Read, lease: string | undefined): Promise<void> {
+  async #buildBatch({ messages, ...indexed }: Read, lease: string | undefined): Promise<void> {
     const { from, isPartial } = indexed;
     const amended = await amendedMessages(this.#core, this.#channel, messages);
-    const words = await this.#index.ask("wordsOf", await this.#said(amended));
+    const words = await this.#index.ask("wordsOf", await this.#searchableTexts(amended));
     this.#put(indexed, words);
 
     // Do not cache a batch that omits expired messages, because the clock may be wrong.
     const isLasting = amended.length === messages.length && amended.every(this.#isSettled);
-    const to = indexed.to === open ? messages.at(-1)?.lamport : indexed.to;
+    const to = indexed.to === openEnd ? messages.at(-1)?.lamport : indexed.to;
     // A small newest batch is cached later, once it has grown. A batch between two others will not
     // grow.
-    const isWorth = indexed.to !== open || this.#isWorthKeeping(messages.length);
+    const isWorth = indexed.to !== openEnd || this.#isWorthCaching(messages.length);
     if (isPartial || !isWorth || !isLasting || to === undefined || lease === undefined) return;
-    await this.#kept.keep(this.#channel, lease, { from, to, words });
+    await this.#cache.keep(this.#channel, lease, { from, to, words });
   }
 
   /** Reads the batch at the end of the gap. */
   async #newestOf(gap: Span): Promise<Read> {
     const { device, tag } = this.#core;
-    let before = gap.to === open ? undefined : (timeKey(gap.to + 1) as OrderKey);
+    let before = gap.to === openEnd ? undefined : (timeKey(gap.to + 1) as OrderKey);
     for (let read: readonly Message[] = []; ;) {
-      const page = await device.models.messagesBefore(
-        tag,
-        this.#channel,
-        before,
-        this.#messagesAtOnce,
-      );
+      const page = await device.models.messagesBefore(tag, this.#channel, before, this.#batchSize);
       read = [...page.messages, ...read];
       const [oldest] = read;
-      const isPartial = page.pending !== undefined && (oldest?.lamport ?? open) >= gap.from;
+      const isPartial = page.pending !== undefined && (oldest?.lamport ?? openEnd) >= gap.from;
       const isAll = oldest === undefined || !page.hasMore || isPartial;
       // More messages may share the oldest Lamport time, so leave that time to the next batch.
       const from = isAll ? gap.from : Math.max(gap.from, oldest.lamport + 1);
       const messages = read.filter(({ lamport }) => lamport >= from);
-      if (isAll || from === gap.from || this.#isWorthKeeping(messages.length))
+      if (isAll || from === gap.from || this.#isWorthCaching(messages.length))
         return { messages, from, to: gap.to, isPartial };
       before = orderKey(oldest);
     }
   }
 
   /** Fewer messages are read quickly enough without a cache. */
-  #isWorthKeeping(messages: number): boolean {
-    return 2 * messages >= this.#messagesAtOnce;
+  #isWorthCaching(messages: number): boolean {
+    return 2 * messages >= this.#batchSize;
   }
 
-  async #said(amended: readonly AmendedMessage[]): Promise<SaidMessage[]> {
+  async #searchableTexts(amended: readonly AmendedMessage[]): Promise<IndexedMessage[]> {
     const [first, last] = [amended[0]?.message, amended.at(-1)?.message];
     if (first === undefined || last === undefined) return [];
     const { device, tag } = this.#core;
@@ -245,7 +241,7 @@ export class ChannelWords {
     return [message, ...amendments].every(({ id }) => authors.memberOf(id.replica) !== undefined);
   };
 
-  #put(indexed: Indexed, words: MessageWords): void {
+  #put(indexed: Indexed, words: MessageTerms): void {
     const members = words.authors.map((log) => authorsIn(this.#core).memberOf(log));
     this.#index.tell("putStretch", { channel: this.#channel, to: indexed.to, words, members });
     const at = this.#indexed.findLastIndex(({ to }) => to > indexed.to) + 1;
@@ -259,5 +255,8 @@ export class ChannelWords {
   }
 }
 
-const isOfToday = (words: unknown): words is MessageWords =>
-  (words as Partial<MessageWords>).form === wordsForm;
+const isCurrentFormat = (words: unknown): words is MessageTerms =>
+  (words as Partial<MessageTerms>).form === termsFormatVersion;
+
+/** @public Former names, for programs written against earlier releases. */
+export { ChannelIndexer as ChannelWords, messagesPerBatch as stretchMessages };

@@ -6,7 +6,7 @@ import { scriptUrl } from "../../platform/trusted-types.ts";
 // oxlint-disable-next-line import/default -- Vite makes it of the query.
 import workerAddress from "../../worker/search-worker.ts?worker&url";
 import type { Call, FromIndex, ToIndex, Verb } from "../../model/search/index-messages.ts";
-import { type Answer, IndexHere, type RemoteIndex } from "./local-index.ts";
+import { type Answer, LocalIndex, type RemoteIndex } from "./local-index.ts";
 
 /** @public */
 export type { RemoteIndex };
@@ -23,14 +23,14 @@ export function openIndex(newWorker = startWorker): RemoteIndex {
     }
     return thread.open();
   } catch {
-    return new IndexHere();
+    return new LocalIndex();
   }
 }
 
 /** A worker that is terminated when its last index closes. */
 class IndexThread {
   readonly #worker: Worker;
-  readonly #asked = new Map<number, PromiseWithResolvers<unknown>>();
+  readonly #pendingRequests = new Map<number, PromiseWithResolvers<unknown>>();
   readonly #open = new Set<number>();
   #lastNumber = 0;
   #hasEnded = false;
@@ -38,8 +38,8 @@ class IndexThread {
   constructor(worker: Worker) {
     this.#worker = worker;
     worker.addEventListener("message", ({ data }: MessageEvent<FromIndex>) => {
-      this.#asked.get(data.ask)?.resolve(data.answer);
-      this.#asked.delete(data.ask);
+      this.#pendingRequests.get(data.ask)?.resolve(data.answer);
+      this.#pendingRequests.delete(data.ask);
     });
     for (const failure of ["error", "messageerror"] as const) {
       worker.addEventListener(failure, (event) => {
@@ -58,11 +58,11 @@ class IndexThread {
     const index = ++this.#lastNumber;
     this.#open.add(index);
     return {
-      tell: (verb, ...given) => this.#say({ index, verb, given }),
+      tell: (verb, ...given) => this.#send({ index, verb, given }),
       ask: (verb, ...given) => this.#ask(index, { verb, given }),
-      clear: () => this.#say({ index, verb: "clear" }),
+      clear: () => this.#send({ index, verb: "clear" }),
       close: () => {
-        this.#say({ index, verb: "clear" });
+        this.#send({ index, verb: "clear" });
         this.#open.delete(index);
         if (this.#open.size === 0) this.#end();
       },
@@ -73,21 +73,21 @@ class IndexThread {
     if (!this.#open.has(index)) throw ended();
     const ask = ++this.#lastNumber;
     const answer = Promise.withResolvers<unknown>();
-    this.#asked.set(ask, answer);
-    this.#say({ ...call, index, ask });
+    this.#pendingRequests.set(ask, answer);
+    this.#send({ ...call, index, ask });
     return (await answer.promise) as Answer<Called>;
   }
 
-  #say(said: ToIndex): void {
-    if (this.#open.has(said.index)) this.#worker.postMessage(said);
+  #send(message: ToIndex): void {
+    if (this.#open.has(message.index)) this.#worker.postMessage(message);
   }
 
   #end(): void {
     this.#hasEnded = true;
     this.#open.clear();
     this.#worker.terminate();
-    for (const { reject } of this.#asked.values()) reject(ended());
-    this.#asked.clear();
+    for (const { reject } of this.#pendingRequests.values()) reject(ended());
+    this.#pendingRequests.clear();
   }
 }
 

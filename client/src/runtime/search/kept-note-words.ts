@@ -2,7 +2,7 @@
  * Gets the searchable text of notes: from the on-disk cache if an earlier search stored it,
  * otherwise from the notes themselves, which loads Yjs.
  */
-import { type KeptNoteWords, KeptWords } from "@skein/shared/device/word-rows.ts";
+import { type StoredNoteIndex, SearchIndexStore } from "@skein/shared/device/word-rows.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { NoteWords } from "./note-words.ts";
 import type { SpaceCore } from "../core/space-core.ts";
@@ -11,14 +11,14 @@ import type { SpaceCore } from "../core/space-core.ts";
 const form = 2;
 
 /** Omits notes that are still downloading. */
-export async function wordsOfNotes(
+export async function searchTextOfNotes(
   core: SpaceCore,
   notes: readonly DocumentId[],
 ): Promise<ReadonlyMap<DocumentId, NoteWords>> {
-  const kept = new KeptWords(core.device.kv, core.tag);
+  const kept = new SearchIndexStore(core.device.kv, core.tag);
   const before = await kept.notes(notes);
   const wordsByNote = new Map<DocumentId, NoteWords>();
-  const made = new Map<DocumentId, KeptNoteWords>();
+  const made = new Map<DocumentId, StoredNoteIndex>();
   for (const note of notes) {
     const known = before.get(note) as (NoteWords & { readonly form: number }) | undefined;
     if (known?.form === form) {
@@ -35,3 +35,6 @@ export async function wordsOfNotes(
   if (made.size > 0) await kept.keepNotes(made);
   return wordsByNote;
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { searchTextOfNotes as wordsOfNotes };

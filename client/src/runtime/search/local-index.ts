@@ -1,5 +1,5 @@
 /** A search index in the calling thread. Unlike index-thread.ts, it loads without a bundler. */
-import { carryOut, type Verb } from "../../model/search/index-messages.ts";
+import { invokeOnIndex, type Verb } from "../../model/search/index-messages.ts";
 import { TextIndex } from "../../model/search/text-index.ts";
 
 type Given<Called extends Verb> = Parameters<TextIndex[Called]>;
@@ -10,22 +10,22 @@ export type Answer<Called extends Verb> = ReturnType<TextIndex[Called]>;
  * result, and `ask` returns it.
  */
 export interface RemoteIndex {
-  tell<Called extends Verb>(verb: Called, ...given: Given<Called>): void;
+  tell<Called extends Verb>(verb: Called, ...args: Given<Called>): void;
   /** Rejects once the worker has failed, which loses the index. */
-  ask<Called extends Verb>(verb: Called, ...given: Given<Called>): Promise<Answer<Called>>;
+  ask<Called extends Verb>(verb: Called, ...args: Given<Called>): Promise<Answer<Called>>;
   clear(): void;
   close(): void;
 }
 
-export class IndexHere implements RemoteIndex {
+export class LocalIndex implements RemoteIndex {
   #index = new TextIndex();
 
-  tell<Called extends Verb>(verb: Called, ...given: Given<Called>): void {
-    carryOut(this.#index, { verb, given });
+  tell<Called extends Verb>(verb: Called, ...args: Given<Called>): void {
+    invokeOnIndex(this.#index, { verb, given: args });
   }
 
-  async ask<Called extends Verb>(verb: Called, ...given: Given<Called>): Promise<Answer<Called>> {
-    return carryOut(this.#index, { verb, given }) as Answer<Called>;
+  async ask<Called extends Verb>(verb: Called, ...args: Given<Called>): Promise<Answer<Called>> {
+    return invokeOnIndex(this.#index, { verb, given: args }) as Answer<Called>;
   }
 
   clear(): void {

@@ -20,10 +20,10 @@ export interface NoteWords {
    * The ranges of `text`, in order, that cannot be turned into a note link because they are already
    * links or code.
    */
-  readonly taken: readonly Taken[];
+  readonly taken: readonly UnlinkableRange[];
 }
 
-export interface Taken {
+export interface UnlinkableRange {
   readonly from: number;
   readonly to: number;
   /** The note that the range links to, if any. */
@@ -48,18 +48,18 @@ export async function noteWords(
     snapshot: snapshot?.bytes,
     tail: new NoteAuthors(device.suite, note).authored(updates),
   });
-  const reading = new Reading();
-  reading.read(noteContent(session.doc));
+  const extractor = new TextExtractor();
+  extractor.read(noteContent(session.doc));
   session.close();
-  const { text, addresses, taken, properties } = reading;
+  const { text, addresses, taken, properties } = extractor;
   return { text, addresses, taken, upTo, ...(properties !== "" && { properties }) };
 }
 
-class Reading implements NoteWords {
+class TextExtractor implements NoteWords {
   text = "";
   addresses = "";
   properties = "";
-  readonly taken: Taken[] = [];
+  readonly taken: UnlinkableRange[] = [];
 
   read(node: unknown): void {
     if (node instanceof Y.XmlText) return this.#readText(node);
@@ -69,9 +69,9 @@ class Reading implements NoteWords {
     const from = this.text.length;
     if (node instanceof Y.XmlElement && name === "noteLink") {
       this.text += ["label", "title", "anchor"]
-        .flatMap((key) => wordsOf(node.getAttribute(key)) || [])
+        .flatMap((key) => stringOrEmpty(node.getAttribute(key)) || [])
         .join(" ");
-      const note = wordsOf(node.getAttribute("note")) as DocumentId;
+      const note = stringOrEmpty(node.getAttribute("note")) as DocumentId;
       this.taken.push({ from, to: this.text.length, note });
     } else if (node instanceof Y.XmlElement && name === "file") {
       const { name: file, caption, alt } = node.getAttributes() as Record<string, unknown>;
@@ -82,8 +82,8 @@ class Reading implements NoteWords {
       for (const [at, child] of children.entries()) {
         // A line that was split and joined again remains two text nodes.
         const areTexts = child instanceof Y.XmlText && children[at - 1] instanceof Y.XmlText;
-        const goesOn = areTexts && node instanceof Y.XmlElement;
-        if (at > 0 && !goesOn) this.text += "\n";
+        const isSameLine = areTexts && node instanceof Y.XmlElement;
+        if (at > 0 && !isSameLine) this.text += "\n";
         this.read(child);
       }
       if (node instanceof Y.XmlElement && node.getAttribute("language") === propertiesLanguage) {
@@ -107,7 +107,7 @@ class Reading implements NoteWords {
     for (const { insert, attributes = {} } of runs) {
       const from = this.text.length;
       this.text += typeof insert === "string" ? insert : " ";
-      const address = wordsOf(attributes.link?.href);
+      const address = stringOrEmpty(attributes.link?.href);
       if (address !== "" && !isMentionAddress(address)) this.addresses += `${address} `;
       if (!linklessMarks.some((mark) => mark in attributes)) continue;
       this.taken.push({ from, to: this.text.length, note: undefined });
@@ -116,4 +116,7 @@ class Reading implements NoteWords {
 }
 
 /** Attributes are untrusted input, and `String` throws for some objects. */
-const wordsOf = (value: unknown): string => (typeof value === "string" ? value : "");
+const stringOrEmpty = (value: unknown): string => (typeof value === "string" ? value : "");
+
+/** @public Former names, for programs written against earlier releases. */
+export type { UnlinkableRange as Taken };

@@ -6,19 +6,19 @@
 import { isAmendment, understandAmendment } from "@skein/shared/chat/amendment.ts";
 import { type OrderKey, stampOfKey } from "@skein/shared/chat/order-key.ts";
 import { postKind } from "@skein/shared/chat/post.ts";
-import { type AmendedMessage, rewordedAt, signedId } from "@skein/shared/crdt/op/amendment.ts";
+import { type AmendedMessage, textChangedAt, signedId } from "@skein/shared/crdt/op/amendment.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import { plainWords } from "../../model/chat/markdown.ts";
-import { IndexHere, type RemoteIndex } from "./local-index.ts";
+import { messagePlainText } from "../../model/chat/markdown.ts";
+import { LocalIndex, type RemoteIndex } from "./local-index.ts";
 import { foundMax, type TextQuery } from "../../model/search/text-query.ts";
-import { excerptAround, excerptAt, naming } from "../../model/text/words.ts";
+import { excerptAround, excerptAt, titlePattern } from "../../model/text/words.ts";
 import { amendedMessages, textOf } from "../messages/amended-messages.ts";
 import type { FoundMentions, NoteMention } from "../api/notes.ts";
 import type { FoundText, FoundTexts } from "../api/space.ts";
 import { authorsIn } from "../messages/channel-amendments.ts";
-import { ChannelWords, stretchMessages } from "./channel-words.ts";
-import { wordsOfNotes } from "./kept-note-words.ts";
+import { ChannelIndexer, messagesPerBatch } from "./channel-words.ts";
+import { searchTextOfNotes } from "./kept-note-words.ts";
 import { nameOfStamp } from "../messages/message-views.ts";
 import type { NoteWords } from "./note-words.ts";
 import { updateKind } from "../core/operation-kinds.ts";
@@ -28,7 +28,7 @@ import { textToShow } from "../messages/mention-text.ts";
 import { lineageOf } from "../../model/note/derived-ids.ts";
 
 /** The number of notes indexed per step. */
-const notesAtOnce = 32;
+const notesPerStep = 32;
 /**
  * How long a query waits for indexing. A small space is fully indexed by then, so its first result
  * is complete.
@@ -39,14 +39,14 @@ const mentionsMax = 100;
 
 export class SpaceSearch {
   readonly #core: SpaceCore;
-  readonly #messagesAtOnce: number;
+  readonly #batchSize: number;
   readonly #index: RemoteIndex;
-  readonly #channels = new Map<DocumentId, ChannelWords>();
+  readonly #channels = new Map<DocumentId, ChannelIndexer>();
   readonly #notes = new Map<DocumentId, NoteWords>();
   readonly #unreadNotes = new Set<DocumentId>();
   /** Notes that are still downloading. */
   readonly #partialNotes = new Set<DocumentId>();
-  readonly #undo: readonly (() => void)[];
+  readonly #unsubscribers: readonly (() => void)[];
   #isListed = false;
   /** The number of messages in all channels when they were listed. */
   #messageCount = 0;
@@ -60,17 +60,17 @@ export class SpaceSearch {
 
   constructor(
     core: SpaceCore,
-    messagesAtOnce = stretchMessages,
-    index: RemoteIndex = new IndexHere(),
+    messagesAtOnce = messagesPerBatch,
+    index: RemoteIndex = new LocalIndex(),
   ) {
     this.#index = index;
     this.#core = core;
-    this.#messagesAtOnce = messagesAtOnce;
-    const readAnew = () => this.#afterStep(() => this.#forget());
-    this.#undo = [
+    this.#batchSize = messagesAtOnce;
+    const reindex = () => this.#afterStep(() => this.#forget());
+    this.#unsubscribers = [
       core.onApplied.on((entries) => this.#afterStep(() => this.#applied(entries))),
-      core.onAnew.on(readAnew),
-      core.onMissed.on(readAnew),
+      core.onAnew.on(reindex),
+      core.onMissed.on(reindex),
       core.onHollow.on(({ document, messages }) => {
         const times = messages.map((key) => stampOfKey(key).lamport);
         this.#afterStep(() => this.#channels.get(document)?.changed(times));
@@ -115,11 +115,12 @@ export class SpaceSearch {
           : taken.find((each) => lineageOf(each.note ?? "") === lineageOf(note));
       if (link !== undefined) linked.push({ note: from, excerpt: excerptAt(text, link.from) });
     }
-    const said = naming(title);
+    const pattern = titlePattern(title);
     const unlinked: NoteMention[] = [];
-    for (const id of said === undefined ? [] : await this.#index.ask("notesNaming", title)) {
+    for (const id of pattern === undefined ? [] : await this.#index.ask("notesNaming", title)) {
       const words = this.#notes.get(id);
-      const at = id === note || words === undefined ? undefined : untaken(words, said);
+      const at =
+        id === note || words === undefined ? undefined : firstLinkableMatch(words, pattern);
       if (words === undefined || at === undefined) continue;
       unlinked.push({ note: id, excerpt: excerptAt(words.text, at) });
     }
@@ -132,7 +133,7 @@ export class SpaceSearch {
 
   close(): void {
     this.#closed = true;
-    for (const undo of this.#undo) undo();
+    for (const undo of this.#unsubscribers) undo();
     this.#index.close();
   }
 
@@ -141,7 +142,7 @@ export class SpaceSearch {
     this.#reading ??= this.#readAll().finally(() => {
       this.#reading = undefined;
     });
-    await soon(this.#reading);
+    await waitBriefly(this.#reading);
   }
 
   get #progress(): number {
@@ -159,7 +160,7 @@ export class SpaceSearch {
 
   async #readAll(): Promise<void> {
     for (let isDone = false; !isDone && !this.#closed;) {
-      isDone = await this.#inTurn(async () => {
+      isDone = await this.#enqueue(async () => {
         const step = this.#nextStep();
         await step?.();
         return step === undefined;
@@ -173,7 +174,7 @@ export class SpaceSearch {
    */
   #nextStep(): (() => Promise<void>) | undefined {
     if (!this.#isListed) return () => this.#list();
-    let next: { readonly channel: ChannelWords; readonly to: number } | undefined;
+    let next: { readonly channel: ChannelIndexer; readonly to: number } | undefined;
     for (const channel of this.#channels.values()) {
       const to = channel.gap?.to;
       if (to !== undefined && (next === undefined || to > next.to)) next = { channel, to };
@@ -197,8 +198,8 @@ export class SpaceSearch {
   }
 
   async #readNotes(): Promise<void> {
-    const notes = [...this.#unreadNotes].slice(0, notesAtOnce);
-    const wordsByNote = await wordsOfNotes(this.#core, notes);
+    const notes = [...this.#unreadNotes].slice(0, notesPerStep);
+    const wordsByNote = await searchTextOfNotes(this.#core, notes);
     for (const note of notes) {
       this.#unreadNotes.delete(note);
       if (wordsByNote.has(note)) this.#partialNotes.delete(note);
@@ -234,9 +235,9 @@ export class SpaceSearch {
     this.#index.clear();
   }
 
-  #channel(id: DocumentId): ChannelWords {
+  #channel(id: DocumentId): ChannelIndexer {
     const channel =
-      this.#channels.get(id) ?? new ChannelWords(this.#core, this.#index, id, this.#messagesAtOnce);
+      this.#channels.get(id) ?? new ChannelIndexer(this.#core, this.#index, id, this.#batchSize);
     this.#channels.set(id, channel);
     return channel;
   }
@@ -264,7 +265,7 @@ export class SpaceSearch {
       message: nameOfStamp(signed),
       authorName: author === undefined ? "" : core.nameOf(author),
       atMs: shownMs(message.timeMs),
-      excerpt: excerptAround(plainWords(textToShow(core, textOf(amended)).text), words),
+      excerpt: excerptAround(messagePlainText(textToShow(core, textOf(amended)).text), words),
     };
   }
 
@@ -276,10 +277,10 @@ export class SpaceSearch {
 
   /** Runs a change after the current step, which may have read the earlier state. */
   #afterStep(change: () => void | Promise<void>): void {
-    this.#inTurn(async () => change()).catch(this.#core.device.onBug);
+    this.#enqueue(async () => change()).catch(this.#core.device.onBug);
   }
 
-  #inTurn<T>(step: () => Promise<T>): Promise<T> {
+  #enqueue<T>(step: () => Promise<T>): Promise<T> {
     const done = this.#last.then(step);
     this.#last = done.catch(() => undefined);
     return done;
@@ -291,13 +292,16 @@ function timesChangedBy({ lamport, operations }: ReadyEntry): number[] {
   return operations.flatMap((operation) => {
     if (operation.kind === postKind) return lamport;
     const understood = isAmendment(operation.kind) ? understandAmendment(operation) : undefined;
-    return (understood?.kind === "known" ? rewordedAt(understood.op) : undefined) ?? [];
+    return (understood?.kind === "known" ? textChangedAt(understood.op) : undefined) ?? [];
   });
 }
 
 /** The offset of the first match that could be turned into a link. */
-function untaken({ text, taken }: NoteWords, said: RegExp | undefined): number | undefined {
-  for (const { index, 0: match } of said === undefined ? [] : text.matchAll(said)) {
+function firstLinkableMatch(
+  { text, taken }: NoteWords,
+  pattern: RegExp | undefined,
+): number | undefined {
+  for (const { index, 0: match } of pattern === undefined ? [] : text.matchAll(pattern)) {
     const isTaken = taken.some(({ from, to }) => from < index + match.length && index < to);
     if (!isTaken) return index;
   }
@@ -305,7 +309,7 @@ function untaken({ text, taken }: NoteWords, said: RegExp | undefined): number |
 }
 
 /** Waits for `work`, but at most `waitMsMax`. */
-async function soon(work: Promise<void>): Promise<void> {
+async function waitBriefly(work: Promise<void>): Promise<void> {
   // It may fail after the wait has ended. The next query reports that.
   work.catch(() => undefined);
   let timer: ReturnType<typeof setTimeout> | undefined;

@@ -19,7 +19,7 @@ import type {
 } from "../core/status.ts";
 import { tabsVersion } from "../core/tabs.ts";
 
-export interface Symptoms {
+export interface DiagnosticsInput {
   readonly device: Device;
   readonly cores: readonly SpaceCore[];
   readonly status: LeaderStatus;
@@ -28,8 +28,8 @@ export interface Symptoms {
   readonly isLeading: boolean;
 }
 
-export async function diagnose(symptoms: Symptoms): Promise<string> {
-  const { device, cores, status, storage, troubles, isLeading } = symptoms;
+export async function diagnose(input: DiagnosticsInput): Promise<string> {
+  const { device, cores, status, storage, troubles, isLeading } = input;
   const lines = [
     `Skein, protocol ${protocolVersion}, tabs ${tabsVersion}`,
     `at ${new Date(device.env.clock.now()).toISOString()}`,
@@ -73,7 +73,7 @@ async function spaceLines(core: SpaceCore, status: SpaceStatus | undefined): Pro
       ? []
       : [
           ...peerLines(status.peers),
-          `  whispers ignored: ${ignoredWords(status.ignored)}`,
+          `  whispers ignored: ${ignoredSummary(status.ignored)}`,
           ...snapshotLines(status.snapshots),
         ]),
   ];
@@ -103,11 +103,12 @@ function peerLines({ direct, dropped }: PeerFacts): string[] {
   ];
 }
 
-const ignoredWords = (ignored: SpaceStatus["ignored"]): string =>
-  [...ignored].map(([because, count]) => `${count} ${faultWords[because] ?? because}`).join(", ") ||
-  "none";
+const ignoredSummary = (ignored: SpaceStatus["ignored"]): string =>
+  [...ignored]
+    .map(([because, count]) => `${count} ${faultLabels[because] ?? because}`)
+    .join(", ") || "none";
 
-const faultWords: Partial<Record<IgnoredBecause, string>> = {
+const faultLabels: Partial<Record<IgnoredBecause, string>> = {
   form: "malformed",
   size: "too large",
   type: "of an unknown type",
@@ -152,3 +153,6 @@ function networkLine(network: Network): string {
 }
 
 const short = (tag: SpaceTag): string => tag.slice(0, 8);
+
+/** @public Former names, for programs written against earlier releases. */
+export type { DiagnosticsInput as Symptoms };

@@ -14,7 +14,7 @@ import type { SpaceCore } from "../core/space-core.ts";
  * Revokes the invites and truncates all logs. The relay deletes the data when its retention period
  * ends.
  */
-export async function letGoAtRelay(
+export async function deleteSpaceAtRelay(
   core: SpaceCore,
   request: (request: RelayRequest) => Promise<Answer>,
 ): Promise<boolean> {
@@ -38,3 +38,6 @@ export async function letGoAtRelay(
   const order = encodeTruncation({ ...statement, signature });
   return (await request({ type: "truncate", order })).kind === "done";
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { deleteSpaceAtRelay as letGoAtRelay };

@@ -18,10 +18,10 @@ const format = 1;
 const dayMs = 86_400_000;
 const endsAfterMs = 7 * dayMs;
 /** A member who learns of the deletion late still gets this long to save their data. */
-const toldForMs = dayMs;
+const noticeMsMin = dayMs;
 
 /** Schedules the deletion, or cancels it if `ends` is false. */
-export async function sayEnding(core: SpaceCore, ends: boolean): Promise<void> {
+export async function setSpaceEnding(core: SpaceCore, ends: boolean): Promise<void> {
   const atMs = core.device.env.clock.now() + endsAfterMs;
   const value = ends ? new Writer().u8(format).varint(atMs).finish() : undefined;
   await core.append(core.documents.settings, () => [encodeSetting({ key, value })]);
@@ -30,8 +30,8 @@ export async function sayEnding(core: SpaceCore, ends: boolean): Promise<void> {
 export class Ending {
   readonly state = new Cell<SpaceEnding | undefined>(undefined);
   readonly #core: SpaceCore;
-  readonly #undo: (() => void)[];
-  readonly #look = new Soon(() => {
+  readonly #unsubscribers: (() => void)[];
+  readonly #reload = new Soon(() => {
     const { troubles } = this.#core.device;
     readEnding(this.#core).then(
       (ending) => {
@@ -44,19 +44,19 @@ export class Ending {
 
   constructor(core: SpaceCore) {
     this.#core = core;
-    const look = () => this.#look.ask();
-    this.#undo = [
-      core.onMissed.on(look),
+    const reload = () => this.#reload.ask();
+    this.#unsubscribers = [
+      core.onMissed.on(reload),
       core.onApplied.on((entries) => {
-        if (entries.some(({ document }) => document === core.documents.settings)) look();
+        if (entries.some(({ document }) => document === core.documents.settings)) reload();
       }),
     ];
     // A conversation is deleted with its parent space.
-    if (core.record.get().within === undefined) core.ready.then(look, () => {});
+    if (core.record.get().within === undefined) core.ready.then(reload, () => {});
   }
 
   close(): void {
-    for (const undo of this.#undo) undo();
+    for (const undo of this.#unsubscribers) undo();
   }
 }
 
@@ -68,12 +68,12 @@ export async function readEnding(core: SpaceCore): Promise<SpaceEnding | undefin
     const member = members.get(memberByReplica.get(replica) ?? ("" as never));
     return member?.role === "owner" && member.removedBy === undefined;
   };
-  const said = (await device.models.operations(tag, documents.settings)).flatMap((each) => {
+  const writes = (await device.models.operations(tag, documents.settings)).flatMap((each) => {
     const setting = understandSetting(each);
     const isIt = setting.kind === "known" && setting.op.key === key && isOwners(each.id.replica);
     return isIt ? [{ ...each, value: setting.op.value }] : [];
   });
-  const last = said.toSorted(compareStamps).at(-1);
+  const last = writes.toSorted(compareStamps).at(-1);
   const atMs = last?.value && decode(last.value, readEnd);
   if (last === undefined || atMs === undefined || isMalformed(atMs)) {
     return undefined;
@@ -81,7 +81,7 @@ export async function readEnding(core: SpaceCore): Promise<SpaceEnding | undefin
   const by = memberByReplica.get(last.id.replica);
   return {
     by: by === undefined ? "" : core.nameOf(by),
-    atMs: shownMs(Math.max(atMs, last.appliedAtMs + toldForMs)),
+    atMs: shownMs(Math.max(atMs, last.appliedAtMs + noticeMsMin)),
   };
 }
 
@@ -90,3 +90,6 @@ function readEnd(reader: Parameters<Parameters<typeof decode>[1]>[0]): number {
     throw new Malformed("the space deletion was written by a newer version", "version");
   return reader.varint();
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { setSpaceEnding as sayEnding };

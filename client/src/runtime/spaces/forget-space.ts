@@ -3,7 +3,7 @@ import { outgoingFiles } from "@skein/shared/device/file-shelf.ts";
 import type { Kv } from "@skein/shared/device/kv.ts";
 import { deviceStores } from "@skein/shared/device/stores.ts";
 import type { BlobId, SpaceTag } from "@skein/shared/id/id.ts";
-import { isLetGo } from "@skein/shared/space/parting.ts";
+import { isDeletedLocally } from "@skein/shared/space/parting.ts";
 import { forgetBeside, namesBeside } from "../core/beside-database.ts";
 import type { Device } from "../core/device.ts";
 import {
@@ -14,7 +14,7 @@ import {
 } from "../core/space-records.ts";
 import { placeKeysOf } from "../../platform/place-keys.ts";
 
-const lookEveryMs = 1_000;
+const pollEveryMs = 1_000;
 
 /**
  * Waits until the files of sent messages are uploaded, except those for which `isGivenUp` is true.
@@ -25,7 +25,7 @@ export async function untilFilesAreSent(
   isGivenUp: (file: BlobId) => boolean = () => false,
 ): Promise<void> {
   while (!(await outgoingFiles(kv, tag)).every(isGivenUp)) {
-    await new Promise((done) => setTimeout(done, lookEveryMs));
+    await new Promise((done) => setTimeout(done, pollEveryMs));
   }
 }
 
@@ -50,4 +50,4 @@ export async function forgetSpace(device: Device, tag: SpaceTag): Promise<void> 
 
 /** Another tab may have reopened or rejoined the space since this one closed it. */
 const isBack = (record: SpaceRecord | undefined): boolean =>
-  record !== undefined && !isLetGo(record);
+  record !== undefined && !isDeletedLocally(record);

@@ -8,7 +8,7 @@ import type { PresentDevices } from "./present-devices.ts";
 /**
  * The probability that an owner's device replies to a key request that two others should handle.
  */
-const othersAnswer = 0.25;
+const backupReplyProbability = 0.25;
 
 /** Encrypts under the space's first key, which every member has. */
 export function sealKeyWhisper(
@@ -23,7 +23,7 @@ export function sealKeyWhisper(
 
 /** The first two owner devices always reply. Others do so occasionally, in case both refuse. */
 export function shouldAnswerKeyRequest(core: SpaceCore, devices: PresentDevices): boolean {
-  return devices.ownersFirst() <= 1 || core.device.env.random.fraction() <= othersAnswer;
+  return devices.ownersFirst() <= 1 || core.device.env.random.fraction() <= backupReplyProbability;
 }
 
 export function presentOwners(core: SpaceCore, devices: PresentDevices): Set<MemberId> {

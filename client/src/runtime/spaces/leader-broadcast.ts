@@ -6,7 +6,7 @@ import { Events } from "../../platform/observable.ts";
 import { changeKind, updateKind } from "../core/operation-kinds.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
-const nothing = new Uint8Array(0);
+const emptyPayload = new Uint8Array(0);
 
 /**
  * Strips note and catalog updates, which other tabs read from the database. The operations stay in
@@ -16,7 +16,7 @@ const withoutUpdates = (entry: ReadyEntry): ReadyEntry => ({
   ...entry,
   operations: entry.operations.map((operation) =>
     operation.kind === updateKind || operation.kind === changeKind
-      ? { kind: operation.kind, payload: nothing }
+      ? { kind: operation.kind, payload: emptyPayload }
       : operation,
   ),
   nonces: new Map(),

@@ -15,7 +15,7 @@ export type { ForkFact } from "../core/status.ts";
 /**
  * Healing takes several sync comparisons, which are seconds apart, or a minute when nobody writes.
  */
-const unhealedToldAfterMs = 120_000;
+const reportAfterMs = 120_000;
 
 export class ForkWatch {
   /**
@@ -46,7 +46,7 @@ export class ForkWatch {
       const isHealed = !isOpen && held.length > 0;
       const sinceMs = before ?? nowMs;
       this.#sinceMs.set(replica, isHealed ? undefined : sinceMs);
-      const isLasting = isOpen && nowMs >= sinceMs + unhealedToldAfterMs;
+      const isLasting = isOpen && nowMs >= sinceMs + reportAfterMs;
       if (isLasting || isHealed) facts.push({ replica, healed: isHealed });
     }
     return facts;
@@ -56,7 +56,7 @@ export class ForkWatch {
   wakeAtMs(nowMs: number): number {
     let wakeAtMs = Number.POSITIVE_INFINITY;
     for (const sinceMs of this.#sinceMs.values()) {
-      const dueAtMs = (sinceMs ?? Number.POSITIVE_INFINITY) + unhealedToldAfterMs;
+      const dueAtMs = (sinceMs ?? Number.POSITIVE_INFINITY) + reportAfterMs;
       if (dueAtMs > nowMs) wakeAtMs = Math.min(wakeAtMs, dueAtMs);
     }
     return wakeAtMs;

@@ -9,26 +9,26 @@ import type { Hole } from "@skein/shared/sync/mending.ts";
 import type { HoleFact } from "../core/status.ts";
 
 /** How long a repair may take before the user is told. */
-const toldAfterMs = 3_000;
+const reportAfterMs = 3_000;
 
 export class HoleWatch {
   /** When to report each log with holes. Infinity once it has been reported. */
-  readonly #tellAtMs = new Map<ReplicaId, number>();
+  readonly #reportAtMs = new Map<ReplicaId, number>();
 
   /** Called when a log's holes have changed. */
   saw(log: ReplicaId, hasHoles: boolean, nowMs: number): void {
-    if (!hasHoles) this.#tellAtMs.delete(log);
-    else if (!this.#tellAtMs.has(log)) this.#tellAtMs.set(log, nowMs + toldAfterMs);
+    if (!hasHoles) this.#reportAtMs.delete(log);
+    else if (!this.#reportAtMs.has(log)) this.#reportAtMs.set(log, nowMs + reportAfterMs);
   }
 
   wakeAtMs(): number {
-    return Math.min(...this.#tellAtMs.values());
+    return Math.min(...this.#reportAtMs.values());
   }
 
   /** Returns true if more holes have become due for reporting. */
   tick(nowMs: number): boolean {
-    const due = [...this.#tellAtMs].filter(([, atMs]) => atMs <= nowMs);
-    for (const [log] of due) this.#tellAtMs.set(log, Number.POSITIVE_INFINITY);
+    const due = [...this.#reportAtMs].filter(([, atMs]) => atMs <= nowMs);
+    for (const [log] of due) this.#reportAtMs.set(log, Number.POSITIVE_INFINITY);
     return due.length > 0;
   }
 
@@ -38,7 +38,7 @@ export class HoleWatch {
     applied: VersionVector,
   ): readonly HoleFact[] {
     return [...holesByLog].flatMap(([replica, holes]) => {
-      if (this.#tellAtMs.get(replica) !== Number.POSITIVE_INFINITY) return [];
+      if (this.#reportAtMs.get(replica) !== Number.POSITIVE_INFINITY) return [];
       const appliedTo = applied.get(replica) ?? 0;
       return holes.map(({ first, last }) => ({ replica, first, last, applied: appliedTo >= last }));
     });

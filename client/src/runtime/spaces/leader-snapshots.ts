@@ -6,11 +6,11 @@
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import { readErasures } from "@skein/shared/device/erasing.ts";
 import { topicName } from "@skein/shared/device/register-board.ts";
-import type { RegisterDesk } from "@skein/shared/device/register-desk.ts";
+import type { OwnRegisterStore } from "@skein/shared/device/register-desk.ts";
 import { type KeptReplica, SnapshotKeeper } from "@skein/shared/device/snapshot/keeper.ts";
 import { type MemberOf, offersOf } from "@skein/shared/device/snapshot/notice.ts";
 import { snapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
-import type { SnapshotShelf } from "@skein/shared/device/snapshot/shelf.ts";
+import type { SnapshotStore } from "@skein/shared/device/snapshot/shelf.ts";
 import type { RelayRequest, Answer } from "@skein/shared/device/link.ts";
 import type { RegisterName, ReplicaId } from "@skein/shared/id/id.ts";
 import {
@@ -25,7 +25,7 @@ import { LeaderBackfill } from "../backfill/leader-backfill.ts";
 import { mayOrderDrops } from "../chat/body-drops.ts";
 import { lacksOldKeys } from "../core/key-record.ts";
 import { authorsIn } from "../messages/channel-amendments.ts";
-import { LeaderPasts } from "../history/leader-pasts.ts";
+import { LeaderHistories } from "../history/leader-pasts.ts";
 import { Cell } from "../../platform/observable.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { SnapshotFacts } from "../core/status.ts";
@@ -38,8 +38,8 @@ export { enginesOf } from "../peers/state-comparison.ts";
 export interface LeaderSnapshotsOptions {
   readonly core: SpaceCore;
   readonly leaderEpoch: number;
-  readonly desk: RegisterDesk;
-  readonly shelf: SnapshotShelf;
+  readonly desk: OwnRegisterStore;
+  readonly shelf: SnapshotStore;
   readonly noticeName: RegisterName;
   readonly replica: KeptReplica & { tick(): void };
   readonly isPartial: boolean;
@@ -63,10 +63,10 @@ export class LeaderSnapshots {
   readonly keeper: SnapshotKeeper;
   readonly backfill: LeaderBackfill;
   readonly #options: LeaderSnapshotsOptions;
-  readonly #pasts: LeaderPasts;
-  readonly #undo: (() => void)[] = [];
+  readonly #histories: LeaderHistories;
+  readonly #unsubscribers: (() => void)[] = [];
   /** The number of snapshot parts that are still to be downloaded. */
-  readonly #coming = new Cell(0);
+  readonly #pendingParts = new Cell(0);
   readonly #disputed = new Set<ReplicaId>();
   #arrived: SnapshotFacts["arrived"];
   #writtenAtMs = Number.NEGATIVE_INFINITY;
@@ -127,14 +127,14 @@ export class LeaderSnapshots {
           applyRebase(core, rebased);
         },
         beforeInstalling: async (vector) => {
-          await this.#keepPasts();
+          await this.#storeHistories();
           afterInstalling = await options.beforeInstalling(vector);
         },
         engines: () => enginesOf(core),
-        order: (number, snapshot, rows) => this.#order(number, snapshot, rows),
+        order: (number, snapshot, rows) => this.#orderPruning(number, snapshot, rows),
         onArrived: (author, witnesses) => {
           this.#arrived = { author, witnesses };
-          this.#pasts.arrived();
+          this.#histories.arrived();
           this.backfill.restart();
           afterInstalling?.().catch((error: unknown) =>
             device.troubles.storage(`expiry ${core.tag}`, error),
@@ -143,8 +143,8 @@ export class LeaderSnapshots {
           onChanged();
         },
         onFilled: (document) => core.tellFilled(document),
-        onComing: (count) => this.#coming.set(count),
-        onKept: (job) => this.#pasts.kept(job),
+        onComing: (count) => this.#pendingParts.set(count),
+        onKept: (job) => this.#histories.kept(job),
         onTrouble: (trouble) => {
           if (trouble.kind === "disputed") this.#disputed.add(trouble.author);
           onChanged();
@@ -152,27 +152,27 @@ export class LeaderSnapshots {
         onChanged: () => {
           // This device's snapshot register may need publishing.
           replica.tick();
-          this.#pasts.look();
+          this.#histories.look();
           onChanged();
         },
         onBug,
       },
     });
-    this.#pasts = new LeaderPasts({
+    this.#histories = new LeaderHistories({
       ...{ core, desk, idleAtMs },
       sessions: () => replica.exchange.sessions,
       object: (ref) => this.keeper.object(ref),
       memberOf: this.#memberOf,
-      isSettled: () => this.keeper.phase === "settled" && this.#coming.get() === 0,
+      isSettled: () => this.keeper.phase === "settled" && this.#pendingParts.get() === 0,
       onDue: () => replica.tick(),
     });
-    this.#undo.push(
+    this.#unsubscribers.push(
       core.onWritten.on(() => {
         this.#writtenAtMs = env.clock.now();
       }),
       // Erasing announces its channel in the same way as a snapshot part does.
       core.onFilled.on(() => this.keeper.onErased()),
-      this.#coming.subscribe(onChanged),
+      this.#pendingParts.subscribe(onChanged),
     );
   }
 
@@ -181,18 +181,18 @@ export class LeaderSnapshots {
    * them.
    */
   notesErased(): void {
-    this.#pasts.kept("renewed");
+    this.#histories.kept("renewed");
   }
 
   /**
    * Stores the notes' version histories, which are derived from updates that the snapshot will
    * replace.
    */
-  async #keepPasts(): Promise<void> {
+  async #storeHistories(): Promise<void> {
     const { core } = this.#options;
     try {
-      const { keepPasts } = await import("../notes/past.ts");
-      await keepPasts(core);
+      const { storeAllNoteHistories } = await import("../notes/past.ts");
+      await storeAllNoteHistories(core);
     } catch (error) {
       // Install the snapshot anyway: current content matters more than history.
       core.device.onBug(error);
@@ -203,7 +203,7 @@ export class LeaderSnapshots {
     const offers = offersOf(this.#options.core.board.notices, this.#memberOf);
     return {
       phase: this.keeper.phase,
-      coming: Math.max(this.#coming.get(), this.backfill.isPending ? 1 : 0),
+      coming: Math.max(this.#pendingParts.get(), this.backfill.isPending ? 1 : 0),
       arrived: this.#arrived,
       disputed: [...this.#disputed],
       offers: offers.map(({ author, entries, witnesses, refusedBy }) => ({
@@ -224,13 +224,13 @@ export class LeaderSnapshots {
   };
 
   close(): void {
-    for (const undo of this.#undo) undo();
-    this.#pasts.close();
+    for (const undo of this.#unsubscribers) undo();
+    this.#histories.close();
     this.backfill.close();
     this.keeper.close();
   }
 
-  async #order(
+  async #orderPruning(
     number: number,
     snapshot: Uint8Array,
     rows: readonly TruncationRow[],

@@ -1,5 +1,5 @@
 /** Derives the sync status of a space from the leader's services. */
-import type { RegisterDesk } from "@skein/shared/device/register-desk.ts";
+import type { OwnRegisterStore } from "@skein/shared/device/register-desk.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 import { tooManyLogs } from "@skein/shared/sync/exchange.ts";
 import type { Replica } from "@skein/shared/replica.ts";
@@ -27,7 +27,7 @@ const refusedReplicas = new WeakSet<Replica>();
 interface StatusSources {
   readonly core: SpaceCore;
   readonly replica: Replica;
-  readonly desk: RegisterDesk;
+  readonly desk: OwnRegisterStore;
   readonly progress: SyncProgress;
   readonly broadcast: LeaderBroadcast;
   readonly damage: LogDamage;

@@ -3,7 +3,7 @@
  * data must reach the others before the device deletes it.
  */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
-import type { Standstill } from "@skein/shared/device/file-transfers.ts";
+import type { StallReason } from "@skein/shared/device/file-transfers.ts";
 import type { BlobId } from "@skein/shared/id/id.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
 import { isListed } from "../devices/own-spaces.ts";
@@ -19,12 +19,12 @@ import { hasLeftBy } from "../members/members.ts";
 /** @public */
 export { hasLeftBy } from "../members/members.ts";
 
-const registerGoesOutMs = 3_000;
+const registerSendDelayMs = 3_000;
 /** Reasons for a stalled upload that clear up by themselves. */
-const passing: ReadonlySet<Standstill> = new Set(["offline", "disk fails"]);
+const transientStalls: ReadonlySet<StallReason> = new Set(["offline", "disk fails"]);
 
 /** The tab's state outside the space. */
-export interface Around {
+export interface LeavingContext {
   readonly status: Observable<LeaderStatus>;
   readonly personal: Observable<PersonalSettings | undefined>;
   isClosed(): boolean;
@@ -35,18 +35,18 @@ export interface Around {
  * offline. Resolves with true once the record's keys are deleted, or false if the tab closed or the
  * record changed first.
  */
-export async function finishLeaving(core: SpaceCore, around: Around): Promise<boolean> {
+export async function finishLeaving(core: SpaceCore, context: LeavingContext): Promise<boolean> {
   const { left, replica } = core.record.get();
   await core.ready;
-  const mayGo = () => left !== "putting away" || canComeBack(core, around);
+  const mayGo = () => left !== "putting away" || canComeBack(core, context);
   // Send last, because the user can write for as long as the space is visible. Repeat if the keys
   // changed meanwhile.
   do {
-    await until(listChanges(core, around), mayGo);
+    await until(listChanges(core, context), mayGo);
     // A removed member can no longer send anything.
-    if (core.record.get().removed === undefined) await tellOthers(core, around);
-  } while (!around.isClosed() && !mayGo());
-  if (around.isClosed()) return false;
+    if (core.record.get().removed === undefined) await sendRemaining(core, context);
+  } while (!context.isClosed() && !mayGo());
+  if (context.isClosed()) return false;
   let isOver = false;
   await core.changeRecord((record) => {
     // Another tab may have finished first, or the user may have changed their mind.
@@ -60,14 +60,14 @@ export async function finishLeaving(core: SpaceCore, around: Around): Promise<bo
  * A space that is put away is restored from the keys in the user's list, so the leader tab must
  * have written them there.
  */
-const canComeBack = ({ tag, record }: SpaceCore, { personal }: Around): boolean =>
+const canComeBack = ({ tag, record }: SpaceCore, { personal }: LeavingContext): boolean =>
   record.get().left !== "putting away" || isListed(personal.get(), tag, record.get());
 
-const listChanges = ({ record }: SpaceCore, { personal }: Around): Observable<unknown> =>
+const listChanges = ({ record }: SpaceCore, { personal }: LeavingContext): Observable<unknown> =>
   derived([record, nested(personal, (settings) => settings?.changed)], (...both) => both);
 
-async function tellOthers(core: SpaceCore, around: Around): Promise<void> {
-  const { status } = around;
+async function sendRemaining(core: SpaceCore, context: LeavingContext): Promise<void> {
+  const { status } = context;
   const isLeaving = core.record.get().left === "leaving";
   const { untilFilesAreSent } = await import("./forget-space.ts");
   const isStranded = (): boolean =>
@@ -81,11 +81,14 @@ async function tellOthers(core: SpaceCore, around: Around): Promise<void> {
   const isGivenUp = (file: BlobId): boolean => {
     if (isUnsentGivenUp()) return true;
     const { stands } = status.get().spaces.get(core.tag)?.transfers.get(file) ?? {};
-    return isLeaving && (isShutOut(core, status) || (stands !== undefined && !passing.has(stands)));
+    return (
+      isLeaving &&
+      (isShutOut(core, status) || (stands !== undefined && !transientStalls.has(stands)))
+    );
   };
-  const untilFilesAreOut = () => untilFilesAreSent(core.device.kv, core.tag, isGivenUp);
+  const untilFilesUploaded = () => untilFilesAreSent(core.device.kv, core.tag, isGivenUp);
   // Upload files first, because the keys are rotated as soon as an owner learns of the departure.
-  if (isLeaving) await untilFilesAreOut();
+  if (isLeaving) await untilFilesUploaded();
   // Resolves when sending should be abandoned. A member who stays can reconnect and send later, but
   // no relay accepts a read-only member's unsent entries.
   const isRemoved = () => core.record.get().removed !== undefined;
@@ -93,7 +96,7 @@ async function tellOthers(core: SpaceCore, around: Around): Promise<void> {
     ? Promise.race([
         untilShutOut(core, status),
         until(core.record, isRemoved),
-        untilLeftAsReader(core, around),
+        untilLeftAsReader(core, context),
       ]).then(() => true)
     : until(derived([core.givesUp, core.record, status], isUnsentGivenUp), isUnsentGivenUp).then(
         () => true,
@@ -102,10 +105,10 @@ async function tellOthers(core: SpaceCore, around: Around): Promise<void> {
   if (isLeaving) await Promise.race([shutOut, until(core.record, () => core.mayWrite)]);
   if (isLeaving && core.mayWrite) await leave(core);
   // The user may keep writing in another tab meanwhile.
-  for (let isOver = false; !isOver && !around.isClosed();) {
+  for (let isOver = false; !isOver && !context.isClosed();) {
     const head = core.head.get();
     isOver = await Promise.race([core.untilSent(head).then(() => false), shutOut]);
-    await untilFilesAreOut();
+    await untilFilesUploaded();
     await untilWritten([core], Number.POSITIVE_INFINITY);
     isOver ||= core.head.get() === head;
   }
@@ -124,19 +127,23 @@ const untilShutOut = (core: SpaceCore, status: Observable<LeaderStatus>): Promis
  * Waits until a read-only member's departure is in their register and has had time to be sent over
  * a live connection.
  */
-async function untilLeftAsReader(core: SpaceCore, { status }: Around): Promise<void> {
-  const isTold = (): boolean => {
+async function untilLeftAsReader(core: SpaceCore, { status }: LeavingContext): Promise<void> {
+  const isAnnounced = (): boolean => {
     const space = status.get().spaces.get(core.tag);
-    const isMet = space?.network.kind === "connected" || (space?.peers.direct.length ?? 0) > 0;
-    const said = core.board.introductions.get(core.replica)?.plain;
-    return isMet && !core.mayWrite && hasLeftBy(core, said);
+    const isConnected =
+      space?.network.kind === "connected" || (space?.peers.direct.length ?? 0) > 0;
+    const introduction = core.board.introductions.get(core.replica)?.plain;
+    return isConnected && !core.mayWrite && hasLeftBy(core, introduction);
   };
   const changes = derived(
     [status, core.record, core.membership, core.registersVersion],
     (...all) => all,
   );
   do {
-    await until(changes, isTold);
-    await new Promise((done) => setTimeout(done, registerGoesOutMs));
-  } while (!isTold());
+    await until(changes, isAnnounced);
+    await new Promise((done) => setTimeout(done, registerSendDelayMs));
+  } while (!isAnnounced());
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export type { LeavingContext as Around };

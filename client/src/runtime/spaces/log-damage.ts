@@ -13,7 +13,7 @@ export class LogDamage implements LeaderService {
   readonly #core: SpaceCore;
   readonly #replica: Replica;
   readonly #onChanged: () => void;
-  #lookedAtMs = Number.NEGATIVE_INFINITY;
+  #checkedAtMs = Number.NEGATIVE_INFINITY;
   /** The first sequence number of this device's log when a snapshot was last refused. */
   #refusedFrom: number | undefined;
   #wasStranded = false;
@@ -73,14 +73,14 @@ export class LogDamage implements LeaderService {
   }
 
   wakeAtMs(): number {
-    return Math.min(this.#holes.wakeAtMs(), this.#forks.wakeAtMs(this.#lookedAtMs));
+    return Math.min(this.#holes.wakeAtMs(), this.#forks.wakeAtMs(this.#checkedAtMs));
   }
 
   tick(): void {
     const now = this.#now;
     if (this.#holes.tick(now)) this.#onChanged();
-    const isForkDue = this.#forks.wakeAtMs(this.#lookedAtMs) <= now;
-    this.#lookedAtMs = now;
+    const isForkDue = this.#forks.wakeAtMs(this.#checkedAtMs) <= now;
+    this.#checkedAtMs = now;
     if (isForkDue) this.#onChanged();
   }
 

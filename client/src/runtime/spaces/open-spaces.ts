@@ -1,7 +1,7 @@
 /** Opens and closes a tab's spaces to match their stored records, which other tabs change too. */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { replicaIdOf } from "@skein/shared/log/replica-key.ts";
-import { isLetGo } from "@skein/shared/space/parting.ts";
+import { isDeletedLocally } from "@skein/shared/space/parting.ts";
 import { Cell, type Observable, sameValue } from "../../platform/observable.ts";
 import type { SpacePutAway, SpaceSummary } from "../api/app.ts";
 import type { Conversations, ListedConversation } from "../conversations/conversations.ts";
@@ -16,7 +16,7 @@ import type { LeaderStatus } from "../core/status.ts";
 import { SpaceEntry } from "./space-entry.ts";
 import { SpaceExit } from "./space-exit.ts";
 
-type Kept = Awaited<ReturnType<SpaceRecords["all"]>>;
+type StoredRecords = Awaited<ReturnType<SpaceRecords["all"]>>;
 type Leading = { readonly epoch: number; readonly onFenced: () => void } | undefined;
 
 type ManagedSpace = OpenSpace & {
@@ -60,7 +60,7 @@ export class OpenSpaces<Space extends ManagedSpace> {
   readonly #device: Device;
   readonly #records: SpaceRecords;
   readonly #opening = new Map<SpaceTag, Promise<SpaceCore>>();
-  readonly #undo: (() => void)[] = [];
+  readonly #unsubscribers: (() => void)[] = [];
   #whole = Promise.resolve();
   #findingIdle: Promise<void> | undefined;
   #hasLeftAny = true;
@@ -78,7 +78,7 @@ export class OpenSpaces<Space extends ManagedSpace> {
       personal: this.personal,
       onRecordsChanged: async (): Promise<void> => {
         this.#summarise();
-        this.#noteAway(await this.#records.all());
+        this.#updateAway(await this.#records.all());
       },
     };
     this.entry = new SpaceEntry({ ...host, open: (tag, record) => this.#openSpace(tag, record) });
@@ -88,7 +88,7 @@ export class OpenSpaces<Space extends ManagedSpace> {
       isClosed: () => this.#closed,
       openWithin: (tag) => this.#whole.then(() => this.idle?.wakeWithin(tag)),
       opening: (tag) => this.#opening.get(tag),
-      close: (core) => this.#shut(core),
+      close: (core) => this.#closeAndDelete(core),
     });
   }
 
@@ -111,7 +111,7 @@ export class OpenSpaces<Space extends ManagedSpace> {
    * Reads the records for `begin` and `follow`. It is separate so that callers can read the
    * identity in parallel.
    */
-  records(): Promise<Kept> {
+  records(): Promise<StoredRecords> {
     return this.#records.all();
   }
 
@@ -119,18 +119,18 @@ export class OpenSpaces<Space extends ManagedSpace> {
    * Opens all spaces, and the conversations that `isFirst` selects. The others are opened after the
    * first paint.
    */
-  async begin(records: Kept, isFirst: (conversation: SpaceTag) => boolean): Promise<void> {
-    const kept = records.filter(({ value }) => !isLetGo(value));
-    this.#noteAway(records);
+  async begin(records: StoredRecords, isFirst: (conversation: SpaceTag) => boolean): Promise<void> {
+    const kept = records.filter(({ value }) => !isDeletedLocally(value));
+    this.#updateAway(records);
     const now = kept.filter(({ key, value }) => value.within === undefined || isFirst(key));
-    await Promise.all(now.map(({ key, value }) => this.#openKept(key, value)));
+    await Promise.all(now.map(({ key, value }) => this.#openStored(key, value)));
     await this.#untilListed();
     if (now.length === kept.length) this.isWhole.set(true);
     else this.#whole = this.#device.shown.then(() => this.#openOthers());
   }
 
   /** Opens and closes spaces to match records that were changed elsewhere. */
-  async follow(records: Kept): Promise<void> {
+  async follow(records: StoredRecords): Promise<void> {
     await this.#findingIdle;
     for (const { key, value } of records) {
       if (this.idle?.remains(key, value) === true) continue;
@@ -139,19 +139,19 @@ export class OpenSpaces<Space extends ManagedSpace> {
         // The user left and returned. Either this tab missed that, or `records` predates it.
         const stored = await spaceRecords(this.#device.kv).get(key);
         if (stored === undefined || !this.#isOtherCopy(open, stored)) continue;
-        await this.#shut(open);
+        await this.#closeAndDelete(open);
       }
-      if (isLetGo(value)) {
+      if (isDeletedLocally(value)) {
         this.#device.troubles.opening(key, undefined);
         await this.#opening.get(key)?.catch(() => {});
         const left = this.space(key)?.core;
-        if (left !== undefined) await this.#shut(left);
+        if (left !== undefined) await this.#closeAndDelete(left);
         continue;
       }
-      const core = await this.#openKept(key, value);
+      const core = await this.#openStored(key, value);
       core?.record.set(value);
     }
-    this.#noteAway(records);
+    this.#updateAway(records);
     this.#summarise();
   }
 
@@ -172,7 +172,7 @@ export class OpenSpaces<Space extends ManagedSpace> {
   close(): void {
     this.stop();
     this.idle?.close();
-    for (const undo of this.#undo) undo();
+    for (const undo of this.#unsubscribers) undo();
     for (const space of this.all.get()) space.close();
     for (const core of this.cores.get()) core.close();
   }
@@ -182,7 +182,7 @@ export class OpenSpaces<Space extends ManagedSpace> {
     if (!this.#hasLeftAny) return;
     const { store } = this.#device;
     for (const { key, value } of await this.#records.all()) {
-      if (!isLetGo(value) || (await store.heads(key)).length === 0) continue;
+      if (!isDeletedLocally(value) || (await store.heads(key)).length === 0) continue;
       const { forgetSpace } = await import("./forget-space.ts");
       await forgetSpace(this.#device, key);
     }
@@ -195,11 +195,11 @@ export class OpenSpaces<Space extends ManagedSpace> {
   async #openOthers(): Promise<void> {
     try {
       const records = this.#closed ? [] : await this.#records.all();
-      const kept = records.filter(({ value }) => !isLetGo(value));
+      const kept = records.filter(({ value }) => !isDeletedLocally(value));
       // Without summaries every conversation is opened.
       await (this.#findingIdle = this.#findIdle(kept).catch(() => {}));
       const active = kept.filter(({ key }) => !this.#closed && this.idle?.all.has(key) !== true);
-      await Promise.all(active.map(({ key, value }) => this.#openKept(key, value)));
+      await Promise.all(active.map(({ key, value }) => this.#openStored(key, value)));
       await this.#untilListed();
     } catch (error) {
       this.#device.troubles.storage("records", error);
@@ -207,7 +207,7 @@ export class OpenSpaces<Space extends ManagedSpace> {
     this.isWhole.set(true);
   }
 
-  async #findIdle(records: Kept): Promise<void> {
+  async #findIdle(records: StoredRecords): Promise<void> {
     const { IdleConversations: Idle } = await this.#loadIdle();
     const settings = this.personal.get();
     if (settings === undefined || this.#closed || !this.allowsIdle) return;
@@ -232,7 +232,7 @@ export class OpenSpaces<Space extends ManagedSpace> {
   /**
    * A conversation that cannot be opened is reported, and does not prevent the others from opening.
    */
-  async #openKept(tag: SpaceTag, record: SpaceRecord): Promise<SpaceCore | undefined> {
+  async #openStored(tag: SpaceTag, record: SpaceRecord): Promise<SpaceCore | undefined> {
     const { troubles } = this.#device;
     try {
       const core = await this.#openSpace(tag, record);
@@ -253,7 +253,7 @@ export class OpenSpaces<Space extends ManagedSpace> {
     return core.replica !== replicaIdOf(this.#device.suite, replica.publicKey);
   }
 
-  async #shut(core: SpaceCore): Promise<void> {
+  async #closeAndDelete(core: SpaceCore): Promise<void> {
     const space = this.space(core.tag);
     if (space?.core !== core) return;
     this.all.set(this.all.get().filter((other) => other !== space));
@@ -308,14 +308,14 @@ export class OpenSpaces<Space extends ManagedSpace> {
     if (core.record.get().left !== undefined) this.exit.finish(core);
     space.lead(this.#leading);
     const summarise = () => this.#summarise();
-    this.#undo.push(space.summary.subscribe(summarise), core.record.subscribe(summarise));
+    this.#unsubscribers.push(space.summary.subscribe(summarise), core.record.subscribe(summarise));
     this.#summarise();
     this.#options.onOpened();
     return core;
   }
 
-  #noteAway(records: Kept): void {
-    this.#hasLeftAny = records.some(({ value }) => isLetGo(value));
+  #updateAway(records: StoredRecords): void {
+    this.#hasLeftAny = records.some(({ value }) => isDeletedLocally(value));
     const away = records.flatMap(({ key: tag, value: { left, name, within } }) =>
       left === "away" && within === undefined ? [{ tag, name }] : [],
     );

@@ -1,6 +1,6 @@
 /** Reads back this device's stored registers, so that new values get higher version numbers. */
 import { type RegisterTopic, topicName } from "@skein/shared/device/register-board.ts";
-import { RegisterDesk } from "@skein/shared/device/register-desk.ts";
+import { OwnRegisterStore } from "@skein/shared/device/register-desk.ts";
 import type { RegisterName } from "@skein/shared/id/id.ts";
 import type { StoredRegister } from "@skein/shared/log/store.ts";
 import type { Replica, ReplicaBase } from "@skein/shared/replica.ts";
@@ -10,7 +10,7 @@ import { isAddressed } from "@skein/shared/log/addressed.ts";
 import { hostsGuests } from "../core/space-kind.ts";
 
 export class OwnRegisters {
-  readonly desk: RegisterDesk;
+  readonly desk: OwnRegisterStore;
   readonly #core: SpaceCore;
   /** The topics of the registers that were written or read back, by their opaque names. */
   readonly #topics = new Map<RegisterName, RegisterTopic>();
@@ -18,7 +18,7 @@ export class OwnRegisters {
   constructor(core: SpaceCore) {
     const { device, sealer } = core;
     this.#core = core;
-    this.desk = new RegisterDesk(device.env, sealer, device.platform.registers);
+    this.desk = new OwnRegisterStore(device.env, sealer, device.platform.registers);
   }
 
   async load(stored: ReplicaBase["registers"]): Promise<void> {

@@ -36,13 +36,13 @@ export class PresentDevices {
 
   /**
    * The number of online owner devices with a lower replica id than this one, ignoring the members
-   * in `but`.
+   * in `excluded`.
    */
-  ownersFirst(but: readonly MemberId[] = []): number {
+  ownersFirst(excluded: readonly MemberId[] = []): number {
     const core = this.#core;
     return this.present().filter((replica) => {
       const member = core.memberOf(replica);
-      const isExcepted = member !== undefined && but.includes(member);
+      const isExcepted = member !== undefined && excluded.includes(member);
       return this.isOwners(replica) && !isExcepted && replica < core.replica;
     }).length;
   }

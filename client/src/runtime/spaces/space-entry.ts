@@ -9,7 +9,7 @@ import type { SpaceCore } from "../core/space-core.ts";
 import { newReplica, type SpaceRecord, type SpaceRecords } from "../core/space-records.ts";
 import type { Deferral, Offer } from "../conversations/judge-offer.ts";
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
-import { endHanding } from "@skein/shared/device/hollowing.ts";
+import { endSendingOwnEntries } from "@skein/shared/device/hollowing.ts";
 import { replicaIdOf } from "@skein/shared/log/replica-key.ts";
 
 export type Entrance = Omit<SpaceRecord, "replica">;
@@ -44,7 +44,7 @@ export class SpaceEntry {
     // This allows entries written before the first connection to be reordered after the space's
     // history.
     if (equalBytes(record.replica.publicKey, replica.publicKey))
-      await endHanding(kv, tag, replicaIdOf(suite, replica.publicKey));
+      await endSendingOwnEntries(kv, tag, replicaIdOf(suite, replica.publicKey));
     await this.#enter(tag, record);
     return true;
   }

@@ -41,8 +41,8 @@ export class SpaceExit {
     const records = await this.#host.records.all();
     const itself = records.find(({ key, value }) => key === tag && value.kind !== "personal");
     if (itself === undefined) throw new Error(`The space ${tag} is not open on this device.`);
-    const isNews = after(itself.value, event).left !== itself.value.left;
-    const inner = isNews ? records.filter(({ value }) => value.within === tag) : [];
+    const isChanged = after(itself.value, event).left !== itself.value.left;
+    const inner = isChanged ? records.filter(({ value }) => value.within === tag) : [];
     const parting: SpaceCore[] = [];
     for (const { key, value } of [...inner, itself]) {
       // The user's list has an entry for each conversation, which may not be marked as left yet.
@@ -63,7 +63,8 @@ export class SpaceExit {
   finish(core: SpaceCore): void {
     import("./leaving.ts")
       .then(
-        async ({ finishLeaving }) => (await this.#isToGo(core)) && finishLeaving(core, this.#host),
+        async ({ finishLeaving }) =>
+          (await this.#mayFinish(core)) && finishLeaving(core, this.#host),
       )
       .then(async (isGone) => {
         if (!isGone) return;
@@ -77,7 +78,7 @@ export class SpaceExit {
    * Delays putting a conversation away until its space is gone. Until then the user may choose to
    * leave instead, which needs the conversation's keys. Returns false if they did.
    */
-  async #isToGo({ record }: SpaceCore): Promise<boolean> {
+  async #mayFinish({ record }: SpaceCore): Promise<boolean> {
     const { within, left } = record.get();
     if (within === undefined || left !== "putting away") return true;
     const parent = await this.#host.opening(within);

@@ -9,7 +9,7 @@ import type { HoleFact, SpaceStatus } from "../core/status.ts";
  * @param isSeen false for a conversation whose keys were received but that is not shown to the
  * user.
  */
-export function tellTroubles(
+export function reportSpaceProblems(
   core: SpaceCore,
   status: SpaceStatus,
   isSeen: boolean,
@@ -40,11 +40,16 @@ export function tellTroubles(
     troubles.over((each) => each.kind === kind && each.space === space && each.relay !== relay);
     if (relay !== undefined) troubles.raise({ kind, atMs: env.clock.now(), space, relay });
   }
-  tellDamage(core, status.holes);
-  tellRefusal(core, status.network, isSeen, isRevoked);
+  reportDamage(core, status.holes);
+  reportRefusal(core, status.network, isSeen, isRevoked);
 }
 
-function tellRefusal(core: SpaceCore, network: Network, isSeen: boolean, isRevoked: boolean): void {
+function reportRefusal(
+  core: SpaceCore,
+  network: Network,
+  isSeen: boolean,
+  isRevoked: boolean,
+): void {
   const { troubles, env } = core.device;
   const { tag: space } = core;
   const kind =
@@ -77,7 +82,7 @@ function tellRefusal(core: SpaceCore, network: Network, isSeen: boolean, isRevok
   if (kind === "token needed" && isOwn) troubles.raise({ kind, atMs, space, relay });
 }
 
-function tellDamage(core: SpaceCore, holes: readonly HoleFact[]): void {
+function reportDamage(core: SpaceCore, holes: readonly HoleFact[]): void {
   const { troubles, env } = core.device;
   const { tag: space } = core;
   troubles.over(
@@ -109,3 +114,6 @@ function othersName(core: SpaceCore, replica: ReplicaId): string | undefined {
   const member = core.membership.get().memberByReplica.get(replica);
   return member === undefined ? "somebody unknown" : core.nameOf(member);
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { reportSpaceProblems as tellTroubles };

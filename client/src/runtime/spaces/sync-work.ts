@@ -1,5 +1,5 @@
 /** Reports the unfinished saving and sync work of a tab (see core/pending-work.ts). */
-import type { RegisterDesk } from "@skein/shared/device/register-desk.ts";
+import type { OwnRegisterStore } from "@skein/shared/device/register-desk.ts";
 import type { Replica } from "@skein/shared/replica.ts";
 import type { Effects } from "@skein/shared/sync/effects.ts";
 import type { Device } from "../core/device.ts";
@@ -11,7 +11,7 @@ import type { SpaceDirectory } from "../core/space-directory.ts";
 interface LedSpace {
   readonly core: SpaceCore;
   readonly replica: Replica;
-  readonly desk: RegisterDesk;
+  readonly desk: OwnRegisterStore;
   readonly effects: Effects;
 }
 

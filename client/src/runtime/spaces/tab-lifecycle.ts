@@ -13,7 +13,7 @@ import type { Account } from "../devices/account.ts";
 import { followTabs, applyStatus } from "./tab-updates.ts";
 
 /** The browser's storage estimate changes slowly. */
-const lookAtStorageEveryMs = 60_000;
+const checkStorageEveryMs = 60_000;
 
 interface TabServices {
   readonly device: Device;
@@ -34,7 +34,7 @@ interface TabServices {
 
 export class TabLifecycle {
   readonly #services: TabServices;
-  readonly #undo: (() => void)[] = [];
+  readonly #unsubscribers: (() => void)[] = [];
   #closed = false;
 
   constructor(services: TabServices) {
@@ -63,14 +63,14 @@ export class TabLifecycle {
     else storage.rememberKept();
     // Subscribe first: some spaces load long before the last one, and the leader keeps applying
     // entries meanwhile.
-    this.#undo.push(...followTabs(device, held, link, network));
+    this.#unsubscribers.push(...followTabs(device, held, link, network));
     await held.begin(records, isFirst);
     stopNoting();
     this.#listen();
     if (isChanged) this.#recordsChanged();
     const previewed = device.previewed && held.core(device.previewed);
     Promise.all([device.shown, held.whole, previewed?.preview?.replaced])
-      .then(() => this.#takePart(identity))
+      .then(() => this.#joinLeaderElection(identity))
       .catch((error: unknown) => device.troubles.storage("start", error));
   }
 
@@ -93,10 +93,10 @@ export class TabLifecycle {
 
   close(): void {
     this.#closed = true;
-    for (const undo of this.#undo) undo();
+    for (const undo of this.#unsubscribers) undo();
   }
 
-  async #takePart(identity: OwnIdentity | undefined): Promise<void> {
+  async #joinLeaderElection(identity: OwnIdentity | undefined): Promise<void> {
     const { device, held, storage, role } = this.#services;
     const { platform } = device;
     if (this.#closed) return;
@@ -108,8 +108,8 @@ export class TabLifecycle {
     const looking = setInterval(() => {
       if (platform.page.visible.get()) void storage.look();
       void role.endSpaces();
-    }, lookAtStorageEveryMs);
-    this.#undo.push(() => clearInterval(looking));
+    }, checkStorageEveryMs);
+    this.#unsubscribers.push(() => clearInterval(looking));
     // The tab that created the identity was closed before it created the personal space.
     if (identity !== undefined && held.personal.get() === undefined) {
       await held.foundPersonal(identity);
@@ -120,7 +120,7 @@ export class TabLifecycle {
   #listen(): void {
     const { device, held, link, backups, role } = this.#services;
     const { visible } = device.platform.page;
-    this.#undo.push(
+    this.#unsubscribers.push(
       visible.subscribe(() => {
         if (visible.get()) link.wish({ kind: "check connection" });
       }),

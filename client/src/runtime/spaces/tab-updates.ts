@@ -6,7 +6,7 @@ import type { NetworkSettings } from "../core/network-settings.ts";
 import type { SpaceDirectory } from "../core/space-directory.ts";
 import type { LeaderStatus } from "../core/status.ts";
 import { applyRebase, noteCopiedPosts } from "../core/rebased.ts";
-import { tellTroubles } from "./space-troubles.ts";
+import { reportSpaceProblems } from "./space-troubles.ts";
 import { kindOf } from "../core/space-kind.ts";
 
 /** Returns the functions that unsubscribe. */
@@ -71,6 +71,6 @@ export function applyStatus(
       within === undefined ||
       kindOf(core) === "private notes" ||
       !!held.space(core.tag)?.conversation.get();
-    tellTroubles(core, status, isSeen, isRevoked);
+    reportSpaceProblems(core, status, isSeen, isRevoked);
   }
 }

@@ -21,28 +21,28 @@ import type {
 const installedWithinMs = 10_000;
 
 export function browserNotifications(): NotificationPort {
-  const isThere = "Notification" in globalThis && "serviceWorker" in navigator;
+  const isSupported = "Notification" in globalThis && "serviceWorker" in navigator;
   /** Resolves with undefined if the browser refuses service workers, as in some private windows. */
   const worker = async () => {
     const late = new Promise<undefined>((done) => setTimeout(done, installedWithinMs));
     return Promise.race([navigator.serviceWorker.ready, late]);
   };
   const permission = async (): Promise<NotifyPermission> => {
-    if (!isThere) return "missing";
+    if (!isSupported) return "missing";
     if (Notification.permission !== "granted") return Notification.permission;
     return (await worker()) === undefined ? "missing" : "granted";
   };
   const permitted = async () =>
-    isThere && Notification.permission === "granted" ? worker() : undefined;
+    isSupported && Notification.permission === "granted" ? worker() : undefined;
   const all = async () => {
     const registration = await permitted();
     return registration === undefined ? [] : currentNotifications(registration);
   };
   return {
     permission,
-    push: isThere ? browserPush(worker) : undefined,
+    push: isSupported ? browserPush(worker) : undefined,
     async ask() {
-      if (isThere) await Notification.requestPermission();
+      if (isSupported) await Notification.requestPermission();
       return permission();
     },
     async shown() {

@@ -4,15 +4,15 @@
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
 import { everybody } from "../../model/chat/inlines.ts";
-import { plainWords } from "../../model/chat/markdown.ts";
+import { messagePlainText } from "../../model/chat/markdown.ts";
 import { excerptAt } from "../../model/text/words.ts";
 import type { ChannelNews } from "../api/chat.ts";
 import { newsIn } from "./new-messages.ts";
 import { shownMs } from "../core/shown-ms.ts";
 import type { SpaceCore } from "../core/space-core.ts";
-import type { Looking } from "./unread-messages.ts";
+import type { UnreadQuery } from "./unread-messages.ts";
 
-export interface Told {
+export interface UnreadSummary {
   /** Undefined if nothing is unread. */
   readonly news: ChannelNews | undefined;
   /** See `News`. */
@@ -23,8 +23,8 @@ export async function channelNews(
   core: SpaceCore,
   channel: DocumentId,
   mark: VersionVector,
-  looking: Looking,
-): Promise<Told> {
+  looking: UnreadQuery,
+): Promise<UnreadSummary> {
   const { messages, coming, before } = await newsIn(core, channel, mark, looking);
   const count = messages.length + coming;
   if (count === 0) return { news: undefined, before };
@@ -40,7 +40,7 @@ export async function channelNews(
       message,
       author,
       atMs: shownMs(stored.timeMs),
-      excerpt: excerptWith(plainWords(text), mine),
+      excerpt: excerptWith(messagePlainText(text), mine),
     }));
   const isMore = messages.length >= looking.countMax;
   const first = messages[0]?.message;
@@ -48,9 +48,12 @@ export async function channelNews(
 }
 
 /** An excerpt around the mention of the user, or of everyone. */
-function excerptWith(words: string, name: string): string {
+function excerptWith(text: string, name: string): string {
   const places = [name, everybody].map((each) =>
-    words.toLowerCase().indexOf(`@${each.toLowerCase()}`),
+    text.toLowerCase().indexOf(`@${each.toLowerCase()}`),
   );
-  return excerptAt(words, places.find((at) => at >= 0) ?? 0);
+  return excerptAt(text, places.find((at) => at >= 0) ?? 0);
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export type { UnreadSummary as Told };

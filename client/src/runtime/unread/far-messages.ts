@@ -7,7 +7,7 @@ import { type OrderKey, orderKey } from "@skein/shared/chat/order-key.ts";
 import { postOf } from "@skein/shared/chat/post.ts";
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import { openEntries } from "@skein/shared/device/opening.ts";
-import type { KeptMessage, Unread } from "@skein/shared/device/message-rows.ts";
+import type { MessageRecord, Unread } from "@skein/shared/device/message-rows.ts";
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import { ifBranch } from "@skein/shared/log/branch.ts";
 import { zeroHash } from "@skein/shared/log/chain.ts";
@@ -16,7 +16,7 @@ import type { SpaceCore } from "../core/space-core.ts";
 
 export interface FarMessages {
   /** In channel order. */
-  readonly messages: readonly KeptMessage[];
+  readonly messages: readonly MessageRecord[];
   /**
    * For each author, the last entry before those messages, if it precedes `since` or is no longer
    * stored.
@@ -30,7 +30,7 @@ export async function farMessages(
   far: Unread["far"],
   since: OrderKey,
 ): Promise<FarMessages> {
-  const messages: KeptMessage[] = [];
+  const messages: MessageRecord[] = [];
   const before = new Map<ReplicaId, number>();
   for (const { replica, seq } of far) {
     const found = await messagesOf(core, channel, replica, seq);
@@ -47,7 +47,7 @@ async function messagesOf(
   channel: DocumentId,
   replica: ReplicaId,
   seq: number,
-): Promise<readonly KeptMessage[]> {
+): Promise<readonly MessageRecord[]> {
   const plain = await plainOf(core, replica, seq);
   if (plain === undefined) return [];
   const { lamport, operations } = plain;

@@ -19,7 +19,7 @@ import { type UnreadHere, unreadMessages } from "./unread-messages.ts";
 const unreadMax = 500;
 const unreadMaxFar = 20_000;
 
-export interface Reading {
+export interface ReadState {
   /** How far the user has read in the channel. */
   readonly mark: () => VersionVector;
   /**
@@ -35,7 +35,7 @@ export class FirstUnread {
   #first: StoredMessage | undefined;
   readonly #core: SpaceCore;
   readonly #channel: DocumentId;
-  readonly #reading: Reading;
+  readonly #readState: ReadState;
   /**
    * The flag was set or cleared while the channel was open, so reading does not clear it until the
    * channel is reopened.
@@ -47,17 +47,17 @@ export class FirstUnread {
    */
   #flagFound: OrderKey | undefined;
 
-  constructor(core: SpaceCore, channel: DocumentId, reading: Reading) {
+  constructor(core: SpaceCore, channel: DocumentId, reading: ReadState) {
     this.#core = core;
     this.#channel = channel;
-    this.#reading = reading;
+    this.#readState = reading;
   }
 
   /**
    * Returns the unread messages to open the channel at, oldest first. Empty if there are too many.
    */
   async find(): Promise<readonly StoredMessage[]> {
-    this.#flagFound = this.#reading.flag();
+    this.#flagFound = this.#readState.flag();
     const found = await this.#read(unreadMax);
     if (found === undefined) return [];
     const { messages, far } = found;
@@ -77,7 +77,7 @@ export class FirstUnread {
    */
   came(message: StoredMessage, isAtEnd: boolean): void {
     const isSeen = isAtEnd && this.#core.device.platform.page.active.get();
-    if (isSeen || !this.#isNews(message)) return;
+    if (isSeen || !this.#isUnread(message)) return;
     const first = this.#first;
     if (first === undefined || this.#isRead(first) || compareStamps(message, first) < 0)
       this.begin(message);
@@ -107,7 +107,7 @@ export class FirstUnread {
   /** Called when the user has seen a message. Returns true if the read mark must advance. */
   read(message: StoredMessage): boolean {
     if (this.#isMine(message)) return false;
-    const from = this.#reading.flag();
+    const from = this.#readState.flag();
     const key = orderKey(message);
     const isReached = from !== undefined && (from === this.#flagFound ? key >= from : key === from);
     if (isReached && !this.#isFlagDone) {
@@ -115,14 +115,14 @@ export class FirstUnread {
         this.#core.device.troubles.writing(`unread ${this.#channel}`, error),
       );
     }
-    return !covers(this.#reading.mark(), message.id.replica, message.id.seq);
+    return !covers(this.#readState.mark(), message.id.replica, message.id.seq);
   }
 
   /** Marks everything as read. Resolves with the read mark that covers all messages by others. */
   async readAll(): Promise<VersionVector> {
     const core = this.#core;
     const counts = await core.device.models.channel(core.tag, this.#channel);
-    if (this.#reading.flag() !== undefined) await this.#setFlag(undefined);
+    if (this.#readState.flag() !== undefined) await this.#setFlag(undefined);
     this.begin(undefined);
     const own = core.ownReplicas();
     const others = [...(counts?.authors ?? [])].filter(([replica]) => !own.has(replica));
@@ -137,7 +137,7 @@ export class FirstUnread {
   }
 
   #read(countMax: number): Promise<UnreadHere | undefined> {
-    const { mark, flag } = this.#reading;
+    const { mark, flag } = this.#readState;
     const looking = { countMax, from: flag() };
     return unreadMessages(this.#core, this.#channel, mark(), looking);
   }
@@ -156,7 +156,7 @@ export class FirstUnread {
    * Uses the same rule as the unread count: excludes own messages, those from before the user
    * joined, and those read on another device.
    */
-  #isNews(message: StoredMessage): boolean {
+  #isUnread(message: StoredMessage): boolean {
     const me =
       this.#core.preview?.outline ?? this.#core.membership.get().members.get(this.#core.me);
     if (me === undefined || compareStamps(message, me.since) < 0) return false;
@@ -164,16 +164,19 @@ export class FirstUnread {
   }
 
   #isRead({ id }: StoredMessage): boolean {
-    const { mark, flag } = this.#reading;
+    const { mark, flag } = this.#readState;
     return flag() === undefined && covers(mark(), id.replica, id.seq);
   }
 
   #setFlag(from: OrderKey | undefined): Promise<void> {
     this.#isFlagDone = true;
-    return this.#reading.setFlag(from);
+    return this.#readState.setFlag(from);
   }
 }
 
 const firstOf = (
   found: { readonly messages: readonly StoredMessage[] } | undefined,
 ): StoredMessage | undefined => found?.messages[0];
+
+/** @public Former names, for programs written against earlier releases. */
+export type { ReadState as Reading };

@@ -6,7 +6,7 @@
 import { mergeVectors, type VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { OpId } from "@skein/shared/crdt/crdt.ts";
 import { signedId } from "@skein/shared/crdt/op/amendment.ts";
-import type { KeptMessage } from "@skein/shared/device/message-rows.ts";
+import type { MessageRecord } from "@skein/shared/device/message-rows.ts";
 import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
 import { isImported } from "../../model/chat/imported.ts";
 import { alerted } from "../../model/chat/member-mentions.ts";
@@ -15,11 +15,11 @@ import { authorsIn } from "../messages/channel-amendments.ts";
 import { nameOfStamp } from "../messages/message-views.ts";
 import { farMessages } from "./far-messages.ts";
 import type { SpaceCore } from "../core/space-core.ts";
-import { type Looking, unreadMessages } from "./unread-messages.ts";
+import { type UnreadQuery, unreadMessages } from "./unread-messages.ts";
 import { textToShow } from "../messages/mention-text.ts";
 
 export interface NewMessage {
-  readonly stored: KeptMessage;
+  readonly stored: MessageRecord;
   /** The message's stable name, for `OpenChannel.reach`. */
   readonly message: string;
   readonly author: MemberId | undefined;
@@ -47,7 +47,7 @@ export async function newsIn(
   core: SpaceCore,
   channel: DocumentId,
   mark: VersionVector,
-  looking: Looking,
+  looking: UnreadQuery,
 ): Promise<News> {
   const found = await unreadMessages(core, channel, mark, looking);
   if (found === undefined) return { messages: [], coming: 0, before: new Map() };
@@ -66,7 +66,7 @@ export async function newsIn(
     .filter((each) => !each.isDeleted && !isImported(each.message.text))
     .filter((each) => !core.rules.isBlocked(core.memberOf(each.message.id.replica)))
     .map((each): NewMessage => {
-      const stored = each.message as KeptMessage;
+      const stored = each.message as MessageRecord;
       const { id, lamport } = stored;
       const text = textOf(each);
       const isNamed = namesMe(text);

@@ -19,7 +19,7 @@ import { postOf } from "@skein/shared/chat/post.ts";
 import { covers, mergeVectors, type VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
-import { notificationWords } from "../../model/chat/notification-words.ts";
+import { notificationText } from "../../model/chat/notification-words.ts";
 import { pathOf } from "../../model/places/place.ts";
 import type { SpaceSummary } from "../api/app.ts";
 import type { Device } from "../core/device.ts";
@@ -32,10 +32,10 @@ import {
   quietHoursOf,
 } from "../../model/settings/notify-settings.ts";
 import { type Observable, sameValue } from "../../platform/observable.ts";
-import type { Onlookers } from "../core/onlookers.ts";
+import type { UserActivity } from "../core/onlookers.ts";
 import type { OpenSpace } from "../core/open-space.ts";
 import type { LeaderStatus } from "../core/status.ts";
-import { putTold, readTold, type Told } from "./told-rows.ts";
+import { putNotifiedState, readNotifiedState, type NotifiedState } from "./told-rows.ts";
 import type { NotificationPort, SystemNotification } from "../../platform/ports.ts";
 import { addWorkSource, namesWhere } from "../core/pending-work.ts";
 
@@ -49,12 +49,12 @@ const readElsewhereMs = 3_000;
 /** A device that was offline catches up before it notifies, but for at most this long. */
 const catchUpMsMax = 20_000;
 const countMax = 999;
-const nothingTold: Told = { seen: new Map(), told: new Map() };
+const nothingNotified: NotifiedState = { seen: new Map(), told: new Map() };
 
 export interface NotifierOptions {
   readonly device: Device;
   readonly leaderEpoch: number;
-  readonly onlookers: Onlookers;
+  readonly onlookers: UserActivity;
   /** The notification settings of this device and of the user (notify-settings.ts). */
   readonly notifies: Observable<string | undefined>;
   readonly quiet: Observable<string | undefined>;
@@ -66,7 +66,7 @@ export interface NotifierOptions {
   readonly port: NotificationPort;
 }
 
-interface Asked {
+interface PendingCheck {
   readonly sinceMs: number;
   /** The number of missing entries at the last check. */
   missing: number;
@@ -76,48 +76,48 @@ export class Notifier {
   readonly #options: NotifierOptions;
   readonly #watched = new Map<OpenSpace, readonly (() => void)[]>();
   /** The spaces that need a check. */
-  readonly #asked = new Map<OpenSpace, Asked>();
+  readonly #pendingChecks = new Map<OpenSpace, PendingCheck>();
   /** The spaces that existed when this tab became the leader. */
-  readonly #old: WeakSet<OpenSpace>;
-  readonly #undo: (() => void)[];
+  readonly #initialSpaces: WeakSet<OpenSpace>;
+  readonly #unsubscribers: (() => void)[];
   /**
    * Join requests that were announced, so that a dismissed notification does not return with the
    * next message.
    */
-  readonly #toldAskers = new Set<string>();
+  readonly #announcedRequests = new Set<string>();
   #timer: ReturnType<typeof setTimeout> | undefined;
-  #isLooking = false;
+  #isChecking = false;
   #badge: number | undefined;
   #closed = false;
 
   constructor(options: NotifierOptions) {
     const { onlookers, notifies, spaces, summaries } = options;
     this.#options = options;
-    this.#old = new WeakSet(spaces.get());
-    const lookAtAll = () => spaces.get().forEach((space) => this.#ask(space));
-    this.#undo = [
+    this.#initialSpaces = new WeakSet(spaces.get());
+    const checkAll = () => spaces.get().forEach((space) => this.#requestCheck(space));
+    this.#unsubscribers = [
       spaces.subscribe(() => this.#watch()),
-      summaries.subscribe(() => this.#count()),
+      summaries.subscribe(() => this.#updateBadge()),
       notifies.subscribe(() => {
         // Check immediately, so that a user who enables notifications and leaves is notified from
         // that moment on.
         clearTimeout(this.#timer);
         this.#timer = undefined;
-        for (const space of spaces.get()) this.#ask(space, 0);
+        for (const space of spaces.get()) this.#requestCheck(space, 0);
       }),
-      onlookers.onCome.on(lookAtAll),
+      onlookers.onCome.on(checkAll),
       addWorkSource(options.device, () => ({
-        pending: namesWhere({ notifications: this.#timer !== undefined || this.#isLooking }),
+        pending: namesWhere({ notifications: this.#timer !== undefined || this.#isChecking }),
       })),
     ];
     this.#watch();
-    this.#count();
+    this.#updateBadge();
   }
 
   close(): void {
     this.#closed = true;
     clearTimeout(this.#timer);
-    for (const undo of [...this.#undo, ...[...this.#watched.values()].flat()]) undo();
+    for (const undo of [...this.#unsubscribers, ...[...this.#watched.values()].flat()]) undo();
   }
 
   #watch(): void {
@@ -129,12 +129,12 @@ export class Notifier {
       this.#watched.delete(space);
       // Close its notifications through the queue, because a running check may be about to show
       // one.
-      this.#ask(space, 0);
+      this.#requestCheck(space, 0);
     }
     for (const space of spaces) {
       const { core } = space;
       if (this.#watched.has(space)) continue;
-      const ask = () => this.#ask(space);
+      const ask = () => this.#requestCheck(space);
       this.#watched.set(space, [
         core.onApplied.on((entries) => {
           if (entries.some(isOfMessages)) ask();
@@ -151,7 +151,7 @@ export class Notifier {
     }
   }
 
-  #count(): void {
+  #updateBadge(): void {
     const { summaries, port } = this.#options;
     const unread = summaries.get().reduce((sum, space) => sum + space.unread, 0);
     if (unread === this.#badge) return;
@@ -159,32 +159,32 @@ export class Notifier {
     port.badge(unread);
   }
 
-  #ask(space: OpenSpace, afterMs?: number): void {
+  #requestCheck(space: OpenSpace, afterMs?: number): void {
     const sinceMs = this.#options.device.env.clock.now();
-    if (!this.#asked.has(space)) this.#asked.set(space, { sinceMs, missing: 0 });
-    this.#lookSoon(afterMs);
+    if (!this.#pendingChecks.has(space)) this.#pendingChecks.set(space, { sinceMs, missing: 0 });
+    this.#scheduleCheck(afterMs);
   }
 
-  #lookSoon(afterMs = this.#options.device.platform.notifyAfterMs ?? gatherMs): void {
-    if (this.#closed || this.#isLooking || this.#timer !== undefined) return;
+  #scheduleCheck(afterMs = this.#options.device.platform.notifyAfterMs ?? gatherMs): void {
+    if (this.#closed || this.#isChecking || this.#timer !== undefined) return;
     this.#timer = setTimeout(() => {
       this.#timer = undefined;
-      this.#isLooking = true;
-      void this.#look().finally(() => {
-        this.#isLooking = false;
-        if (this.#asked.size > 0) this.#lookSoon();
+      this.#isChecking = true;
+      void this.#checkPending().finally(() => {
+        this.#isChecking = false;
+        if (this.#pendingChecks.size > 0) this.#scheduleCheck();
       });
     }, afterMs);
   }
 
-  async #look(): Promise<void> {
+  async #checkPending(): Promise<void> {
     const { device, onlookers } = this.#options;
-    for (const [space, asked] of [...this.#asked]) {
+    for (const [space, asked] of [...this.#pendingChecks]) {
       if (this.#closed) return;
       if (!onlookers.areThere && this.#isCatchingUp(space, asked)) continue;
-      this.#asked.delete(space);
+      this.#pendingChecks.delete(space);
       try {
-        await (this.#watched.has(space) ? this.#tell(space) : this.#takeAway(space.tag));
+        await (this.#watched.has(space) ? this.#notify(space) : this.#closeAllOf(space.tag));
         device.troubles.storage("notifications", undefined);
       } catch (error) {
         // The next change triggers a retry.
@@ -197,7 +197,7 @@ export class Notifier {
    * Whether entries are still arriving. Missing entries that make no progress, because nobody has
    * them, are not waited for.
    */
-  #isCatchingUp({ tag }: OpenSpace, asked: Asked): boolean {
+  #isCatchingUp({ tag }: OpenSpace, asked: PendingCheck): boolean {
     const { device, status } = this.#options;
     if (device.env.clock.now() - asked.sinceMs > catchUpMsMax) return false;
     const { missing = 0, snapshots } = status.get().spaces.get(tag) ?? {};
@@ -206,7 +206,7 @@ export class Notifier {
     return isComing || snapshots?.phase === "loading";
   }
 
-  async #tell(space: OpenSpace): Promise<void> {
+  async #notify(space: OpenSpace): Promise<void> {
     const { device, leaderEpoch, port, onlookers, settled } = this.#options;
     const { core, tag } = space;
     await Promise.all([core.ready, settled()]);
@@ -217,14 +217,16 @@ export class Notifier {
       await new Promise((done) => setTimeout(done, readElsewhereMs));
       if (this.#closed || !this.#watched.has(space)) return;
     }
-    const kept = await readTold(device.kv, leaderEpoch, tag);
-    if (kept === "fenced") return;
+    const storedRow = await readNotifiedState(device.kv, leaderEpoch, tag);
+    if (storedRow === "fenced") return;
     const notifies = deviceNotifiesOf(this.#options.notifies.get());
     const isOn = notifies !== "off" && (await port.permission()) === "granted";
-    if (!isOn && kept === undefined) return;
+    if (!isOn && storedRow === undefined) return;
     const isConversation = space.within !== undefined;
     // A new conversation arrives together with its first messages, which must be announced.
-    const row = kept ?? (isConversation && !this.#old.has(space) ? nothingTold : undefined);
+    const row =
+      storedRow ??
+      (isConversation && !this.#initialSpaces.has(space) ? nothingNotified : undefined);
     const isKnown = !isConversation || space.conversation.get() !== undefined;
     const isAway = isOn && row !== undefined && !onlookers.areThere;
     const shown = new Map(
@@ -240,26 +242,26 @@ export class Notifier {
       );
       const channels = await device.models.channels(tag);
       for (const channel of channels.keys()) {
-        const found = await this.#newsOf(space, channel, { seen, applied, notifies });
+        const found = await this.#channelNotification(space, channel, { seen, applied, notifies });
         const before = shown.get(this.#tagOf(tag, channel));
         if (found === undefined) continue;
         const { notification, messages } = found;
         shown.delete(notification.tag);
-        const untold = messages.filter(
+        const unannounced = messages.filter(
           ({ stored, namedBy: id = stored.id }) => !covers(told, id.replica, id.seq),
         );
-        const isNews = !isQuiet && untold.length > 0;
-        const names = untold.map(({ message }) => message);
+        const isNews = !isQuiet && unannounced.length > 0;
+        const names = unannounced.map(({ message }) => message);
         // A dismissed notification is shown again only for new messages.
         if ((isNews || before !== undefined) && !sameValue(before, notification) && !this.#closed)
           await port.show(notification, isNews, names);
       }
-      const asking = this.#askingOf(space);
+      const asking = this.#joinRequestNotification(space);
       if (asking !== undefined) {
         const before = shown.get(asking.tag);
         shown.delete(asking.tag);
-        const isNews = !isQuiet && !this.#toldAskers.has(asking.newest);
-        this.#toldAskers.add(asking.newest);
+        const isNews = !isQuiet && !this.#announcedRequests.has(asking.newest);
+        this.#announcedRequests.add(asking.newest);
         if ((isNews || before !== undefined) && !sameValue(before, asking) && !this.#closed)
           await port.show(asking, isNews);
       }
@@ -277,11 +279,11 @@ export class Notifier {
     // While notifications are off the row is deleted, so enabling them later does not announce
     // earlier messages.
     const after = isOn ? { seen: isAway ? row.seen : applied, told } : undefined;
-    if (!sameValue(kept, after)) await putTold(device.kv, leaderEpoch, tag, after);
+    if (!sameValue(storedRow, after)) await putNotifiedState(device.kv, leaderEpoch, tag, after);
   }
 
   /** Closes the notifications of a space that this device no longer has. */
-  async #takeAway(space: SpaceTag): Promise<void> {
+  async #closeAllOf(space: SpaceTag): Promise<void> {
     const { port } = this.#options;
     for (const { tag } of await port.shown()) {
       if (tag.startsWith(this.#tagOf(space))) await port.close(tag);
@@ -289,7 +291,7 @@ export class Notifier {
   }
 
   /** The notification for pending join requests that the user may approve. */
-  #askingOf(space: OpenSpace): SystemNotification | undefined {
+  #joinRequestNotification(space: OpenSpace): SystemNotification | undefined {
     const askers = space.askers.get();
     const newest = askers.at(-1);
     if (newest === undefined) return undefined;
@@ -312,7 +314,7 @@ export class Notifier {
   }
 
   /** Builds the notification for all new messages in a channel. Undefined if there are none. */
-  async #newsOf(
+  async #channelNotification(
     space: OpenSpace,
     channel: DocumentId,
     now: {
@@ -344,7 +346,7 @@ export class Notifier {
         : { kind: "note", space: tag, note: note.id, message: first.message },
     );
     const notification: SystemNotification = {
-      ...notificationWords({
+      ...notificationText({
         channel: row?.name,
         note: note && (note.title.trim() || "Untitled"),
         isDirect: row !== undefined && space.conversation.get()?.kind === "direct",

@@ -16,15 +16,15 @@ import { type Settings, UnreadFlags } from "./unread-flags.ts";
 import { trackTask } from "../core/pending-work.ts";
 
 /** The highest unread count. Views show "more than" beyond it. */
-const newsMax = 999;
+const unreadCountMax = 999;
 /** The same limit while a view lists the unread messages. */
-const newsMaxWatched = 5_000;
+const watchedCountMax = 5_000;
 const countAfterMs = 50;
 /**
  * After a count, wait this many times its duration, up to `restMsMax`. A stream of messages must
  * not keep the tab busy, but counts must not get too stale.
  */
-const restShare = 4;
+const backoffFactor = 4;
 const restMsMax = 1_000;
 
 const none: VersionVector = new Map();
@@ -37,7 +37,7 @@ export class ReadMarks {
   readonly #core: SpaceCore;
   readonly #flags: UnreadFlags;
   readonly #seen = new Map<DocumentId, VersionVector>();
-  readonly #undo: (() => void)[];
+  readonly #unsubscribers: (() => void)[];
   readonly #count: Soon;
   /** The mark that each channel was last counted with. */
   readonly #counted = new Map<DocumentId, VersionVector>();
@@ -58,13 +58,13 @@ export class ReadMarks {
     this.#count = new Soon(
       () => this.#countStale(),
       (run) => {
-        const restMs = Math.min(restMsMax, restShare * this.#tookMs);
+        const restMs = Math.min(restMsMax, backoffFactor * this.#tookMs);
         setTimeout(run, Math.max(countAfterMs, restMs));
       },
     );
     trackTask(core.device, "unread counts", this.#count);
     const recount = () => this.#recount();
-    this.#undo = [
+    this.#unsubscribers = [
       core.onApplied.on((entries) => this.#applied(entries)),
       core.onAnew.on(() => {
         this.#before.clear();
@@ -94,7 +94,7 @@ export class ReadMarks {
   /** The union of all own devices' marks. */
   mark(document: DocumentId): VersionVector {
     const { scope, vector } = this.#core;
-    const mark = mergeVectors(this.#seen.get(document) ?? none, this.#kept(document));
+    const mark = mergeVectors(this.#seen.get(document) ?? none, this.#storedMark(document));
     return scope.narrow(mark, vector.get());
   }
 
@@ -106,12 +106,12 @@ export class ReadMarks {
   /** The documents in which this device's tabs have read further than the leader has stored. */
   get unkept(): readonly DocumentId[] {
     const ahead = [...this.#seen].filter(
-      ([document, seen]) => !dominates(this.#kept(document), seen),
+      ([document, seen]) => !dominates(this.#storedMark(document), seen),
     );
     return ahead.map(([document]) => document);
   }
 
-  #kept(document: DocumentId): VersionVector {
+  #storedMark(document: DocumentId): VersionVector {
     let mark = this.#core.device.privacy.mark(document);
     for (const replica of this.#core.ownReplicas()) {
       mark = mergeVectors(mark, this.#core.board.readMark(document, replica));
@@ -167,7 +167,7 @@ export class ReadMarks {
   }
 
   close(): void {
-    for (const undo of this.#undo) undo();
+    for (const undo of this.#unsubscribers) undo();
   }
 
   #applied(entries: readonly ReadyEntry[]): void {
@@ -225,7 +225,7 @@ export class ReadMarks {
     this.#stale.clear();
     await core.know(channels.map((document) => ({ kind: "read", document }) as const));
     await core.device.privacy.know(core.tag, channels);
-    const countMax = this.#watchers > 0 ? newsMaxWatched : newsMax;
+    const countMax = this.#watchers > 0 ? watchedCountMax : unreadCountMax;
     const all = new Map(isWhole ? [] : this.news.get());
     const { clock } = core.device.env;
     const beganMs = clock.now();

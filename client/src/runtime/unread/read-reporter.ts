@@ -14,15 +14,15 @@ export class ReadReporter {
     this.#link = link;
     this.#marks = marks;
     this.close = link.onLed(tag, () =>
-      marks.unkept.forEach((document) => this.#tellMark(document)),
+      marks.unkept.forEach((document) => this.#reportMark(document)),
     );
   }
 
   read(document: DocumentId, vector: ReadonlyMap<ReplicaId, number>): void {
-    if (this.#marks.saw(document, vector)) this.#tellMark(document);
+    if (this.#marks.saw(document, vector)) this.#reportMark(document);
   }
 
-  #tellMark(document: DocumentId): void {
+  #reportMark(document: DocumentId): void {
     const vector = this.#marks.mark(document);
     this.#link.wish({ kind: "read", space: this.#tag, document, vector });
   }

@@ -8,7 +8,7 @@ import type { Kv } from "@skein/shared/device/kv.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 
-export interface Told {
+export interface NotifiedState {
   /**
    * The entries that existed when the user was last active on this device. Notifications cover what
    * came since.
@@ -20,17 +20,17 @@ export interface Told {
 
 interface Row {
   readonly form: 1;
-  readonly value: Told;
+  readonly value: NotifiedState;
 }
 
 const keyOf = (space: SpaceTag) => `told ${space}`;
 
 /** Returns "fenced" if another tab has become the leader. */
-export async function readTold(
+export async function readNotifiedState(
   kv: Kv,
   leaderEpoch: number,
   space: SpaceTag,
-): Promise<Told | "fenced" | undefined> {
+): Promise<NotifiedState | "fenced" | undefined> {
   return kv.read([stores.leadership, stores.meta], async (tx) => {
     if ((await tx.get(stores.leadership, "epoch")) !== leaderEpoch) return "fenced";
     const row = (await tx.get(stores.meta, keyOf(space))) as Row | undefined;
@@ -40,11 +40,11 @@ export async function readTold(
 }
 
 /** Undefined deletes the row. */
-export async function putTold(
+export async function putNotifiedState(
   kv: Kv,
   leaderEpoch: number,
   space: SpaceTag,
-  value: Told | undefined,
+  value: NotifiedState | undefined,
 ): Promise<void> {
   await kv.write([stores.leadership, stores.meta], "relaxed", async (tx) => {
     if ((await tx.get(stores.leadership, "epoch")) !== leaderEpoch) return;
@@ -52,3 +52,6 @@ export async function putTold(
     else tx.put(stores.meta, keyOf(space), { form: 1, value } satisfies Row);
   });
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { type NotifiedState as Told, readNotifiedState as readTold, putNotifiedState as putTold };

@@ -11,10 +11,10 @@ import type { Observable } from "../../platform/observable.ts";
 export type Settings = Pick<App, "setting" | "setSetting">;
 
 /** The value is the format version, 1, and the message's key (docs/protocol.md section 4.5). */
-const form = /^1 ([0-9a-f]{62})$/;
+const flagPattern = /^1 ([0-9a-f]{62})$/;
 
 const flagOf = (value: string | undefined): OrderKey | undefined =>
-  form.exec(value ?? "")?.[1] as OrderKey | undefined;
+  flagPattern.exec(value ?? "")?.[1] as OrderKey | undefined;
 
 export class UnreadFlags {
   readonly #settings: Settings;

@@ -5,7 +5,7 @@ import type { Unread } from "@skein/shared/device/message-rows.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
-export interface Looking {
+export interface UnreadQuery {
   /** How many of the newest messages to examine. */
   readonly countMax: number;
   /** The "mark unread" flag: everything from here on is unread, regardless of the mark. */
@@ -22,7 +22,7 @@ export async function unreadMessages(
   core: SpaceCore,
   channel: DocumentId,
   mark: VersionVector,
-  { countMax, from }: Looking,
+  { countMax, from }: UnreadQuery,
 ): Promise<UnreadHere | undefined> {
   const outline = core.preview?.outline;
   const me = outline ?? core.membership.get().members.get(core.me);
@@ -33,3 +33,6 @@ export async function unreadMessages(
   const own = outline ? new Set(outline.own) : core.ownReplicas();
   return { since, ...(await models.unread(core.tag, channel, mark, own, countMax, bounds)) };
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export type { UnreadQuery as Looking };

@@ -21,7 +21,7 @@ import { Malformed } from "../../bytes/malformed.ts";
 import { Writer } from "../../bytes/writer.ts";
 import type { Applied } from "./applied.ts";
 import { changeOperationsMax, type ReadChange, readChange } from "./automerge-change.ts";
-import { keptBytes, readKept } from "./kept-bytes.ts";
+import { writeChecksummed, readChecksummed } from "./kept-bytes.ts";
 
 /**
  * Automerge's low-level API (`put`, `putObject`, `delete`, `getAll`, …), which takes object ids.
@@ -69,7 +69,7 @@ interface Author {
 const actorsTriedMax = 16;
 const actorBytes = 16;
 /** The actor of a document that is only read. */
-const nobody = "00".repeat(actorBytes);
+const readOnlyActor = "00".repeat(actorBytes);
 
 export class AutomergeDocument<Actor extends WritingActor = WritingActor> {
   readonly #genesis: Genesis;
@@ -77,7 +77,7 @@ export class AutomergeDocument<Actor extends WritingActor = WritingActor> {
   #heads: readonly string[];
   readonly #authors = new Map<string, Author>();
   /** Changes with missing dependencies, queued per actor in log order. */
-  readonly #waiting = new Map<string, ReadonlyHeld[]>();
+  readonly #waiting = new Map<string, HeldChange[]>();
   #nextActor: (() => Actor) | undefined;
   #actor: Actor | undefined;
   readonly #formerActors = new Set<string>();
@@ -88,7 +88,7 @@ export class AutomergeDocument<Actor extends WritingActor = WritingActor> {
   /** `snapshot` is a result of `snapshot()`. If it is unreadable, `damage` is set. */
   constructor(genesis: Genesis, snapshot?: Uint8Array) {
     this.#genesis = genesis;
-    this.#handle = getBackend(init({ actor: nobody }));
+    this.#handle = getBackend(init({ actor: readOnlyActor }));
     if (snapshot) this.#load(snapshot);
     else this.#begin(genesis.change);
     this.#heads = this.#handle.getHeads();
@@ -147,7 +147,7 @@ export class AutomergeDocument<Actor extends WritingActor = WritingActor> {
 
   /** Reads the map `object` as plain values. For a conflict it returns the winner. */
   read(object: string): Fields {
-    const value = plain(this.#handle.materialize(object));
+    const value = unwrapStrings(this.#handle.materialize(object));
     return isRecord(value) ? value : {};
   }
 
@@ -185,7 +185,7 @@ export class AutomergeDocument<Actor extends WritingActor = WritingActor> {
     }
     const held = { read, change };
     const queue = this.#waiting.get(actor);
-    const verdict = queue ? waits : this.#judge(read);
+    const verdict = queue ? waits : this.#validate(read);
     if (verdict === waits) {
       if (queue) queue.push(held);
       else this.#waiting.set(actor, [held]);
@@ -193,7 +193,7 @@ export class AutomergeDocument<Actor extends WritingActor = WritingActor> {
     }
     if (verdict !== undefined) return voided(verdict);
     this.#integrate(held);
-    if (this.#waiting.size > 0) this.#release();
+    if (this.#waiting.size > 0) this.#applyWaiting();
     return { kind: "applied" };
   }
 
@@ -201,7 +201,7 @@ export class AutomergeDocument<Actor extends WritingActor = WritingActor> {
    * Validates a change against the document. Returns undefined if valid, `waits`, or why it is
    * void.
    */
-  #judge(read: ReadChange): string | typeof waits | undefined {
+  #validate(read: ReadChange): string | typeof waits | undefined {
     const author = this.#authors.get(read.actor) ?? { seq: 0, maxOp: 0 };
     if (read.seq !== author.seq + 1) return `change ${read.seq} of its actor, after ${author.seq}`;
     let maxOp = 0;
@@ -216,10 +216,10 @@ export class AutomergeDocument<Actor extends WritingActor = WritingActor> {
     const heads = this.#handle.getHeads();
     const isNow =
       heads.length === read.deps.length && heads.every((head) => read.deps.includes(head));
-    return this.#judgeOperations(read, isNow ? undefined : [...read.deps]);
+    return this.#validateOperations(read, isNow ? undefined : [...read.deps]);
   }
 
-  #judgeOperations(
+  #validateOperations(
     read: ReadChange,
     past: string[] | undefined,
   ): string | typeof waits | undefined {
@@ -260,7 +260,7 @@ export class AutomergeDocument<Actor extends WritingActor = WritingActor> {
     return (this.#authors.get(actor ?? "")?.maxOp ?? 0) >= Number(counter);
   }
 
-  #integrate({ read, change }: ReadonlyHeld): void {
+  #integrate({ read, change }: HeldChange): void {
     try {
       this.#handle.applyChanges([change]);
       if (this.#handle.getChangeMetaByHash(read.hash) === null)
@@ -272,14 +272,14 @@ export class AutomergeDocument<Actor extends WritingActor = WritingActor> {
   }
 
   /** Applies waiting changes whose dependencies have arrived, until none is ready. */
-  #release(): void {
+  #applyWaiting(): void {
     let progress = true;
     while (progress) {
       progress = false;
       for (const [actor, queue] of this.#waiting) {
         let judged = 0;
         for (let next = queue[0]; next !== undefined; next = queue[judged]) {
-          const verdict = this.#damage === undefined ? this.#judge(next.read) : waits;
+          const verdict = this.#damage === undefined ? this.#validate(next.read) : waits;
           if (verdict === waits) break;
           if (verdict === undefined) this.#integrate(next);
           judged++;
@@ -368,7 +368,7 @@ export class AutomergeDocument<Actor extends WritingActor = WritingActor> {
     if (this.#damage !== undefined) throw new Error("cannot snapshot a damaged document");
     if (this.#unlogged.size > 0) throw new Error("cannot snapshot changes that are in no log");
     const waiting = [...this.#waiting.values()].flat();
-    return keptBytes((writer) =>
+    return writeChecksummed((writer) =>
       writer
         .list([...this.#authors], writeAuthor)
         .list(waiting, writeWaiting)
@@ -377,7 +377,7 @@ export class AutomergeDocument<Actor extends WritingActor = WritingActor> {
   }
 
   #load(snapshot: Uint8Array): void {
-    const read = readKept(snapshot, (reader) => {
+    const read = readChecksummed(snapshot, (reader) => {
       const authors = reader.list(reader.remaining, (from) => ({
         actor: toHex(from.raw(actorBytes)),
         author: { seq: from.varint(), maxOp: from.varint() },
@@ -413,14 +413,14 @@ function writeAuthor(to: Writer, [actor, { seq, maxOp }]: readonly [string, Auth
   to.raw(fromHex(actor)).varint(seq).varint(maxOp);
 }
 
-function writeWaiting(to: Writer, { read, change }: ReadonlyHeld): void {
+function writeWaiting(to: Writer, { read, change }: HeldChange): void {
   to.raw(fromHex(read.actor)).bytes(change);
 }
 
 const byActor = ([a]: readonly [string, unknown], [b]: readonly [string, unknown]): number =>
   a < b ? -1 : 1;
 
-interface ReadonlyHeld {
+interface HeldChange {
   readonly read: ReadChange;
   readonly change: Uint8Array;
 }
@@ -429,11 +429,11 @@ interface ReadonlyHeld {
  * Unwraps Automerge's immutable strings. It mutates the freshly created value instead of copying
  * it, because a catalog has tens of thousands of fields.
  */
-function plain(value: unknown): unknown {
+function unwrapStrings(value: unknown): unknown {
   if (isImmutableString(value)) return value.val;
   if (!isRecord(value)) return value;
   const fields: Record<string, unknown> = value;
-  for (const key of Object.keys(fields)) fields[key] = plain(fields[key]);
+  for (const key of Object.keys(fields)) fields[key] = unwrapStrings(fields[key]);
   return fields;
 }
 

@@ -13,7 +13,7 @@ const version = 2;
 const headBytes = 5;
 
 /** @param write writes the content after the header. */
-export function keptBytes(write: (to: Writer) => unknown): Uint8Array<ArrayBuffer> {
+export function writeChecksummed(write: (to: Writer) => unknown): Uint8Array<ArrayBuffer> {
   const writer = new Writer(4_096).u8(version).u32(0);
   write(writer);
   const bytes = writer.finish();
@@ -25,7 +25,10 @@ export function keptBytes(write: (to: Writer) => unknown): Uint8Array<ArrayBuffe
  * Verifies the checksum and reads the content, as views into `bytes`. Returns `Malformed` on a
  * mismatch.
  */
-export const readKept = <Kept>(bytes: Uint8Array, read: (from: Reader) => Kept): Kept | Malformed =>
+export const readChecksummed = <Content>(
+  bytes: Uint8Array,
+  read: (from: Reader) => Content,
+): Content | Malformed =>
   decode(bytes, (reader) => {
     if (reader.u8() !== version) throw new Malformed("unknown version of a snapshot");
     if (reader.u32() !== crc32(bytes.subarray(headBytes))) {
@@ -33,3 +36,6 @@ export const readKept = <Kept>(bytes: Uint8Array, read: (from: Reader) => Kept):
     }
     return read(reader);
   });
+
+/** @public Former names, for programs written against earlier releases. */
+export { writeChecksummed as keptBytes, readChecksummed as readKept };

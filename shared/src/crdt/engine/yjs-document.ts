@@ -15,7 +15,7 @@ import { concatBytes } from "../../bytes/bytes.ts";
 import { Malformed } from "../../bytes/malformed.ts";
 import type { Applied } from "./applied.ts";
 import { omissionOrigin } from "./omission.ts";
-import { keptBytes, readKept } from "./kept-bytes.ts";
+import { writeChecksummed, readChecksummed } from "./kept-bytes.ts";
 import { patchDocument, runsUnderKeys } from "./yjs-patches.ts";
 import {
   type Deletion,
@@ -121,7 +121,7 @@ export class YjsDocument<Peer extends WritingPeer = WritingPeer> {
     this.doc = newDocument(options);
     this.doc.on("beforeTransaction", (transaction) => this.#begin(transaction));
     this.doc.on("afterTransaction", (transaction) => this.#collect(transaction));
-    this.doc.on("afterTransactionCleanup", () => this.#keepPeer());
+    this.doc.on("afterTransactionCleanup", () => this.#checkClientId());
     this.doc.on("afterAllTransactions", (_, transactions) => {
       const edited = transactions.some(({ local, origin }) => local && origin !== omissionOrigin);
       if (edited && this.hasEdits) this.#edited();
@@ -200,8 +200,8 @@ export class YjsDocument<Peer extends WritingPeer = WritingPeer> {
     } catch (error) {
       // Observers run after the change. A stack overflow comes from Yjs itself, on a tree that is
       // too deep. So does any error once the document is corrupted.
-      const isOfObserver = done && this.#damage === undefined && !isStackExhausted(error);
-      if (isOfObserver) this.#observerFailed(error);
+      const isObserverError = done && this.#damage === undefined && !isStackExhausted(error);
+      if (isObserverError) this.#observerFailed(error);
       else this.#damage ??= reasonOf(error);
     }
   }
@@ -225,13 +225,13 @@ export class YjsDocument<Peer extends WritingPeer = WritingPeer> {
         return { kind: "void", reason: `begins at clock ${span.start}, not ${next}` };
       }
     }
-    if (queue || !this.#reached(client, resolved)) {
+    if (queue || !this.#hasDependencies(client, resolved)) {
       if (queue) queue.push({ authored, resolved });
       else this.#waiting.set(client, [{ authored, resolved }]);
       return { kind: "waiting" };
     }
     this.#enqueue(client, resolved);
-    if (this.#waiting.size > 0) this.#release();
+    if (this.#waiting.size > 0) this.#applyWaiting();
     return { kind: "applied" };
   }
 
@@ -252,7 +252,7 @@ export class YjsDocument<Peer extends WritingPeer = WritingPeer> {
     return this.#batch?.client === client ? this.#batch.end : Y.getState(store, client);
   }
 
-  #reached(client: number, { needs, span }: ResolvedUpdate): boolean {
+  #hasDependencies(client: number, { needs, span }: ResolvedUpdate): boolean {
     for (const [needed, clock] of needs) {
       const state = this.#stateOf(needed);
       const known = needed === client ? Math.max(state, span?.end ?? 0) : state;
@@ -303,14 +303,14 @@ export class YjsDocument<Peer extends WritingPeer = WritingPeer> {
   }
 
   /** Applies waiting updates whose dependencies have arrived, until none is ready. */
-  #release(): void {
+  #applyWaiting(): void {
     let progress = true;
     while (progress) {
       progress = false;
       for (const [client, queue] of this.#waiting) {
         let ready = 0;
         for (const { resolved } of queue) {
-          if (this.#damage !== undefined || !this.#reached(client, resolved)) break;
+          if (this.#damage !== undefined || !this.#hasDependencies(client, resolved)) break;
           this.#enqueue(client, resolved);
           ready++;
         }
@@ -381,7 +381,7 @@ export class YjsDocument<Peer extends WritingPeer = WritingPeer> {
    * id and only logs a warning. `apply` prevents that by changing the peer first. This check
    * detects updates that bypassed `apply`.
    */
-  #keepPeer(): void {
+  #checkClientId(): void {
     if (!this.#peer || this.doc.clientID === this.#peer.client) return;
     this.#damage ??= "an update under this document's own peer was applied past its log";
   }
@@ -418,9 +418,9 @@ export class YjsDocument<Peer extends WritingPeer = WritingPeer> {
 
   /** Encodes the pending edits as interned updates, or returns why some cannot be sent. */
   #encoded(peer: Peer, bytesMax: number): Uint8Array<ArrayBuffer>[] | Malformed {
-    const parts = new Parts(peer.client, this.#takenTo, bytesMax);
+    const parts = new UpdatePacker(peer.client, this.#takenTo, bytesMax);
     for (const [struct, offset] of this.#untaken(peer)) {
-      for (const piece of cut(struct, offset, bytesMax)) {
+      for (const piece of splitStruct(struct, offset, bytesMax)) {
         if (piece.bytes.length > bytesMax && mayBeUnsendable(struct)) return tooLarge(piece);
         parts.struct(piece);
       }
@@ -451,8 +451,8 @@ export class YjsDocument<Peer extends WritingPeer = WritingPeer> {
     const unsendable: Y.Item[] = [];
     for (const [struct, offset] of this.#untaken(peer)) {
       if (!mayBeUnsendable(struct)) continue;
-      for (const piece of cut(struct, offset, bytesMax)) {
-        const reason = refusalOf(struct, piece, bytesMax);
+      for (const piece of splitStruct(struct, offset, bytesMax)) {
+        const reason = rejectionReason(struct, piece, bytesMax);
         if (reason === undefined) continue;
         reasons.push(reason);
         unsendable.push(struct);
@@ -482,7 +482,7 @@ export class YjsDocument<Peer extends WritingPeer = WritingPeer> {
     if (this.hasEdits) throw new Error("cannot snapshot edits that are in no log");
     if (this.#damage !== undefined) throw new Error(`cannot snapshot a damaged document`);
     const waiting = [...this.#waiting.values()].flat();
-    return keptBytes((writer) =>
+    return writeChecksummed((writer) =>
       writer
         .list(waiting, (to, { authored }) => to.u64(authored.client).bytes(authored.update))
         .raw(Y.encodeStateAsUpdateV2(this.doc)),
@@ -494,7 +494,7 @@ export class YjsDocument<Peer extends WritingPeer = WritingPeer> {
    * false if the bytes are invalid. The document is then unchanged, unless `damage` is set.
    */
   load(snapshot: Uint8Array): boolean {
-    const read = readKept(snapshot, (reader) => {
+    const read = readChecksummed(snapshot, (reader) => {
       const waiting = reader.list(reader.remaining, (from) => ({
         client: from.u64(),
         update: Uint8Array.from(from.bytes(from.remaining)),
@@ -506,7 +506,7 @@ export class YjsDocument<Peer extends WritingPeer = WritingPeer> {
       Y.applyUpdateV2(this.doc, read.state);
       for (const authored of read.waiting) this.#admit(authored);
       // The snapshot may contain waiting updates or their dependencies.
-      this.#release();
+      this.#applyWaiting();
       this.#integrate();
     };
     this.#guarded(joined, remoteOrigin);
@@ -566,7 +566,7 @@ function encode(struct: Struct, offset: number): Piece {
 }
 
 /** Encodes `struct` from `offset` on. If it can be split, it is halved until each piece fits. */
-function* cut(struct: Struct, offset: number, bytesMax: number): Generator<Piece> {
+function* splitStruct(struct: Struct, offset: number, bytesMax: number): Generator<Piece> {
   if (struct instanceof Y.Item && struct.content instanceof Y.ContentString) {
     makeWellFormed(struct.content, offset);
   }
@@ -643,16 +643,16 @@ const mayBeUnsendable = (struct: Struct): struct is Y.Item =>
 const tooLarge = ({ bytes }: Piece) => new Malformed(`${bytes.length} bytes in one piece`);
 
 /** The reason why replicas would reject this piece of `item`, or undefined if it is valid. */
-function refusalOf(item: Y.Item, piece: Piece, bytesMax: number): string | undefined {
+function rejectionReason(item: Y.Item, piece: Piece, bytesMax: number): string | undefined {
   if (piece.bytes.length > bytesMax) return tooLarge(piece).message;
-  const parts = new Parts(item.id.client, piece.clock, Number.MAX_SAFE_INTEGER);
+  const parts = new UpdatePacker(item.id.client, piece.clock, Number.MAX_SAFE_INTEGER);
   parts.struct(piece);
   const refused = parts.finish().map((update) => internUpdate(update, item.id.client))[0];
   return refused instanceof Malformed ? refused.message : undefined;
 }
 
 /** Packs pieces and deletions into version 1 updates of at most about `bytesMax` each. */
-class Parts {
+class UpdatePacker {
   readonly #client: number;
   readonly #bytesMax: number;
   readonly #finished: Uint8Array[] = [];
@@ -668,7 +668,7 @@ class Parts {
   }
 
   struct(piece: Piece): void {
-    this.#room(piece.bytes.length);
+    this.#reserve(piece.bytes.length);
     this.#pieces.push(piece);
   }
 
@@ -677,23 +677,23 @@ class Parts {
     const clients = [...set.clients].sort(([a], [b]) => b - a);
     for (const [client, items] of clients) {
       for (const { clock, len } of items) {
-        this.#room(deletionBytes);
+        this.#reserve(deletionBytes);
         this.#deletions.push({ client, clock, length: len });
       }
     }
   }
 
   finish(): Uint8Array[] {
-    this.#cut();
+    this.#finishUpdate();
     return this.#finished;
   }
 
-  #room(bytes: number): void {
-    if (this.#bytes > 0 && this.#bytes + bytes > this.#bytesMax) this.#cut();
+  #reserve(bytes: number): void {
+    if (this.#bytes > 0 && this.#bytes + bytes > this.#bytesMax) this.#finishUpdate();
     this.#bytes += bytes;
   }
 
-  #cut(): void {
+  #finishUpdate(): void {
     if (this.#bytes === 0) return;
     const start = this.#clock;
     for (const { length } of this.#pieces) this.#clock += length;

@@ -54,15 +54,15 @@ const nestingMax = 32;
  */
 export function internUpdate(update: Uint8Array, own: number): Uint8Array<ArrayBuffer> | Malformed {
   const indexByClient = new Map<number, number>([[own, 0]]);
-  const parts = reading(() => {
-    const walk = new Walk(new Reader(update), update.length, own, (client) => {
+  const parts = catchMalformed(() => {
+    const parser = new UpdateParser(new Reader(update), update.length, own, (client) => {
       const known = indexByClient.get(client);
       if (known !== undefined) return { written: known, client };
       const index = indexByClient.size;
       indexByClient.set(client, index);
       return { written: index, client };
     });
-    return walk.update();
+    return parser.update();
   });
   if (parts instanceof Malformed) return parts;
   const table = [...indexByClient.keys()].slice(1);
@@ -79,14 +79,14 @@ export function internUpdate(update: Uint8Array, own: number): Uint8Array<ArrayB
  * Decodes an interned update, or returns why every replica skips it. Never throws on hostile input.
  */
 export function resolveUpdate(bytes: Uint8Array, own: number): ResolvedUpdate | Malformed {
-  return reading(() => {
+  return catchMalformed(() => {
     const reader = new Reader(bytes);
     const table = reader.list(reader.remaining >>> 3, (from) => from.u64());
     if (table.length > 0 && new Set(table).add(own).size !== table.length + 1) {
       throw new Malformed("client id twice in the table");
     }
     let used = 0;
-    const walk = new Walk(reader, bytes.length * 2, own, (index) => {
+    const parser = new UpdateParser(reader, bytes.length * 2, own, (index) => {
       if (index > used) {
         used++;
         if (index > used) throw new Malformed("table not in order of first use");
@@ -95,7 +95,7 @@ export function resolveUpdate(bytes: Uint8Array, own: number): ResolvedUpdate | 
       if (client === undefined) throw new Malformed("client beyond the table");
       return { written: client, client };
     });
-    const update = walk.update();
+    const update = parser.update();
     if (used !== table.length) throw new Malformed("table entry without use");
     return update;
   });
@@ -140,7 +140,7 @@ function runsOfClients(deletions: readonly Deletion[]): Deletion[][] {
   return runs;
 }
 
-function reading<T>(read: () => T): T | Malformed {
+function catchMalformed<T>(read: () => T): T | Malformed {
   try {
     return read();
   } catch (error) {
@@ -157,7 +157,7 @@ const hasRightOrigin = 0x40;
 const hasParentSub = 0x20;
 
 /** Parses a whole update struct by struct, and translates its client ids. */
-class Walk {
+class UpdateParser {
   readonly #needs = new Map<number, number>();
   readonly #deletions: Deletion[] = [];
   readonly #from: Reader;

@@ -17,7 +17,7 @@ import {
   type Dotted,
   replacing,
 } from "./dot-store.ts";
-import { countedOn, saturated, sumOf } from "./g-counter.ts";
+import { checkedAdd, saturated, sumOf } from "./g-counter.ts";
 import type { ValueCodec } from "./state-codec.ts";
 
 /** One replica's total increments (`added`) and decrements (`taken`). */
@@ -49,8 +49,8 @@ export const embeddedCounter = {
   ): EmbeddedCounterState {
     const own = store.filter((dotted) => dotted.replica === replica);
     const value = {
-      added: countedOn(saturated(totalOf(own, "added")), Math.max(by, 0)),
-      taken: countedOn(saturated(totalOf(own, "taken")), Math.max(-by, 0)),
+      added: checkedAdd(saturated(totalOf(own, "added")), Math.max(by, 0)),
+      taken: checkedAdd(saturated(totalOf(own, "taken")), Math.max(-by, 0)),
     };
     return replacing(stores, [{ ...nextDot(context, replica), value }], own);
   },

@@ -34,7 +34,7 @@ export function saturated(sum: bigint): number {
  * Returns `count + by`. Throws a `RangeError` above 2^53 − 1, or unless `by` is a non-negative
  * integer.
  */
-export function countedOn(count: number, by: number): number {
+export function checkedAdd(count: number, by: number): number {
   if (!Number.isSafeInteger(by) || by < 0)
     throw new RangeError(`the increment ${by} is not a non-negative integer`);
   if (by > Number.MAX_SAFE_INTEGER - count)
@@ -54,7 +54,10 @@ export const gCounter = {
    * Returns the delta of adding `by`, a non-negative integer. Throws a `RangeError` above 2^53 − 1.
    */
   increment(state: GCounterState, replica: ReplicaId, by = 1): GCounterState {
-    const count = countedOn(state.get(replica) ?? 0, by);
+    const count = checkedAdd(state.get(replica) ?? 0, by);
     return count === 0 ? new Map() : new Map([[replica, count]]);
   },
 } satisfies StateType<GCounterState, number> & Record<string, unknown>;
+
+/** @public Former names, for programs written against earlier releases. */
+export { checkedAdd as countedOn };

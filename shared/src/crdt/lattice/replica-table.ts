@@ -12,19 +12,19 @@ import { stateLimits } from "./state-codec.ts";
 
 /** Reads replica ids and checks that they are strictly ascending. */
 export class AscendingReplicas {
-  #before = "";
+  #previous = "";
 
   next(reader: Reader): ReplicaId {
     const replica = replicaId(reader.raw(idBytes.replica));
-    if (replica <= this.#before) throw new Malformed("replicas not in ascending order");
-    this.#before = replica;
+    if (replica <= this.#previous) throw new Malformed("replicas not in ascending order");
+    this.#previous = replica;
     return replica;
   }
 }
 
 export class WrittenTable {
   readonly #writer: Writer;
-  readonly #places: ReadonlyMap<ReplicaId, number>;
+  readonly #indexes: ReadonlyMap<ReplicaId, number>;
 
   /** Writes the table: `list(replica id 16)`. */
   static write(writer: Writer, replicas: Iterable<ReplicaId>): WrittenTable {
@@ -36,12 +36,12 @@ export class WrittenTable {
   /** Use directly if the caller has already written the table, with more than ids in its rows. */
   constructor(writer: Writer, sorted: readonly ReplicaId[]) {
     this.#writer = writer;
-    this.#places = new Map(sorted.map((replica, place) => [replica, place]));
+    this.#indexes = new Map(sorted.map((replica, place) => [replica, place]));
   }
 
   /** `index in the table varint` */
   replica(replica: ReplicaId): Writer {
-    const place = this.#places.get(replica);
+    const place = this.#indexes.get(replica);
     if (place === undefined) throw new Error(`${replica} is not in the table`);
     return this.#writer.varint(place);
   }

@@ -84,14 +84,14 @@ export const amendedAt = ({ lamport, op }: Delivered<Amendment>): number =>
   op.kind === "answer" || op.kind === "expire" ? lamport : op.message.lamport;
 
 /** Whether the amendment changes its message's text. */
-export const isRewording = (
+export const changesText = (
   amendment: Amendment,
 ): amendment is Amendment & { readonly kind: "edit" | "delete" } =>
   amendment.kind === "edit" || amendment.kind === "delete";
 
 /** The Lamport time of the message that is edited or deleted. Undefined for other amendments. */
-export const rewordedAt = (amendment: Amendment): number | undefined =>
-  isRewording(amendment) ? amendment.message.lamport : undefined;
+export const textChangedAt = (amendment: Amendment): number | undefined =>
+  changesText(amendment) ? amendment.message.lamport : undefined;
 
 /** The id that other operations use to refer to this one: its log is replaced with the signer. */
 export const signedId = (authors: Authors, { replica, seq, index }: OpId): OpId => ({
@@ -116,8 +116,8 @@ export class AmendedMessage {
     const name = keyOfId(signedId(authors, message.id));
     this.amendments = amendments
       .filter(({ id, op }) => {
-        if (op.kind === "answer") return isBehind(id, message.id);
-        if (op.kind === "expire") return isOfEntry(id, message.id);
+        if (op.kind === "answer") return directlyFollows(id, message.id);
+        if (op.kind === "expire") return isInSameEntry(id, message.id);
         return op.message.lamport === message.lamport && keyOfId(op.message.id) === name;
       })
       .sort(compareStamps);
@@ -166,7 +166,7 @@ export class AmendedMessage {
   /** The ids of the author's edits and deletions. */
   get changes(): readonly OpId[] {
     return this.amendments
-      .filter((each) => isRewording(each.op) && this.mayChange(each))
+      .filter((each) => changesText(each.op) && this.mayChange(each))
       .map(({ id }) => id);
   }
 
@@ -228,11 +228,11 @@ export class AmendedMessage {
  */
 export const bareEmoji = (emoji: string): string => emoji.replaceAll("\uFE0F", "");
 
-const isOfEntry = (id: OpId, other: OpId): boolean =>
+const isInSameEntry = (id: OpId, other: OpId): boolean =>
   id.replica === other.replica && id.seq === other.seq;
 
-const isBehind = (id: OpId, before: OpId): boolean =>
-  isOfEntry(id, before) && id.index === before.index + 1;
+const directlyFollows = (id: OpId, before: OpId): boolean =>
+  isInSameEntry(id, before) && id.index === before.index + 1;
 
 /** The pinned messages, newest pin first. Rule 6. */
 export function pinnedIn(amendments: readonly Delivered<Amendment>[]): readonly Stamp[] {
@@ -246,3 +246,6 @@ export function pinnedIn(amendments: readonly Delivered<Amendment>[]): readonly 
     .sort((a, b) => compareStamps(b, a))
     .flatMap(({ op }) => (op.kind === "pin" ? op.message : []));
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { changesText as isRewording, textChangedAt as rewordedAt };

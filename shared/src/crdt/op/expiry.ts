@@ -15,7 +15,7 @@ export const expiryDaysMax = 3_650;
 export const dayMs = 24 * 3_600_000;
 
 /** The expiry time by the author's clock alone. */
-export const saidToExpireAtMs = ({ writtenMs, days }: Expiry): number =>
+export const claimedExpiryMs = ({ writtenMs, days }: Expiry): number =>
   Math.min(Number.MAX_SAFE_INTEGER, writtenMs + days * dayMs);
 
 /**
@@ -23,16 +23,22 @@ export const saidToExpireAtMs = ({ writtenMs, days }: Expiry): number =>
  * be read for a day, and none is kept longer than its retention period, even if the author's clock
  * was wrong.
  */
-export const expiresAtMs = (expiry: Expiry, gotAtMs: number): number =>
-  Math.min(gotAtMs + expiry.days * dayMs, Math.max(gotAtMs + dayMs, saidToExpireAtMs(expiry)));
+export const expiresAtMs = (expiry: Expiry, receivedAtMs: number): number =>
+  Math.min(
+    receivedAtMs + expiry.days * dayMs,
+    Math.max(receivedAtMs + dayMs, claimedExpiryMs(expiry)),
+  );
 
 /**
  * The expiry time of this device's own message, normally `dueMs`. If it was still unsent half a day
  * before that, it is kept until a day after it was sent.
- * @param leftByMs when another party first had it, or undefined if none has. It may be up to an
+ * @param sentByMs when another party first had it, or undefined if none has. It may be up to an
  * hour late (`extendDayTrail`).
  */
-export const ownExpiresAtMs = (dueMs: number, leftByMs: number | undefined): number => {
-  if (leftByMs === undefined) return Number.POSITIVE_INFINITY;
-  return leftByMs > dueMs - dayMs / 2 ? leftByMs + dayMs : dueMs;
+export const ownExpiresAtMs = (dueMs: number, sentByMs: number | undefined): number => {
+  if (sentByMs === undefined) return Number.POSITIVE_INFINITY;
+  return sentByMs > dueMs - dayMs / 2 ? sentByMs + dayMs : dueMs;
 };
+
+/** @public Former names, for programs written against earlier releases. */
+export { claimedExpiryMs as saidToExpireAtMs };

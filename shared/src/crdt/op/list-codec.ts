@@ -22,16 +22,16 @@ import type { ListElement, ListState } from "./list.ts";
 
 type Element<Value> = ListElement<Value> | undefined;
 
-const spelledOutId = 2;
+const explicitId = 2;
 const rightOfParent = 2;
 const leftOfParent = 3;
 
 const sameId = (a: OpId | undefined, b: OpId): boolean => a !== undefined && compareIds(a, b) === 0;
 
 function idFlag(before: OpId | undefined, id: OpId): number {
-  if (before?.replica !== id.replica) return spelledOutId;
+  if (before?.replica !== id.replica) return explicitId;
   if (before.seq === id.seq && before.index + 1 === id.index) return 0;
-  return before.seq + 1 === id.seq && id.index === 0 ? 1 : spelledOutId;
+  return before.seq + 1 === id.seq && id.index === 0 ? 1 : explicitId;
 }
 
 function placeFlag(before: OpId | undefined, { parent, side }: ListElement<unknown>): number {
@@ -63,7 +63,7 @@ export const listCodec = <Value extends {}>(
       writer.list(state.elements, (to, element) => {
         const flags = flagsOf(before?.id, element);
         to.u8(flags);
-        if ((flags & 3) === spelledOutId) table.id(element.id);
+        if ((flags & 3) === explicitId) table.id(element.id);
         const { parent } = element;
         if (parent !== undefined && ((flags >> 2) & 3) >= rightOfParent) table.id(parent);
         if (element.value !== undefined) values.write(to, element.value);
@@ -115,7 +115,7 @@ function readElement<Value>(
 }
 
 function readId(table: ReadTable, flag: number, before: OpId | undefined): OpId {
-  if (flag === spelledOutId) return table.id();
+  if (flag === explicitId) return table.id();
   if (before === undefined) throw new Malformed("the first element without an id");
   const { replica, seq, index } = before;
   const id = flag === 0 ? { replica, seq, index: index + 1 } : { replica, seq: seq + 1, index: 0 };

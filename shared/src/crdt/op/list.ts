@@ -172,11 +172,11 @@ export class List<Value extends {}>
     const elder = siblings[at - 1];
     const younger = siblings[at];
     siblings.splice(at, 0, node);
-    if (elder !== undefined) linkBehind(endOf(elder), node);
-    else if (node.side === "right") linkBehind(parent, node);
+    if (elder !== undefined) linkAfter(endOf(elder), node);
+    else if (node.side === "right") linkAfter(parent, node);
     else {
       const next = younger === undefined ? parent : beginningOf(younger);
-      linkBehind(next.before ?? this.#root, node);
+      linkAfter(next.before ?? this.#root, node);
     }
     return true;
   }
@@ -245,7 +245,7 @@ function beginningOf<Value>(node: Node<Value>): Node<Value> {
   return first;
 }
 
-function linkBehind<Value>(before: Node<Value>, node: Node<Value>): void {
+function linkAfter<Value>(before: Node<Value>, node: Node<Value>): void {
   node.before = before;
   node.after = before.after;
   if (before.after !== undefined) before.after.before = node;

@@ -49,12 +49,13 @@ export class OrSet implements OpBased<OrSetOperation, ReadonlySet<string>> {
     this.#newest.set(id.replica, id);
     const tags = this.#tagsByElement.get(op.element) ?? new Map<string, OpId>();
     for (const tag of op.observed) {
-      if (!tags.delete(keyOfId(tag)) && !this.#hasCome(tag)) this.#rememberEarly(tag, op.element);
+      if (!tags.delete(keyOfId(tag)) && !this.#hasArrived(tag))
+        this.#rememberEarly(tag, op.element);
     }
     const key = keyOfId(id);
-    const taken = this.#early.get(key)?.has(op.element) === true;
+    const isAlreadyRemoved = this.#early.get(key)?.has(op.element) === true;
     this.#early.delete(key);
-    if (op.kind === "add" && !taken) tags.set(key, id);
+    if (op.kind === "add" && !isAlreadyRemoved) tags.set(key, id);
     if (tags.size === 0) this.#tagsByElement.delete(op.element);
     else this.#tagsByElement.set(op.element, tags);
   }
@@ -63,7 +64,7 @@ export class OrSet implements OpBased<OrSetOperation, ReadonlySet<string>> {
     return [...(this.#tagsByElement.get(element)?.values() ?? [])].sort(compareIds);
   }
 
-  #hasCome(tag: OpId): boolean {
+  #hasArrived(tag: OpId): boolean {
     const newest = this.#newest.get(tag.replica);
     return newest !== undefined && compareIds(tag, newest) <= 0;
   }

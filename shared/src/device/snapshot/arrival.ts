@@ -25,17 +25,17 @@ import type { LogHead } from "../../log/store.ts";
 import { limits } from "../../protocol/limits.ts";
 import type { Listed } from "../../sync/comparison.ts";
 import type { Session } from "../../sync/session.ts";
-import type { RegisterBoard } from "../register-board.ts";
+import type { RegisterValues } from "../register-board.ts";
 import type { Application } from "../store.ts";
 import { type Manifest, type ManifestLog, vectorOf } from "./manifest.ts";
 import { type MemberOf, type Offer, offerKey, offersOf } from "./notice.ts";
 import type { SnapshotPolicy } from "./policy.ts";
 import type { SnapshotSource } from "./source.ts";
-import { isBranchOf, unplaced } from "./unplaced.ts";
+import { isBranchOf, ambiguousLogs } from "./unplaced.ts";
 import { replacesUnsent } from "./unsent.ts";
 import { getOrInsert } from "../../bytes/maps.ts";
 
-export interface ArrivalHost {
+export interface SnapshotBootstrapHost {
   readonly applied: VersionVector;
   readonly heads: Iterable<LogHead>;
   readonly memberOf: MemberOf;
@@ -79,15 +79,15 @@ export interface ArrivalHost {
   onFailed(error: unknown): void;
 }
 
-export interface ArrivalOptions {
+export interface SnapshotBootstrapOptions {
   readonly env: Env;
   readonly self: ReplicaId;
   /** The opaque name of the `snapshot` register in this space. */
   readonly noticeName: RegisterName;
-  readonly board: RegisterBoard;
+  readonly board: RegisterValues;
   readonly source: SnapshotSource;
   readonly policy: SnapshotPolicy;
-  readonly host: ArrivalHost;
+  readonly host: SnapshotBootstrapHost;
   /** Parts of an earlier snapshot are still to come. */
   readonly isPartial: boolean;
 }
@@ -106,13 +106,13 @@ interface Lists {
   noticesComplete: boolean;
 }
 
-export class Arrival {
-  readonly #options: ArrivalOptions;
+export class SnapshotBootstrap {
+  readonly #options: SnapshotBootstrapOptions;
   readonly #lists = new Map<Session, Lists>();
   /** When each failed offer may be retried, by `offerKey`. */
-  readonly #uselessUntilMs = new Map<string, number>();
+  readonly #retryOfferAtMs = new Map<string, number>();
   /** Offers that were skipped because they omit a known branch. */
-  readonly #passedOver = new Set<string>();
+  readonly #skippedOffers = new Set<string>();
   /** Whether skipped offers are accepted, because there is nothing better. */
   #takesOutdated = false;
   /** Offers tried in this round of deciding. Each is tried once, so the round ends. */
@@ -125,7 +125,7 @@ export class Arrival {
   #deadlineMs = Number.POSITIVE_INFINITY;
   #fillAtMs = Number.POSITIVE_INFINITY;
 
-  constructor(options: ArrivalOptions) {
+  constructor(options: SnapshotBootstrapOptions) {
     this.#options = options;
     const { host, isPartial, env } = options;
     this.#isPartial = isPartial;
@@ -167,8 +167,8 @@ export class Arrival {
   }
 
   /** Checks again whether peers have pruned entries that this device lacks. */
-  #lookBelow(): void {
-    if (this.#isBelow()) this.#enter("deciding");
+  #checkForPruning(): void {
+    if (this.#needsSnapshot()) this.#enter("deciding");
     else this.#options.host.wantSnapshot(false);
   }
 
@@ -203,7 +203,7 @@ export class Arrival {
       }
       lists.noticesComplete = listed.isComplete;
     }
-    if (this.#phase === "settled" || this.#isFillingLater()) this.#lookBelow();
+    if (this.#phase === "settled" || this.#isFillingLater()) this.#checkForPruning();
     this.decide();
   }
 
@@ -221,7 +221,7 @@ export class Arrival {
   /** Called when a snapshot notice arrives. */
   onNotice(): void {
     const isAtRest = this.#phase === "settled" || this.#isFillingLater();
-    if (isAtRest && this.#isBelow()) this.#enter("deciding");
+    if (isAtRest && this.#needsSnapshot()) this.#enter("deciding");
     this.decide();
   }
 
@@ -233,7 +233,7 @@ export class Arrival {
     if (lists.length === 0) {
       this.#deadlineMs = Number.POSITIVE_INFINITY;
       // No peer is available. Parts are requested again later.
-      if (this.#isPartial) this.#rest();
+      if (this.#isPartial) this.#finishDeciding();
       return;
     }
     const { env, policy, board, host } = this.#options;
@@ -241,38 +241,38 @@ export class Arrival {
     if (this.#deadlineMs === Number.POSITIVE_INFINITY) {
       this.#deadlineMs = now + policy.decideWithinMs;
     }
-    const isBelow = this.#isBelow();
+    const needsSnapshot = this.#needsSnapshot();
     const toFetch = Math.max(...lists.map((each) => this.#toFetch(each)));
     // Relays may depend on this device for each other's entries, which a snapshot does not contain.
     const linksRelays = [...(host.sessions ?? [])].filter(({ withRelay }) => withRelay).length > 1;
-    if (!isBelow && !this.#isPartial && (toFetch < policy.worthEntries || linksRelays)) {
+    if (!needsSnapshot && !this.#isPartial && (toFetch < policy.worthEntries || linksRelays)) {
       this.#options.host.wantSnapshot(false);
-      return this.#rest();
+      return this.#finishDeciding();
     }
     // Also wait for our own notice, which may predate a restore. Asking for a snapshot first would
     // overwrite it.
     const expected = lists.flatMap((each) => [...each.notices]);
-    const isHeard =
+    const hasAllNotices =
       lists.every(({ noticesComplete }) => noticesComplete) &&
       expected.every(([replica, number]) => board.hasNotice(replica, number));
-    if (!isHeard && now < this.#deadlineMs) return;
+    if (!hasAllNotices && now < this.#deadlineMs) return;
     // Treat unknown authors as members for now, since the snapshot's record may include them.
     const offer = this.#best(
       (replica) => host.memberOf(replica) ?? (replica as string as MemberId),
     );
     if (offer !== undefined) return this.#load(offer);
     // No snapshot may ever include that branch. A forked log is better than being unable to join.
-    if (isBelow && this.#passedOver.size > 0 && !this.#takesOutdated) {
+    if (needsSnapshot && this.#skippedOffers.size > 0 && !this.#takesOutdated) {
       this.#takesOutdated = true;
-      for (const key of this.#passedOver) {
+      for (const key of this.#skippedOffers) {
         this.#tried.delete(key);
-        this.#uselessUntilMs.delete(key);
+        this.#retryOfferAtMs.delete(key);
       }
       return this.decide();
     }
     // No snapshot is usable, so fetch whatever entries peers still have.
-    this.#options.host.wantSnapshot(isBelow || this.#isPartial);
-    this.#rest();
+    this.#options.host.wantSnapshot(needsSnapshot || this.#isPartial);
+    this.#finishDeciding();
   }
 
   /** Whether only devices are connected. A relay would always list its logs. */
@@ -285,29 +285,29 @@ export class Arrival {
   #waitForNewcomers(): void {
     const now = this.#options.env.clock.now();
     if (this.#deadlineMs === Number.POSITIVE_INFINITY) this.#deadlineMs = now + newcomersWaitMs;
-    if (now >= this.#deadlineMs) this.#rest();
+    if (now >= this.#deadlineMs) this.#finishDeciding();
   }
 
   /** The best offer among those that have not failed. */
   #best(memberOf: MemberOf): Offer | undefined {
     const { env, board } = this.#options;
     const now = env.clock.now();
-    const isLost = this.#isBelow() && !this.#knowsOthers();
+    const isLastResort = this.#needsSnapshot() && !this.#knowsOthers();
     return offersOf(board.notices, memberOf).find(
       (each) =>
         !this.#tried.has(offerKey(each)) &&
-        now >= (this.#uselessUntilMs.get(offerKey(each)) ?? Number.NEGATIVE_INFINITY) &&
+        now >= (this.#retryOfferAtMs.get(offerKey(each)) ?? Number.NEGATIVE_INFINITY) &&
         // Prefer fetching entries to a disputed snapshot. Accept one only as a last resort and
         // never in place of stored entries, because a relay can falsely claim to have pruned them.
-        (isLost || isBelieved(each)),
+        (isLastResort || isTrusted(each)),
     );
   }
 
   /** Ends deciding, and continues with the current state. */
-  #rest(): void {
+  #finishDeciding(): void {
     const { env, policy } = this.#options;
     this.#tried.clear();
-    this.#passedOver.clear();
+    this.#skippedOffers.clear();
     this.#takesOutdated = false;
     this.#enter(this.#isPartial ? "filling" : "settled");
     if (this.#isPartial) this.#fillAtMs = env.clock.now() + policy.againAfterMs;
@@ -315,22 +315,22 @@ export class Arrival {
 
   #load(offer: Offer): void {
     this.#enter("loading");
-    const over = (isInstalled: boolean): void => {
+    const onDone = (isInstalled: boolean): void => {
       if (this.#closed) return;
       const { env, policy } = this.#options;
       this.#isPartial ||= isInstalled;
       this.#tried.add(offerKey(offer));
       if (isInstalled) this.#tried.clear();
       else {
-        this.#uselessUntilMs.set(offerKey(offer), env.clock.now() + policy.againAfterMs);
+        this.#retryOfferAtMs.set(offerKey(offer), env.clock.now() + policy.againAfterMs);
       }
       this.#enter(isInstalled ? "filling" : "deciding");
       if (isInstalled) this.#fill();
       else this.decide();
     };
-    this.#tryLoad(offer).then(over, (error: unknown) => {
+    this.#tryLoad(offer).then(onDone, (error: unknown) => {
       this.#options.host.onFailed(error);
-      over(false);
+      onDone(false);
     });
   }
 
@@ -339,7 +339,7 @@ export class Arrival {
     const manifest = await source.manifest(offer);
     if (manifest === undefined || manifest === "void" || this.#closed) return false;
     if (!this.#takesOutdated && this.#isOutdated(manifest)) {
-      this.#passedOver.add(offerKey(offer));
+      this.#skippedOffers.add(offerKey(offer));
       return false;
     }
     if (!this.#fits(manifest)) return false;
@@ -370,7 +370,7 @@ export class Arrival {
     const { host } = this.#options;
     const vector = vectorOf(manifest);
     const heads = [...host.heads];
-    const replaced = unplaced(manifest, heads);
+    const replaced = ambiguousLogs(manifest, heads);
     const held = new Map([...this.#heldTo()].filter(([replica]) => !replaced.has(replica)));
     const reaches = ({ logs }: Lists): boolean =>
       [...logs].every(
@@ -389,7 +389,7 @@ export class Arrival {
     const { host, self } = this.#options;
     const vector = vectorOf(manifest);
     const heads = [...host.heads];
-    const replaced = unplaced(manifest, heads);
+    const replaced = ambiguousLogs(manifest, heads);
     const mine = heads.find(({ replica }) => replica === self && replaced.has(replica));
     // Never replace the own log if the snapshot lacks some of its entries.
     if (mine !== undefined && isBranchOf(manifest, mine) === undefined) return false;
@@ -434,13 +434,13 @@ export class Arrival {
     const isDue = this.#phase === "filling" && env.clock.now() >= this.#fillAtMs;
     if (this.#closed || this.#filling || !isDue) return;
     this.#filling = true;
-    const over = (outcome: Awaited<ReturnType<ArrivalHost["fillNext"]>>): void => {
+    const onDone = (outcome: Awaited<ReturnType<SnapshotBootstrapHost["fillNext"]>>): void => {
       this.#filling = false;
       if (this.#closed) return;
       if (outcome === "complete") {
         this.#isPartial = false;
         host.wantSnapshot(false);
-        return this.#rest();
+        return this.#finishDeciding();
       }
       const waitMs = outcome === "filled" ? 0 : policy.againAfterMs;
       this.#fillAtMs = env.clock.now() + waitMs;
@@ -450,9 +450,9 @@ export class Arrival {
       this.#enter("deciding");
       this.decide();
     };
-    host.fillNext().then(over, (error: unknown) => {
+    host.fillNext().then(onDone, (error: unknown) => {
       host.onFailed(error);
-      over("not to be had");
+      onDone("not to be had");
     });
   }
 
@@ -483,7 +483,7 @@ export class Arrival {
    * Whether a snapshot is required: a peer has pruned entries that this device lacks, or has a
    * branch whose fork was pruned here.
    */
-  #isBelow(): boolean {
+  #needsSnapshot(): boolean {
     if (this.#options.host.isOwnForkPruned === true) return true;
     const heads = new Map([...this.#options.host.heads].map((head) => [head.replica, head]));
     for (const [session, { logs }] of this.#lists) {
@@ -508,5 +508,12 @@ export class Arrival {
   }
 }
 
-const isBelieved = ({ witnesses, refusedBy }: Offer): boolean =>
+const isTrusted = ({ witnesses, refusedBy }: Offer): boolean =>
   refusedBy.length === 0 || refusedBy.length < witnesses.length;
+
+/** @public Former names, for programs written against earlier releases. */
+export {
+  SnapshotBootstrap as Arrival,
+  type SnapshotBootstrapHost as ArrivalHost,
+  type SnapshotBootstrapOptions as ArrivalOptions,
+};

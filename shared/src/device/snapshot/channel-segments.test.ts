@@ -7,7 +7,7 @@ import type { Message } from "../../crdt/op/channel.ts";
 import { labelled } from "../../log/suite.ts";
 import { ana, ben, cleo } from "../ready-entries.contract.ts";
 import { testSuite } from "../store.contract.ts";
-import { cutIn, type CutLimits, cutLimits } from "./channel-segments.ts";
+import { mergeIntoSegments, type CutLimits, cutLimits } from "./channel-segments.ts";
 
 const small: CutLimits = { messagesMin: 4, messagesMax: 12, textUnitsMax: 90, boundaryMask: 0x7 };
 
@@ -43,7 +43,7 @@ function channel(limits: CutLimits = small) {
           return { first: orderKey(first), messages };
         },
       };
-      segments = await cutIn(cutting, segments, sortBatch(batch));
+      segments = await mergeIntoSegments(cutting, segments, sortBatch(batch));
       return { opened, made };
     },
   };

@@ -30,7 +30,7 @@ export const cutLimits = {
 } as const;
 export type CutLimits = { readonly [Name in keyof typeof cutLimits]: number };
 
-interface Cutting<Segment> {
+interface SegmentingOptions<Segment> {
   readonly suite: VerifyingSuite;
   readonly open: (segment: Segment) => Promise<readonly Message[]>;
   /** Creates a segment from a sorted, non-empty list of messages. */
@@ -42,8 +42,8 @@ interface Cutting<Segment> {
  * Merges the sorted `batch` into a channel's segments, replacing messages with the same stamp. Only
  * changed segments are opened and rebuilt, one at a time.
  */
-export async function cutIn<Segment extends { readonly first: OrderKey }>(
-  { suite, open, make, limits = cutLimits }: Cutting<Segment>,
+export async function mergeIntoSegments<Segment extends { readonly first: OrderKey }>(
+  { suite, open, make, limits = cutLimits }: SegmentingOptions<Segment>,
   segments: readonly Segment[],
   batch: readonly Message[],
 ): Promise<Segment[]> {
@@ -58,28 +58,28 @@ export async function cutIn<Segment extends { readonly first: OrderKey }>(
       at++;
       continue;
     }
-    const piece = new Piece(suite, limits);
+    const builder = new SegmentBuilder(suite, limits);
     // Rebuild consecutive segments until a new cut coincides with an old one.
     for (;;) {
       const held = segments[at];
       const bound = segments[at + 1]?.first;
       const end = countBelow(batch, next, bound);
       for (const message of merged(held ? await open(held) : [], batch.slice(next, end))) {
-        if (piece.endsBefore(message.id)) result.push(await make(piece.take()));
-        piece.add(message);
+        if (builder.endsBefore(message.id)) result.push(await make(builder.take()));
+        builder.add(message);
       }
       next = end;
       at++;
-      if (bound === undefined || piece.endsBefore(stampOfKey(bound).id)) break;
+      if (bound === undefined || builder.endsBefore(stampOfKey(bound).id)) break;
     }
-    result.push(await make(piece.take()));
+    result.push(await make(builder.take()));
   }
   result.push(...segments.slice(at));
   return result;
 }
 
 /** The segment that is being filled. */
-class Piece {
+class SegmentBuilder {
   readonly #suite: VerifyingSuite;
   readonly #limits: CutLimits;
   #messages: Message[] = [];
@@ -138,3 +138,6 @@ function keyAt(batch: readonly Message[], at: number): OrderKey {
   if (message === undefined) throw new Error(`no message at ${at} of ${batch.length}`);
   return orderKey(message);
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { mergeIntoSegments as cutIn };

@@ -49,7 +49,7 @@ import { type ChannelCounts, counted } from "../message-rows.ts";
 import { openEntries } from "../opening.ts";
 import type { Dependency, ReadyEntry } from "../store.ts";
 import type { TailUpdate } from "../tail-rows.ts";
-import { cutIn, type CutLimits } from "./channel-segments.ts";
+import { mergeIntoSegments, type CutLimits } from "./channel-segments.ts";
 import {
   decodeMessages,
   decodeOperations,
@@ -231,8 +231,11 @@ class Step {
     }
     const heads = new Map((await this.#ports.log.heads()).map((head) => [head.replica, head]));
     const delivered = await this.#replay(heads, target, entriesMax);
-    const isThere = [...target].every(([replica, seq]) => this.#delivery.appliedTo(replica) >= seq);
-    if (delivered.length === 0 && !isThere) return { kind: "stuck", logs: this.#stuckLogs(target) };
+    const isReached = [...target].every(
+      ([replica, seq]) => this.#delivery.appliedTo(replica) >= seq,
+    );
+    if (delivered.length === 0 && !isReached)
+      return { kind: "stuck", logs: this.#stuckLogs(target) };
     return { kind: "advanced", manifest: await this.#fold(delivered, heads) };
   }
 
@@ -282,7 +285,7 @@ class Step {
     const { keyring, gate } = this.#ports;
     const hashes = chainHashes(keyring.suite, keyring.space, run, previous);
     if (head?.to === lastSeq(run) && !equalBytes(head.hash, hashes.at(-1) ?? zeroHash)) {
-      return this.#halted(replica, { kind: "fork" });
+      return this.#markStuck(replica, { kind: "fork" });
     }
     const nonces = this.#noncesOf(replica);
     // The base lists all earlier sessions, so there is nothing to look up.
@@ -319,8 +322,8 @@ class Step {
       this.#branches.set(replica, { signer, seq, hash, parent });
     }
     const parent = this.#branches.get(replica)?.parent;
-    const isThere = parent === undefined || this.#delivery.appliedTo(parent) >= seq - 1;
-    return isThere && this.#delivery.appliedTo(signer) > 0;
+    const isReached = parent === undefined || this.#delivery.appliedTo(parent) >= seq - 1;
+    return isReached && this.#delivery.appliedTo(signer) > 0;
   }
 
   async #parentOf(
@@ -329,9 +332,9 @@ class Step {
     heads: ReadonlyMap<ReplicaId, LogHead>,
   ): Promise<ReplicaId | undefined> {
     const { log } = this.#ports;
-    const kin = [...heads.values()].filter((each) => signerOf(each) === signerOf(head));
+    const siblings = [...heads.values()].filter((each) => signerOf(each) === signerOf(head));
     try {
-      return await parentOf(head.replica, seq, kin, (...range) => log.hashes(...range));
+      return await parentOf(head.replica, seq, siblings, (...range) => log.hashes(...range));
     } catch (error) {
       if (error instanceof DamagedEntries) return undefined;
       throw error;
@@ -358,29 +361,29 @@ class Step {
   ): Promise<{ readonly run: Run; readonly previous: Uint8Array } | undefined> {
     const { log } = this.#ports;
     if (head === undefined || first < head.from || first > head.to) {
-      this.#halted(replica, { kind: "not held" });
+      this.#markStuck(replica, { kind: "not held" });
       return undefined;
     }
     try {
       const known = this.#hashes.get(replica);
       const [held] = first > 1 ? await log.hashes(replica, first - 1, first - 1) : [];
       if (held !== undefined && known !== undefined && !equalBytes(held, known)) {
-        this.#halted(replica, { kind: "fork" });
+        this.#markStuck(replica, { kind: "fork" });
         return undefined;
       }
       const run = await log.read(replica, first, runBytes);
       const previous = known ?? (first === 1 ? zeroHash : held);
       if (run !== undefined && previous !== undefined) return { run, previous };
-      this.#halted(replica, { kind: "not held" });
+      this.#markStuck(replica, { kind: "not held" });
       return undefined;
     } catch (error) {
       if (!(error instanceof DamagedEntries)) throw error;
-      this.#halted(replica, { kind: "damaged", last: error.last });
+      this.#markStuck(replica, { kind: "damaged", last: error.last });
       return undefined;
     }
   }
 
-  #halted(replica: ReplicaId, because: StuckLog["because"]): false {
+  #markStuck(replica: ReplicaId, because: StuckLog["because"]): false {
     this.#stuck.set(replica, because);
     return false;
   }
@@ -405,11 +408,11 @@ class Step {
     heads: ReadonlyMap<ReplicaId, LogHead>,
   ): Promise<Manifest> {
     const { vector, frontier, lamport } = this.#delivery.state;
-    const stays = ({ document }: Pick<Part, "document">): boolean =>
+    const isRetained = ({ document }: Pick<Part, "document">): boolean =>
       !isErasedWithin(this.#ports.erasedDocuments, vector, document);
     const base =
-      this.#base?.parts.every(stays) === false
-        ? { ...this.#base, parts: this.#base.parts.filter(stays) }
+      this.#base?.parts.every(isRetained) === false
+        ? { ...this.#base, parts: this.#base.parts.filter(isRetained) }
         : this.#base;
     if (base !== undefined && delivered.length === 0) return base;
     const clocks = new Map<ReplicaId, number>();
@@ -419,7 +422,7 @@ class Step {
     // The time of application is only for display, so 0 will do.
     const entries = delivered.map((each) => readyOf(each, 0));
     const effects = effectsOf(
-      placedIn(entries, clocks, undefined, manifestModelOf).filter(stays),
+      placedIn(entries, clocks, undefined, manifestModelOf).filter(isRetained),
       manifestModelOf,
     );
     const parts = new Map((base?.parts ?? []).map((part) => [nameOf(part), part]));
@@ -534,7 +537,7 @@ class Step {
   ): Promise<ChannelPart> {
     const messages = sortBatch(batch);
     const { suite } = this.#ports.keyring;
-    const segments = await cutIn<SegmentPart>(
+    const segments = await mergeIntoSegments<SegmentPart>(
       {
         suite,
         open: async (segment) => this.#read(decodeMessages(await this.#open(segment))),

@@ -186,7 +186,7 @@ export const decodeSessions = (
   });
 
 /** For each branch, the nonces of sessions that began in its ancestors. */
-export function inherited(
+export function inheritedNonces(
   logs: readonly Pick<ManifestLog, "replica" | "branch">[],
   sessions: Sessions,
 ): Map<ReplicaId, Map<number, Uint8Array>> {
@@ -218,20 +218,20 @@ const byText = ([a]: readonly [string, unknown], [b]: readonly [string, unknown]
  */
 class StampWriter {
   readonly #writer: Writer;
-  readonly #places: ReadonlyMap<ReplicaId, number>;
+  readonly #authorIndexes: ReadonlyMap<ReplicaId, number>;
   #lamport = 0;
 
   constructor(writer: Writer, stamped: readonly Stamp[]) {
     const authors = [...new Set(stamped.map(({ id }) => id.replica))].sort();
     writer.list(authors, (to, author) => to.raw(bytesOfId(author)));
     this.#writer = writer;
-    this.#places = new Map(authors.map((author, place) => [author, place]));
+    this.#authorIndexes = new Map(authors.map((author, authorIndex) => [author, authorIndex]));
   }
 
   write({ id, lamport }: Stamp): void {
-    const place = this.#places.get(id.replica);
-    if (place === undefined) throw new Error(`${id.replica} is not a listed author`);
-    this.#writer.varint(place).varint(id.seq).u8(id.index);
+    const authorIndex = this.#authorIndexes.get(id.replica);
+    if (authorIndex === undefined) throw new Error(`${id.replica} is not a listed author`);
+    this.#writer.varint(authorIndex).varint(id.seq).u8(id.index);
     this.#writer.varint(lamport - this.#lamport);
     this.#lamport = lamport;
   }
@@ -255,10 +255,10 @@ class StampReader {
 
   /** Throws `Malformed` unless the stamp sorts after the previous one. */
   read(): Stamp {
-    const place = this.#reader.varint();
-    const replica = this.#authors[place];
-    if (replica === undefined) throw new Malformed(`author index ${place} is out of range`);
-    this.#used.add(place);
+    const authorIndex = this.#reader.varint();
+    const replica = this.#authors[authorIndex];
+    if (replica === undefined) throw new Malformed(`author index ${authorIndex} is out of range`);
+    this.#used.add(authorIndex);
     const seq = this.#reader.varint();
     const index = this.#reader.u8();
     const lamport = (this.#before?.lamport ?? 0) + this.#reader.varint();
@@ -276,3 +276,6 @@ class StampReader {
     if (this.#used.size < this.#authors.length) throw new Malformed("a listed author is unused");
   }
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { inheritedNonces as inherited };

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { OrderKey } from "../../chat/order-key.ts";
 import { type DocumentId, documentId } from "../../id/id.ts";
-import { Filling } from "./filling.ts";
+import { PendingPartQueue } from "./filling.ts";
 import { nameOfPending, type PendingPart, type PendingRow } from "./pending-rows.ts";
 
 const document = (byte: number): DocumentId => documentId(new Uint8Array(8).fill(byte));
@@ -27,11 +27,11 @@ class Subject {
   readonly asked: PendingPart[] = [];
   readonly coming: number[] = [];
   reads = 0;
-  readonly filling: Filling;
+  readonly filling: PendingPartQueue;
 
   constructor(...parts: PendingPart[]) {
     this.parts = parts;
-    this.filling = new Filling({
+    this.filling = new PendingPartQueue({
       clock: { now: () => this.nowMs },
       againAfterMs: 60,
       read: async () => {

@@ -8,7 +8,7 @@ import type { Clock } from "../../env.ts";
 import type { DocumentId } from "../../id/id.ts";
 import type { PendingPart } from "./pending-rows.ts";
 
-export interface FillingOptions {
+export interface PendingPartQueueOptions {
   readonly clock: Clock;
   readonly againAfterMs: number;
   /** Reads the pending parts from the database. */
@@ -19,14 +19,14 @@ export interface FillingOptions {
   readonly onComing: (count: number) => void;
 }
 
-export class Filling {
-  readonly #options: FillingOptions;
+export class PendingPartQueue {
+  readonly #options: PendingPartQueueOptions;
   /** The pending parts in load order. Undefined until they are read. */
   #parts: readonly PendingPart[] | undefined;
   readonly #wanted = new Set<DocumentId>();
   readonly #triedAtMs = new Map<PendingPart, number>();
 
-  constructor(options: FillingOptions) {
+  constructor(options: PendingPartQueueOptions) {
     this.#options = options;
   }
 
@@ -51,15 +51,15 @@ export class Filling {
     const parts = this.#parts;
     if (parts.length === 0) return "complete";
     const due = this.#due(parts);
-    for (let at = 0; at < due.length; at += broughtAtOnce) {
-      const some = due.slice(at, at + broughtAtOnce);
-      const areHere = await Promise.all(some.map(bring));
-      const here = new Set(some.filter((_, index) => areHere[index] === true));
-      for (const part of some) if (!here.has(part)) this.#missed(part);
-      if (here.size === 0) continue;
+    for (let at = 0; at < due.length; at += concurrentPartsMax) {
+      const batch = due.slice(at, at + concurrentPartsMax);
+      const results = await Promise.all(batch.map(bring));
+      const loaded = new Set(batch.filter((_, index) => results[index] === true));
+      for (const part of batch) if (!loaded.has(part)) this.#missed(part);
+      if (loaded.size === 0) continue;
       // Another snapshot was installed meanwhile, with different parts.
       if (this.#parts !== parts) return "filled";
-      this.#parts = parts.filter((part) => !here.has(part));
+      this.#parts = parts.filter((part) => !loaded.has(part));
       onComing(this.#parts.length);
       return "filled";
     }
@@ -90,10 +90,13 @@ export class Filling {
 }
 
 /** Matches the number of concurrent blob requests that a session allows. */
-const broughtAtOnce = 4;
+const concurrentPartsMax = 4;
 
 function inOrder(a: PendingPart, b: PendingPart): number {
   const rank = ({ row }: PendingPart): number => (row.kind === "segment" ? 1 : 0);
   const age = ({ row }: PendingPart): string => (row.kind === "segment" ? row.first : "");
   return rank(a) - rank(b) || (age(a) === age(b) ? 0 : age(a) < age(b) ? 1 : -1);
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { PendingPartQueue as Filling, type PendingPartQueueOptions as FillingOptions };

@@ -7,7 +7,7 @@ import { equalBytes } from "../../bytes/bytes.ts";
 import { ownFirst, signerOf } from "../../log/branch.ts";
 import type { LogHead } from "../../log/store.ts";
 import type { WriterNonces } from "../store.ts";
-import { inherited, type Sessions } from "./contents.ts";
+import { inheritedNonces, type Sessions } from "./contents.ts";
 import type { ManifestLog } from "./manifest.ts";
 
 export interface ForkPoint {
@@ -22,7 +22,7 @@ export function forkPoint(
   logs: readonly ManifestLog[],
   sessions: Sessions,
 ): ForkPoint | undefined {
-  const ofParents = inherited(logs, sessions);
+  const ofParents = inheritedNonces(logs, sessions);
   let best: ForkPoint | undefined;
   for (const log of logs.filter((each) => signerOf(each) === signerOf(head))) {
     const { replica } = log;

@@ -37,7 +37,7 @@ import {
   type Stored,
 } from "./manifest.ts";
 import { Checkpointer, openAll, SealedHistory, writers } from "./sealed-history.contract.ts";
-import { SnapshotShelf } from "./shelf.ts";
+import { SnapshotStore } from "./shelf.ts";
 
 const [ana, ben, cleo] = writers;
 
@@ -119,7 +119,7 @@ export function installContract(name: string, open: () => Promise<KvUnderTest>):
       const { kv, store, epoch } = await prepared();
       const outcome = await store.install(space, epoch, nothingApplied, installation());
       expect(outcome).toBe("applied");
-      const shelf = new SnapshotShelf(kv, space);
+      const shelf = new SnapshotStore(kv, space);
       expect(await shelf.checkpoint()).toEqual(encodeManifest(manifest));
       expect(await shelf.held()).toEqual({ manifest: encodeManifest(manifest), root: [] });
       expect(await shelf.unconfirmed()).toEqual(unconfirmed);

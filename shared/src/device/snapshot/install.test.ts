@@ -10,7 +10,7 @@ import type { DocumentId, ReplicaId } from "../../id/id.ts";
 import { KvDeviceStore } from "../device-store.ts";
 import type { Kv } from "../kv.ts";
 import { MemoryDisk } from "../memory-kv.ts";
-import type { KeptMessage } from "../message-rows.ts";
+import type { MessageRecord } from "../message-rows.ts";
 import { ReadModels } from "../read-models.ts";
 import { advanced, allMessages, documents, space } from "../ready-entries.contract.ts";
 import { fairRoller, shuffled, storyOf } from "../stories.contract.ts";
@@ -74,7 +74,7 @@ async function readWhole(device: Device): Promise<Record<string, unknown>> {
     pending: await models.pending(space),
   };
   for (const [name, document] of Object.entries(documents)) {
-    const messages = (await allMessages(models, document, space)) as KeptMessage[];
+    const messages = (await allMessages(models, document, space)) as MessageRecord[];
     all[`${name} messages`] = messages.map(withoutTime);
     const backwards = await models.messagesBefore(space, document, undefined, 1e9);
     expect(backwards.messages.map(orderKey)).toEqual(messages.map(orderKey));
@@ -200,7 +200,7 @@ describe("a database that began with a snapshot", () => {
         if (told.length > 0) await reference.apply(told);
         for (const part of manifest.parts) {
           if (part.kind !== "channel") continue;
-          const all = (await allMessages(reference.models, part.document)) as KeptMessage[];
+          const all = (await allMessages(reference.models, part.document)) as MessageRecord[];
           const keys = all.map(orderKey);
           const missing = part.segments.filter((each) => !given.has(each));
           holes += missing.length;

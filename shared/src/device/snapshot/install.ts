@@ -9,28 +9,28 @@ import { isMalformed, Malformed } from "../../bytes/malformed.ts";
 import { type OrderKey, orderKey } from "../../chat/order-key.ts";
 import type { Message } from "../../crdt/op/channel.ts";
 import type { BlobId, DocumentId, ReplicaId, SpaceTag } from "../../id/id.ts";
-import { leftSince } from "../../log/branch.ts";
+import { branchesForkedFrom } from "../../log/branch.ts";
 import type { LogHead, Split } from "../../log/store.ts";
 import type { VerifyingSuite } from "../../log/suite.ts";
 import { amendmentStores } from "../amendment-rows.ts";
-import { comingAnew } from "../delivery.ts";
-import { keepProof, readHead } from "../device-log.ts";
+import { stateForRedelivery } from "../delivery.ts";
+import { putForkProof, readHead } from "../device-log.ts";
 import { beginningWith, partOf } from "../key.ts";
 import type { Writing } from "../kv.ts";
 import { beginLog } from "../log-beginning.ts";
 import { type ChannelCounts, channelCounts, placeMessages } from "../message-rows.ts";
-import { keepOperation } from "../operation-rows.ts";
+import { putOperation } from "../operation-rows.ts";
 import { projectedStores, replayParked } from "../projection.ts";
 import { splitLog } from "../log-split.ts";
 import { hashAt, headOf, type HeadRow, headRow } from "../segment-rows.ts";
-import type { AppliedState, TakenApart } from "../store.ts";
+import type { AppliedState, SplitOutcome } from "../store.ts";
 import { stores } from "../stores.ts";
-import { forgetNamed, goOnIn, writerRow } from "../writer-rows.ts";
+import { forgetNamed, continueInBranch, writerRow } from "../writer-rows.ts";
 import {
   decodeMessages,
   decodeOperations,
   decodeSessions,
-  inherited,
+  inheritedNonces,
   type Sessions,
   type SnapshotOperation,
 } from "./contents.ts";
@@ -52,9 +52,9 @@ import {
   nameOfPending,
   putPending,
 } from "./pending-rows.ts";
-import { putTaken, type Taken } from "./shelf.ts";
-import { beginBehindSnapshot, putSnapshot, restartTails } from "./tail-beginnings.ts";
-import { isBranchOf, unplaced } from "./unplaced.ts";
+import { putInstalledSnapshot, type InstalledSnapshot } from "./shelf.ts";
+import { reserveSnapshotPosition, putSnapshot, restartTails } from "./tail-beginnings.ts";
+import { isBranchOf, ambiguousLogs } from "./unplaced.ts";
 import { appendRebased, dropReplaced } from "./rebase-rows.ts";
 import { type OwnLogState, type Rebase, replacesUnsent } from "./unsent.ts";
 
@@ -75,7 +75,7 @@ export interface Installation {
   /** The chunks of the published manifest, kept to serve other devices. */
   readonly root: readonly BlobId[];
   /** Set if no other member has confirmed the snapshot. */
-  readonly unconfirmed: Taken | undefined;
+  readonly unconfirmed: InstalledSnapshot | undefined;
   /** The installation fails if it would replace unsent entries of this log. */
   readonly own?: OwnLogState;
   /** Replaces that log instead. The installation fails if the log has grown since. */
@@ -182,13 +182,13 @@ function messagesAt(
   messages: readonly Message[],
 ): Content | Malformed {
   const [oldest, newest] = [messages[0], messages.at(-1)];
-  const isThere =
+  const fitsSegment =
     oldest !== undefined &&
     newest !== undefined &&
     messages.length === count &&
     orderKey(oldest) === first &&
     (before === undefined || orderKey(newest) < before);
-  return isThere
+  return fitsSegment
     ? { kind: "messages", messages }
     : new Malformed("a segment does not match its range");
 }
@@ -222,14 +222,14 @@ export async function beginLogs(
   const rows = await tx.range(stores.heads, beginningWith(space));
   const heads = rows.map(({ key, value }) => headOf(partOf<ReplicaId>(key, 1), value as HeadRow));
   if (own !== undefined && replacesUnsent(manifest, heads, own)) throw new Forked();
-  const moved = unplaced(manifest, heads);
+  const moved = ambiguousLogs(manifest, heads);
   for (const head of heads.filter(({ replica }) => moved.has(replica))) {
     const { replica } = head;
     const writer = await writerRow(tx, space, replica);
     if (writer !== undefined && writer.next === undefined) {
       const into = isBranchOf(manifest, head);
       if (into === undefined) throw new Forked();
-      await goOnIn(tx, space, replica, { replica: into.replica, to: into.seq });
+      await continueInBranch(tx, space, replica, { replica: into.replica, to: into.seq });
     }
     const { from, before } = beginningWith(space, replica);
     tx.deleteRange(stores.segments, from, before);
@@ -257,7 +257,7 @@ async function isOfBranch(
   log: ManifestLog,
   heads: readonly LogHead[],
 ): Promise<boolean> {
-  for (const { replica, from, to } of leftSince(heads, log)) {
+  for (const { replica, from, to } of branchesForkedFrom(heads, log)) {
     const head = await headRow(tx, space, replica);
     if (head === undefined || log.seq < from - 1 || log.seq > to) continue;
     const hash = await hashAt({ tx, suite, space, replica, head }, log.seq);
@@ -282,7 +282,7 @@ export async function install(
   for (const { replica, timeMs } of manifest.logs) {
     if (timeMs !== undefined) tx.put(stores.clocks, [space, replica], timeMs);
   }
-  for (const opened of [sessions, inherited(manifest.logs, sessions)]) {
+  for (const opened of [sessions, inheritedNonces(manifest.logs, sessions)]) {
     for (const [replica, nonces] of opened) {
       for (const [seq, nonce] of nonces) tx.put(stores.sessions, [space, replica, seq], nonce);
     }
@@ -306,7 +306,7 @@ export async function install(
       }
       case "engine": {
         const { digest, object, vector } = part;
-        await beginBehindSnapshot(tx, space, document);
+        await reserveSnapshotPosition(tx, space, document);
         await put({ kind: "engine", digest, object, vector }, part);
         break;
       }
@@ -316,12 +316,12 @@ export async function install(
         break;
       }
       case "operations":
-        keepAll(tx, stores.operations, space, document, contents.get(part), appliedAtMs);
+        putOperations(tx, stores.operations, space, document, contents.get(part), appliedAtMs);
         break;
     }
   }
   await replayParked(tx, space);
-  putTaken(tx, space, { manifest: encodeManifest(manifest), root }, unconfirmed);
+  putInstalledSnapshot(tx, space, { manifest: encodeManifest(manifest), root }, unconfirmed);
   return appliedStateOf(manifest, version);
 }
 
@@ -352,13 +352,13 @@ const replacedStores = [
  * `writers`, `applied` and `installedStores`. Throws `Forked` if `foundation` does not fit.
  */
 export async function takeApart(
-  ...[tx, suite, space, applied, split, ...rest]: Parameters<typeof takeApartAlone>
-): Promise<TakenApart> {
-  const off = await takeApartAlone(tx, suite, space, applied, split, ...rest);
-  return off.kind === "split" ? keepProof(tx, suite, space, split, off) : off;
+  ...[tx, suite, space, applied, split, ...rest]: Parameters<typeof splitWithoutProof>
+): Promise<SplitOutcome> {
+  const off = await splitWithoutProof(tx, suite, space, applied, split, ...rest);
+  return off.kind === "split" ? putForkProof(tx, suite, space, split, off) : off;
 }
 
-async function takeApartAlone(
+async function splitWithoutProof(
   tx: Writing,
   suite: VerifyingSuite,
   space: SpaceTag,
@@ -366,7 +366,7 @@ async function takeApartAlone(
   split: Split,
   isOwn: boolean,
   foundation: Prepared | undefined,
-): Promise<TakenApart> {
+): Promise<SplitOutcome> {
   const { replica, branch, into } = split;
   const isApplied = (applied.vector.get(replica) ?? 0) >= branch.seq;
   const isWhole = !isApplied || (await holdsAll(tx, space));
@@ -379,19 +379,19 @@ async function takeApartAlone(
   const off = await splitLog(tx, suite, space, split);
   if (off.kind === "moved") return off;
   await forgetNamed(tx, space, replica);
-  if (isOwn) await goOnIn(tx, space, replica, off.branch);
+  if (isOwn) await continueInBranch(tx, space, replica, off.branch);
   if (!isApplied) return off;
   const version = applied.version + 1;
   if (isWhole) {
     await begin(tx, space);
     const nothing: AppliedState = { version, vector: new Map(), frontier: [], lamport: 0 };
-    tx.put(stores.applied, space, comingAnew(applied, nothing, split));
+    tx.put(stores.applied, space, stateForRedelivery(applied, nothing, split));
     return off;
   }
   if (foundation === undefined) throw new Error("no snapshot was given to restart from");
   await beginLogs(tx, suite, space, foundation);
   const installed = await install(tx, space, foundation, version);
-  tx.put(stores.applied, space, comingAnew(applied, installed, split));
+  tx.put(stores.applied, space, stateForRedelivery(applied, installed, split));
   // The installation may have pruned the logs, so read the heads again.
   const [rest, held] = [await readHead(tx, space, replica), await readHead(tx, space, into)];
   return { kind: "split", rest, branch: held ?? off.branch };
@@ -450,12 +450,12 @@ async function place(
       await putSnapshot(tx, space, document, content.bytes, row.vector);
       break;
     case "operations":
-      keepAll(tx, stores.parked, space, document, content, appliedAtMs);
+      putOperations(tx, stores.parked, space, document, content, appliedAtMs);
       break;
   }
 }
 
-function keepAll(
+function putOperations(
   tx: Writing,
   store: "operations" | "parked",
   space: SpaceTag,
@@ -465,6 +465,6 @@ function keepAll(
 ): void {
   if (content?.kind !== "operations") throw new Error(`the ${store} part was not loaded`);
   for (const operation of content.operations) {
-    keepOperation(tx, store, space, document, { ...operation, appliedAtMs });
+    putOperation(tx, store, space, document, { ...operation, appliedAtMs });
   }
 }

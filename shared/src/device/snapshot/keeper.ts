@@ -21,25 +21,29 @@ import type { DoneErasure } from "../erasing.ts";
 import type { Gate } from "../gate.ts";
 import { KvFailure } from "../kv.ts";
 import type { ReadModels } from "../read-models.ts";
-import type { RegisterBoard } from "../register-board.ts";
-import type { RegisterDesk } from "../register-desk.ts";
+import type { RegisterValues } from "../register-board.ts";
+import type { OwnRegisterStore } from "../register-desk.ts";
 import type { Application, AppliedState, DeviceStore } from "../store.ts";
-import { Arrival, type ArrivalHost } from "./arrival.ts";
+import { SnapshotBootstrap, type SnapshotBootstrapHost } from "./arrival.ts";
 import type { CutLimits } from "./channel-segments.ts";
 import type { CheckpointPorts, SnapshotEngines } from "./checkpoint.ts";
 import type { ErasedDocuments } from "./erased-content.ts";
-import { Filling } from "./filling.ts";
+import { PendingPartQueue } from "./filling.ts";
 import type { Installation } from "./install.ts";
 import type { Manifest } from "./manifest.ts";
 import type { MemberOf, Offer } from "./notice.ts";
 import { type SnapshotPolicy, snapshotPolicy } from "./policy.ts";
-import type { SnapshotShelf } from "./shelf.ts";
+import type { SnapshotStore } from "./shelf.ts";
 import { SnapshotSource } from "./source.ts";
 import type { Rebased } from "./unsent.ts";
-import { Upkeep, type UpkeepHost, type UpkeepTrouble } from "./upkeep.ts";
+import {
+  SnapshotMaintenance,
+  type SnapshotMaintenanceHost,
+  type SnapshotMaintenanceProblem,
+} from "./upkeep.ts";
 import { PartLoader } from "./part-loader.ts";
 import { OfferInstaller } from "./offer-installer.ts";
-import { Foundations } from "./foundations.ts";
+import { Foundations } from "./fork-snapshots.ts";
 
 /** The part of `Replica` that this file needs. */
 export interface KeptReplica {
@@ -86,7 +90,7 @@ export interface KeeperHost {
   onFilled(document: DocumentId): void;
   /** Called when this device has published a snapshot or renewed its leases. */
   onKept?(job: "published" | "renewed"): void;
-  onTrouble(trouble: UpkeepTrouble): void;
+  onTrouble(trouble: SnapshotMaintenanceProblem): void;
   /** Called when the wake time may have changed, or a register is due. */
   onChanged(): void;
   onBug(error: unknown): void;
@@ -100,9 +104,9 @@ export interface KeeperOptions {
   readonly gate: Gate;
   readonly store: DeviceStore;
   readonly models: ReadModels;
-  readonly shelf: SnapshotShelf;
-  readonly board: RegisterBoard;
-  readonly desk: RegisterDesk;
+  readonly shelf: SnapshotStore;
+  readonly board: RegisterValues;
+  readonly desk: OwnRegisterStore;
   /** The opaque name of the `snapshot` register in this space. */
   readonly noticeName: RegisterName;
   readonly replica: KeptReplica;
@@ -118,13 +122,13 @@ export interface KeeperOptions {
   readonly host: KeeperHost;
 }
 
-export class SnapshotKeeper implements ArrivalHost, UpkeepHost {
+export class SnapshotKeeper implements SnapshotBootstrapHost, SnapshotMaintenanceHost {
   readonly #options: KeeperOptions;
   readonly #policy: SnapshotPolicy;
   readonly #source: SnapshotSource;
-  readonly #filling: Filling;
-  readonly #arrival: Arrival;
-  readonly #upkeep: Upkeep;
+  readonly #pendingParts: PendingPartQueue;
+  readonly #bootstrap: SnapshotBootstrap;
+  readonly #maintenance: SnapshotMaintenance;
   #engines: Promise<SnapshotEngines> | undefined;
   readonly #installer: OfferInstaller;
   readonly #foundations: Foundations;
@@ -141,7 +145,7 @@ export class SnapshotKeeper implements ArrivalHost, UpkeepHost {
     this.#source = new SnapshotSource({ suite, space, shelf, sessions });
     const source = this.#source;
     const parts = new PartLoader(options, this, source);
-    this.#filling = new Filling({
+    this.#pendingParts = new PendingPartQueue({
       clock: env.clock,
       againAfterMs: policy.againAfterMs,
       read: () => options.models.pending(space),
@@ -149,10 +153,10 @@ export class SnapshotKeeper implements ArrivalHost, UpkeepHost {
       onComing: (count) => options.host.onComing(count),
     });
     const common = { env, self, board, source, policy, host: this };
-    this.#arrival = new Arrival({ ...common, noticeName, isPartial });
-    this.#upkeep = new Upkeep({ ...common, suite, space, desk, shelf });
-    this.#installer = new OfferInstaller(options, this, parts, this.#filling);
-    this.#foundations = new Foundations(options, this, source, parts, this.#arrival);
+    this.#bootstrap = new SnapshotBootstrap({ ...common, noticeName, isPartial });
+    this.#maintenance = new SnapshotMaintenance({ ...common, suite, space, desk, shelf });
+    this.#installer = new OfferInstaller(options, this, parts, this.#pendingParts);
+    this.#foundations = new Foundations(options, this, source, parts, this.#bootstrap);
     // A peer that still has the pruned entries would keep as a branch what is about to be rebased.
     replica.exchange.isWithheld = (log) =>
       log === this.ownLog &&
@@ -161,54 +165,54 @@ export class SnapshotKeeper implements ArrivalHost, UpkeepHost {
   }
 
   /** The catch-up phase. It is `settled` when nothing is missing that a snapshot would provide. */
-  get phase(): Arrival["phase"] {
-    return this.#arrival.phase;
+  get phase(): SnapshotBootstrap["phase"] {
+    return this.#bootstrap.phase;
   }
 
   /** Prioritises the pending parts of a document that the user has opened. */
   want(document: DocumentId): void {
-    this.#filling.want(document);
-    this.#arrival.fillNow();
+    this.#pendingParts.want(document);
+    this.#bootstrap.fillNow();
   }
 
   onListed(session: Session, listed: Listed): void {
-    this.#arrival.onListed(session, listed);
+    this.#bootstrap.onListed(session, listed);
   }
 
   /** Called when a snapshot notice has arrived. */
   onNotice(): void {
-    this.#arrival.onNotice();
-    this.#upkeep.look();
+    this.#bootstrap.onNotice();
+    this.#maintenance.look();
     this.#options.host.onChanged();
   }
 
   onFork(): void {
-    if (this.isOwnForkPruned) this.#arrival.onNotice();
+    if (this.isOwnForkPruned) this.#bootstrap.onNotice();
   }
 
   /** A message was erased: the snapshots stored here may contain it. */
   onErased(): void {
-    this.#upkeep.checkAgain();
+    this.#maintenance.checkAgain();
   }
 
-  /** See `Upkeep`. */
+  /** See `SnapshotMaintenance`. */
   renewOffered(relay: Session): Promise<boolean> {
-    return this.#upkeep.renewOffered(relay);
+    return this.#maintenance.renewOffered(relay);
   }
 
   wakeAtMs(): number {
-    return this.phase === "settled" ? this.#upkeep.wakeAtMs() : this.#arrival.wakeAtMs();
+    return this.phase === "settled" ? this.#maintenance.wakeAtMs() : this.#bootstrap.wakeAtMs();
   }
 
   tick(): void {
-    this.#arrival.tick();
-    if (this.#arrival.phase !== "settled") return;
-    void this.#upkeep.tick();
+    this.#bootstrap.tick();
+    if (this.#bootstrap.phase !== "settled") return;
+    void this.#maintenance.tick();
   }
 
   close(): void {
-    this.#arrival.close();
-    this.#upkeep.close();
+    this.#bootstrap.close();
+    this.#maintenance.close();
   }
 
   // ArrivalHost and UpkeepHost
@@ -300,7 +304,7 @@ export class SnapshotKeeper implements ArrivalHost, UpkeepHost {
     this.#options.host.onKept?.(job);
   }
 
-  onTrouble(trouble: UpkeepTrouble): void {
+  onTrouble(trouble: SnapshotMaintenanceProblem): void {
     this.#options.host.onTrouble(trouble);
   }
 
@@ -370,12 +374,12 @@ export class SnapshotKeeper implements ArrivalHost, UpkeepHost {
 
   /** Called after a log was split, which may have installed a snapshot (`foundation`). */
   onSplit(): void {
-    this.#upkeep.onSplit();
+    this.#maintenance.onSplit();
     if (!this.#foundations.onSplit()) return;
     // The installed snapshot has replaced the published one in the snapshot store.
-    this.#upkeep.withdraw();
-    this.#filling.begin();
-    this.#arrival.refill();
+    this.#maintenance.withdraw();
+    this.#pendingParts.begin();
+    this.#bootstrap.refill();
   }
 
   /** See `Foundations`. */
@@ -384,15 +388,18 @@ export class SnapshotKeeper implements ArrivalHost, UpkeepHost {
   }
 
   async fillNext(): Promise<"filled" | "not to be had" | "complete"> {
-    const outcome = await this.#filling.next();
+    const outcome = await this.#pendingParts.next();
     if (outcome === "complete") this.#options.replica.completed();
     return outcome;
   }
 }
 
 /** A read-only blob store that serves this device's snapshot chunks to peers. */
-export const lendingShelf = (shelf: SnapshotShelf): BlobShelf => ({
+export const readOnlySnapshotBlobs = (shelf: SnapshotStore): BlobShelf => ({
   keep: (blobs) => Promise.resolve(blobs),
   get: (blob) => shelf.get(blob),
   put: () => Promise.resolve(codes.forbidden),
 });
+
+/** @public Former names, for programs written against earlier releases. */
+export { readOnlySnapshotBlobs as lendingShelf };

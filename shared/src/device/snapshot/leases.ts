@@ -5,14 +5,14 @@ import { limits } from "../../protocol/limits.ts";
 import type { Session } from "../../sync/session.ts";
 import { blobsOf, decodeManifest, type Manifest } from "./manifest.ts";
 import type { Offer } from "./notice.ts";
-import type { UpkeepOptions } from "./upkeep.ts";
+import type { SnapshotMaintenanceOptions } from "./upkeep.ts";
 
 /**
  * More than one is renewed, because new devices use the next offer if the best has missing chunks.
  */
 const renewedOffersMax = 2;
 
-interface LeasesOptions extends UpkeepOptions {
+interface LeasesOptions extends SnapshotMaintenanceOptions {
   isClosed(): boolean;
   offers(): Offer[];
   /** The sessions with relays. */
@@ -76,19 +76,19 @@ export class Leases {
     const ids = [...new Set([...root, ...blobsOf(manifest)])];
     const sessions = this.#options.connected();
     let kept = false;
-    for (const session of sessions) kept = (await this.#bringTo(session, ids)) || kept;
+    for (const session of sessions) kept = (await this.#uploadTo(session, ids)) || kept;
     return kept;
   }
 
-  async #bringTo(session: Session, ids: readonly BlobId[]): Promise<boolean> {
+  async #uploadTo(session: Session, ids: readonly BlobId[]): Promise<boolean> {
     const { shelf, host } = this.#options;
     for (let at = 0; at < ids.length; at += limits.blobsMax) {
       const blobs = ids.slice(at, at + limits.blobsMax);
-      const answer = await session.askForBlob({ type: "keep", blobs });
-      if (answer.type !== "lacking") return false;
+      const reply = await session.askForBlob({ type: "keep", blobs });
+      if (reply.type !== "lacking") return false;
       // Relays accept no uploads from read-only members.
       if (!host.mayWrite) continue;
-      for (const id of answer.blobs) {
+      for (const id of reply.blobs) {
         const bytes = await shelf.get(id);
         if (bytes === undefined || this.#options.isClosed()) return false;
         const kept = await session.askForBlob({ type: "blob", bytes });

@@ -7,9 +7,9 @@ import { ownFirst } from "../../log/branch.ts";
 import { advance } from "./checkpoint.ts";
 import { type ErasedDocuments, hasErasedPart } from "./erased-content.ts";
 import { blobsOf, decodeManifest, encodeManifest, type Manifest, vectorOf } from "./manifest.ts";
-import type { UpkeepHost, UpkeepOptions } from "./upkeep.ts";
+import type { SnapshotMaintenanceHost, SnapshotMaintenanceOptions } from "./upkeep.ts";
 
-interface LocalCheckpointsOptions extends UpkeepOptions {
+interface LocalCheckpointsOptions extends SnapshotMaintenanceOptions {
   isClosed(): boolean;
 }
 
@@ -50,16 +50,16 @@ export class LocalCheckpoints {
     const { host, policy } = this.#options;
     const ports = await host.checkpointPorts();
     let at = base;
-    let began = base === undefined;
+    let isFromStart = base === undefined;
     for (;;) {
       if (this.#options.isClosed()) return undefined;
       const step = await advance(ports, at, target, policy.stepEntries);
       switch (step.kind) {
         case "advanced": {
-          const isThere = dominates(vectorOf(step.manifest), target);
+          const isAtTarget = dominates(vectorOf(step.manifest), target);
           at = step.manifest;
           await this.#keep(at);
-          if (isThere) return at;
+          if (isAtTarget) return at;
           break;
         }
         case "stuck":
@@ -67,9 +67,10 @@ export class LocalCheckpoints {
           return at;
         case "lacking":
         case "unusable":
-          if (began) return this.cannot(step.kind === "lacking" ? "pieces are lost" : step.reason);
+          if (isFromStart)
+            return this.cannot(step.kind === "lacking" ? "pieces are lost" : step.reason);
           // Start again from the first entry, if it is still stored.
-          began = true;
+          isFromStart = true;
           at = undefined;
           break;
         case "damaged":
@@ -89,11 +90,11 @@ export class LocalCheckpoints {
     const base = await this.base();
     if (base !== undefined) {
       const from = vectorOf(base);
-      const isThere = isSameVector(from, target);
-      if (dominates(target, from) && !isThere) return this.replay(base, target);
+      const isAtTarget = isSameVector(from, target);
+      if (dominates(target, from) && !isAtTarget) return this.replay(base, target);
       // A device cannot confirm the snapshot that it installed, but it can compare others'
       // snapshots with it.
-      if (isThere && isOnFaith) return base;
+      if (isAtTarget && isOnFaith) return base;
     }
     const ports = await host.checkpointPorts();
     const isWhole = (await ports.log.heads()).every(
@@ -122,10 +123,10 @@ export class LocalCheckpoints {
     return undefined;
   }
 
-  /** Deletes the chunks that are not used by the checkpoint, the held snapshot or `making`. */
-  async sweep(making?: Manifest): Promise<void> {
+  /** Deletes the chunks that are not used by the checkpoint, the held snapshot or `inProgress`. */
+  async sweep(inProgress?: Manifest): Promise<void> {
     const { shelf, suite, space } = this.#options;
-    const needed = new Set<BlobId>(making && blobsOf(making));
+    const needed = new Set<BlobId>(inProgress && blobsOf(inProgress));
     const [checkpoint, held] = [await shelf.checkpoint(), await shelf.held()];
     for (const id of held?.root ?? []) needed.add(id);
     for (const bytes of [checkpoint, held?.manifest]) {
@@ -137,7 +138,8 @@ export class LocalCheckpoints {
   }
 }
 
-export const erasedIn = (host: UpkeepHost): ErasedDocuments => host.erasedDocuments ?? new Map();
+export const erasedIn = (host: SnapshotMaintenanceHost): ErasedDocuments =>
+  host.erasedDocuments ?? new Map();
 
 export const isSameVector = (a: VersionVector, b: VersionVector): boolean =>
   dominates(a, b) && dominates(b, a);

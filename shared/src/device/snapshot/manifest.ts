@@ -29,7 +29,7 @@ import {
 } from "../../id/id.ts";
 import { type Branch, branchIdOf, ownFirst, signerOf } from "../../log/branch.ts";
 import { hashBytes } from "../../log/entry.ts";
-import { lamportAfter, operationsMax } from "../../log/plain.ts";
+import { lamportLimitAfter, operationsMax } from "../../log/plain.ts";
 import { publicKeyBytes, replicaIdOf } from "../../log/replica-key.ts";
 import type { VerifyingSuite } from "../../log/suite.ts";
 import { limits } from "../../protocol/limits.ts";
@@ -188,11 +188,11 @@ type WriteStored = (to: Writer, stored: Stored) => unknown;
 
 function write(writer: Writer, manifest: Manifest, stored: WriteStored): void {
   const { space, logs, frontier, lamport, sessions, parts } = manifest;
-  const places = new Map(logs.map(({ replica }, place) => [replica, place]));
-  const placeOf = (replica: ReplicaId): number => {
-    const place = places.get(replica);
-    if (place === undefined) throw new Error(`the manifest lacks the log of ${replica}`);
-    return place;
+  const logTable = new Map(logs.map(({ replica }, logIndex) => [replica, logIndex]));
+  const indexOfLog = (replica: ReplicaId): number => {
+    const logIndex = logTable.get(replica);
+    if (logIndex === undefined) throw new Error(`the manifest lacks the log of ${replica}`);
+    return logIndex;
   };
   const isBranched = logs.some(({ branch }) => branch !== undefined);
   writer.u8(isBranched ? formats.branched : formats.plain).raw(bytesOfId(space));
@@ -203,14 +203,14 @@ function write(writer: Writer, manifest: Manifest, stored: WriteStored): void {
     to.u8(branch === undefined ? 0 : 1);
     if (branch === undefined) return;
     to.varint(branch.seq).fixed(branch.hash, hashBytes);
-    if (branch.parent !== undefined) to.varint(placeOf(branch.parent));
+    if (branch.parent !== undefined) to.varint(indexOfLog(branch.parent));
   });
-  writer.list(frontier, (to, { replica, seq }) => to.varint(placeOf(replica)).varint(seq));
+  writer.list(frontier, (to, { replica, seq }) => to.varint(indexOfLog(replica)).varint(seq));
   writer.varint(lamport);
   stored(writer, sessions);
   const writeKey = (to: Writer, key: OrderKey) => {
     const { id, lamport: time } = stampOfKey(key);
-    to.varint(time).varint(placeOf(id.replica)).varint(id.seq).u8(id.index);
+    to.varint(time).varint(indexOfLog(id.replica)).varint(id.seq).u8(id.index);
   };
   writer.list(parts, (to, part) => {
     to.raw(bytesOfId(part.document)).u8(kindNumbers[part.kind]);
@@ -219,7 +219,7 @@ function write(writer: Writer, manifest: Manifest, stored: WriteStored): void {
         writeKey(to, part.newest);
         to.list(byReplica(part.authors), (at, [replica, { count, seqs }]) =>
           at
-            .varint(placeOf(replica))
+            .varint(indexOfLog(replica))
             .varint(count)
             .list(seqs, (each, seq) => each.varint(seq)),
         );
@@ -231,7 +231,7 @@ function write(writer: Writer, manifest: Manifest, stored: WriteStored): void {
         break;
       case "engine":
         to.list(byReplica(part.vector), (at, [replica, seq]) =>
-          at.varint(placeOf(replica)).varint(seq),
+          at.varint(indexOfLog(replica)).varint(seq),
         );
         stored(to, part);
         break;
@@ -274,15 +274,15 @@ export const decodeManifest = (
     }
     const logs = readLogs(suite, reader, format);
     assertAscending(logs, ({ replica: a }, { replica: b }) => compareText(a, b), "logs");
-    const places = new Places(logs);
-    const frontier = reader.list(limits.logsMax, (from) => places.entry(from));
+    const logTable = new LogTable(logs);
+    const frontier = reader.list(limits.logsMax, (from) => logTable.entry(from));
     assertAscending(frontier, (a, b) => compareText(a.replica, b.replica), "frontier");
     const lamport = reader.varint();
-    if (lamport > lamportAfter(entriesIn({ logs }))) {
+    if (lamport > lamportLimitAfter(entriesIn({ logs }))) {
       throw new Malformed("the Lamport time is implausibly high");
     }
     const sessions = readStored(reader);
-    const parts = reader.list(partsMax, (from) => readPart(from, places, lamport));
+    const parts = reader.list(partsMax, (from) => readPart(from, logTable, lamport));
     assertAscending(parts, compareParts, "parts");
     return { space, logs, frontier, lamport, sessions, parts };
   });
@@ -344,7 +344,7 @@ const readStored = (reader: Reader): Stored => ({
 });
 
 /** Reads references to logs by index, and checks their bounds (invariant 2). */
-class Places {
+class LogTable {
   readonly #logs: readonly ManifestLog[];
   /** The highest sequence number among each signer's logs. */
   readonly #farthest = new Map<ReplicaId, number>();
@@ -375,9 +375,9 @@ class Places {
   }
 
   log(reader: Reader): ManifestLog {
-    const place = reader.varint();
-    const log = this.#logs[place];
-    if (log === undefined) throw new Malformed(`log index ${place} is out of range`);
+    const logIndex = reader.varint();
+    const log = this.#logs[logIndex];
+    if (log === undefined) throw new Malformed(`log index ${logIndex} is out of range`);
     return log;
   }
 
@@ -390,14 +390,14 @@ class Places {
   }
 }
 
-function readPart(reader: Reader, places: Places, lamport: number): Part {
+function readPart(reader: Reader, logTable: LogTable, lamport: number): Part {
   const document = documentId(reader.raw(idBytes.document));
   const kind = reader.u8();
   switch (kind) {
     case kindNumbers.channel:
-      return readChannel(reader, document, places, lamport);
+      return readChannel(reader, document, logTable, lamport);
     case kindNumbers.engine: {
-      const rows = reader.list(limits.logsMax, (from) => places.update(from));
+      const rows = reader.list(limits.logsMax, (from) => logTable.update(from));
       assertAscending(rows, (a, b) => compareText(a.replica, b.replica), "authors");
       const vector = new Map(rows.map(({ replica, seq }) => [replica, seq]));
       return { kind: "engine", document, vector, ...readStored(reader) };
@@ -414,14 +414,14 @@ function readPart(reader: Reader, places: Places, lamport: number): Part {
 function readChannel(
   reader: Reader,
   document: DocumentId,
-  places: Places,
+  logTable: LogTable,
   lamport: number,
 ): ChannelPart {
-  const newest = places.key(reader, lamport);
-  const rows = reader.list(limits.logsMax, (from) => readAuthor(from, places));
+  const newest = logTable.key(reader, lamport);
+  const rows = reader.list(limits.logsMax, (from) => readAuthor(from, logTable));
   assertAscending(rows, ([a], [b]) => compareText(a, b), "authors");
   const segments = reader.list(segmentsMax, (from) => {
-    const first = places.key(from, lamport);
+    const first = logTable.key(from, lamport);
     const count = from.varint();
     if (count === 0) throw new Malformed("a segment has no messages");
     return { first, count, ...readStored(from) };
@@ -436,8 +436,8 @@ function readChannel(
   return part;
 }
 
-function readAuthor(reader: Reader, places: Places): readonly [ReplicaId, AuthorCounts] {
-  const { replica, seq: last } = places.log(reader);
+function readAuthor(reader: Reader, logTable: LogTable): readonly [ReplicaId, AuthorCounts] {
+  const { replica, seq: last } = logTable.log(reader);
   const count = reader.varint();
   const seqs = reader.list(newestSeqsMax, (from) => from.varint());
   // An entry can hold several messages, so a seq may repeat.

@@ -92,15 +92,15 @@ export function withVerdict(notice: SnapshotNotice, verdict: Verdict): SnapshotN
  * Merges an own notice that this device has forgotten, for example after a restore. The newer
  * snapshot stays on offer, because a relay may have pruned the entries that it covers. One author's
  * snapshots only grow.
- * @param offeredMost the entry count of the newest snapshot that it remembers offering. If `now`
+ * @param largestOffer the entry count of the newest snapshot that it remembers offering. If `now`
  * lacks that one, it was withdrawn.
  */
-export function withForgotten(
+export function mergeForgottenNotice(
   now: SnapshotNotice,
-  offeredMost: number,
+  largestOffer: number,
   { published, verdicts }: SnapshotNotice,
 ): SnapshotNotice {
-  const isNewer = published !== undefined && published.entries > offeredMost;
+  const isNewer = published !== undefined && published.entries > largestOffer;
   const forgotten = { ...now, verdicts, published: isNewer ? published : now.published };
   return now.verdicts.reduce((notice, verdict) => withVerdict(notice, verdict), forgotten);
 }
@@ -169,3 +169,6 @@ export function verdictsOn(
   }
   return found;
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { mergeForgottenNotice as withForgotten };

@@ -5,12 +5,12 @@ import { knownDocument } from "../../log/known-document.ts";
 import type { Session } from "../../sync/session.ts";
 import type { Application } from "../store.ts";
 import { decodeOperations } from "./contents.ts";
-import type { Filling } from "./filling.ts";
+import type { PendingPartQueue } from "./filling.ts";
 import type { Installation } from "./install.ts";
 import { type Manifest, vectorOf } from "./manifest.ts";
 import { type Offer, offerKey } from "./notice.ts";
 import { planRebase } from "./rebase.ts";
-import { unplaced } from "./unplaced.ts";
+import { ambiguousLogs } from "./unplaced.ts";
 import { type OwnLogState, replacesUnsent } from "./unsent.ts";
 import type { PartLoader } from "./part-loader.ts";
 import type { KeeperOptions, SnapshotKeeper } from "./keeper.ts";
@@ -24,13 +24,18 @@ export class OfferInstaller {
   readonly #options: KeeperOptions;
   readonly #keeper: Keeper;
   readonly #parts: PartLoader;
-  readonly #filling: Filling;
+  readonly #pendingParts: PendingPartQueue;
 
-  constructor(options: KeeperOptions, keeper: Keeper, parts: PartLoader, filling: Filling) {
+  constructor(
+    options: KeeperOptions,
+    keeper: Keeper,
+    parts: PartLoader,
+    pendingParts: PendingPartQueue,
+  ) {
     this.#options = options;
     this.#keeper = keeper;
     this.#parts = parts;
-    this.#filling = filling;
+    this.#pendingParts = pendingParts;
   }
 
   async install(
@@ -50,7 +55,7 @@ export class OfferInstaller {
     const heads = [...this.#keeper.heads];
     const isInTheWay =
       replacesUnsent(manifest, heads, this.#own) ||
-      unplaced(manifest, heads).has(this.#keeper.ownLog);
+      ambiguousLogs(manifest, heads).has(this.#keeper.ownLog);
     return this.isOwnForkPruned || (this.isOwnPruned && isInTheWay);
   }
 
@@ -156,11 +161,11 @@ export class OfferInstaller {
       return installing === "refused" || installing === "forked" ? "moved" : installing;
     });
     if (outcome !== "applied") return "unusable";
-    const replaced = unplaced(manifest, before);
+    const replaced = ambiguousLogs(manifest, before);
     if (rebase !== undefined) replaced.add(rebase.replaces.replica);
     await replica.replaced(replaced);
     for (const session of this.#keeper.sessions) session.listAnew();
-    this.#filling.begin();
+    this.#pendingParts.begin();
     host.onArrived(author, witnesses.length);
     return "applied";
   }

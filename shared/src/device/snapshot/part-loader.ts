@@ -11,7 +11,7 @@ import type { KeeperOptions, SnapshotKeeper } from "./keeper.ts";
 type Keeper = Pick<SnapshotKeeper, "checkpointPorts">;
 
 /** Matches the number of concurrent blob requests that a session allows. */
-const fetchedAtOnce = 4;
+const concurrentFetchesMax = 4;
 
 export class PartLoader {
   readonly #options: KeeperOptions;
@@ -43,7 +43,7 @@ export class PartLoader {
     for (const part of manifest.parts) {
       const plain = part.kind === "engine" ? given.get(part) : undefined;
       if (part.kind !== "engine" || plain === undefined) continue;
-      if (!(await this.#isState(part.document, plain, part))) return undefined;
+      if (!(await this.#matchesDigest(part.document, plain, part))) return undefined;
     }
     return given;
   }
@@ -53,7 +53,7 @@ export class PartLoader {
     const { document, row } = part;
     const plain = await this.#source.object(row.object);
     if (!(plain instanceof Uint8Array)) return false;
-    if (row.kind === "engine" && !(await this.#isState(document, plain, row))) return false;
+    if (row.kind === "engine" && !(await this.#matchesDigest(document, plain, row))) return false;
     const now = env.clock.now();
     const outcome = await store.fill(keyring.space, leaderEpoch, part, plain, now);
     if (outcome !== "applied") return outcome === "moved";
@@ -65,7 +65,11 @@ export class PartLoader {
    * Checks a CRDT snapshot against its digest. Witnesses confirmed the digest by their own replay,
    * and never saw these bytes.
    */
-  async #isState(document: DocumentId, plain: Uint8Array, { digest }: Stored): Promise<boolean> {
+  async #matchesDigest(
+    document: DocumentId,
+    plain: Uint8Array,
+    { digest }: Stored,
+  ): Promise<boolean> {
     const { engines } = await this.#keeper.checkpointPorts();
     const state = await engines.advance(document, plain, []);
     return state !== undefined && equalBytes(state.digest, digest);
@@ -75,10 +79,10 @@ export class PartLoader {
   async fetch(all: readonly Stored[]): Promise<Map<Stored, Uint8Array> | undefined> {
     const given = new Map<Stored, Uint8Array>();
     let isVoid = false;
-    for (let at = 0; at < all.length; at += fetchedAtOnce) {
-      const some = all.slice(at, at + fetchedAtOnce);
+    for (let at = 0; at < all.length; at += concurrentFetchesMax) {
+      const batch = all.slice(at, at + concurrentFetchesMax);
       await Promise.all(
-        some.map(async (stored) => {
+        batch.map(async (stored) => {
           const plain = await this.#source.object(stored.object);
           if (plain instanceof Uint8Array) given.set(stored, plain);
           else isVoid ||= plain === "void";
@@ -90,7 +94,7 @@ export class PartLoader {
 }
 
 /** The number of channels whose newest messages are loaded before installing. The others follow. */
-const channelsAtOnce = 32;
+const eagerChannelsMax = 32;
 
 /** The catalog is required, because a user who saw an empty list of notes would write into it. */
 const catalogIn = ({ parts }: Manifest, catalog: DocumentId): Stored[] =>
@@ -102,7 +106,7 @@ const newestIn = ({ parts }: Manifest): (readonly [Stored, ...Stored[]])[] =>
     .flatMap((part) =>
       part.kind === "channel" ? part.segments.slice(-1).map((segment) => ({ part, segment })) : [],
     )
-    .slice(0, channelsAtOnce)
+    .slice(0, eagerChannelsMax)
     .map(({ part, segment }) => [
       segment,
       ...parts.flatMap((each) =>

@@ -40,7 +40,7 @@ export interface PendingPart {
 
 /** Sorts between "engine" and "parked", so a channel's segments are contiguous. */
 const segmentPrefix = "m";
-const behindSegments = "n";
+const afterSegments = "n";
 
 export const nameOfPending = (row: Pick<PendingRow, "kind"> | PendingSegment): PendingName =>
   ("first" in row ? segmentName(row.first) : row.kind) as PendingName;
@@ -91,7 +91,7 @@ export const pendingBelow = async (
 ): Promise<PendingSegment | undefined> => {
   const [row] = await tx.range(stores.pending, {
     from: [space, channel, segmentPrefix],
-    before: [space, channel, key === undefined ? behindSegments : segmentName(key)],
+    before: [space, channel, key === undefined ? afterSegments : segmentName(key)],
     reverse: true,
     limit: 1,
   });
@@ -109,7 +109,7 @@ export const pendingFrom = async (
   if (around !== undefined && (around.before === undefined || key < around.before)) return around;
   const [row] = await tx.range(stores.pending, {
     from: [space, channel, segmentName(key)],
-    before: [space, channel, behindSegments],
+    before: [space, channel, afterSegments],
     limit: 1,
   });
   return row?.value as PendingSegment | undefined;

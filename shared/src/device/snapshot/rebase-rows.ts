@@ -4,7 +4,7 @@ import { signerOf } from "../../log/branch.ts";
 import { isSameHead } from "../../log/store.ts";
 import type { VerifyingSuite } from "../../log/suite.ts";
 import { appendRuns, readHead } from "../device-log.ts";
-import { settleDoubt } from "../hollowing.ts";
+import { deleteAlreadySentRange } from "../hollowing.ts";
 import { beginningWith } from "../key.ts";
 import type { Writing } from "../kv.ts";
 import { dropSpares, putSpare } from "../spares.ts";
@@ -25,7 +25,7 @@ export async function dropReplaced(
   tx.deleteRange(stores.sessions, from, before);
   tx.delete(stores.heads, [space, replica]);
   dropSpares(tx, space, signerOf(replaces), to);
-  settleDoubt(tx, space);
+  deleteAlreadySentRange(tx, space);
   return true;
 }
 

@@ -26,28 +26,28 @@ interface Row {
   /**
    * An installed snapshot that no other member has confirmed. All later checkpoints depend on it.
    */
-  readonly unconfirmed?: Taken | undefined;
+  readonly unconfirmed?: InstalledSnapshot | undefined;
 }
 
 /** A snapshot that this device installed without replaying it. */
-export interface Taken {
+export interface InstalledSnapshot {
   /** The canonical digest (manifest.ts). */
   readonly digest: Uint8Array;
   readonly author: ReplicaId;
 }
 
 /** Call in the transaction that installs a snapshot, so state and checkpoint stay consistent. */
-export function putTaken(
+export function putInstalledSnapshot(
   tx: Writing,
   space: SpaceTag,
   held: HeldSnapshot,
-  unconfirmed: Taken | undefined,
+  unconfirmed: InstalledSnapshot | undefined,
 ): void {
   const row: Row = { checkpoint: held.manifest, held, unconfirmed };
   tx.put(stores.checkpoints, space, row);
 }
 
-export class SnapshotShelf implements SnapshotBlobs {
+export class SnapshotStore implements SnapshotBlobs {
   readonly #kv: Kv;
   readonly #space: SpaceTag;
 
@@ -86,7 +86,7 @@ export class SnapshotShelf implements SnapshotBlobs {
     await this.#change((row) => ({ checkpoint: undefined, ...row, held }));
   }
 
-  async unconfirmed(): Promise<Taken | undefined> {
+  async unconfirmed(): Promise<InstalledSnapshot | undefined> {
     return (await this.#row())?.unconfirmed;
   }
 
@@ -122,7 +122,7 @@ export class SnapshotShelf implements SnapshotBlobs {
       let from: readonly (string | number)[] = [this.#space];
       const { before } = beginningWith(this.#space);
       for (;;) {
-        const rows = await tx.range(stores.blobs, { from, before, limit: sweptAtOnce });
+        const rows = await tx.range(stores.blobs, { from, before, limit: sweepBatchSize });
         for (const { key } of rows) {
           const id = partOf<BlobId>(key, 1);
           if (needed.has(id)) continue;
@@ -130,11 +130,18 @@ export class SnapshotShelf implements SnapshotBlobs {
           dropped++;
         }
         const last = rows.at(-1);
-        if (last === undefined || rows.length < sweptAtOnce) return dropped;
+        if (last === undefined || rows.length < sweepBatchSize) return dropped;
         from = [this.#space, `${partOf<BlobId>(last.key, 1)}\0`];
       }
     });
   }
 }
 
-const sweptAtOnce = 16;
+const sweepBatchSize = 16;
+
+/** @public Former names, for programs written against earlier releases. */
+export {
+  SnapshotStore as SnapshotShelf,
+  type InstalledSnapshot as Taken,
+  putInstalledSnapshot as putTaken,
+};

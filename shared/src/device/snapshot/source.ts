@@ -17,12 +17,12 @@ import {
   manifestBytesMax,
 } from "./manifest.ts";
 import type { Published } from "./notice.ts";
-import type { SnapshotShelf } from "./shelf.ts";
+import type { SnapshotStore } from "./shelf.ts";
 
 export interface SourceOptions {
   readonly suite: Suite;
   readonly space: SpaceTag;
-  readonly shelf: SnapshotShelf;
+  readonly shelf: SnapshotStore;
   readonly sessions: () => Iterable<Session>;
 }
 
@@ -33,24 +33,24 @@ export class SnapshotSource {
     this.#options = options;
   }
 
-  /** Undefined if no peer has it. @param isKept whether to store a downloaded chunk. */
-  async blob(id: BlobId, isKept = true): Promise<Uint8Array | undefined> {
+  /** Undefined if no peer has it. @param shouldStore whether to store a downloaded chunk. */
+  async blob(id: BlobId, shouldStore = true): Promise<Uint8Array | undefined> {
     const { suite, shelf, sessions } = this.#options;
     const held = await shelf.get(id);
     if (held !== undefined && blobIdOf(suite, held) === id) return held;
     for (const session of [...sessions()]) {
       if (session.isClosed) continue;
-      const answer = await session.askForBlob({ type: "get", blob: id });
-      if (answer.type !== "blob" || blobIdOf(suite, answer.bytes) !== id) continue;
-      if (isKept) await shelf.put([{ id, bytes: answer.bytes.slice() }]);
-      return answer.bytes;
+      const reply = await session.askForBlob({ type: "get", blob: id });
+      if (reply.type !== "blob" || blobIdOf(suite, reply.bytes) !== id) continue;
+      if (shouldStore) await shelf.put([{ id, bytes: reply.bytes.slice() }]);
+      return reply.bytes;
     }
     return undefined;
   }
 
   /** Undefined if a chunk is unavailable, and "void" if the object is invalid. */
-  async object(ref: ObjectRef, isKept = true): Promise<Uint8Array | "void" | undefined> {
-    const opened = await openObject(this.#options.suite, ref, (id) => this.blob(id, isKept));
+  async object(ref: ObjectRef, shouldStore = true): Promise<Uint8Array | "void" | undefined> {
+    const opened = await openObject(this.#options.suite, ref, (id) => this.blob(id, shouldStore));
     return opened === "void" || opened instanceof Uint8Array ? opened : undefined;
   }
 

@@ -4,9 +4,9 @@ import { hasErasedPart, predatesErasure } from "./erased-content.ts";
 import { decodeManifest } from "./manifest.ts";
 import type { Offer } from "./notice.ts";
 import { erasedIn, type LocalCheckpoints } from "./local-checkpoints.ts";
-import type { UpkeepOptions } from "./upkeep.ts";
+import type { SnapshotMaintenanceOptions } from "./upkeep.ts";
 
-interface StaleSnapshotsOptions extends UpkeepOptions {
+interface StaleSnapshotsOptions extends SnapshotMaintenanceOptions {
   readonly checkpoints: LocalCheckpoints;
   isClosed(): boolean;
   offers(): Offer[];

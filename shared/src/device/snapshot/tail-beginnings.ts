@@ -33,7 +33,7 @@ const restartedRow = (last: number): DocumentRow => ({
 });
 
 /** Call after `restartTails`. Reserves an update number for a snapshot that may arrive later. */
-export async function beginBehindSnapshot(
+export async function reserveSnapshotPosition(
   tx: Writing,
   space: SpaceTag,
   document: DocumentId,
@@ -56,3 +56,6 @@ export async function putSnapshot(
   const snapshot: Snapshot = { bytes, upTo, vector };
   tx.put(stores.snapshots, [space, document], snapshot);
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { reserveSnapshotPosition as beginBehindSnapshot };

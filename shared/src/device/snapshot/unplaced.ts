@@ -11,7 +11,7 @@ import type { Manifest, ManifestLog } from "./manifest.ts";
  * The logs in `heads` whose branch cannot be determined locally: the manifest has an unknown branch
  * that forked below their base. The manifest's logs replace them.
  */
-export function unplaced(
+export function ambiguousLogs(
   { logs }: Pick<Manifest, "logs">,
   heads: readonly Pick<LogHead, "replica" | "from" | "branch">[],
 ): Set<ReplicaId> {
@@ -35,3 +35,6 @@ export const isBranchOf = (
     ({ branch, seq, hash }) =>
       branch?.signer === signerOf(head) && seq === head.to && equalBytes(hash, head.hash),
   );
+
+/** @public Former names, for programs written against earlier releases. */
+export { ambiguousLogs as unplaced };

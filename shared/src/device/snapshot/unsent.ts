@@ -5,7 +5,7 @@ import type { OpId, RawOperation, Stamp } from "../../crdt/crdt.ts";
 import type { ReplicaId } from "../../id/id.ts";
 import type { LogHead, VerifiedRun } from "../../log/store.ts";
 import { type Manifest, vectorOf } from "./manifest.ts";
-import { unplaced } from "./unplaced.ts";
+import { ambiguousLogs } from "./unplaced.ts";
 
 export interface OwnLogState {
   readonly replica: ReplicaId;
@@ -71,7 +71,7 @@ export function replacesUnsent(
   { replica, storedTo }: OwnLogState,
 ): boolean {
   // Such a log is compared with the snapshot's branches instead.
-  if (unplaced(manifest, heads).has(replica)) return false;
+  if (ambiguousLogs(manifest, heads).has(replica)) return false;
   const to = heads.find((head) => head.replica === replica)?.to ?? 0;
   return to > storedTo && seqOf(vectorOf(manifest), replica) > to;
 }

@@ -22,8 +22,8 @@ import { ifBranch } from "../../log/branch.ts";
 import type { TruncationRow } from "../../log/truncation.ts";
 import type { Session } from "../../sync/session.ts";
 import type { DoneErasure } from "../erasing.ts";
-import type { RegisterBoard } from "../register-board.ts";
-import type { RegisterDesk } from "../register-desk.ts";
+import type { RegisterValues } from "../register-board.ts";
+import type { OwnRegisterStore } from "../register-desk.ts";
 import type { CheckpointPorts } from "./checkpoint.ts";
 import type { ErasedDocuments } from "./erased-content.ts";
 import {
@@ -35,7 +35,7 @@ import {
 } from "./manifest.ts";
 import { type MemberOf, type Offer, offersOf, type SnapshotNotice } from "./notice.ts";
 import type { SnapshotPolicy } from "./policy.ts";
-import type { HeldSnapshot, SnapshotShelf } from "./shelf.ts";
+import type { HeldSnapshot, SnapshotStore } from "./shelf.ts";
 import type { SnapshotSource } from "./source.ts";
 import { LocalCheckpoints } from "./local-checkpoints.ts";
 import { Witnessing } from "./witnessing.ts";
@@ -43,7 +43,7 @@ import { Leases } from "./leases.ts";
 import { StaleSnapshots } from "./stale-snapshots.ts";
 
 /** Why a job failed, for diagnostics. */
-export type UpkeepTrouble =
+export type SnapshotMaintenanceProblem =
   /** Replaying the entries here gives a different state than `author` published. */
   | { readonly kind: "disputed"; readonly author: ReplicaId; readonly digest: Uint8Array }
   /** No checkpoint can be made. */
@@ -51,7 +51,7 @@ export type UpkeepTrouble =
   /** A relay refused a chunk. */
   | { readonly kind: "not kept"; readonly code: number };
 
-export interface UpkeepHost {
+export interface SnapshotMaintenanceHost {
   /** Whether no entries are being applied and the user is inactive. */
   readonly isIdle: boolean;
   readonly applied: VersionVector;
@@ -69,30 +69,30 @@ export interface UpkeepHost {
   order(number: number, snapshot: Uint8Array, rows: readonly TruncationRow[]): Promise<boolean>;
   /** Called after publishing or renewing, so that related data can be published or renewed too. */
   onKept(job: "published" | "renewed"): void;
-  onTrouble(trouble: UpkeepTrouble): void;
+  onTrouble(trouble: SnapshotMaintenanceProblem): void;
   /** Called on a storage error or a bug. The job is retried. */
   onFailed(error: unknown): void;
   /** Called when the own notice or the wake time may have changed. */
   onChanged(): void;
 }
 
-export interface UpkeepOptions {
+export interface SnapshotMaintenanceOptions {
   readonly env: Env;
   readonly suite: Suite;
   readonly space: SpaceTag;
   readonly self: ReplicaId;
-  readonly board: RegisterBoard;
-  readonly desk: RegisterDesk;
-  readonly shelf: SnapshotShelf;
+  readonly board: RegisterValues;
+  readonly desk: OwnRegisterStore;
+  readonly shelf: SnapshotStore;
   readonly source: SnapshotSource;
   readonly policy: SnapshotPolicy;
-  readonly host: UpkeepHost;
+  readonly host: SnapshotMaintenanceHost;
 }
 
 type Job = "check" | "publish" | "witness" | "renew" | "order";
 
-export class Upkeep {
-  readonly #options: UpkeepOptions;
+export class SnapshotMaintenance {
+  readonly #options: SnapshotMaintenanceOptions;
   #closed = false;
   #busy = false;
   /**
@@ -100,7 +100,7 @@ export class Upkeep {
    * relay does not block witnessing.
    */
   readonly #atMs = new Map<Job, number>();
-  #lookAtMs = Number.NEGATIVE_INFINITY;
+  #checkAtMs = Number.NEGATIVE_INFINITY;
   #publishedAtMs = Number.NEGATIVE_INFINITY;
   /** The number of entries that the last prune order covered. */
   #orderedTo = 0;
@@ -109,7 +109,7 @@ export class Upkeep {
   readonly #leases: Leases;
   readonly #stale: StaleSnapshots;
 
-  constructor(options: UpkeepOptions) {
+  constructor(options: SnapshotMaintenanceOptions) {
     this.#options = options;
     const common = { ...options, isClosed: () => this.#closed, offers: () => this.#offers() };
     const checkpoints = new LocalCheckpoints(common);
@@ -118,7 +118,7 @@ export class Upkeep {
       ...common,
       checkpoints,
       notices: () => this.#notices(),
-      retryAtMs: () => this.#againAtMs(patience),
+      retryAtMs: () => this.#retryAtMs(slowRetryFactor),
     });
     this.#leases = new Leases({ ...common, connected: () => this.#connected() });
     this.#stale = new StaleSnapshots({
@@ -157,12 +157,12 @@ export class Upkeep {
 
   wakeAtMs(): number {
     if (this.#closed || this.#busy) return Number.POSITIVE_INFINITY;
-    return this.#lookAtMs;
+    return this.#checkAtMs;
   }
 
   /** Schedules an immediate check for due jobs. */
   look(): void {
-    this.#lookAtMs = this.#options.env.clock.now();
+    this.#checkAtMs = this.#options.env.clock.now();
   }
 
   /** Runs one due job, if any. Resolves when it ends, and never rejects. */
@@ -171,8 +171,8 @@ export class Upkeep {
     if (this.#closed || this.#busy) return;
     const isFree = this.#options.host.isIdle && this.#connected().length > 0;
     const job = isFree ? this.#due(now) : undefined;
-    const nextMs = now + Math.max(lookEveryMsMin, this.#options.policy.idleAfterMs);
-    this.#lookAtMs = isFree ? Math.min(nextMs, ...this.#atMs.values()) : nextMs;
+    const nextMs = now + Math.max(pollIntervalMsMin, this.#options.policy.idleAfterMs);
+    this.#checkAtMs = isFree ? Math.min(nextMs, ...this.#atMs.values()) : nextMs;
     if (job === undefined) return;
     this.#busy = true;
     this.#atMs.delete(job);
@@ -183,7 +183,7 @@ export class Upkeep {
     });
     this.#busy = false;
     if (this.#closed) return;
-    if (!worked) this.#atMs.set(job, this.#againAtMs());
+    if (!worked) this.#atMs.set(job, this.#retryAtMs());
     this.look();
     host.onChanged();
   }
@@ -201,7 +201,7 @@ export class Upkeep {
     return undefined;
   }
 
-  #againAtMs(times = 1): number {
+  #retryAtMs(times = 1): number {
     return this.#options.env.clock.now() + times * this.#options.policy.againAfterMs;
   }
 
@@ -276,7 +276,8 @@ export class Upkeep {
   #isAskedForMore(nowMs: number): boolean {
     const { board, desk, host } = this.#options;
     // Rate-limit this, because a device could ask forever.
-    if (nowMs < this.#publishedAtMs + patience * this.#options.policy.againAfterMs) return false;
+    if (nowMs < this.#publishedAtMs + slowRetryFactor * this.#options.policy.againAfterMs)
+      return false;
     const isAsked = [...board.notices].some(
       ([replica, { wants }]) => wants && host.memberOf(replica) !== undefined,
     );
@@ -354,9 +355,17 @@ export class Upkeep {
 }
 
 /** Idleness has no event, so it is polled, at most this often. */
-const lookEveryMsMin = 1_000;
+const pollIntervalMsMin = 1_000;
 
 /** Multiplies the retry delay for work that is done for other devices and is not urgent. */
-const patience = 10;
+const slowRetryFactor = 10;
 
 const jobs: readonly Job[] = ["check", "renew", "witness", "publish", "order"];
+
+/** @public Former names, for programs written against earlier releases. */
+export {
+  SnapshotMaintenance as Upkeep,
+  type SnapshotMaintenanceHost as UpkeepHost,
+  type SnapshotMaintenanceOptions as UpkeepOptions,
+  type SnapshotMaintenanceProblem as UpkeepTrouble,
+};

@@ -9,11 +9,11 @@ import { signerOf } from "../../log/branch.ts";
 import { hasErasedPart, hasSameContent, predatesErasure } from "./erased-content.ts";
 import { canonicalDigest, type Manifest, vectorOf } from "./manifest.ts";
 import { type Offer, offerKey, type SnapshotNotice, verdictsOn, withVerdict } from "./notice.ts";
-import type { Taken } from "./shelf.ts";
+import type { InstalledSnapshot } from "./shelf.ts";
 import { erasedIn, isSameVector, type LocalCheckpoints } from "./local-checkpoints.ts";
-import type { UpkeepOptions } from "./upkeep.ts";
+import type { SnapshotMaintenanceOptions } from "./upkeep.ts";
 
-interface WitnessingOptions extends UpkeepOptions {
+interface WitnessingOptions extends SnapshotMaintenanceOptions {
   readonly checkpoints: LocalCheckpoints;
   isClosed(): boolean;
   notices(): ReadonlyMap<ReplicaId, SnapshotNotice>;
@@ -25,7 +25,7 @@ interface WitnessingOptions extends UpkeepOptions {
 export class Witnessing {
   readonly #options: WitnessingOptions;
   /** When to retry each snapshot that could not be replayed here, by `offerKey`. */
-  readonly #passedUntilMs = new Map<string, number>();
+  readonly #skippedUntilMs = new Map<string, number>();
   /** Offers that could not be loaded, by `offerKey`. They do not count as covering any entries. */
   readonly #useless = new Set<string>();
 
@@ -47,7 +47,7 @@ export class Witnessing {
         // Each refusal requires one more witness, so that a single device cannot decide.
         offer.witnesses.length < policy.witnesses + offer.refusedBy.length &&
         !judged.has(toHex(offer.digest)) &&
-        now >= (this.#passedUntilMs.get(offerKey(offer)) ?? Number.NEGATIVE_INFINITY),
+        now >= (this.#skippedUntilMs.get(offerKey(offer)) ?? Number.NEGATIVE_INFINITY),
     );
   }
 
@@ -56,8 +56,8 @@ export class Witnessing {
     this.#forgetOld();
     const offer = this.toWitness();
     if (offer === undefined) return true;
-    const pass = (untilMs = Number.POSITIVE_INFINITY): true => {
-      this.#passedUntilMs.set(offerKey(offer), untilMs);
+    const skip = (untilMs = Number.POSITIVE_INFINITY): true => {
+      this.#skippedUntilMs.set(offerKey(offer), untilMs);
       return true;
     };
     const manifest = await source.manifest(offer);
@@ -68,34 +68,34 @@ export class Witnessing {
       if (manifest === "void") await checkpoints.sweep();
       // An invalid manifest gets no verdict. An unavailable one is retried later, without blocking
       // other offers.
-      return pass(manifest === "void" ? undefined : this.#options.retryAtMs());
+      return skip(manifest === "void" ? undefined : this.#options.retryAtMs());
     }
     this.#useless.delete(offerKey(offer));
     const target = vectorOf(manifest);
     // Some entries that it covers are not applied here yet.
-    if (!dominates(host.applied, target)) return pass(this.#options.retryAtMs());
-    const taken = await this.#takenOnFaith();
-    const replayed = await checkpoints.reach(target, taken !== undefined);
-    if (replayed === undefined || this.#options.isClosed()) return pass();
-    if (!isSameVector(vectorOf(replayed), target)) return pass();
+    if (!dominates(host.applied, target)) return skip(this.#options.retryAtMs());
+    const installed = await this.#unconfirmedBase();
+    const replayed = await checkpoints.reach(target, installed !== undefined);
+    if (replayed === undefined || this.#options.isClosed()) return skip();
+    if (!isSameVector(vectorOf(replayed), target)) return skip();
     // It follows another branch of a forked log, which is not its author's fault. Once the fork is
     // known, no device installs it, so it covers nothing.
     if (!isOfSameLogs(replayed, manifest)) {
       if (await this.#isForkKnown(replayed, manifest)) this.#useless.add(offerKey(offer));
-      return pass(this.#options.retryAtMs());
+      return skip(this.#options.retryAtMs());
     }
     const agrees =
       equalBytes(canonicalDigest(suite, replayed), offer.digest) ||
       (await this.#agreesAfterErasure(replayed, manifest));
-    if (agrees === "never known") return pass();
-    if (agrees === undefined) return pass(this.#options.retryAtMs());
-    if (taken !== undefined) {
+    if (agrees === "never known") return skip();
+    if (agrees === undefined) return skip(this.#options.retryAtMs());
+    if (installed !== undefined) {
       // Our replay builds on an unconfirmed snapshot, so a match would only show that one author
       // agrees with themselves.
-      if (!this.#isOfAnother(offer, taken)) return pass(this.#options.retryAtMs());
+      if (!this.#hasIndependentBacker(offer, installed)) return skip(this.#options.retryAtMs());
       if (!agrees) {
-        host.onTrouble({ kind: "disputed", ...taken });
-        return pass();
+        host.onTrouble({ kind: "disputed", ...installed });
+        return skip();
       }
       await shelf.confirm();
     }
@@ -108,8 +108,8 @@ export class Witnessing {
   /** Forgets snapshots that are no longer offered. */
   #forgetOld(): void {
     const offered = new Set(this.#options.offers().map(offerKey));
-    for (const key of this.#passedUntilMs.keys()) {
-      if (!offered.has(key)) this.#passedUntilMs.delete(key);
+    for (const key of this.#skippedUntilMs.keys()) {
+      if (!offered.has(key)) this.#skippedUntilMs.delete(key);
     }
     for (const key of this.#useless) if (!offered.has(key)) this.#useless.delete(key);
   }
@@ -143,25 +143,28 @@ export class Witnessing {
   }
 
   /** The installed snapshot that local replays build on, unless another member has confirmed it. */
-  async #takenOnFaith(): Promise<Taken | undefined> {
+  async #unconfirmedBase(): Promise<InstalledSnapshot | undefined> {
     const { shelf, host } = this.#options;
-    const taken = await shelf.unconfirmed();
-    if (taken === undefined) return undefined;
-    const found = verdictsOn(taken.digest, this.#options.notices(), host.memberOf);
-    const author = host.memberOf(taken.author);
+    const installed = await shelf.unconfirmed();
+    if (installed === undefined) return undefined;
+    const found = verdictsOn(installed.digest, this.#options.notices(), host.memberOf);
+    const author = host.memberOf(installed.author);
     if (author !== undefined && found.get(author) === true) found.delete(author);
     const isConfirmed = found.size > 0 && ![...found.values()].includes(false);
     if (isConfirmed) await shelf.confirm();
-    return isConfirmed ? undefined : taken;
+    return isConfirmed ? undefined : installed;
   }
 
-  /** Whether the offer is undisputed, and backed by a member other than the author of `taken`. */
-  #isOfAnother({ author, witnesses, refusedBy }: Offer, taken: Taken): boolean {
+  /** Whether the offer is undisputed, and backed by a member other than the author of `installed`. */
+  #hasIndependentBacker(
+    { author, witnesses, refusedBy }: Offer,
+    installed: InstalledSnapshot,
+  ): boolean {
     const { memberOf } = this.#options.host;
-    const theirs = memberOf(taken.author);
-    const voices = [memberOf(author), ...witnesses];
+    const theirs = memberOf(installed.author);
+    const backers = [memberOf(author), ...witnesses];
     return (
-      refusedBy.length === 0 && voices.some((voice) => voice !== undefined && voice !== theirs)
+      refusedBy.length === 0 && backers.some((backer) => backer !== undefined && backer !== theirs)
     );
   }
 }

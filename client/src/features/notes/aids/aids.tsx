@@ -9,7 +9,7 @@ import { spaceOfNotes } from "../../../runtime/api/note-links.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { OpenNote } from "../../../runtime/api/notes.ts";
 import { hasMod, hasModAlt, letterOf } from "../../../ui/keys.ts";
-import { useApp, useSpace, useWays } from "../../common/app-context.ts";
+import { useApp, useSpace, useAppNavigation } from "../../common/app-context.ts";
 import { attempt } from "../../../ui/attempt.ts";
 import { later, Meanwhile } from "../../../ui/later.tsx";
 import { useMembers } from "../../common/members.ts";
@@ -28,7 +28,7 @@ import { paintMentions } from "./mention-colours.ts";
 import { moveBlocks } from "./move-blocks.ts";
 import { repeatTasks } from "./repeat-tasks.ts";
 import { SelectionTools } from "./selection-tools.tsx";
-import { giveTags, showTags } from "./tags-in-text.ts";
+import { syncTypedTags, showTags } from "./tags-in-text.ts";
 import { addWritingKeys } from "./writing-keys.ts";
 import { useSource } from "../source/use-source.ts";
 import { useRoster } from "../../common/use-roster.ts";
@@ -52,7 +52,7 @@ export interface AidsProps {
 
 export function Aids({ editor, note, readOnly, onLink, onUp, isFinding, onFinding }: AidsProps) {
   const space = useSpace();
-  const { setSide, show } = useWays();
+  const { setSide, show } = useAppNavigation();
   const onComment = () => {
     beginComment(editor, note.id);
     setSide({ kind: "comments", note: note.id });
@@ -146,7 +146,7 @@ function useTags(
   useEffect(() => showTags(editor, (tag) => follow.current(tag)), [editor]);
   useEffect(() => {
     if (readOnly) return;
-    return giveTags(editor, {
+    return syncTypedTags(editor, {
       all: () => space.tree.get().get(note)?.tags ?? [],
       change: (change) =>
         attempt(space.tagNote(note, change), "The tags could not be changed. Please try again."),
@@ -158,9 +158,9 @@ function useTags(
  * Handles the shortcuts for find, comment and moving blocks. Handled keys do not reach the editor.
  */
 function useNoteKeys(editor: Editor, onFind: () => void, onComment: () => void): void {
-  const does = useRef({ onFind, onComment });
+  const handlers = useRef({ onFind, onComment });
   useEffect(() => {
-    does.current = { onFind, onComment };
+    handlers.current = { onFind, onComment };
   });
   useEffect(() => {
     const around = editor.view.dom.parentElement;
@@ -169,10 +169,10 @@ function useNoteKeys(editor: Editor, onFind: () => void, onComment: () => void):
       const isMoved = event.altKey && event.shiftKey && !event.ctrlKey && !event.metaKey;
       let isUsed = false;
       if (hasMod(event) && !event.shiftKey && key === "f") {
-        does.current.onFind();
+        handlers.current.onFind();
         isUsed = true;
       } else if (editor.isEditable && hasModAlt(event) && event.code === "KeyM") {
-        does.current.onComment();
+        handlers.current.onComment();
         isUsed = true;
       } else if (editor.isEditable && hasMod(event) && event.shiftKey && key === "d") {
         isUsed = moveBlocks(editor, "duplicate");
@@ -196,12 +196,12 @@ const hasCode = (node: Node): boolean =>
 function useColouredCode(editor: Editor): void {
   useEffect(() => {
     let end: (() => void) | undefined;
-    let isOver = false;
+    let isCancelled = false;
     const look = () => {
       if (!hasCode(editor.state.doc)) return;
       editor.off("update", look);
       const begun = import("./code-colours.ts").then(({ colourCode }) => {
-        if (!isOver) end = colourCode(editor);
+        if (!isCancelled) end = colourCode(editor);
       });
       // If the module cannot be loaded offline, code stays uncoloured.
       begun.catch(() => {});
@@ -209,7 +209,7 @@ function useColouredCode(editor: Editor): void {
     editor.on("update", look);
     look();
     return () => {
-      isOver = true;
+      isCancelled = true;
       editor.off("update", look);
       end?.();
     };

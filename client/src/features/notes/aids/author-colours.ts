@@ -29,8 +29,11 @@ const hues = [...Array.from({ length: 12 }, (_, at) => String(at)), unknownHue];
 const lines = ["none", "dotted", "dashed", "solid", "double", "wavy"];
 const paintAfterMs = 200;
 
-const look = (kind: "by" | "line", name: string): string => `${kind}-${name}`;
-const looks = [...hues.map((hue) => look("by", hue)), ...lines.map((line) => look("line", line))];
+const highlightName = (kind: "by" | "line", name: string): string => `${kind}-${name}`;
+const highlightNames = [
+  ...hues.map((hue) => highlightName("by", hue)),
+  ...lines.map((line) => highlightName("line", line)),
+];
 
 /**
  * Maps authorship to editor ranges. Returns undefined while the editor's text differs in length
@@ -91,7 +94,7 @@ export function colourAuthors(
   onPassages: (passages: readonly Passage[]) => void,
 ): AuthorColours {
   let only: string | undefined;
-  const painting = keepPainted(editor, looks, paintAfterMs, () => {
+  const painting = keepPainted(editor, highlightNames, paintAfterMs, () => {
     const passages = passagesOf(editor.state.doc, authors.now()) ?? [];
     onPassages(passages);
     const parts = new Map(partsOf(passages).map((part) => [part.author, part]));
@@ -100,7 +103,7 @@ export function colourAuthors(
       const part = parts.get(passage.author);
       if (part === undefined || (only !== undefined && only !== partKey(part))) continue;
       const range = rangeIn(editor, passage);
-      for (const name of [look("by", part.hue), look("line", part.line)]) {
+      for (const name of [highlightName("by", part.hue), highlightName("line", part.line)]) {
         const all = ranges.get(name);
         if (all === undefined) ranges.set(name, [range]);
         else all.push(range);

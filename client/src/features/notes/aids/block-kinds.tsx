@@ -25,7 +25,7 @@ import {
 } from "lucide-react";
 import { calloutKinds, calloutName } from "../../../model/note/callout.ts";
 import { chooseFiles } from "../editor/choose-files.ts";
-import { lineBehindTable } from "../../../model/note/table.ts";
+import { addLineAfterTable } from "../../../model/note/table.ts";
 import { insertFormula } from "../source/source-rules.ts";
 import { addFootnote, editProperties } from "../source/source-commands.ts";
 
@@ -52,7 +52,7 @@ const headings = [Heading1, Heading2, Heading3].map((Icon, index): BlockKind => 
     words: `title h${level}`,
     icon: <Icon aria-hidden />,
     typed: "#".repeat(level),
-    put: (editor) => void (plain(editor) && editor.commands.setHeading({ level })),
+    put: (editor) => void (toParagraph(editor) && editor.commands.setHeading({ level })),
     isHere: (editor) => editor.isActive("heading", { level }),
   };
 });
@@ -62,7 +62,7 @@ export const blockKinds: readonly BlockKind[] = [
     name: "Text",
     words: "paragraph plain",
     icon: <Pilcrow aria-hidden />,
-    put: (editor) => void plain(editor),
+    put: (editor) => void toParagraph(editor),
     isHere: (editor) => editor.isActive("paragraph") && !isInList(editor),
   },
   ...headings,
@@ -71,7 +71,7 @@ export const blockKinds: readonly BlockKind[] = [
     words: "bullet unordered points",
     icon: <List aria-hidden />,
     typed: "-",
-    put: (editor) => void (plain(editor) && editor.commands.toggleBulletList()),
+    put: (editor) => void (toParagraph(editor) && editor.commands.toggleBulletList()),
     isHere: (editor) => editor.isActive("bulletList"),
   },
   {
@@ -79,7 +79,7 @@ export const blockKinds: readonly BlockKind[] = [
     words: "ordered 1",
     icon: <ListOrdered aria-hidden />,
     typed: "1.",
-    put: (editor) => void (plain(editor) && editor.commands.toggleOrderedList()),
+    put: (editor) => void (toParagraph(editor) && editor.commands.toggleOrderedList()),
     isHere: (editor) => editor.isActive("orderedList"),
   },
   {
@@ -87,7 +87,7 @@ export const blockKinds: readonly BlockKind[] = [
     words: "to do todo checkbox list",
     icon: <ListChecks aria-hidden />,
     typed: "[ ]",
-    put: (editor) => void (plain(editor) && editor.commands.toggleTaskList()),
+    put: (editor) => void (toParagraph(editor) && editor.commands.toggleTaskList()),
     isHere: (editor) => editor.isActive("taskList"),
   },
   {
@@ -103,7 +103,7 @@ export const blockKinds: readonly BlockKind[] = [
     words: "source program monospace",
     icon: <SquareCode aria-hidden />,
     typed: "```",
-    put: (editor) => void (plain(editor) && editor.commands.setCodeBlock()),
+    put: (editor) => void (toParagraph(editor) && editor.commands.setCodeBlock()),
     isHere: (editor) => editor.isActive("codeBlock"),
   },
   {
@@ -113,7 +113,7 @@ export const blockKinds: readonly BlockKind[] = [
     typed: "| a | b |",
     put: (editor) => {
       const table = editor.chain().insertTable({ rows: 3, cols: 3, withHeaderRow: true });
-      table.command(({ tr }) => lineBehindTable(tr)).run();
+      table.command(({ tr }) => addLineAfterTable(tr)).run();
     },
   },
   {
@@ -161,7 +161,8 @@ export const blockKinds: readonly BlockKind[] = [
     name: "Diagram",
     words: "mermaid flowchart",
     icon: <Workflow aria-hidden />,
-    put: (editor) => void (plain(editor) && editor.commands.setCodeBlock({ language: "mermaid" })),
+    put: (editor) =>
+      void (toParagraph(editor) && editor.commands.setCodeBlock({ language: "mermaid" })),
   },
   { name: "Footnote", words: "reference", icon: <Superscript aria-hidden />, put: addFootnote },
   {
@@ -180,7 +181,7 @@ const isInList = (editor: Editor): boolean => items.some((item) => editor.isActi
  * Lifts the block out of its lists and makes it a paragraph. Returns true so that it can be chained
  * with `&&`.
  */
-function plain(editor: Editor): true {
+function toParagraph(editor: Editor): true {
   for (const item of items) {
     // Each call lifts one level. The loop ends if the item cannot be lifted.
     while (editor.isActive(item) && editor.commands.liftListItem(item));

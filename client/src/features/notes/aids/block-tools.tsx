@@ -9,7 +9,7 @@ import { useEditorState } from "../editor/use-editor-state.ts";
 import { codeLanguages, languageOf } from "./code-languages.ts";
 import { tableActions } from "./table-actions.tsx";
 
-interface Around {
+interface EnclosingBlock {
   readonly type: "table" | "codeBlock" | "callout";
   /** The block's start position in the document. */
   readonly at: number;
@@ -27,7 +27,7 @@ export function BlockTools({ editor }: { readonly editor: Editor }) {
   return <Tools editor={editor} around={around} />;
 }
 
-function Tools({ editor, around }: { readonly editor: Editor; readonly around: Around }) {
+function Tools({ editor, around }: { readonly editor: Editor; readonly around: EnclosingBlock }) {
   const box = useRef<HTMLDivElement>(null);
   const { type, at, what } = around;
   // Re-render on every edit, because the block may have moved or grown.
@@ -57,7 +57,7 @@ function Tools({ editor, around }: { readonly editor: Editor; readonly around: A
   );
 }
 
-function innermost({ state }: Editor): Around | null {
+function innermost({ state }: Editor): EnclosingBlock | null {
   const { $from } = state.selection;
   for (let depth = $from.depth; depth > 0; depth--) {
     const { type, attrs } = $from.node(depth);
@@ -79,7 +79,7 @@ interface Offers {
   readonly groups: readonly (readonly MenuEntry[])[];
 }
 
-function offers(editor: Editor, type: Around["type"], what: string): Offers {
+function offers(editor: Editor, type: EnclosingBlock["type"], what: string): Offers {
   const entry = (label: string, run: () => void, isCurrent = false): MenuEntry => ({
     ...{ id: label, label, isCurrent },
     onAction: () => {

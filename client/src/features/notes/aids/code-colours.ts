@@ -40,11 +40,11 @@ const colourOf: Readonly<Record<string, string>> = {
   ...{ title: "name", attr: "name", attribute: "name", type: "name", built_in: "name" },
   ...{ property: "name", "selector-class": "name", "selector-id": "name" },
 };
-const lookOf = (colour: string): string => `code-${colour}`;
-const looks = [...new Set(Object.values(colourOf).map(lookOf))];
+const highlightNameOf = (colour: string): string => `code-${colour}`;
+const highlightNames = [...new Set(Object.values(colourOf).map(highlightNameOf))];
 
 /** Code blocks with more characters than this are not highlighted. */
-const lettersMax = 40_000;
+const charsMax = 40_000;
 const afterMs = 60;
 
 interface Painted {
@@ -60,13 +60,13 @@ const loading = new Map<string, Promise<void>>();
 export function colourCode(editor: Editor): () => void {
   if (!canPaint()) return () => {};
   const painted = new WeakMap<Element, Painted>();
-  const painting = keepPainted(editor, looks, afterMs, () => {
-    const ranges = new Map<string, Range[]>(looks.map((look) => [look, []]));
+  const painting = keepPainted(editor, highlightNames, afterMs, () => {
+    const ranges = new Map<string, Range[]>(highlightNames.map((look) => [look, []]));
     for (const code of editor.view.dom.querySelectorAll("pre > code")) {
       const next = paintedCode(code, painted.get(code), painting.soon);
       if (next === undefined) continue;
       painted.set(code, next);
-      for (const [colour, range] of next.parts) ranges.get(lookOf(colour))?.push(range);
+      for (const [colour, range] of next.parts) ranges.get(highlightNameOf(colour))?.push(range);
     }
     return ranges;
   });
@@ -83,7 +83,7 @@ function paintedCode(
   if (!Object.hasOwn(grammars, language)) return undefined;
   const texts = textsIn(code);
   const text = texts.map(({ data }) => data).join("");
-  if (text.length > lettersMax) return undefined;
+  if (text.length > charsMax) return undefined;
   const isSame = before?.text === text && before.language === language;
   if (isSame && before.parts.every(([, range]) => range.startContainer.isConnected)) return before;
   if (!lowlight.registered(language)) {

@@ -19,7 +19,7 @@ export const codeLanguages: readonly (readonly [language: string, name: string])
 ];
 
 /** Other names that people write after a code fence. */
-const others: Readonly<Record<string, string>> = {
+const aliases: Readonly<Record<string, string>> = {
   ...{ sh: "bash", shell: "bash", zsh: "bash", "c++": "cpp", js: "javascript", jsx: "javascript" },
   ...{ ts: "typescript", tsx: "typescript", py: "python", rs: "rust", html: "xml", svg: "xml" },
   ...{ md: "markdown", yml: "yaml", patch: "diff", golang: "go", h: "c", hpp: "cpp" },
@@ -27,5 +27,5 @@ const others: Readonly<Record<string, string>> = {
 
 export function languageOf(written: string): string {
   const name = written.toLowerCase();
-  return Object.hasOwn(others, name) ? (others[name] ?? name) : name;
+  return Object.hasOwn(aliases, name) ? (aliases[name] ?? name) : name;
 }

@@ -5,7 +5,7 @@
 import type { Editor } from "@tiptap/core";
 import { IconButton } from "../../../ui/button.tsx";
 import { Toolbar } from "../../../ui/toolbar.tsx";
-import { letterColours, markerColours } from "../../../model/note/colour-marks.ts";
+import { textColours, markerColours } from "../../../model/note/colour-marks.ts";
 import "./colour-panel.css";
 
 export interface ColourPanelProps {
@@ -14,7 +14,7 @@ export interface ColourPanelProps {
 }
 
 const kinds = [
-  { mark: "textStyle", name: "Text", none: "No colour", colours: letterColours },
+  { mark: "textStyle", name: "Text", none: "No colour", colours: textColours },
   { mark: "highlight", name: "Highlight", none: "No highlight", colours: markerColours },
 ] as const;
 

@@ -3,8 +3,8 @@ import type { Editor } from "@tiptap/core";
 import { commentMarks, watchComments } from "@skein/shared/note/comment-places.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import {
-  commentedWords,
-  selectedWords,
+  commentedRange,
+  commentOnSelection,
   threadInList,
   threadInText,
   threadPlaces,
@@ -18,7 +18,7 @@ import { keepPainted, rangeIn } from "./painting.ts";
 export function beginComment(editor: Editor, note: DocumentId): void {
   const { selection, doc } = editor.state;
   const quote = textIn(doc, selection);
-  commentedWords.set(
+  commentedRange.set(
     quote.trim() === "" ? undefined : { note, place: anchorAt(editor, selection, quote) },
   );
 }
@@ -31,23 +31,23 @@ const paintAfterMs = 150;
  */
 export function markComments(editor: Editor, note: OpenNote): () => void {
   const { dom } = editor.view;
-  let stretches: ReadonlyMap<string, TextRange> = new Map();
+  let ranges: ReadonlyMap<string, TextRange> = new Map();
   const painting = keepPainted(editor, ["comment", "comment-now"], paintAfterMs, () => {
     const at = new Map<string, number | undefined>();
     const shown = new Map<string, TextRange>();
     for (const [name, { place, isResolved }] of commentMarks(note.doc)) {
       if (place === undefined) continue;
-      const stretch = rangeOf(editor, place);
-      at.set(name, stretch?.from);
-      if (stretch !== undefined && !isResolved) shown.set(name, stretch);
+      const range = rangeOf(editor, place);
+      at.set(name, range?.from);
+      if (range !== undefined && !isResolved) shown.set(name, range);
     }
-    stretches = shown;
+    ranges = shown;
     threadPlaces.set({ note: note.id, at });
     const sought = threadInText.get()?.name;
-    const begun = commentedWords.get();
+    const begun = commentedRange.get();
     const isActive = ([name]: readonly [string, TextRange]) => name === sought;
-    const quiet = [...shown].filter((each) => !isActive(each)).map(([, stretch]) => stretch);
-    const active = [...shown].filter(isActive).map(([, stretch]) => stretch);
+    const quiet = [...shown].filter((each) => !isActive(each)).map(([, range]) => range);
+    const active = [...shown].filter(isActive).map(([, range]) => range);
     // The selection disappears when focus moves to the comment box, so its range is highlighted
     // too.
     const selected = begun?.note === note.id ? rangeOf(editor, begun.place) : undefined;
@@ -57,12 +57,12 @@ export function markComments(editor: Editor, note: OpenNote): () => void {
       ["comment-now", active.map((each) => rangeIn(editor, each))],
     ]);
   });
-  const lead = () => {
+  const scrollToThread = () => {
     painting.now();
     const sought = threadInText.get();
-    const stretch = sought?.note === note.id ? stretches.get(sought.name) : undefined;
-    if (stretch === undefined) return;
-    const { node } = editor.view.domAtPos(stretch.from, 1);
+    const range = sought?.note === note.id ? ranges.get(sought.name) : undefined;
+    if (range === undefined) return;
+    const { node } = editor.view.domAtPos(range.from, 1);
     const element = node instanceof Element ? node : node.parentElement;
     element?.scrollIntoView({ block: "center" });
   };
@@ -70,7 +70,7 @@ export function markComments(editor: Editor, note: OpenNote): () => void {
     const { selection } = editor.state;
     if (!selection.empty) return;
     const { from } = selection;
-    const [name] = [...stretches].find(([, each]) => each.from <= from && from <= each.to) ?? [];
+    const [name] = [...ranges].find(([, each]) => each.from <= from && from <= each.to) ?? [];
     if (name === undefined) return;
     threadInList.set({ note: note.id, name });
   };
@@ -78,18 +78,18 @@ export function markComments(editor: Editor, note: OpenNote): () => void {
     painting.end,
     followComments(editor, note.doc),
     watchComments(note.doc, painting.soon),
-    threadInText.subscribe(lead),
-    commentedWords.subscribe(painting.now),
+    threadInText.subscribe(scrollToThread),
+    commentedRange.subscribe(painting.now),
     () => dom.removeEventListener("click", click),
   ];
   const begin = () => {
     if (editor.isEditable) beginComment(editor, note.id);
   };
-  selectedWords.set(begin);
+  commentOnSelection.set(begin);
   dom.addEventListener("click", click);
   painting.now();
   return () => {
-    if (selectedWords.get() === begin) selectedWords.set(undefined);
+    if (commentOnSelection.get() === begin) commentOnSelection.set(undefined);
     for (const each of undo) each();
   };
 }

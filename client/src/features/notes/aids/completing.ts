@@ -17,9 +17,9 @@ export interface Completing {
 /**
  * How many characters before the caret are examined: enough for the longest name and its trigger.
  */
-const lettersMax = 80;
+const lookbackChars = 80;
 
-const begun: readonly (readonly [Completing["of"], RegExp])[] = [
+const triggers: readonly (readonly [Completing["of"], RegExp])[] = [
   ["note", /\[\[([^\][\n\uFFFC]{0,60})$/u],
   // `#` alone does not trigger, because it may start a heading.
   ["tag", /(?<![\p{L}\p{M}\p{N}_/&#])#([\p{L}\p{M}\p{N}\p{Extended_Pictographic}_/-]{1,64})$/u],
@@ -36,8 +36,8 @@ export function completingIn({ selection }: EditorState): Completing | undefined
   const { parent, parentOffset: end } = $from;
   const isCode = parent.type.spec.code === true || $from.marks().some(({ type }) => type.spec.code);
   if (!empty || !parent.isTextblock || isCode) return undefined;
-  const before = parent.textBetween(Math.max(0, end - lettersMax), end, undefined, "\uFFFC");
-  for (const [of, pattern] of begun) {
+  const before = parent.textBetween(Math.max(0, end - lookbackChars), end, undefined, "\uFFFC");
+  for (const [of, pattern] of triggers) {
     const match = pattern.exec(before);
     if (match === null) continue;
     const [whole, typed = ""] = match;
@@ -50,7 +50,11 @@ export function completingIn({ selection }: EditorState): Completing | undefined
  * Filters and ranks items: prefix matches first, then matches at the start of a word, then
  * anywhere.
  */
-export function fitting<T>(items: readonly T[], typed: string, wordsOf: (item: T) => string): T[] {
+export function rankMatches<T>(
+  items: readonly T[],
+  typed: string,
+  wordsOf: (item: T) => string,
+): T[] {
   const sought = folded(typed.trim());
   const ranked = items.flatMap((item) => {
     const words = folded(wordsOf(item));
@@ -60,3 +64,6 @@ export function fitting<T>(items: readonly T[], typed: string, wordsOf: (item: T
   });
   return ranked.toSorted((a, b) => a.rank - b.rank).map(({ item }) => item);
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { rankMatches as fitting };

@@ -15,10 +15,10 @@ import type { NoteRow } from "../../../runtime/api/notes.ts";
 import { attempt } from "../../../ui/attempt.ts";
 import { isComposing } from "../../../ui/keys.ts";
 import { type BlockKind, blockKinds } from "./block-kinds.tsx";
-import { type Completing, completingIn, fitting } from "./completing.ts";
+import { type Completing, completingIn, rankMatches } from "./completing.ts";
 import { emojiCalled } from "./emoji-names.ts";
 import { Floating } from "./floating.tsx";
-import { Place } from "../editor/place.ts";
+import { TrackedPosition } from "../editor/place.ts";
 import type { Space } from "../../../runtime/api/space.ts";
 import { type Alias, useAliases } from "../source/aliases.ts";
 import { tableActions } from "./table-actions.tsx";
@@ -91,17 +91,17 @@ export function Completions({ editor, ...known }: CompletionsProps) {
   useLayoutEffect(() => {
     const { dom } = editor.view;
     if (!isOpen) return;
-    const hear = (event: KeyboardEvent) => {
+    const onKeyDown = (event: KeyboardEvent) => {
       const isPlain = !event.shiftKey && !event.altKey && !event.ctrlKey && !event.metaKey;
       if (!isPlain || isComposing(event) || !pressed.current(event)) return;
       event.preventDefault();
       event.stopPropagation();
     };
     // Capture the event before the editor sees it.
-    dom.parentElement?.addEventListener("keydown", hear, { capture: true });
+    dom.parentElement?.addEventListener("keydown", onKeyDown, { capture: true });
     dom.setAttribute("aria-controls", list);
     return () => {
-      dom.parentElement?.removeEventListener("keydown", hear, { capture: true });
+      dom.parentElement?.removeEventListener("keydown", onKeyDown, { capture: true });
       dom.removeAttribute("aria-controls");
       dom.removeAttribute("aria-activedescendant");
     };
@@ -165,10 +165,10 @@ function useCompleting(editor: Editor): readonly [Completing | undefined, stop: 
       set(now.current);
     };
     const follow = ({ transaction }: { readonly transaction: Transaction }) => {
-      const isTheirs = transaction.getMeta(ySyncPluginKey) !== undefined;
+      const isRemote = transaction.getMeta(ySyncPluginKey) !== undefined;
       // Remote edits also change the text while the caret is after a trigger, and must not open the
       // list.
-      const isTyped = transaction.docChanged && !isTheirs && editor.view.hasFocus();
+      const isTyped = transaction.docChanged && !isRemote && editor.view.hasFocus();
       if (isTyped || now.current !== undefined) become(completingIn(editor.state));
     };
     const leave = () => become(undefined);
@@ -197,9 +197,9 @@ function useEntries(
   const aliases = useAliases(space, of === "note" ? typed.trim() : "");
   useEffect(() => {
     if (of !== "emoji") return;
-    let isOver = false;
+    let isCancelled = false;
     const found = emojiCalled(typed, shownMax).then((all) => {
-      if (isOver) return;
+      if (isCancelled) return;
       setEmoji(
         all.map(({ emoji: sign, label }) => ({
           ...{ key: sign, name: label, icon: <span aria-hidden>{sign}</span> },
@@ -210,7 +210,7 @@ function useEntries(
     // If the emoji data cannot be loaded, no list opens and the typed text stays.
     found.catch(() => {});
     return () => {
-      isOver = true;
+      isCancelled = true;
     };
   }, [of, typed]);
   switch (of) {
@@ -237,7 +237,7 @@ function useEntries(
               },
             ]
           : [];
-      return fitting([...due, ...kinds], typed, ({ name, words }) => `${name} ${words}`).map(
+      return rankMatches([...due, ...kinds], typed, ({ name, words }) => `${name} ${words}`).map(
         ({ name, icon, typed: aside, put }) => ({ key: name, name, icon, aside, put }),
       );
     }
@@ -252,7 +252,7 @@ function useEntries(
 /** Offers matching tags from all notes. An exact match comes first. */
 function tagEntries(typed: string, notes: readonly NoteRow[]): readonly Entry[] {
   const all = [...new Set(notes.flatMap(({ tags, trashed }) => (trashed ? [] : tags)))].sort();
-  return fitting(all, typed, (tag) => tag)
+  return rankMatches(all, typed, (tag) => tag)
     .slice(0, shownMax)
     .map((tag) => ({ key: tag, name: `#${tag}`, put: write(`#${tag} `) }));
 }
@@ -270,7 +270,7 @@ function noteEntries(
     const label = title + (tree ? labelSuffix(tree, note.id) : "");
     return note.trashed || title === "" ? [] : [{ id: note.id, title, label }];
   });
-  const found = fitting(named, typed, ({ label }) => label).slice(0, shownMax);
+  const found = rankMatches(named, typed, ({ label }) => label).slice(0, shownMax);
   const wanted = typed.trim();
   const isThere = named.some(({ title }) => title.toLowerCase() === wanted.toLowerCase());
   return [
@@ -278,7 +278,7 @@ function noteEntries(
       ...{ key: id, name: label, icon: <FileText aria-hidden /> },
       put: (editor: Editor) => name(editor, id, title),
     })),
-    ...fitting(aliases, typed, ({ alias }) => alias)
+    ...rankMatches(aliases, typed, ({ alias }) => alias)
       .slice(0, shownMax)
       .map(({ note, alias }) => {
         const { title = alias, label = alias } = named.find(({ id }) => id === note) ?? {};
@@ -298,7 +298,7 @@ function noteEntries(
           {
             ...{ key: "new", name: `New note “${wanted}”`, icon: <FilePlus aria-hidden /> },
             put: (editor: Editor) => {
-              const place = new Place(editor, editor.state.selection.from, -1);
+              const place = new TrackedPosition(editor, editor.state.selection.from, -1);
               const made = createNote(wanted)
                 .then((id) => name(editor, id, wanted, place))
                 .finally(() => place.leave());
@@ -309,7 +309,7 @@ function noteEntries(
   ];
 }
 
-function name(editor: Editor, note: DocumentId, title: string, place?: Place): void {
+function name(editor: Editor, note: DocumentId, title: string, place?: TrackedPosition): void {
   if (editor.isDestroyed) return;
   const at = place?.now;
   const link = { type: "noteLink", attrs: { note, title } };

@@ -7,7 +7,7 @@ import { expect, it } from "vitest";
 import type { Awareness } from "y-protocols/awareness";
 import * as Y from "yjs";
 import { newDocument } from "@skein/shared/crdt/engine/yjs-document.ts";
-import { keepWords } from "@skein/shared/note/lines.ts";
+import { preserveConcurrentText } from "@skein/shared/note/lines.ts";
 import { noteCopies } from "@skein/shared/note/note-schema.ts";
 import { Cell } from "../../../platform/observable.ts";
 import { wroteEvent } from "../editor/quiet-binding.ts";
@@ -31,7 +31,7 @@ class Writer {
   constructor(client: number, begun?: Uint8Array) {
     const { doc } = this;
     doc.clientID = client;
-    keepWords(doc);
+    preserveConcurrentText(doc);
     if (begun) Y.applyUpdate(doc, begun);
     const trackedOrigins = new Set([this]);
     this.undoing = new Y.UndoManager(this.#content, { trackedOrigins, captureTimeout: 0 });

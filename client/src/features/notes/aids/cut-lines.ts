@@ -16,7 +16,7 @@
 import type { Editor } from "@tiptap/core";
 import type { Awareness } from "y-protocols/awareness";
 import * as Y from "yjs";
-import { mendingOrigin } from "@skein/shared/note/lines.ts";
+import { lineRepairOrigin } from "@skein/shared/note/lines.ts";
 import { noteCopies } from "@skein/shared/note/note-schema.ts";
 import type { Observable } from "../../../platform/observable.ts";
 import { wroteEvent } from "../editor/quiet-binding.ts";
@@ -28,23 +28,23 @@ import {
   isText,
   isThere,
   itemOf,
-  type Letter,
-  type Letters,
-  lettersIn,
-  type Piece,
+  type CharId,
+  type CharIdSet,
+  charPairsIn,
+  type CopiedRange,
   piecesIn,
-  setOfLetters,
+  charIdSetOf,
 } from "./cuts.ts";
 import { keepCaret } from "./kept-caret.ts";
-import { followLetters, isAnyLeft } from "./left-words.ts";
-import { thereTwice } from "./there-twice.ts";
-import { inPlaceOf, TakenBack, takeAlongCopies } from "./undo-copies.ts";
+import { moveStrandedText, hasStrandedText } from "./left-words.ts";
+import { findDuplicates } from "./there-twice.ts";
+import { inPlaceOf, UndoneChars, addCopiesToUndoStep } from "./undo-copies.ts";
 
 /**
  * If an undo restores more ranges than this, only those with known copies are recorded. A
  * concurrent split of so much text is unlikely, and the records would be as large as some notes.
  */
-const backMax = 20;
+const restoredPiecesMax = 20;
 
 interface Written {
   readonly doc: Y.Doc;
@@ -62,26 +62,26 @@ export function followCuts(editor: Editor, { doc, awareness, readOnly }: Written
   const lines = new Set<unknown>();
   /** The Yjs client ids under which this session has written. */
   const own = new Set<number>();
-  const takenBack = new TakenBack(doc, copies);
-  let gaveWay = Y.createDeleteSet();
-  let takenLate = Y.createDeleteSet();
-  let isOver = false;
+  const undoneChars = new UndoneChars(doc, copies);
+  let superseded = Y.createDeleteSet();
+  let lateDeleted = Y.createDeleteSet();
+  let isStopped = false;
 
-  const learn = (pieces: readonly Piece[]): void => {
+  const learn = (pieces: readonly CopiedRange[]): void => {
     copies.learn(pieces);
     for (const piece of pieces) {
-      for (const letter of [piece, piece.copy]) lines.add(itemOf(doc, letter)?.parent);
+      for (const char of [piece, piece.copy]) lines.add(itemOf(doc, char)?.parent);
     }
   };
   /**
    * Reads one record. A peer may only declare its own characters to be copies; otherwise it could
    * make another user's undo delete any text.
    */
-  const saidUnder = (key: string): readonly Piece[] => {
+  const recordedUnder = (key: string): readonly CopiedRange[] => {
     const author = cuts._map.get(key)?.id.client;
     return piecesIn(key, cuts.get(key)).filter(({ copy }) => copy.client === author);
   };
-  const say = (pieces: readonly Piece[]): void => {
+  const record = (pieces: readonly CopiedRange[]): void => {
     for (const [key, value] of entriesOf(pieces)) cuts.set(key, value);
   };
   /** Runs inside the transaction in which the editor writes a local edit. */
@@ -90,10 +90,10 @@ export function followCuts(editor: Editor, { doc, awareness, readOnly }: Written
     if (transaction.deleteSet.clients.size === 0) return;
     const pieces = cutBy(transaction);
     learn(pieces);
-    say(pieces);
+    record(pieces);
   };
   const undoing = (transaction: Y.Transaction): void =>
-    takeAlongCopies(transaction, copies, gaveWay);
+    addCopiesToUndoStep(transaction, copies, superseded);
   /**
    * Runs after undo or redo. Restored text is deleted again if a peer's copy of it exists, or if
    * the step only moved it and someone has since deleted it. The exception is text that replaces
@@ -106,35 +106,35 @@ export function followCuts(editor: Editor, { doc, awareness, readOnly }: Written
     const { deletions, insertions } = step;
     copies.begin();
     doc.transact((transaction) => {
-      const plain: Piece[] = [];
-      const copied: Piece[] = [];
+      const plain: CopiedRange[] = [];
+      const copied: CopiedRange[] = [];
       Y.iterateDeletedStructs(transaction, deletions, (item) => {
         if (!(item instanceof Y.Item) || item.redone === null || !isText(item)) return;
         const { client, clock } = item.id;
         const piece = { client, clock, length: item.length, copy: item.redone };
         (copies.has(item) ? copied : plain).push(piece);
       });
-      const cut = inPlaceOf(doc, Y.mergeDeleteSets([deleteSet, takenLate]), copied, copies);
+      const cut = inPlaceOf(doc, Y.mergeDeleteSets([deleteSet, lateDeleted]), copied, copies);
       const back = [...plain, ...cut];
       learn(back);
-      const isOthers = (each: Letter) => !own.has(each.client) && isThere(doc, each);
-      const wasThere = (each: Letter) => isAmong(deleteSet, each);
-      const wasMade = (each: Letter) => isAmong(insertions, each) && !isAmong(deletions, each);
-      const twice = cut.flatMap(lettersIn).flatMap(([letter, copy]) => {
-        const all = copies.of(letter);
+      const isOthers = (each: CharId) => !own.has(each.client) && isThere(doc, each);
+      const wasThere = (each: CharId) => isAmong(deleteSet, each);
+      const wasMade = (each: CharId) => isAmong(insertions, each) && !isAmong(deletions, each);
+      const twice = cut.flatMap(charPairsIn).flatMap(([char, copy]) => {
+        const all = copies.of(char);
         return (all.some(isOthers) || all.some(wasMade)) && !all.some(wasThere) ? [copy] : [];
       });
-      take(transaction, twice);
-      gaveWay = Y.mergeDeleteSets([gaveWay, setOfLetters(twice)]);
-      takenBack.add(transaction, deleteSet);
+      deleteChars(transaction, twice);
+      superseded = Y.mergeDeleteSets([superseded, charIdSetOf(twice)]);
+      undoneChars.add(transaction, deleteSet);
       // Record text without known copies too: a peer's split of it may arrive after this session
       // has ended.
-      say(back.length > backMax ? cut : back);
-    }, mendingOrigin);
+      record(back.length > restoredPiecesMax ? cut : back);
+    }, lineRepairOrigin);
   };
 
   // Read-only sessions do not repair anything.
-  const isMending = (client: number): boolean =>
+  const isRepairing = (client: number): boolean =>
     (awareness.getStates().get(client) as { mends?: unknown } | null | undefined)?.mends === true;
   /**
    * Whether this session has the lowest client id among those that repair. If peers disagree about
@@ -142,83 +142,83 @@ export function followCuts(editor: Editor, { doc, awareness, readOnly }: Written
    */
   const isFirstHere = () =>
     [...awareness.getStates().keys()].every(
-      (client) => client >= doc.clientID || !isMending(client),
+      (client) => client >= doc.clientID || !isRepairing(client),
     );
 
-  const mend = (
-    pieces: readonly Piece[],
+  const repair = (
+    pieces: readonly CopiedRange[],
     texts: ReadonlySet<unknown>,
-    { gone, isFirst }: { readonly gone: Letters; readonly isFirst: boolean },
+    { gone, isFirst }: { readonly gone: CharIdSet; readonly isFirst: boolean },
   ): void => {
     // Do not test `editor.isEditable`: it is false during a long paste and for a moment after this
     // starts.
-    if (isOver || editor.isDestroyed || readOnly.get()) return;
+    if (isStopped || editor.isDestroyed || readOnly.get()) return;
     copies.begin();
-    const late = takenBack.lateCopies(pieces);
+    const late = undoneChars.lateCopies(pieces);
     if (late.length > 0) {
-      doc.transact((transaction) => take(transaction, late), mendingOrigin);
-      takenLate = Y.mergeDeleteSets([takenLate, setOfLetters(late)]);
+      doc.transact((transaction) => deleteChars(transaction, late), lineRepairOrigin);
+      lateDeleted = Y.mergeDeleteSets([lateDeleted, charIdSetOf(late)]);
     }
-    const twice = thereTwice(doc, pieces, copies);
+    const twice = findDuplicates(doc, pieces, copies);
     if (twice.length > 0) {
       const putCaret = keepCaret(editor, doc);
-      doc.transact((transaction) => take(transaction, twice), mendingOrigin);
+      doc.transact((transaction) => deleteChars(transaction, twice), lineRepairOrigin);
       putCaret(twice);
     }
     // Misplaced text may follow any of the copies, so check all their lines.
     const places = new Set(texts);
     for (const { client, clock, length } of pieces) {
-      for (const letter of [clock, clock + length - 1]) {
-        for (const each of copies.of({ client, clock: letter })) {
+      for (const char of [clock, clock + length - 1]) {
+        for (const each of copies.of({ client, clock: char })) {
           places.add(itemOf(doc, each)?.parent);
         }
       }
     }
-    const isWanted = (client: number) => own.has(client) || (isFirst && !isMending(client));
+    const isWanted = (client: number) => own.has(client) || (isFirst && !isRepairing(client));
     const left = { texts: places, copies, gone, isWanted };
-    if (!isAnyLeft(doc, left)) return;
+    if (!hasStrandedText(doc, left)) return;
     const putCaret = keepCaret(editor, doc);
     const moved = doc.transact((transaction) => {
-      const pieces = followLetters(transaction, left, learn);
-      say(pieces);
+      const pieces = moveStrandedText(transaction, left, learn);
+      record(pieces);
       return pieces;
-    }, mendingOrigin);
+    }, lineRepairOrigin);
     putCaret(moved);
   };
-  const heard = (transaction: Y.Transaction): void => {
+  const onRemoteChange = (transaction: Y.Transaction): void => {
     if (transaction.local) return;
     // Yjs lets a peer insert an item without a key into a map.
     const keys = [...(transaction.changed.get(cuts as never) ?? [])].filter((key) => key !== null);
-    const pieces = keys.flatMap(saidUnder);
+    const pieces = keys.flatMap(recordedUnder);
     learn(pieces);
     const texts = new Set([...transaction.changed.keys()].filter((type) => lines.has(type)));
     if (texts.size === 0 && pieces.length === 0) return;
     const gone = transaction.deleteSet;
     // Wait until the editor shows the change.
-    queueMicrotask(() => mend(pieces, texts, { gone, isFirst: isFirstHere() }));
+    queueMicrotask(() => repair(pieces, texts, { gone, isFirst: isFirstHere() }));
   };
 
-  learn([...cuts.keys()].flatMap(saidUnder));
+  learn([...cuts.keys()].flatMap(recordedUnder));
   // Repair conflicts that arose while no writable editor was open.
-  mend(copies.forks(), lines, { gone: Y.createDeleteSet(), isFirst: true });
+  repair(copies.forks(), lines, { gone: Y.createDeleteSet(), isFirst: true });
   own.add(doc.clientID);
   awareness.setLocalStateField("mends", true);
   doc.on(wroteEvent, wrote as never);
   doc.on("beforeTransaction", undoing);
   doc.on("afterTransaction", undone);
-  doc.on("afterTransaction", heard);
+  doc.on("afterTransaction", onRemoteChange);
   return () => {
-    isOver = true;
+    isStopped = true;
     awareness.setLocalStateField("mends", false);
     doc.off(wroteEvent, wrote as never);
     doc.off("beforeTransaction", undoing);
     doc.off("afterTransaction", undone);
-    doc.off("afterTransaction", heard);
+    doc.off("afterTransaction", onRemoteChange);
   };
 }
 
-function take(transaction: Y.Transaction, letters: readonly Letter[]): void {
-  Y.iterateDeletedStructs(transaction, setOfLetters(letters), (item) => {
+function deleteChars(transaction: Y.Transaction, chars: readonly CharId[]): void {
+  Y.iterateDeletedStructs(transaction, charIdSetOf(chars), (item) => {
     if (item instanceof Y.Item) item.delete(transaction);
   });
 }

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { Copies, entriesOf, lettersIn, type Piece, piecesIn } from "./cuts.ts";
+import { Copies, entriesOf, charPairsIn, type CopiedRange, piecesIn } from "./cuts.ts";
 
-const piece = (from: number, clock: number, to: number, copy: number, length = 3): Piece => ({
+const piece = (from: number, clock: number, to: number, copy: number, length = 3): CopiedRange => ({
   ...{ client: from, clock, length },
   copy: { client: to, clock: copy },
 });
@@ -44,7 +44,7 @@ it("knows all that ever stood for a letter, also where somebody says that it goe
   expect(copies.of({ client: 8, clock: 21 }).length).toBeLessThanOrEqual(4);
   // Others may say as much as they like: the page goes on.
   copies.learn(Array.from({ length: 50_000 }, (_, at) => piece(3, 0, 3, at, 20_000)));
-  for (const [letter] of lettersIn(piece(3, 0, 4, 0, 2_000))) {
+  for (const [letter] of charPairsIn(piece(3, 0, 4, 0, 2_000))) {
     expect(copies.of(letter)).not.toEqual([]);
   }
 });

@@ -1,30 +1,30 @@
 /**
  * Records which characters of a note are copies of others (docs/protocol.md section 4.4, *Cut
  * lines*). Splitting a line deletes its second half and inserts a copy under the splitting client's
- * id. A `Letter` is the Yjs id of one character.
+ * id. A `CharId` is the Yjs id of one character.
  */
 import * as Y from "yjs";
 import { adjoining } from "../../../model/history/authorship.ts";
 
-export interface Letter {
+export interface CharId {
   readonly client: number;
   readonly clock: number;
 }
 
-export interface Copy extends Letter {
+export interface Copy extends CharId {
   /** The character that this one was copied from. Undefined for the original. */
   readonly source?: Copy;
 }
 
 /** A range of consecutive characters, and the first character of its copy. */
-export interface Piece extends Letter {
+export interface CopiedRange extends CharId {
   readonly length: number;
-  readonly copy: Letter;
+  readonly copy: CharId;
 }
 
 /** Limits for one record. Real splits are smaller, and records from peers are untrusted. */
 const piecesMax = 1_000;
-const lettersMax = 20_000;
+const charsMax = 20_000;
 /** The longest chain of copies that is followed. Real text is not split this often. */
 const chainMax = 1_000;
 
@@ -32,14 +32,14 @@ const chainMax = 1_000;
  * Encodes pieces as entries of the note's map, split so that each entry is within the limits that
  * peers accept.
  */
-export function entriesOf(pieces: readonly Piece[]): ReadonlyMap<string, number[]> {
+export function entriesOf(pieces: readonly CopiedRange[]): ReadonlyMap<string, number[]> {
   const entries = new Map<string, number[]>();
   let value: number[] = [];
-  let letters = Number.POSITIVE_INFINITY;
+  let chars = Number.POSITIVE_INFINITY;
   for (const { client, clock, length, copy } of pieces) {
-    letters += length;
-    if (letters > lettersMax || value.length === 4 * piecesMax) {
-      [value, letters] = [[], length];
+    chars += length;
+    if (chars > charsMax || value.length === 4 * piecesMax) {
+      [value, chars] = [[], length];
       entries.set(nameOf(copy), value);
     }
     value.push(client, clock, length, copy.clock);
@@ -48,64 +48,63 @@ export function entriesOf(pieces: readonly Piece[]): ReadonlyMap<string, number[
 }
 
 /** Decodes one map entry. Returns no pieces if it is invalid. */
-export function piecesIn(key: string, value: unknown): readonly Piece[] {
+export function piecesIn(key: string, value: unknown): readonly CopiedRange[] {
   const client = Number(key.split(":", 1)[0]);
   const isWhole = (number: unknown): number is number =>
     Number.isSafeInteger(number) && Number(number) >= 0;
   if (!Array.isArray(value) || value.length > 4 * piecesMax) return [];
   const numbers: readonly unknown[] = value;
   if (!isWhole(client) || !numbers.every(isWhole)) return [];
-  const pieces: Piece[] = [];
+  const pieces: CopiedRange[] = [];
   for (let at = 0; at + 3 < numbers.length; at += 4) {
     const [from = 0, clock = 0, length = 0, copy = 0] = numbers.slice(at, at + 4);
     pieces.push({ client: from, clock, length, copy: { client, clock: copy } });
   }
-  return pieces.reduce((sum, { length }) => sum + length, 0) > lettersMax ? [] : pieces;
+  return pieces.reduce((sum, { length }) => sum + length, 0) > charsMax ? [] : pieces;
 }
 
-export const nameOf = ({ client, clock }: Letter): string => `${client}:${clock}`;
+export const nameOf = ({ client, clock }: CharId): string => `${client}:${clock}`;
 
 export const isText = ({ content }: Y.Item): boolean => content instanceof Y.ContentString;
 
-export const isIn = (from: Letter, length: number, { client, clock }: Letter): boolean =>
+export const isIn = (from: CharId, length: number, { client, clock }: CharId): boolean =>
   from.client === client && from.clock <= clock && clock < from.clock + length;
 
-const letterOf = ({ client, clock }: Letter, offset: number): Letter => ({
+const charIdAt = ({ client, clock }: CharId, offset: number): CharId => ({
   ...{ client, clock: clock + offset },
 });
 
 /** Pairs each character of the piece with its copy. */
-export const lettersIn = (piece: Piece): readonly (readonly [Letter, Letter])[] =>
-  Array.from({ length: piece.length }, (_, at) => [letterOf(piece, at), letterOf(piece.copy, at)]);
+export const charPairsIn = (piece: CopiedRange): readonly (readonly [CharId, CharId])[] =>
+  Array.from({ length: piece.length }, (_, at) => [charIdAt(piece, at), charIdAt(piece.copy, at)]);
 
-export function itemOf({ store }: Y.Doc, { client, clock }: Letter): Y.Item | undefined {
+export function itemOf({ store }: Y.Doc, { client, clock }: CharId): Y.Item | undefined {
   if (Y.getState(store, client) <= clock) return undefined;
   const item: unknown = Y.getItem(store, Y.createID(client, clock));
   return item instanceof Y.Item ? item : undefined;
 }
 
-export const isThere = (doc: Y.Doc, letter: Letter): boolean =>
-  itemOf(doc, letter)?.deleted === false;
+export const isThere = (doc: Y.Doc, char: CharId): boolean => itemOf(doc, char)?.deleted === false;
 
 /**
  * Returns the text in which the character is visible, if any. A peer's record can name any item, so
  * the type is checked.
  */
-export function textWith(doc: Y.Doc, letter: Letter): Y.XmlText | undefined {
-  const item = itemOf(doc, letter);
+export function textWith(doc: Y.Doc, char: CharId): Y.XmlText | undefined {
+  const item = itemOf(doc, char);
   const isLetter = item?.deleted === false && isText(item);
   return isLetter && item.parent instanceof Y.XmlText ? item.parent : undefined;
 }
 
 /** A set of characters. Yjs calls any set of ids a delete set. */
-export type Letters = ReturnType<typeof Y.createDeleteSet>;
+export type CharIdSet = ReturnType<typeof Y.createDeleteSet>;
 
-export const isAmong = (set: Letters, { client, clock }: Letter): boolean =>
+export const isAmong = (set: CharIdSet, { client, clock }: CharId): boolean =>
   Y.isDeleted(set, Y.createID(client, clock));
 
-export function setOfLetters(letters: readonly Letter[]): Letters {
+export function charIdSetOf(chars: readonly CharId[]): CharIdSet {
   const set = Y.createDeleteSet();
-  for (const [client, all] of Map.groupBy(letters, (letter) => letter.client)) {
+  for (const [client, all] of Map.groupBy(chars, (char) => char.client)) {
     const ranges = all.map(({ clock }) => ({ clock, len: 1 }));
     set.clients.set(client, ranges);
   }
@@ -113,15 +112,15 @@ export function setOfLetters(letters: readonly Letter[]): Letters {
 }
 
 /** An interval index that finds pieces by any character that they contain. */
-class Stretches {
-  readonly #beginOf: (piece: Piece) => Letter;
+class RangeIndex {
+  readonly #beginOf: (piece: CopiedRange) => CharId;
   readonly #byClient = new Map<number, Sorted>();
 
-  constructor(beginOf: (piece: Piece) => Letter) {
+  constructor(beginOf: (piece: CopiedRange) => CharId) {
     this.#beginOf = beginOf;
   }
 
-  add(piece: Piece): void {
+  add(piece: CopiedRange): void {
     const { client } = this.#beginOf(piece);
     const known = this.#byClient.get(client);
     if (known === undefined) this.#byClient.set(client, { pieces: [piece], ends: undefined });
@@ -135,7 +134,7 @@ class Stretches {
    * Returns the pieces that overlap the range. @param onStep Called for each piece examined; false
    * ends the search.
    */
-  with({ client, clock }: Letter, length: number, onStep: () => boolean): readonly Piece[] {
+  with({ client, clock }: CharId, length: number, onStep: () => boolean): readonly CopiedRange[] {
     const known = this.#byClient.get(client);
     if (known === undefined) return [];
     const { pieces } = known;
@@ -146,7 +145,7 @@ class Stretches {
       if (this.#clockOf(pieces[middle]) < clock + length) low = middle + 1;
       else high = middle;
     }
-    const found: Piece[] = [];
+    const found: CopiedRange[] = [];
     for (let at = low - 1; at >= 0 && (ends[at] ?? 0) > clock && onStep(); at--) {
       const piece = pieces[at];
       if (piece && this.#clockOf(piece) + piece.length > clock) found.push(piece);
@@ -155,7 +154,7 @@ class Stretches {
   }
 
   /** Returns the ranges that more than one piece covers. */
-  overlaps(): readonly Piece[] {
+  overlaps(): readonly CopiedRange[] {
     return [...this.#byClient.values()].flatMap((known) => {
       const ends = this.#sort(known);
       return known.pieces.flatMap((piece, at) => {
@@ -165,7 +164,7 @@ class Stretches {
     });
   }
 
-  readonly #clockOf = (piece: Piece | undefined): number =>
+  readonly #clockOf = (piece: CopiedRange | undefined): number =>
     piece ? this.#beginOf(piece).clock : 0;
 
   #sort(known: Sorted): readonly number[] {
@@ -180,19 +179,19 @@ class Stretches {
 }
 
 interface Sorted {
-  readonly pieces: Piece[];
+  readonly pieces: CopiedRange[];
   /** For each piece, the greatest end among it and those before it. Computed lazily. */
   ends: readonly number[] | undefined;
 }
 
 /** The graph of all known source-to-copy relations. */
 export class Copies {
-  readonly #from = new Stretches((piece) => piece);
-  readonly #to = new Stretches(({ copy }) => copy);
+  readonly #from = new RangeIndex((piece) => piece);
+  readonly #to = new RangeIndex(({ copy }) => copy);
   /** The remaining work budget. A duplicated word is better than a frozen page. */
-  #left = 0;
+  #stepsLeft = 0;
 
-  learn(pieces: readonly Piece[]): void {
+  learn(pieces: readonly CopiedRange[]): void {
     for (const piece of pieces) {
       this.#from.add(piece);
       this.#to.add(piece);
@@ -201,21 +200,21 @@ export class Copies {
 
   /** Resets the work budget for a new operation. */
   begin(): void {
-    this.#left = 1_000_000;
+    this.#stepsLeft = 1_000_000;
   }
 
   /** Uses one step of the budget. Returns false when it is exhausted. */
-  readonly step = (): boolean => this.#left-- > 0;
+  readonly step = (): boolean => this.#stepsLeft-- > 0;
 
   /**
    * Yields the characters of the pieces while the budget lasts, since a few bytes can name
    * thousands.
    */
-  *lettersOf(pieces: readonly Omit<Piece, "copy">[]): Generator<Letter> {
+  *lettersOf(pieces: readonly Omit<CopiedRange, "copy">[]): Generator<CharId> {
     for (const piece of pieces) {
       for (let at = 0; at < piece.length; at++) {
         if (!this.step()) return;
-        yield letterOf(piece, at);
+        yield charIdAt(piece, at);
       }
     }
   }
@@ -223,7 +222,7 @@ export class Copies {
   /**
    * Returns the characters that were copied more than once. They are checked when a note is opened.
    */
-  forks(): readonly Piece[] {
+  forks(): readonly CopiedRange[] {
     return this.#from.overlaps();
   }
 
@@ -236,19 +235,19 @@ export class Copies {
    * Returns the character's original and all copies made from it, including the character itself.
    * Sources come before their copies.
    */
-  of(letter: Letter): readonly Copy[] {
-    let root = letter;
+  of(char: CharId): readonly Copy[] {
+    let root = char;
     // A peer's records may contain a cycle.
     let steps = 0;
-    for (let at: Letter | undefined = letter; at !== undefined && steps < chainMax; steps++) {
+    for (let at: CharId | undefined = char; at !== undefined && steps < chainMax; steps++) {
       root = at;
       const [piece] = this.#to.with(root, 1, this.step);
-      at = piece && letterOf(piece, root.clock - piece.copy.clock);
+      at = piece && charIdAt(piece, root.clock - piece.copy.clock);
     }
-    const found = new Map<string, Copy>([[nameOf(root), letterOf(root, 0)]]);
+    const found = new Map<string, Copy>([[nameOf(root), charIdAt(root, 0)]]);
     for (const each of found.values()) {
       for (const piece of this.#from.with(each, 1, this.step)) {
-        const copy = letterOf(piece.copy, each.clock - piece.clock);
+        const copy = charIdAt(piece.copy, each.clock - piece.clock);
         if (!found.has(nameOf(copy))) found.set(nameOf(copy), { ...copy, source: each });
       }
     }
@@ -257,7 +256,7 @@ export class Copies {
 }
 
 /** Finds the text that an open transaction has moved from line ends into new lines. */
-export function cutBy(transaction: Y.Transaction): readonly Piece[] {
+export function cutBy(transaction: Y.Transaction): readonly CopiedRange[] {
   const { beforeState, deleteSet, doc } = transaction;
   const begin = beforeState.get(doc.clientID) ?? 0;
   const structs = doc.store.clients.get(doc.clientID) ?? [];
@@ -276,10 +275,10 @@ export function cutBy(transaction: Y.Transaction): readonly Piece[] {
     if (item instanceof Y.Item && isOld && isText(item)) taken.add(item);
   });
   const left = new Map(
-    adjoining(taken).flatMap((line) => (isEnd(line) ? [[line, wordsIn(line)] as const] : [])),
+    adjoining(taken).flatMap((line) => (isEnd(line) ? [[line, textOfItems(line)] as const] : [])),
   );
   return adjoining(added).flatMap((line) => {
-    const words = wordsIn(line);
+    const words = textOfItems(line);
     // A line made by joining has several Yjs texts, which become one text when it is split.
     const parts: Y.Item[][] = [];
     for (let at = 0; at < words.length;) {
@@ -302,21 +301,30 @@ function isEnd(line: readonly Y.Item[]): boolean {
   return item === null;
 }
 
-const wordsIn = (line: readonly Y.Item[]): string =>
+const textOfItems = (line: readonly Y.Item[]): string =>
   line.map(({ content }) => (content as Y.ContentString).str).join("");
 
 /** Pairs two sequences of the same characters, whose item boundaries may differ. */
-function paired(from: readonly Y.Item[], to: readonly Y.Item[]): readonly Piece[] {
-  const pieces: Piece[] = [];
+function paired(from: readonly Y.Item[], to: readonly Y.Item[]): readonly CopiedRange[] {
+  const pieces: CopiedRange[] = [];
   let [a, b, inA, inB] = [0, 0, 0, 0];
   for (;;) {
     const [one, other] = [from[a], to[b]];
     if (one === undefined || other === undefined) return pieces;
     const length = Math.min(one.length - inA, other.length - inB);
-    pieces.push({ ...letterOf(one.id, inA), length, copy: letterOf(other.id, inB) });
+    pieces.push({ ...charIdAt(one.id, inA), length, copy: charIdAt(other.id, inB) });
     inA += length;
     inB += length;
     if (inA === one.length) [a, inA] = [a + 1, 0];
     if (inB === other.length) [b, inB] = [b + 1, 0];
   }
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export {
+  type CharId as Letter,
+  type CharIdSet as Letters,
+  type CopiedRange as Piece,
+  charPairsIn as lettersIn,
+  charIdSetOf as setOfLetters,
+};

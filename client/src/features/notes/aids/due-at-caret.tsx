@@ -5,7 +5,7 @@ import { type Editor, findParentNode } from "@tiptap/core";
 import { ySyncPluginKey } from "@tiptap/y-tiptap";
 import type * as Y from "yjs";
 import { readTask, setDueDate, taskElements } from "../../../model/tasks/task-elements.ts";
-import { tell } from "../../../ui/notices.tsx";
+import { showNotice } from "../../../ui/notices.tsx";
 import { taskPositions } from "../source/anchors.ts";
 import { DueDialog } from "./due-dialog.tsx";
 
@@ -23,7 +23,7 @@ export function DueAtCaret({ editor, content, onClose }: DueAtCaretProps): React
   });
   const choose = (day: string | undefined): void => {
     if (task === undefined || !taskElements(content).includes(task))
-      return tell("This task is no longer in the note.");
+      return showNotice("This task is no longer in the note.");
     // Using the editor's transaction origin makes the change undoable.
     content.doc?.transact((transaction) => setDueDate(transaction, task, day), ySyncPluginKey);
   };

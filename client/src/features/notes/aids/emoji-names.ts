@@ -1,5 +1,5 @@
 /** Searches emoji by name, using the same Emojibase data as the emoji picker. */
-import { fitting } from "./completing.ts";
+import { rankMatches } from "./completing.ts";
 
 interface Named {
   readonly emoji: string;
@@ -12,9 +12,10 @@ interface Named {
 let all: Promise<readonly Named[]> | undefined;
 
 async function load(): Promise<readonly Named[]> {
-  const answer = await fetch("/emoji/en/data.json");
-  if (!answer.ok) throw new Error(`The emoji names could not be loaded (HTTP ${answer.status}).`);
-  const named = (await answer.json()) as readonly Named[];
+  const response = await fetch("/emoji/en/data.json");
+  if (!response.ok)
+    throw new Error(`The emoji names could not be loaded (HTTP ${response.status}).`);
+  const named = (await response.json()) as readonly Named[];
   return named.filter(({ group }) => group !== undefined);
 }
 
@@ -26,5 +27,5 @@ export async function emojiCalled(words: string, countMax: number): Promise<read
   });
   const sought = words.replaceAll(/[_-]/gu, " ");
   const wordsOf = ({ label, tags = [] }: Named) => [label, ...tags].join(" ");
-  return fitting(await all, sought, wordsOf).slice(0, countMax);
+  return rankMatches(await all, sought, wordsOf).slice(0, countMax);
 }

@@ -25,13 +25,13 @@ export function FindBar({ editor, readOnly, asked, onClose }: FindBarProps) {
     ({ state }) => state.doc,
     (a, b) => a === b,
   );
-  const [words, setWords] = useState(() => selectedWords(editor));
-  const [instead, setInstead] = useState("");
+  const [query, setQuery] = useState(() => selectedWords(editor));
+  const [replacement, setReplacement] = useState("");
   const [matchesCase, setMatchesCase] = useState(false);
-  const found = useMemo(() => findIn(doc, words, matchesCase), [doc, words, matchesCase]);
+  const found = useMemo(() => findIn(doc, query, matchesCase), [doc, query, matchesCase]);
   const replaceable = useMemo(
-    () => replaceableIn(doc, words, matchesCase),
-    [doc, words, matchesCase],
+    () => replaceableIn(doc, query, matchesCase),
+    [doc, query, matchesCase],
   );
   const [place, setPlace] = useState(0);
   const at = found.length === 0 ? 0 : Math.min(place, found.length - 1);
@@ -72,10 +72,10 @@ export function FindBar({ editor, readOnly, asked, onClose }: FindBarProps) {
     return () => element?.removeEventListener("keydown", press);
   }, []);
   const replace = (all: readonly Found[]) => {
-    editor.view.dispatch(editor.state.tr.step(new ReplaceWords(all, instead)));
-    const left = findIn(editor.state.doc, words, matchesCase);
+    editor.view.dispatch(editor.state.tr.step(new ReplaceWords(all, replacement)));
+    const left = findIn(editor.state.doc, query, matchesCase);
     // Continue after the replacement, which may itself contain the query.
-    const end = (all[0]?.from ?? 0) + instead.length;
+    const end = (all[0]?.from ?? 0) + replacement.length;
     const next = Math.max(
       0,
       left.findIndex(({ from }) => from >= end),
@@ -93,16 +93,16 @@ export function FindBar({ editor, readOnly, asked, onClose }: FindBarProps) {
           label="Find"
           hidesLabel
           placeholder="Find"
-          {...{ value: words, inputRef: field }}
+          {...{ value: query, inputRef: field }}
           onChange={(next) => {
-            setWords(next);
+            setQuery(next);
             setPlace(0);
             show(editor, findIn(doc, next, matchesCase)[0]);
           }}
           startsFocused
         />
         <output className="find-count">
-          {words !== "" && (found.length === 0 ? "No results" : `${at + 1} of ${count}`)}
+          {query !== "" && (found.length === 0 ? "No results" : `${at + 1} of ${count}`)}
         </output>
         <IconButton
           label="Match case"
@@ -131,8 +131,8 @@ export function FindBar({ editor, readOnly, asked, onClose }: FindBarProps) {
             label="Replace with"
             hidesLabel
             placeholder="Replace with"
-            value={instead}
-            onChange={setInstead}
+            value={replacement}
+            onChange={setReplacement}
           />
           <Button size="small" submits isDisabled={found.length === 0}>
             Replace

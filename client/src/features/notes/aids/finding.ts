@@ -13,21 +13,21 @@ export const foundMax = 1_000;
 
 export function findIn(
   doc: Node,
-  words: string,
+  query: string,
   matchesCase: boolean,
   countMax = foundMax,
 ): Found[] {
   const found: Found[] = [];
-  if (words === "") return found;
-  const sought = new RegExp(words.replaceAll(/[\\^$.*+?()[\]{}|/]/gu, "\\$&"), "gu");
+  if (query === "") return found;
+  const sought = new RegExp(query.replaceAll(/[\\^$.*+?()[\]{}|/]/gu, "\\$&"), "gu");
   doc.descendants((node, at) => {
     if (found.length >= countMax) return false;
     if (!node.isTextblock) return true;
     // An inline node occupies one position, so it becomes one placeholder character.
     const text = node.textBetween(0, node.content.size, undefined, "\uFFFC");
     const ranges = matchesCase
-      ? Array.from(text.matchAll(sought), ({ index }) => [index, index + words.length] as const)
-      : findFolded(text, words);
+      ? Array.from(text.matchAll(sought), ({ index }) => [index, index + query.length] as const)
+      : findFolded(text, query);
     for (const [from, to] of ranges) {
       if (found.length >= countMax) break;
       found.push({ from: at + 1 + from, to: at + 1 + to, text: text.slice(from, to) });
@@ -38,10 +38,10 @@ export function findIn(
 }
 
 /** Matches for Replace all. An accent can make another word, so those are only replaced one by one. */
-export function replaceableIn(doc: Node, words: string, matchesCase: boolean): Found[] {
-  const letters = (text: string): string => text.normalize().toLowerCase();
-  return findIn(doc, words, matchesCase, Infinity).filter(
-    ({ text = "" }) => letters(text) === letters(words),
+export function replaceableIn(doc: Node, query: string, matchesCase: boolean): Found[] {
+  const normalize = (text: string): string => text.normalize().toLowerCase();
+  return findIn(doc, query, matchesCase, Infinity).filter(
+    ({ text = "" }) => normalize(text) === normalize(query),
   );
 }
 

@@ -6,8 +6,8 @@ import {
   ySyncPluginKey,
 } from "@tiptap/y-tiptap";
 import * as Y from "yjs";
-import { isIn, type Piece } from "./cuts.ts";
-import { indexBehind, letterAt } from "./left-words.ts";
+import { isIn, type CopiedRange } from "./cuts.ts";
+import { indexAfter, charIdAtIndex } from "./left-words.ts";
 
 interface Binding {
   readonly type: Y.XmlFragment;
@@ -21,17 +21,17 @@ const bindingOf = (editor: Editor): Binding =>
  * Call this before the move. It returns a function that restores the caret once the editor shows
  * the move.
  */
-export function keepCaret(editor: Editor, doc: Y.Doc): (moved: readonly Piece[]) => void {
+export function keepCaret(editor: Editor, doc: Y.Doc): (moved: readonly CopiedRange[]) => void {
   const at = caretOf(editor, doc);
   const text = at?.type;
-  const before = text instanceof Y.XmlText && at ? letterAt(text, at.index - 1) : undefined;
+  const before = text instanceof Y.XmlText && at ? charIdAtIndex(text, at.index - 1) : undefined;
   return (moved) => {
     const piece = before && moved.find((each) => isIn(each, each.length, before));
     if (piece === undefined || before === undefined) return;
     const { client, clock } = piece.copy;
     const copy = { client, clock: clock + before.clock - piece.clock };
     const into: unknown = Y.getItem(doc.store, Y.createID(copy.client, copy.clock)).parent;
-    if (into instanceof Y.XmlText) putCaret(editor, doc, into, indexBehind(into, copy));
+    if (into instanceof Y.XmlText) putCaret(editor, doc, into, indexAfter(into, copy));
   };
 }
 

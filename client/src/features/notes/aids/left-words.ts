@@ -12,15 +12,15 @@ import {
   isText,
   isThere,
   itemOf,
-  type Letter,
-  type Letters,
-  lettersIn,
+  type CharId,
+  type CharIdSet,
+  charPairsIn,
   nameOf,
-  type Piece,
+  type CopiedRange,
   textWith,
 } from "./cuts.ts";
 
-export interface Left {
+export interface StrandedSearch {
   /** The Yjs texts to examine. */
   readonly texts: ReadonlySet<unknown>;
   readonly copies: Copies;
@@ -28,16 +28,16 @@ export interface Left {
    * The characters that the latest change deleted. Text typed after them was written without
    * knowledge of it.
    */
-  readonly gone: Letters;
+  readonly gone: CharIdSet;
   /** Whether this session should move text written by the given Yjs client. */
   readonly isWanted: (client: number) => boolean;
 }
 
-export function isAnyLeft(doc: Y.Doc, left: Left): boolean {
+export function hasStrandedText(doc: Y.Doc, left: StrandedSearch): boolean {
   return [...left.texts].some(
     (text) =>
       text instanceof Y.XmlText &&
-      itemsIn(text).some((item) => behindWhich(doc, item, left) !== undefined),
+      itemsIn(text).some((item) => targetCharOf(doc, item, left) !== undefined),
   );
 }
 
@@ -51,15 +51,15 @@ const movesMax = 1_000;
  * Moves the misplaced text, and returns the copies made. @param learn Adds each copy to
  * `left.copies`.
  */
-export function followLetters(
+export function moveStrandedText(
   transaction: Y.Transaction,
-  left: Left,
-  learn: (pieces: readonly Piece[]) => void,
-): readonly Piece[] {
+  left: StrandedSearch,
+  learn: (pieces: readonly CopiedRange[]) => void,
+): readonly CopiedRange[] {
   const { doc } = transaction;
-  const moved: Piece[] = [];
+  const moved: CopiedRange[] = [];
   /** For each target character, the end of the text already moved after it. */
-  const ends = new Map<string, Letter>();
+  const ends = new Map<string, CharId>();
   for (const text of left.texts) {
     if (!(text instanceof Y.XmlText)) continue;
     const marks: Record<string, unknown> = {};
@@ -68,24 +68,24 @@ export function followLetters(
         const { key, value } = item.content as { readonly key: string; readonly value: unknown };
         marks[key] = value;
       }
-      const behind = behindWhich(doc, item, left);
+      const behind = targetCharOf(doc, item, left);
       if (behind === undefined) continue;
       const before = ends.get(nameOf(behind)) ?? behind;
       const into = textWith(doc, before);
       if (into === undefined) continue;
       if (moved.length === movesMax) return moved;
-      const { str: words } = item.content as Y.ContentString;
-      const index = indexBehind(into, before);
+      const { str: content } = item.content as Y.ContentString;
+      const index = indexAfter(into, before);
       const set = Object.entries(marks).filter(([, value]) => value !== null);
-      into.insert(index, words, Object.fromEntries(set));
-      const copy = letterAt(into, index);
+      into.insert(index, content, Object.fromEntries(set));
+      const copy = charIdAtIndex(into, index);
       if (copy === undefined) continue;
       const { client, clock } = item.id;
-      const piece = { client, clock, length: words.length, copy };
+      const piece = { client, clock, length: content.length, copy };
       item.delete(transaction);
       learn([piece]);
       moved.push(piece);
-      ends.set(nameOf(behind), { ...copy, clock: copy.clock + words.length - 1 });
+      ends.set(nameOf(behind), { ...copy, clock: copy.clock + content.length - 1 });
     }
   }
   return moved;
@@ -101,15 +101,15 @@ function itemsIn(text: Y.XmlText): readonly Y.Item[] {
  * Returns the character in another line that this item should follow, or undefined if the item is
  * in the right place.
  */
-function behindWhich(
+function targetCharOf(
   doc: Y.Doc,
   item: Y.Item,
-  { copies, gone, isWanted }: Left,
-): Letter | undefined {
+  { copies, gone, isWanted }: StrandedSearch,
+): CharId | undefined {
   if (item.deleted || !isText(item) || !isWanted(item.id.client)) return undefined;
   /** Text after a surviving format marker may have been typed there after the split. */
   let isBehindMark = false;
-  for (let at: Letter | null = item.origin; at !== null && copies.step();) {
+  for (let at: CharId | null = item.origin; at !== null && copies.step();) {
     const before = itemOf(doc, at);
     if (before === undefined) return undefined;
     // Once an item is deleted, it is no longer possible to tell whether it was a marker or a
@@ -123,8 +123,8 @@ function behindWhich(
       : undefined;
     if (stands !== undefined) {
       const there = textWith(doc, stands);
-      const isUnheard = !isBehindMark || isAmong(gone, at);
-      if (there === item.parent || !isUnheard || isTwice(doc, item, copies)) return undefined;
+      const isConcurrent = !isBehindMark || isAmong(gone, at);
+      if (there === item.parent || !isConcurrent || isTwice(doc, item, copies)) return undefined;
       return timesIn(there, doc, item, copies) < timesMax ? stands : undefined;
     }
     const { client, clock } = at;
@@ -156,13 +156,13 @@ function isTwice(doc: Y.Doc, item: Y.Item, copies: Copies): boolean {
   if (!copies.has(item)) return false;
   const { client, clock } = item.id;
   const piece = { client, clock, length: item.length, copy: { client, clock } };
-  return lettersIn(piece).some(([letter]) =>
+  return charPairsIn(piece).some(([letter]) =>
     copies.of(letter).some((each) => nameOf(each) !== nameOf(letter) && isThere(doc, each)),
   );
 }
 
 /** Counts the visible characters up to and including this one, which may be deleted. */
-export function indexBehind(text: Y.XmlText, { client, clock }: Letter): number {
+export function indexAfter(text: Y.XmlText, { client, clock }: CharId): number {
   let index = 0;
   for (let item = text._start; item !== null; item = item.right) {
     const { id, length } = item;
@@ -173,7 +173,7 @@ export function indexBehind(text: Y.XmlText, { client, clock }: Letter): number 
   return index;
 }
 
-export function letterAt(text: Y.XmlText, index: number): Letter | undefined {
+export function charIdAtIndex(text: Y.XmlText, index: number): CharId | undefined {
   let at = 0;
   for (let item = text._start; item !== null; item = item.right) {
     if (item.deleted || !item.countable) continue;
@@ -184,3 +184,12 @@ export function letterAt(text: Y.XmlText, index: number): Letter | undefined {
   }
   return undefined;
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export {
+  type StrandedSearch as Left,
+  hasStrandedText as isAnyLeft,
+  moveStrandedText as followLetters,
+  indexAfter as indexBehind,
+  charIdAtIndex as letterAt,
+};

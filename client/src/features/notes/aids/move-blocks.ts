@@ -13,7 +13,11 @@ const isItem = ({ type }: Node): boolean => type.name === "listItem" || type.nam
 export function moveBlocks(editor: Editor, move: BlockMove): boolean {
   const { state, view } = editor;
   const { $from, $to } = state.selection;
-  for (let range = $from.blockRange($to, whole); range !== null; range = outside(range)) {
+  for (
+    let range = $from.blockRange($to, hasMovableChildren);
+    range !== null;
+    range = outside(range)
+  ) {
     const { start, end, parent, startIndex, endIndex } = range;
     const { tr } = state;
     if (move === "delete") {
@@ -43,7 +47,7 @@ export function moveBlocks(editor: Editor, move: BlockMove): boolean {
  * Whether the children of `parent` can be moved on their own. Those of list items, toggles, tables
  * and rows cannot.
  */
-const whole = (parent: Node): boolean =>
+const hasMovableChildren = (parent: Node): boolean =>
   !isItem(parent) && !["details", "table", "tableRow"].includes(parent.type.name);
 
 function outside({ $from, $to, depth }: NodeRange): NodeRange | null {
@@ -51,5 +55,5 @@ function outside({ $from, $to, depth }: NodeRange): NodeRange | null {
   const { doc } = $from;
   const $before = doc.resolve($from.before(depth));
   const $after = doc.resolve($to.after(depth));
-  return $before.blockRange($after, whole);
+  return $before.blockRange($after, hasMovableChildren);
 }

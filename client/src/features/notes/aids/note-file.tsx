@@ -27,7 +27,7 @@ const PictureDialog = later(
 );
 
 /** Larger images are only downloaded when opened. Until then the thumbnail is shown. */
-const unaskedBytesMax = 5_000_000;
+const autoDownloadBytesMax = 5_000_000;
 
 const lacks = {
   missing: "was not found in this space.",
@@ -48,7 +48,7 @@ export function NoteFile({ editor, island, attached, readOnly }: NoteFileProps) 
   const file = typeof found === "string" ? undefined : found;
   const [isDescribing, setDescribing] = useState(false);
   /** The width during a resize drag. It is written to the note on release. */
-  const [drawnWidth, setDrawnWidth] = useState<number>();
+  const [draggedWidth, setDraggedWidth] = useState<number>();
   const name = plainName(attributes.name);
 
   const change = (next: Partial<FileAttributes>) => {
@@ -76,7 +76,7 @@ export function NoteFile({ editor, island, attached, readOnly }: NoteFileProps) 
   return (
     <figure
       className="note-file"
-      style={{ width: isPicture ? `${drawnWidth ?? widthOf(attributes.width)}%` : undefined }}
+      style={{ width: isPicture ? `${draggedWidth ?? widthOf(attributes.width)}%` : undefined }}
     >
       {typeof found === "string" && (
         <p className="note-file-missing">
@@ -89,10 +89,10 @@ export function NoteFile({ editor, island, attached, readOnly }: NoteFileProps) 
       {file?.preview !== undefined && !readOnly && (
         <PictureEdge
           {...{ name, preview: file.preview }}
-          width={drawnWidth ?? widthOf(attributes.width)}
-          onDraw={setDrawnWidth}
+          width={draggedWidth ?? widthOf(attributes.width)}
+          onDraw={setDraggedWidth}
           onWidth={(width) => {
-            setDrawnWidth(undefined);
+            setDraggedWidth(undefined);
             if (width !== attributes.width) change({ width });
           }}
         />
@@ -164,13 +164,13 @@ interface PictureEdgeProps {
 
 /** The handle that resizes an image by dragging or with the arrow keys. */
 function PictureEdge({ name, preview, width, onDraw, onWidth }: PictureEdgeProps) {
-  const isDrawn = useRef(false);
+  const isDragging = useRef(false);
   const within = (wanted: number) => Math.round(Math.min(widthMax, Math.max(widthMin, wanted)));
   const draw = ({ currentTarget, clientX, pointerId }: PointerEvent<HTMLButtonElement>) => {
     const figure = currentTarget.closest("figure");
     const text = figure?.parentElement?.getBoundingClientRect();
     if (!figure || !text || !currentTarget.hasPointerCapture(pointerId)) return;
-    isDrawn.current = true;
+    isDragging.current = true;
     onDraw(within(((clientX - figure.getBoundingClientRect().left) / text.width) * 100));
   };
   const press = (event: KeyboardEvent) => {
@@ -180,9 +180,9 @@ function PictureEdge({ name, preview, width, onDraw, onWidth }: PictureEdgeProps
     event.preventDefault();
     onWidth(end ?? within(width + (wider ?? 0) * widthByKey));
   };
-  const letGo = () => {
-    if (isDrawn.current) onWidth(width);
-    isDrawn.current = false;
+  const onRelease = () => {
+    if (isDragging.current) onWidth(width);
+    isDragging.current = false;
   };
   return (
     <button
@@ -201,7 +201,7 @@ function PictureEdge({ name, preview, width, onDraw, onWidth }: PictureEdgeProps
       onMouseDown={(event) => event.preventDefault()}
       onPointerDown={({ currentTarget, pointerId }) => currentTarget.setPointerCapture(pointerId)}
       onPointerMove={draw}
-      onLostPointerCapture={letGo}
+      onLostPointerCapture={onRelease}
       onKeyDown={press}
     />
   );
@@ -216,13 +216,13 @@ type Found = AttachedFile | keyof typeof lacks;
 function useAttached(files: SpaceFiles, attached: NoteFiles, name: string): Found | undefined {
   const [found, setFound] = useState<{ readonly name: string; readonly file: Found }>();
   useEffect(() => {
-    let isOver = false;
+    let isStopped = false;
     const stop = (): void => {
-      isOver = true;
+      isStopped = true;
       unsubscribe();
     };
     const done = (file: Found = "missing") => {
-      if (!isOver) setFound({ name, file });
+      if (!isStopped) setFound({ name, file });
       if (typeof file !== "string") stop();
     };
     const look = (): void =>
@@ -247,7 +247,7 @@ interface PictureProps {
 function Picture({ files, file, preview, alt }: PictureProps) {
   const [isOpen, setOpen] = useState(false);
   const small = usePicture(files, preview.object, previewPixelsMax);
-  const isLight = file.object.size <= unaskedBytesMax;
+  const isLight = file.object.size <= autoDownloadBytesMax;
   const whole = usePicture(files, isLight ? file.object : preview.object);
   const sending = useObservable(useMemo(() => files.sending(file), [files, file]));
   const shown = whole.picture ?? small.picture;

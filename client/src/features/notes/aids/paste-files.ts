@@ -4,7 +4,7 @@
  */
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import { plainName } from "../../../model/files/file-words.ts";
-import { namesInWords } from "../../../model/text/list-words.ts";
+import { formatNames } from "../../../model/text/list-words.ts";
 import { attributeOf } from "./html-attribute.ts";
 import type { PuttingFiles } from "./put-files.ts";
 
@@ -46,6 +46,6 @@ export async function copyPastedFiles(
       .map(([, label]) => `“${plainName(label)}”`);
     return lost.length === 0
       ? []
-      : `${namesInWords(lost, namesShownMax)} could not be copied. ${text}`;
+      : `${formatNames(lost, namesShownMax)} could not be copied. ${text}`;
   });
 }

@@ -10,12 +10,12 @@ import { isLinkAddress } from "../../../model/note/links.ts";
 import type { FileAttributes } from "../../../model/note/note-file.ts";
 import { attributeOf } from "./html-attribute.ts";
 import { copyPastedFiles } from "./paste-files.ts";
-import { keepFile, type PuttingFiles } from "./put-files.ts";
+import { storeNoteFile, type PuttingFiles } from "./put-files.ts";
 
 /** Matches an empty paragraph. */
-const nothing = String.raw`<p(?:\s[^<>]*)?>(?:\s|</?(?:span|a|b|i|strong|em|font)\b[^<>]*>)*</p>`;
+const emptyParagraph = String.raw`<p(?:\s[^<>]*)?>(?:\s|</?(?:span|a|b|i|strong|em|font)\b[^<>]*>)*</p>`;
 const besideFiles = new RegExp(
-  String.raw`(?<!<li\b[^<>]*>)${nothing}(?=<div data-file)|(<div data-file[^>]*></div>)${nothing}`,
+  String.raw`(?<!<li\b[^<>]*>)${emptyParagraph}(?=<div data-file)|(<div data-file[^>]*></div>)${emptyParagraph}`,
   "giu",
 );
 
@@ -55,13 +55,13 @@ export async function keepPictures(putting: PuttingFiles, html: string): Promise
       parts.push(blockEnd.test(before.trimEnd().slice(-20)) ? `<p>${link}</p>` : link);
     } else {
       const file = pictureIn(address);
-      const attributes = file && (await kept(putting, file, alt));
+      const attributes = file && (await storeImage(putting, file, alt));
       if (attributes === undefined) {
         parts.push(escaped(alt));
         lost++;
       } else {
         const line = itemBegins.test(before.slice(-500)) ? "<p></p>" : "";
-        parts.push(isInLine ? `</p>${placeOf(attributes)}<p>` : line + placeOf(attributes));
+        parts.push(isInLine ? `</p>${fileHtml(attributes)}<p>` : line + fileHtml(attributes));
       }
     }
   }
@@ -81,13 +81,13 @@ function isWithin(name: string, html: string, wasWithin: boolean): boolean {
 }
 
 /** Stores an image. Resolves with undefined if it is too large or storage is full. */
-async function kept(
+async function storeImage(
   { app, space, note, onWords }: PuttingFiles,
   file: File,
   alt: string,
 ): Promise<Partial<FileAttributes> | undefined> {
   onWords("Reading pasted images");
-  const attributes = await keepFile({ app, space, note }, file).catch(() => undefined);
+  const attributes = await storeNoteFile({ app, space, note }, file).catch(() => undefined);
   return attributes && { ...attributes, alt };
 }
 
@@ -96,8 +96,8 @@ function pictureIn(address: string): File | undefined {
   const base64 = /^data:image\/[^,]*;base64,/iu.exec(address)?.[0];
   if (base64 === undefined) return undefined;
   try {
-    const letters = atob(address.slice(base64.length));
-    const bytes = Uint8Array.from(letters, (letter) => letter.charCodeAt(0));
+    const binary = atob(address.slice(base64.length));
+    const bytes = Uint8Array.from(binary, (letter) => letter.charCodeAt(0));
     const kind = pictureKind(bytes.subarray(0, headBytes));
     if (kind === undefined) return undefined;
     return new File([bytes], `picture.${kind.type.slice("image/".length)}`, { type: kind.type });
@@ -108,7 +108,7 @@ function pictureIn(address: string): File | undefined {
 }
 
 /** Builds the HTML of a file node, in the form that note-file.ts parses. */
-const placeOf = (attributes: Partial<FileAttributes>): string =>
+const fileHtml = (attributes: Partial<FileAttributes>): string =>
   `<div ${Object.entries(attributes)
     .map(([name, value]) => `data-${name.toLowerCase()}="${escaped(String(value))}"`)
     .join(" ")}></div>`;

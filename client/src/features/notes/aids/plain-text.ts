@@ -18,7 +18,7 @@ export function plainText({ content }: Slice, view?: EditorView): string {
   });
   const [only] = lines;
   // Text from a single line is copied without its list marker.
-  if (only !== undefined && lines.length === 1) return wordsIn(only);
+  if (only !== undefined && lines.length === 1) return inlineText(only);
   // Selected cells come as rows without their table.
   if (content.firstChild?.type.name === "tableRow") return tableText(content);
   const selection = view?.state.selection;
@@ -60,7 +60,7 @@ function textOf(node: Node): string {
     case "horizontalRule":
       return "---";
     default:
-      return node.isTextblock || node.isLeaf ? wordsIn(node) : blocksIn(content, "\n\n");
+      return node.isTextblock || node.isLeaf ? inlineText(node) : blocksIn(content, "\n\n");
   }
 }
 
@@ -86,10 +86,10 @@ const fieldOf = (cell: Node): string =>
 const marked = (mark: string, text: string): string =>
   mark + text.replaceAll("\n", `\n${" ".repeat(mark.length)}`);
 
-function wordsIn(node: Node): string {
+function inlineText(node: Node): string {
   if (node.type.name === "hardBreak") return "\n";
   if (node.isLeaf && !node.isText) {
     return String(node.attrs["label"] ?? node.attrs["title"] ?? node.attrs["name"] ?? "");
   }
-  return node.text ?? node.children.map(wordsIn).join("");
+  return node.text ?? node.children.map(inlineText).join("");
 }

@@ -9,7 +9,7 @@ import { largestOf, largestSetting } from "../../files/sizes.ts";
 import type { App } from "../../../runtime/api/app.ts";
 import type { OpenNote } from "../../../runtime/api/notes.ts";
 import type { Space } from "../../../runtime/api/space.ts";
-import { bytesInWords, bytesOverInWords } from "../../../model/text/list-words.ts";
+import { formatBytes, formatBytesOverLimit } from "../../../model/text/list-words.ts";
 import { attributesOf } from "../../../model/note/file-attributes.ts";
 import type { FileAttributes } from "../../../model/note/note-file.ts";
 import { placeForFiles } from "../editor/place.ts";
@@ -39,12 +39,12 @@ export async function putFiles(
       const name = fileNameOf(file.name);
       if (file.size > bytesMax) {
         refused.push(
-          `“${name}” is ${bytesOverInWords(file.size, bytesMax)}; the maximum file size is ${bytesInWords(bytesMax)}.`,
+          `“${name}” is ${formatBytesOverLimit(file.size, bytesMax)}; the maximum file size is ${formatBytes(bytesMax)}.`,
         );
         continue;
       }
       try {
-        const kept = await keep(app, space, file, name, (share) =>
+        const kept = await storeWithPreview(app, space, file, name, (share) =>
           onWords(`Reading “${name}”, ${Math.floor(share * 100)} %`),
         );
         await note.files.attach([kept]);
@@ -70,18 +70,18 @@ export async function putFiles(
  * Stores and attaches a file without inserting a node. Rejects if storage is full or the file is
  * too large.
  */
-export async function keepFile(
+export async function storeNoteFile(
   { app, space, note }: Pick<PuttingFiles, "app" | "space" | "note">,
   file: File,
 ): Promise<Partial<FileAttributes>> {
   if (file.size > largestOf(app.setting(largestSetting).get()) * 1e6)
     throw new Error("The file exceeds the maximum file size.");
-  const kept = await keep(app, space, file, file.name, () => {});
+  const kept = await storeWithPreview(app, space, file, file.name, () => {});
   await note.files.attach([kept]);
   return attributesOf(kept);
 }
 
-async function keep(
+async function storeWithPreview(
   app: App,
   space: Space,
   file: File,
@@ -114,3 +114,6 @@ function put(editor: Editor, wanted: number, attrs: Partial<FileAttributes>): vo
     editor.commands.insertContentAt(doc.content.size, { type: "paragraph" });
   }
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { storeNoteFile as keepFile };

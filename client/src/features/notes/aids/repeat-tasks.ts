@@ -9,7 +9,7 @@ import { updateOccurrences } from "../../../model/tasks/occurrences.ts";
 import { isDone, readTask, taskElements } from "../../../model/tasks/task-elements.ts";
 import { unknownRuleWarning } from "../../../model/tasks/task.ts";
 import { clock } from "../../../platform/clock.ts";
-import { tell } from "../../../ui/notices.tsx";
+import { showNotice } from "../../../ui/notices.tsx";
 import { taskPositions } from "../source/anchors.ts";
 
 /** The position of the task whose tick is the only change. Remote changes and undo use other steps. */
@@ -29,7 +29,7 @@ export function repeatTasks(editor: Editor, content: Y.XmlFragment): () => void 
     if (at === undefined) return;
     const task = taskElements(content)[taskPositions(transaction.doc).indexOf(at)];
     if (task === undefined) return;
-    if (isDone(task) && readTask(task).hasUnknownRule) tell(unknownRuleWarning);
+    if (isDone(task) && readTask(task).hasUnknownRule) showNotice(unknownRuleWarning);
     // Using the editor's transaction origin puts the change in the same undo step as the tick.
     content.doc?.transact(
       (change) => updateOccurrences(change, content, task, localDay(clock.now())),

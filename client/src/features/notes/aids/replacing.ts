@@ -8,13 +8,13 @@ import type { Found } from "./finding.ts";
 
 export class ReplaceWords extends Step {
   readonly #found: readonly Found[];
-  readonly #instead: string;
+  readonly #replacement: string;
 
   /** @param found The matches in document order, each within one line. */
-  constructor(found: readonly Found[], instead: string) {
+  constructor(found: readonly Found[], replacement: string) {
     super();
     this.#found = found;
-    this.#instead = instead;
+    this.#replacement = replacement;
   }
 
   override apply(doc: Node): StepResult {
@@ -30,23 +30,23 @@ export class ReplaceWords extends Step {
         return node.copy(Fragment.from(children));
       }
       let content = Fragment.empty;
-      let told = 0;
+      let copiedUpTo = 0;
       for (let at = found; at !== undefined && at.from < end; at = this.#found[++next] as Found) {
         const [from, to] = [at.from - start, at.to - start];
-        content = content.append(node.content.cut(told, from));
-        if (this.#instead !== "") {
-          const words = doc.type.schema.text(this.#instead, node.nodeAt(from)?.marks);
+        content = content.append(node.content.cut(copiedUpTo, from));
+        if (this.#replacement !== "") {
+          const words = doc.type.schema.text(this.#replacement, node.nodeAt(from)?.marks);
           content = content.append(Fragment.from(words));
         }
-        told = to;
+        copiedUpTo = to;
       }
-      return node.copy(content.append(node.content.cut(told)));
+      return node.copy(content.append(node.content.cut(copiedUpTo)));
     };
     return StepResult.ok(replaced(doc, 0));
   }
 
   override getMap(): StepMap {
-    const { length } = this.#instead;
+    const { length } = this.#replacement;
     return new StepMap(this.#found.flatMap(({ from, to }) => [from, to - from, length]));
   }
 

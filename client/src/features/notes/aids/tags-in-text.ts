@@ -17,7 +17,7 @@ import { rangeOf, textsIn } from "./shown-text.ts";
  * Returns a line's text, with placeholders for content that cannot contain tags. Offsets are
  * preserved.
  */
-function wordsOf(line: Node): string {
+function taggableText(line: Node): string {
   let words = "";
   line.forEach((part) => {
     const isPlain =
@@ -37,7 +37,7 @@ function tagsOfBlock(block: Node): readonly string[] {
   if (!block.isTextblock) {
     for (const child of block.children) for (const tag of tagsOfBlock(child)) tags.push(tag);
   } else if (!block.type.spec.code && block.textContent.includes("#")) {
-    for (const { tag } of writtenTags(wordsOf(block))) tags.push(tag);
+    for (const { tag } of writtenTags(taggableText(block))) tags.push(tag);
   }
   tagsByBlock.set(block, tags);
   return tags;
@@ -57,7 +57,7 @@ export function showTags(editor: Editor, follow: (tag: string) => void): () => v
     const $at = at === undefined ? undefined : editor.state.doc.resolve(at);
     if ($at?.parent.isTextblock !== true || $at.parent.type.spec.code) return undefined;
     const { parentOffset } = $at;
-    for (const { tag, from, to } of writtenTags(wordsOf($at.parent))) {
+    for (const { tag, from, to } of writtenTags(taggableText($at.parent))) {
       if (from < parentOffset && parentOffset < to) return tag;
     }
     return undefined;
@@ -100,7 +100,7 @@ export function showTags(editor: Editor, follow: (tag: string) => void): () => v
 /**
  * The delay before a typed tag is added, so that a pause in mid-word does not add a partial tag.
  */
-const giveAfterMs = 3_000;
+const applyAfterMs = 3_000;
 
 export interface TagsOfNote {
   readonly all: () => readonly string[];
@@ -112,25 +112,25 @@ export interface TagsOfNote {
  * deleted. Any other tag stays until it is removed under the title. Returns a function that stops
  * it.
  */
-export function giveTags(editor: Editor, { all, change }: TagsOfNote): () => void {
-  const given = new Set<string>();
+export function syncTypedTags(editor: Editor, { all, change }: TagsOfNote): () => void {
+  const added = new Set<string>();
   let { doc } = editor.state;
   let known: ReadonlySet<string> = new Set();
   /** Tags in locally changed blocks. In other blocks a peer may be in the middle of a word. */
   const written = new Set<string>();
   let timer: ReturnType<typeof setTimeout> | undefined;
-  const give = () => {
+  const applyTags = () => {
     clearTimeout(timer);
     const now = tagsIn(doc);
     const has = all();
     const add = [...written]
       .filter((tag) => now.has(tag) && !known.has(tag) && !has.includes(tag))
       .slice(0, Math.max(0, tagsMax - has.length));
-    const remove = [...given].filter((tag) => !now.has(tag));
+    const remove = [...added].filter((tag) => !now.has(tag));
     written.clear();
     known = now;
-    for (const tag of add) given.add(tag);
-    for (const tag of remove) given.delete(tag);
+    for (const tag of add) added.add(tag);
+    for (const tag of remove) added.delete(tag);
     if (add.length + remove.length > 0) change({ add, remove });
   };
   const follow = ({ transaction }: { readonly transaction: Transaction }) => {
@@ -149,11 +149,14 @@ export function giveTags(editor: Editor, { all, change }: TagsOfNote): () => voi
       for (const tag of tagsOfBlock(block)) if (!others.has(tag)) written.add(tag);
     }
     clearTimeout(timer);
-    timer = setTimeout(give, giveAfterMs);
+    timer = setTimeout(applyTags, applyAfterMs);
   };
   editor.on("transaction", follow);
   return () => {
     editor.off("transaction", follow);
-    give();
+    applyTags();
   };
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { syncTypedTags as giveTags };

@@ -12,29 +12,33 @@ import {
   isText,
   isThere,
   itemOf,
-  type Letter,
+  type CharId,
   nameOf,
-  type Piece,
+  type CopiedRange,
 } from "./cuts.ts";
 
 /** Returns the duplicates to delete, each paired with the copy that survives. */
-export function thereTwice(doc: Y.Doc, pieces: readonly Piece[], copies: Copies): readonly Piece[] {
-  const isBefore = orderOfLetters();
+export function findDuplicates(
+  doc: Y.Doc,
+  pieces: readonly CopiedRange[],
+  copies: Copies,
+): readonly CopiedRange[] {
+  const isBefore = documentOrder();
   const seen = new Set<string>();
-  const twice: Piece[] = [];
-  for (const letter of copies.lettersOf(pieces)) {
-    if (seen.has(nameOf(letter))) continue;
-    const all = copies.of(letter);
+  const duplicates: CopiedRange[] = [];
+  for (const char of copies.lettersOf(pieces)) {
+    if (seen.has(nameOf(char))) continue;
+    const all = copies.of(char);
     for (const each of all) seen.add(nameOf(each));
     if (all.filter((each) => isThere(doc, each)).length < 2) continue;
     const there = ranked(doc, all, isBefore).filter(({ item }) => !item.deleted);
-    const stays = there.reduce(winner(isBefore));
+    const survivor = there.reduce(winner(isBefore));
     for (const each of there) {
-      if (each === stays || charOf(each) !== charOf(stays)) continue;
-      twice.push({ client: each.client, clock: each.clock, length: 1, copy: stays });
+      if (each === survivor || charOf(each) !== charOf(survivor)) continue;
+      duplicates.push({ client: each.client, clock: each.clock, length: 1, copy: survivor });
     }
   }
-  return twice;
+  return duplicates;
 }
 
 /**
@@ -42,8 +46,8 @@ export function thereTwice(doc: Y.Doc, pieces: readonly Piece[], copies: Copies)
  * visible.
  */
 export function winnersIn(doc: Y.Doc) {
-  const isBefore = orderOfLetters();
-  return (all: readonly Copy[], isOfThem: (letter: Letter) => boolean): Letter | undefined => {
+  const isBefore = documentOrder();
+  return (all: readonly Copy[], isOfThem: (char: CharId) => boolean): CharId | undefined => {
     const some = ranked(doc, all, isBefore).filter(isOfThem);
     return some.length === 0 ? undefined : some.reduce(winner(isBefore));
   };
@@ -68,7 +72,7 @@ function ranked(doc: Y.Doc, all: readonly Copy[], isBefore: Order): readonly Ran
   return [...found.values()];
 }
 
-interface Ranked extends Standing {
+interface Ranked extends LocatedChar {
   /**
    * How often, along its chain of copies, it was placed before its source, as when a split is
    * undone.
@@ -76,13 +80,13 @@ interface Ranked extends Standing {
   readonly backs: number;
 }
 
-type Order = (one: Standing, other: Standing) => boolean;
+type Order = (one: LocatedChar, other: LocatedChar) => boolean;
 
-interface Standing extends Letter {
+interface LocatedChar extends CharId {
   readonly item: Y.Item;
 }
 
-const charOf = ({ clock, item }: Standing): unknown =>
+const charOf = ({ clock, item }: LocatedChar): unknown =>
   isText(item) ? (item.content as Y.ContentString).str[clock - item.id.clock] : item;
 
 /**
@@ -90,7 +94,7 @@ const charOf = ({ clock, item }: Standing): unknown =>
  * inserted after the same character, Yjs puts the smaller client id first. Here that one counts as
  * later, because text typed after either copy ends up after it.
  */
-function orderOfLetters(): Order {
+function documentOrder(): Order {
   // Cache the positions, because peers control how many blocks and characters are compared.
   const places = new Map<Y.Item, number>();
   const paths = new Map<unknown, readonly number[]>();
@@ -103,7 +107,7 @@ function orderOfLetters(): Order {
     }
     return places.get(block) ?? -1;
   };
-  const pathOf = ({ item }: Standing): readonly number[] => {
+  const pathOf = ({ item }: LocatedChar): readonly number[] => {
     const path = paths.get(item.parent) ?? blocksAround(item).map(placeOf);
     paths.set(item.parent, path);
     return path;
@@ -130,3 +134,6 @@ function blocksAround(item: Y.Item): readonly Y.Item[] {
   }
   return blocks.reverse();
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { findDuplicates as thereTwice };

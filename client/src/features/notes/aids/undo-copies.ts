@@ -11,11 +11,11 @@ import {
   isText,
   isThere,
   itemOf,
-  type Letter,
-  type Letters,
-  lettersIn,
-  type Piece,
-  setOfLetters,
+  type CharId,
+  type CharIdSet,
+  charPairsIn,
+  type CopiedRange,
+  charIdSetOf,
   textWith,
 } from "./cuts.ts";
 import { winnersIn } from "./there-twice.ts";
@@ -25,53 +25,53 @@ type Step = Y.UndoManager["undoStack"][number];
 /**
  * Adds the copies to the step that is about to be undone or redone. It runs inside that
  * transaction.
- * @param gaveWay Characters that a step restored while copies of them existed. Those copies do not
+ * @param superseded Characters that a step restored while copies of them existed. Those copies do not
  * belong to the step.
  */
-export function takeAlongCopies(
+export function addCopiesToUndoStep(
   transaction: Y.Transaction,
   copies: Copies,
-  gaveWay: Letters,
+  superseded: CharIdSet,
 ): void {
   const { origin: manager } = transaction as { readonly origin: unknown };
   if (!(manager instanceof Y.UndoManager)) return;
   copies.begin();
   // Yjs skips steps of which nothing is left, so continue until one has visible text.
   for (const step of (manager.undoing ? manager.undoStack : manager.redoStack).toReversed()) {
-    const standing: Letter[] = [];
+    const standing: CharId[] = [];
     /**
      * Characters inserted and deleted within the step. Yjs would restore them unless they are among
      * its insertions.
      */
-    const passed: Letter[] = [];
+    const passed: CharId[] = [];
     let isAnyThere = false;
     Y.iterateDeletedStructs(transaction, step.insertions, (item) => {
       if (!(item instanceof Y.Item)) return;
       if (!item.deleted) isAnyThere ||= isText(item);
       else if (copies.has(item)) {
-        for (const letter of standingFor(item, step, copies, gaveWay)) {
-          if (textWith(transaction.doc, letter) !== undefined) standing.push(letter);
-          else if (isAmong(step.deletions, letter)) passed.push(letter);
+        for (const char of copiesToUndo(item, step, copies, superseded)) {
+          if (textWith(transaction.doc, char) !== undefined) standing.push(char);
+          else if (isAmong(step.deletions, char)) passed.push(char);
         }
       }
     });
-    step.insertions = Y.mergeDeleteSets([step.insertions, setOfLetters([...standing, ...passed])]);
+    step.insertions = Y.mergeDeleteSets([step.insertions, charIdSetOf([...standing, ...passed])]);
     if (isAnyThere || standing.length > 0) return;
   }
 }
 
-function* standingFor(
+function* copiesToUndo(
   { id, length }: Y.Item,
   step: Step,
   copies: Copies,
-  gaveWay: Letters,
-): Generator<Letter> {
-  const wasThere = (each: Letter) =>
+  superseded: CharIdSet,
+): Generator<CharId> {
+  const wasThere = (each: CharId) =>
     isAmong(step.deletions, each) && !isAmong(step.insertions, each);
   for (let at = 0; at < length && copies.step(); at++) {
-    const letter = { client: id.client, clock: id.clock + at };
-    if (isAmong(gaveWay, letter)) continue;
-    const all = copies.of(letter);
+    const char = { client: id.client, clock: id.clock + at };
+    if (isAmong(superseded, char)) continue;
+    const all = copies.of(char);
     const isWrittenInIt = all[0] !== undefined && isAmong(step.insertions, all[0]);
     // Text that the step only moved stays where peers have put it since.
     if (isWrittenInIt || !all.some(wasThere)) yield* all;
@@ -85,17 +85,17 @@ function* standingFor(
  */
 export function inPlaceOf(
   doc: Y.Doc,
-  taken: Letters,
-  back: readonly Piece[],
+  taken: CharIdSet,
+  back: readonly CopiedRange[],
   copies: Copies,
-): readonly Piece[] {
-  const pieces: Piece[] = [];
+): readonly CopiedRange[] {
+  const pieces: CopiedRange[] = [];
   const winnerOf = winnersIn(doc);
-  for (const [letter, copy] of back.flatMap(lettersIn)) {
-    const isTaken = (each: Letter) => isAmong(taken, each) || isIn(letter, 1, each);
-    const { client, clock } = winnerOf(copies.of(letter), isTaken) ?? letter;
+  for (const [char, copy] of back.flatMap(charPairsIn)) {
+    const isTaken = (each: CharId) => isAmong(taken, each) || isIn(char, 1, each);
+    const { client, clock } = winnerOf(copies.of(char), isTaken) ?? char;
     const last = pieces.at(-1);
-    const goesOn = (from: Letter, next: Letter) =>
+    const goesOn = (from: CharId, next: CharId) =>
       next.client === from.client && next.clock === from.clock + (last?.length ?? 0);
     if (last !== undefined && goesOn(last, { client, clock }) && goesOn(last.copy, copy)) {
       pieces[pieces.length - 1] = { ...last, length: last.length + 1 };
@@ -108,10 +108,10 @@ export function inPlaceOf(
  * Tracks characters that this session undid and that had no visible copy left. A peer's concurrent
  * copy may still arrive.
  */
-export class TakenBack {
+export class UndoneChars {
   readonly #doc: Y.Doc;
   readonly #copies: Copies;
-  #letters = Y.createDeleteSet();
+  #chars = Y.createDeleteSet();
 
   constructor(doc: Y.Doc, copies: Copies) {
     this.#doc = doc;
@@ -122,9 +122,9 @@ export class TakenBack {
    * @param deleted The characters that an undo or redo deleted. Those that it restored must already
    * be among the copies.
    */
-  add(transaction: Y.Transaction, deleted: Letters): void {
+  add(transaction: Y.Transaction, deleted: CharIdSet): void {
     const whole = Y.createDeleteSet();
-    const single: Letter[] = [];
+    const single: CharId[] = [];
     Y.iterateDeletedStructs(transaction, deleted, (item) => {
       if (!(item instanceof Y.Item) || !isText(item)) return;
       const { client, clock } = item.id;
@@ -134,23 +134,26 @@ export class TakenBack {
         whole.clients.set(client, ranges);
         return;
       }
-      for (const letter of this.#copies.lettersOf([{ client, clock, length: item.length }])) {
-        if (!this.#copies.of(letter).some((each) => isThere(this.#doc, each))) single.push(letter);
+      for (const char of this.#copies.lettersOf([{ client, clock, length: item.length }])) {
+        if (!this.#copies.of(char).some((each) => isThere(this.#doc, each))) single.push(char);
       }
     });
     // If the work budget ran out, the search for copies was incomplete.
     if (!this.#copies.step()) return;
-    this.#letters = Y.mergeDeleteSets([this.#letters, whole, setOfLetters(single)]);
+    this.#chars = Y.mergeDeleteSets([this.#chars, whole, charIdSetOf(single)]);
   }
 
   /** Returns the visible copies of undone characters that these newly received pieces reveal. */
-  lateCopies(pieces: readonly Piece[]): readonly Letter[] {
-    if (this.#letters.clients.size === 0) return [];
-    const isTakenBack = (letter: Letter) =>
-      isAmong(this.#letters, letter) && itemOf(this.#doc, letter)?.redone === null;
-    return [...this.#copies.lettersOf(pieces)].flatMap((letter) => {
-      const all = this.#copies.of(letter);
-      return all.some(isTakenBack) ? all.filter((each) => textWith(this.#doc, each)) : [];
+  lateCopies(pieces: readonly CopiedRange[]): readonly CharId[] {
+    if (this.#chars.clients.size === 0) return [];
+    const isUndone = (char: CharId) =>
+      isAmong(this.#chars, char) && itemOf(this.#doc, char)?.redone === null;
+    return [...this.#copies.lettersOf(pieces)].flatMap((char) => {
+      const all = this.#copies.of(char);
+      return all.some(isUndone) ? all.filter((each) => textWith(this.#doc, each)) : [];
     });
   }
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { UndoneChars as TakenBack, addCopiesToUndoStep as takeAlongCopies };

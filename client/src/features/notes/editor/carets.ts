@@ -28,7 +28,7 @@ interface SyncState {
 }
 
 /** The awareness state that a tab publishes. */
-interface Told {
+interface CaretState {
   readonly user: CaretsOptions["user"];
   readonly cursor?: { readonly anchor: unknown; readonly head: unknown } | null;
 }
@@ -52,7 +52,7 @@ export const Carets = Extension.create<CaretsOptions>({
     const { awareness, user } = this.options;
     if (awareness === undefined) return [];
     nameCaret(awareness, user);
-    const toldBefore: ToldBefore = new Map();
+    const recentCursors: RecentCursors = new Map();
     return [
       new Plugin<DecorationSet>({
         key: carets,
@@ -60,26 +60,26 @@ export const Carets = Extension.create<CaretsOptions>({
           init: () => DecorationSet.empty,
           apply: (transaction, before, _, state) =>
             syncIn(state).isChangeOrigin || transaction.getMeta(carets) !== undefined
-              ? othersIn(state, awareness, toldBefore)
+              ? othersIn(state, awareness, recentCursors)
               : before.map(transaction.mapping, transaction.doc),
         },
         props: { decorations: (state) => carets.getState(state) },
-        view: (view) => keepTold(view, awareness),
+        view: (view) => syncCarets(view, awareness),
       }),
     ];
   },
 });
 
 /** Recent cursors by client. A peer's cursor can arrive before the text that it refers to. */
-type ToldBefore = Map<number, readonly NonNullable<Told["cursor"]>[]>;
-const toldMax = 8;
+type RecentCursors = Map<number, readonly NonNullable<CaretState["cursor"]>[]>;
+const recentCursorsMax = 8;
 
-function othersIn(state: EditorState, awareness: Awareness, before: ToldBefore): DecorationSet {
+function othersIn(state: EditorState, awareness: Awareness, before: RecentCursors): DecorationSet {
   const { type, binding } = syncIn(state);
   const { doc } = type;
-  const placeOf = (told: unknown): number | null => {
+  const placeOf = (cursors: unknown): number | null => {
     try {
-      const position = Y.createRelativePositionFromJSON(told);
+      const position = Y.createRelativePositionFromJSON(cursors);
       const at: unknown =
         doc && relativePositionToAbsolutePosition(doc, type, position, binding.mapping as never);
       return typeof at === "number" ? Math.min(at, state.doc.content.size) : null;
@@ -92,9 +92,9 @@ function othersIn(state: EditorState, awareness: Awareness, before: ToldBefore):
   for (const [client, now] of awareness.getStates()) {
     if (client === awareness.clientID || !isPlausible(now) || !now.cursor) continue;
     const { user, cursor } = now;
-    const told = [...new Set(before.get(client)).add(cursor)].slice(-toldMax);
-    before.set(client, told);
-    const at = told.findLast((each) => placeOf(each.head) !== null);
+    const cursors = [...new Set(before.get(client)).add(cursor)].slice(-recentCursorsMax);
+    before.set(client, cursors);
+    const at = cursors.findLast((each) => placeOf(each.head) !== null);
     const [anchor, head] = [placeOf(at?.anchor), placeOf(at?.head)];
     if (anchor === null || head === null) continue;
     // A caret in a cell that is not stored yet arrives as the end of its row.
@@ -109,13 +109,13 @@ function othersIn(state: EditorState, awareness: Awareness, before: ToldBefore):
 }
 
 /** Publishes the local caret, and redraws remote carets when they change. */
-function keepTold(view: EditorView, awareness: Awareness) {
-  let told: { readonly anchor: Y.RelativePosition; readonly head: Y.RelativePosition } | null =
+function syncCarets(view: EditorView, awareness: Awareness) {
+  let cursors: { readonly anchor: Y.RelativePosition; readonly head: Y.RelativePosition } | null =
     null;
-  const tell = () => {
+  const publish = () => {
     if (!view.hasFocus()) {
-      if (told !== null) awareness.setLocalStateField("cursor", null);
-      told = null;
+      if (cursors !== null) awareness.setLocalStateField("cursor", null);
+      cursors = null;
       return;
     }
     const { type, binding } = syncIn(view.state);
@@ -131,17 +131,19 @@ function keepTold(view: EditorView, awareness: Awareness) {
     const atHead = place(head);
     const now = { anchor: anchor === head ? atHead : place(anchor), head: atHead };
     const isSame =
-      told !== null &&
-      Y.compareRelativePositions(told.anchor, now.anchor) &&
-      Y.compareRelativePositions(told.head, now.head);
+      cursors !== null &&
+      Y.compareRelativePositions(cursors.anchor, now.anchor) &&
+      Y.compareRelativePositions(cursors.head, now.head);
     // Remote edits shift the absolute position without changing the relative one.
     if (isSame) return;
-    told = now;
+    cursors = now;
     awareness.setLocalStateField("cursor", now);
   };
 
   let timer: ReturnType<typeof setTimeout> | undefined;
-  const hear = (changes: Readonly<Record<"added" | "updated" | "removed", readonly number[]>>) => {
+  const onAwarenessChange = (
+    changes: Readonly<Record<"added" | "updated" | "removed", readonly number[]>>,
+  ) => {
     const changed = [...changes.added, ...changes.updated, ...changes.removed];
     if (timer !== undefined || changed.every((client) => client === awareness.clientID)) return;
     timer = setTimeout(() => {
@@ -151,19 +153,19 @@ function keepTold(view: EditorView, awareness: Awareness) {
     });
   };
 
-  awareness.on("change", hear);
-  view.dom.addEventListener("focusin", tell);
-  view.dom.addEventListener("focusout", tell);
+  awareness.on("change", onAwarenessChange);
+  view.dom.addEventListener("focusin", publish);
+  view.dom.addEventListener("focusout", publish);
   return {
     update: (_: EditorView, before: EditorState) => {
       const { doc, selection } = view.state;
-      if (before.doc !== doc || !before.selection.eq(selection)) tell();
+      if (before.doc !== doc || !before.selection.eq(selection)) publish();
     },
     destroy: () => {
       clearTimeout(timer);
-      awareness.off("change", hear);
-      view.dom.removeEventListener("focusin", tell);
-      view.dom.removeEventListener("focusout", tell);
+      awareness.off("change", onAwarenessChange);
+      view.dom.removeEventListener("focusin", publish);
+      view.dom.removeEventListener("focusout", publish);
       awareness.setLocalStateField("cursor", null);
     },
   };
@@ -180,7 +182,7 @@ function caret({ member, name }: CaretsOptions["user"]): HTMLElement {
   return element;
 }
 
-function isPlausible(state: unknown): state is Told {
+function isPlausible(state: unknown): state is CaretState {
   if (!isRecord(state) || !isRecord(state["user"])) return false;
   const { member, name } = state["user"];
   if (typeof member !== "string" || typeof name !== "string" || name === "") return false;

@@ -3,20 +3,20 @@
  * off screen until they are saved. A view that opens the note meanwhile takes over the same editor.
  */
 import type { Editor } from "@tiptap/core";
-import { namesInWords } from "../../../model/text/list-words.ts";
+import { formatNames } from "../../../model/text/list-words.ts";
 import { Cell, derived, type Observable, until } from "../../../platform/observable.ts";
 import type { App } from "../../../runtime/api/app.ts";
 import { isOnDevice, linkableNotes } from "../../../runtime/api/audiences.ts";
 import { spaceOfNotes } from "../../../runtime/api/note-links.ts";
 import type { OpenNote } from "../../../runtime/api/notes.ts";
 import type { Space } from "../../../runtime/api/space.ts";
-import { tell } from "../../../ui/notices.tsx";
+import { showNotice } from "../../../ui/notices.tsx";
 import type { PuttingFiles } from "../aids/put-files.ts";
 import { firstEdit } from "../../common/first-edit.ts";
 import { beginWork } from "../../common/work.ts";
 import { tasksIn } from "../note-tasks.ts";
 import { type NoteEditor, noteEditor, type NoteEditorOptions } from "./note-editor.ts";
-import type { PasteNews } from "./paste.ts";
+import type { PasteStatus } from "./paste.ts";
 import { placeForFiles } from "./place.ts";
 
 interface Subject {
@@ -33,14 +33,14 @@ type View = Pick<
 const sessions = new WeakMap<OpenNote["doc"], EditorSession>();
 
 export class EditorSession {
-  readonly paste = new Cell<PasteNews | undefined>(undefined);
+  readonly paste = new Cell<PasteStatus | undefined>(undefined);
   /** Progress or problems of files being added. */
   readonly fileStatus = new Cell<string | undefined>(undefined);
   readonly #subject: Subject;
   readonly #made: NoteEditor | undefined;
   readonly #mayWrite: Observable<boolean>;
   #view: View | undefined;
-  #hasStranger = false;
+  #hasUnknownContent = false;
   #lastBatch: Promise<unknown> = Promise.resolve();
 
   static attach(subject: Subject, view: View): EditorSession {
@@ -48,7 +48,7 @@ export class EditorSession {
     if (running?.editor === undefined) return new EditorSession(subject, view);
     running.#view = view;
     view.element.append(running.editor.view.dom);
-    if (running.#hasStranger) view.onStranger();
+    if (running.#hasUnknownContent) view.onStranger();
     return running;
   }
 
@@ -66,7 +66,7 @@ export class EditorSession {
       note,
       pasteTarget: { space: space.tag, note: note.id, linkable },
       onStranger: () => {
-        this.#hasStranger = true;
+        this.#hasUnknownContent = true;
         this.#view?.onStranger();
       },
       onUnbindable: () => this.#view?.onUnbindable(),
@@ -105,7 +105,7 @@ export class EditorSession {
     return { ...this.#subject, editor, onWords: (status) => this.fileStatus.set(status) };
   }
 
-  #showPaste(news: PasteNews): void {
+  #showPaste(news: PasteStatus): void {
     this.paste.set(news);
     if (news.kind === "refused") this.#reportIfAway("The text was too large to paste.");
     else if (news.kind === "full") this.#reportIfAway("What you added did not fit in the note.");
@@ -126,7 +126,7 @@ export class EditorSession {
     const rest = await keepPictures(this.#putting(this.editor), html);
     const problem = this.fileStatus.get();
     // The status line is out of sight in a long note.
-    if (problem !== undefined && this.#view !== undefined) tell(problem);
+    if (problem !== undefined && this.#view !== undefined) showNotice(problem);
     this.#reportIfAway(problem);
     return rest;
   }
@@ -137,7 +137,7 @@ export class EditorSession {
     const place = placeForFiles(editor, at ?? editor.state.selection.to);
     const left = new Set(files);
     const notAdded = (): string =>
-      `Not added to ${this.#title}: ${namesInWords(
+      `Not added to ${this.#title}: ${formatNames(
         Array.from(left, ({ name }) => `“${name}”`),
         10,
       )}.`;

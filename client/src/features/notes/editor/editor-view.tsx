@@ -47,7 +47,7 @@ function OpenEditor({ note, me, readOnly, onStranger, onReady, onUp }: EditorVie
   const [plain, setPlain] = useState<string>();
   const [session, setSession] = useState<EditorSession>();
   const paste = useMaybeObservable(session?.paste);
-  const fileWords = useMaybeObservable(session?.fileStatus);
+  const fileStatus = useMaybeObservable(session?.fileStatus);
   const [isFinding, setFinding] = useState(false);
   const [linking, setLinking] = useState(false);
   // The editor lives as long as the note is open, so it reads changing props through this ref.
@@ -115,7 +115,7 @@ function OpenEditor({ note, me, readOnly, onStranger, onReady, onUp }: EditorVie
           onFind={() => setFinding(!isFinding)}
         />
       )}
-      {fileWords !== undefined && <output className="editor-news">{fileWords}</output>}
+      {fileStatus !== undefined && <output className="editor-news">{fileStatus}</output>}
       {paste !== undefined && (
         <Meanwhile>
           <PasteLine news={paste} onClose={() => session?.paste.set(undefined)} />

@@ -9,7 +9,7 @@ import * as Y from "yjs";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { placeComment } from "@skein/shared/note/comment-places.ts";
 import { defineNote } from "@skein/shared/note/note-schema.ts";
-import { commentedWords, threadPlaces } from "../../common/between.ts";
+import { commentedRange, threadPlaces } from "../../common/between.ts";
 import type { NoteRow, OpenNote } from "../../../runtime/api/notes.ts";
 import { Cell } from "../../../platform/observable.ts";
 import { colourCode } from "../aids/code-colours.ts";
@@ -19,9 +19,9 @@ import { LinkTools } from "../aids/link-tools.tsx";
 import { addWritingKeys } from "../aids/writing-keys.ts";
 import { paintMentions } from "../aids/mention-colours.ts";
 import { moveBlocks } from "../aids/move-blocks.ts";
-import { giveTags, showTags } from "../aids/tags-in-text.ts";
+import { syncTypedTags, showTags } from "../aids/tags-in-text.ts";
 import { noteEditor, type NoteEditor } from "./note-editor.ts";
-import type { PasteNews } from "./paste.ts";
+import type { PasteStatus } from "./paste.ts";
 import { LargeNoteGate } from "./large-note-gate.tsx";
 import "./editor.css";
 
@@ -34,7 +34,7 @@ interface Bench {
   written(): Uint8Array[];
   readonly strangers: () => number;
   readonly unbindable: () => number;
-  readonly news: PasteNews[];
+  readonly news: PasteStatus[];
   readonly put: { readonly names: readonly string[]; readonly at: number | undefined }[];
   readonly editor: () => NoteEditor | undefined;
 }
@@ -72,7 +72,7 @@ function bench(fill: (content: Y.XmlFragment) => void = () => {}, editable = tru
   });
   let strangers = 0;
   let unbindable = 0;
-  const news: PasteNews[] = [];
+  const news: PasteStatus[] = [];
   const put: Bench["put"] = [];
   const made = noteEditor({
     element,
@@ -583,7 +583,7 @@ describe("tags in a text", () => {
     open.push({ destroy: showTags(editor, (tag) => followed.push(tag)) });
     const give = () => {
       const all = () => ["honey"];
-      return giveTags(editor, { all, change: (change) => changes.push(change) });
+      return syncTypedTags(editor, { all, change: (change) => changes.push(change) });
     };
     const painted = [...(CSS.highlights.get("tag") ?? [])].map((range) =>
       (range as Range).toString(),
@@ -632,7 +632,7 @@ describe("a comment", () => {
     open.push({ destroy: end });
     editor.commands.setTextSelection({ from: 15, to: 20 });
     beginComment(editor, note.id);
-    const place = commentedWords.get()?.place;
+    const place = commentedRange.get()?.place;
     if (place === undefined) throw new Error("nothing is selected");
     placeComment(at.doc, "7@00:1:0", place);
     const stands = (where: number | undefined) =>

@@ -11,8 +11,8 @@ import { Enter } from "./enter.ts";
 import { InlineRules } from "./inline-rules.ts";
 import { LinkKeys } from "../../../model/note/links.ts";
 import { noteKit } from "../../../model/note/note-kit.ts";
-import { LargePastes, type PasteNews, type PasteOptions } from "./paste.ts";
-import { Stranger, StrangerMark } from "./patient-schema.ts";
+import { LargePastes, type PasteStatus, type PasteOptions } from "./paste.ts";
+import { UnknownNode, UnknownMark } from "./patient-schema.ts";
 import { QuietBinding } from "./quiet-binding.ts";
 import { SettledCaret } from "./settled-caret.ts";
 import { BlockDirection } from "./text-direction.ts";
@@ -23,7 +23,7 @@ export interface NoteParts {
   readonly fragment: Y.XmlFragment;
   readonly awareness: Awareness;
   readonly user: CaretsOptions["user"];
-  readonly onPaste: (news: PasteNews) => void;
+  readonly onPaste: (news: PasteStatus) => void;
   readonly onFiles: PasteOptions["onFiles"];
   readonly onPictures: PasteOptions["onPictures"];
   readonly onLatePaste?: PasteOptions["onLatePaste"];
@@ -49,8 +49,8 @@ export function noteExtensions({
     BlockDirection,
     MemberMentions,
     EmptyNote,
-    Stranger,
-    StrangerMark,
+    UnknownNode,
+    UnknownMark,
     Enter,
     LinkKeys.configure({ onLink }),
     LargePastes.configure({ onNews: onPaste, onFiles, onPictures, onLatePaste, target }),

@@ -12,8 +12,8 @@ import {
   pasteHtmlCharsMax,
   pasteSlices,
 } from "../../../model/note/paste-slices.ts";
-import type { PasteNews, PasteOptions } from "./paste.ts";
-import { Place, placeInEditor } from "./place.ts";
+import type { PasteStatus, PasteOptions } from "./paste.ts";
+import { TrackedPosition, placeInEditor } from "./place.ts";
 import { undoStateOf } from "./undo-selection.ts";
 import { growsPastLimit, type NoteSize, noteSizeMax } from "../../../model/note/note-size.ts";
 import { fragmentSize, hasRoomFor } from "./size-limit.ts";
@@ -30,42 +30,43 @@ export type Pasted =
     };
 
 /** The selection at the time of the paste, also as Yjs relative positions. */
-interface Meant {
+interface PasteSelection {
   readonly selection: Selection;
   readonly inNote: { readonly anchor: unknown; readonly head: unknown };
 }
 
 export async function putPasted(
   editor: Editor,
-  meant: Meant,
+  destination: PasteSelection,
   pasted: Pasted,
   { onNews, onPictures, target }: PasteOptions,
 ): Promise<void> {
   if (editor.isDestroyed) return;
   const { schema, view } = editor;
-  const putParts = (parts: readonly (Fragment | string)[], done: PasteNews): Promise<void> =>
-    inPlaceOf(editor, meant, async () => {
+  const putParts = (parts: readonly (Fragment | string)[], done: PasteStatus): Promise<void> =>
+    inPlaceOf(editor, destination, async () => {
       if (await insertInParts(editor, parts, onNews)) onNews(done);
     });
   if ("blocks" in pasted) return putParts(partsOf(pasted.blocks), { kind: "done", plain: false });
-  if ("markdown" in pasted) return putMarkdown(editor, meant, pasted.markdown, { onNews, target });
+  if ("markdown" in pasted)
+    return putMarkdown(editor, destination, pasted.markdown, { onNews, target });
   const { text, html, hasPictures, isDropped } = pasted;
   const rest = hasPictures ? await onPictures?.(html) : undefined;
   // The HTML can still be too large if what looked like an image was not one.
   if (rest !== undefined && rest.length <= pasteHtmlCharsMax) {
-    return inPlaceOf(editor, meant, async () => {
+    return inPlaceOf(editor, destination, async () => {
       if (isDropped) beginLine(view);
       view.pasteHTML(rest);
     });
   }
-  const plain = meant.selection.$from.parent.type.spec.code !== true && html !== "";
+  const plain = destination.selection.$from.parent.type.spec.code !== true && html !== "";
   if (text === "" && plain) return onNews({ kind: "refused", chars: html.length });
   // Building millions of paragraphs only to refuse them would take seconds.
   const lineCount = text.split(/\r\n?|\n/u, noteSizeMax.blocks + 1).length;
   if (lineCount > noteSizeMax.blocks) return onNews({ kind: "full" });
   const slices = pasteSlices(text);
   const parts =
-    meant.selection.$from.parent.type.spec.code === true
+    destination.selection.$from.parent.type.spec.code === true
       ? slices.map((lines, index) => (index === 0 ? "" : "\n") + lines.join("\n"))
       : slices.map((lines) => paragraphs(schema, lines));
   const imagesLost = html.match(/<img\s/giu)?.length;
@@ -74,14 +75,14 @@ export async function putPasted(
 
 async function putMarkdown(
   editor: Editor,
-  meant: Meant,
+  destination: PasteSelection,
   text: string,
   { onNews, target }: Pick<PasteOptions, "onNews" | "target">,
 ): Promise<void> {
   const { schema, view } = editor;
   const { readPastedText } = await import("./pasted-text.ts");
   const json = readPastedText(text, target?.linkable);
-  return inPlaceOf(editor, meant, async () => {
+  return inPlaceOf(editor, destination, async () => {
     if (json === undefined) return void view.pasteText(text);
     const read = new Slice(schema.nodeFromJSON(json).content, 0, 0);
     const cleaned = view.someProp("transformPasted", (clean) => clean(read, view, false));
@@ -125,7 +126,7 @@ async function putMarkdown(
  */
 async function inPlaceOf(
   editor: Editor,
-  { selection, inNote }: Meant,
+  { selection, inNote }: PasteSelection,
   put: () => Promise<void>,
 ): Promise<void> {
   if (editor.isDestroyed) return;
@@ -139,7 +140,10 @@ async function inPlaceOf(
     doc.textBetween(begin, to) === selection.$from.doc.textBetween(selection.from, selection.to);
   const from = isSame ? begin : to;
   if (now.from === from && now.to === to) return put();
-  const elsewhere = [new Place(editor, now.anchor, 1), new Place(editor, now.head, 1)] as const;
+  const elsewhere = [
+    new TrackedPosition(editor, now.anchor, 1),
+    new TrackedPosition(editor, now.head, 1),
+  ] as const;
   select(editor, from, to);
   const done = put();
   for (const place of elsewhere) place.leave();
@@ -223,7 +227,7 @@ async function insertInParts(
       return refuse();
     view.dispatch(tr.setMeta("paste", true));
     if (parts.length > 1) onNews({ kind: "pasting", share: (index + 1) / parts.length });
-    const place = new Place(editor, last, -1);
+    const place = new TrackedPosition(editor, last, -1);
     await nextFrame();
     place.leave();
     if (editor.isDestroyed) return true;

@@ -10,8 +10,8 @@ import type * as Y from "yjs";
 import type { OpenNote } from "../../../runtime/api/notes.ts";
 import type { CaretsOptions } from "./carets.ts";
 import { noteExtensions } from "./extensions.ts";
-import type { PasteNews, PasteOptions } from "./paste.ts";
-import { makePatient } from "./patient-schema.ts";
+import type { PasteStatus, PasteOptions } from "./paste.ts";
+import { makeSchemaTolerant } from "./patient-schema.ts";
 import { isBindable, staysBindable } from "./bindable.ts";
 
 export interface NoteEditorOptions {
@@ -23,7 +23,7 @@ export interface NoteEditorOptions {
   readonly onStranger: () => void;
   /** Called when a change adds content that this version's editor cannot bind. */
   readonly onUnbindable: () => void;
-  readonly onPaste: (news: PasteNews) => void;
+  readonly onPaste: (news: PasteStatus) => void;
   readonly onFiles: PasteOptions["onFiles"];
   readonly onPictures?: PasteOptions["onPictures"];
   readonly onLatePaste?: PasteOptions["onLatePaste"];
@@ -87,7 +87,7 @@ export function noteEditor(options: NoteEditorOptions): NoteEditor | undefined {
       handleTextInput: keepFromInputRules,
     },
     onBeforeCreate: ({ editor: made }) => {
-      makePatient(made.schema, () => queueMicrotask(options.onStranger));
+      makeSchemaTolerant(made.schema, () => queueMicrotask(options.onStranger));
     },
   });
   caretIntoFirstLine(editor.view);

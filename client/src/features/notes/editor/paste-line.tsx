@@ -1,29 +1,29 @@
 /** The notice that shows the progress or outcome of a large or Markdown paste. */
 import { useEffect } from "react";
 import { Button } from "../../../ui/button.tsx";
-import { bytesInWords, counted } from "../../../model/text/list-words.ts";
-import type { PasteNews } from "./paste.ts";
+import { formatBytes, counted } from "../../../model/text/list-words.ts";
+import type { PasteStatus } from "./paste.ts";
 import { noteLimitText } from "../../../model/note/note-size.ts";
 
 export function PasteLine({
   news,
   onClose,
 }: {
-  readonly news: PasteNews;
+  readonly news: PasteStatus;
   readonly onClose: () => void;
 }) {
-  const words = pasteWords(news);
+  const message = pasteMessage(news);
   useEffect(() => {
     if (news.kind === "pasting") return;
-    const timer = setTimeout(onClose, words === undefined ? 0 : 10_000);
+    const timer = setTimeout(onClose, message === undefined ? 0 : 10_000);
     return () => clearTimeout(timer);
-  }, [news, words, onClose]);
-  if (words === undefined) return null;
+  }, [news, message, onClose]);
+  if (message === undefined) return null;
   // Shown at the edge of the window, because the top of a long note may be scrolled away.
   return (
     <output className="notices">
       <div className="notice">
-        <span>{words}</span>
+        <span>{message}</span>
         {"asPlainText" in news && (
           <Button size="small" look="quiet" onPress={news.asPlainText}>
             Paste as plain text
@@ -34,7 +34,7 @@ export function PasteLine({
   );
 }
 
-function pasteWords(news: PasteNews): string | undefined {
+function pasteMessage(news: PasteStatus): string | undefined {
   switch (news.kind) {
     case "pasting":
       return `Pasting, ${Math.floor(news.share * 100)} %`;
@@ -48,6 +48,6 @@ function pasteWords(news: PasteNews): string | undefined {
     case "full":
       return `That does not fit. ${noteLimitText} Continue in a new note.`;
     case "refused":
-      return `The text is too large to paste (${bytesInWords(news.chars)}). Paste it in parts of at most 3 MB. ${noteLimitText}`;
+      return `The text is too large to paste (${formatBytes(news.chars)}). Paste it in parts of at most 3 MB. ${noteLimitText}`;
   }
 }

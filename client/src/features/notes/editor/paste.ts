@@ -24,7 +24,7 @@ import {
   pasteCharsMax,
   pasteHtmlCharsMax,
 } from "../../../model/note/paste-slices.ts";
-import { gapsOf, isTaken } from "../../../model/note/attributes.ts";
+import { gapsOf, isAllowedAttribute } from "../../../model/note/attributes.ts";
 import type { Pasted } from "./late-paste.ts";
 import { gapsAmong } from "../../../model/note/table.ts";
 import { carriedStyle, normalizeHtml } from "../../../model/note/normalize-html.ts";
@@ -33,7 +33,7 @@ import { sizeLimit } from "./size-limit.ts";
 import type { NotePlace } from "../../../runtime/api/note-sharing.ts";
 import type { Space } from "../../../runtime/api/space.ts";
 
-export type PasteNews =
+export type PasteStatus =
   | { readonly kind: "pasting"; readonly share: number }
   | { readonly kind: "done"; readonly plain: boolean; readonly imagesLost?: number }
   /** The text was parsed as Markdown. `asPlainText` is valid until the next status update. */
@@ -50,7 +50,7 @@ export interface PasteTarget extends NotePlace {
 
 export interface PasteOptions {
   readonly target?: PasteTarget | undefined;
-  readonly onNews: (news: PasteNews) => void;
+  readonly onNews: (news: PasteStatus) => void;
   /** Files were pasted, dropped or chosen; `at` is where they were dropped. */
   readonly onFiles: (files: readonly File[], at: number | undefined) => void;
   /** Stores the pictures and other spaces' files in pasted or dropped HTML, and resolves with the HTML to insert. */
@@ -112,20 +112,20 @@ export const LargePastes = Extension.create<PasteOptions>({
               if (literal === "")
                 return (
                   takeMarkdown(editor, event, options) ||
-                  take(editor, event.clipboardData, event, options)
+                  intercept(editor, event.clipboardData, event, options)
                 );
               const data = new DataTransfer();
               data.setData("text/plain", literal);
               event.preventDefault();
               return (
-                !view.editable || take(editor, data, event, options) || view.pasteText(literal)
+                !view.editable || intercept(editor, data, event, options) || view.pasteText(literal)
               );
             },
             drop: (view, event) => {
               // ProseMirror handles drags within the note.
               if (view.dragging !== null) return false;
               const at = view.posAtCoords({ left: event.clientX, top: event.clientY });
-              return take(editor, event.dataTransfer, event, options, at?.pos);
+              return intercept(editor, event.dataTransfer, event, options, at?.pos);
             },
           },
           handlePaste: (view, _event, slice) => {
@@ -192,16 +192,16 @@ class StyleBearingParser extends DOMParser {
 /** Keeps only the attribute values that other editors would accept from the note. */
 function cleaned({ content, openStart, openEnd }: Slice): Slice {
   const clean = (node: Node): Node => {
-    const { type, attrs, children, marks } = node;
+    const { type, attrs, children, marks: markdownSyntax } = node;
     const taken = Object.entries(attrs).filter(([name, value]) =>
-      isTaken(name, value, type.spec.attrs ?? {}),
+      isAllowedAttribute(name, value, type.spec.attrs ?? {}),
     );
     const inside = children.map(clean);
     // Keep unchanged nodes, because write-blocks.ts recognizes a dragged block by identity.
     const isClean =
       taken.length === Object.keys(attrs).length &&
       inside.every((each, at) => each === children[at]);
-    return isClean ? node : type.create(Object.fromEntries(taken), inside, marks);
+    return isClean ? node : type.create(Object.fromEntries(taken), inside, markdownSyntax);
   };
   return new Slice(Fragment.from(content.content.map(clean)), openStart, openEnd);
 }
@@ -249,7 +249,7 @@ function linesIn(node: Node): Node[] {
 }
 
 /** Syntax that indicates Markdown. */
-const marks =
+const markdownSyntax =
   /^(?:#{1,6} \S|[ \t]*(?:[-*+]|\d+[.)]) \S|```|> \S|\|.+\|[ \t]*$)|\*\*\S.*\*\*|\]\((?:https?:|note:)|\[\[[^\s[\]][^[\]\n]*\]\]/mu;
 
 /** Pastes plain text as Markdown if it looks like Markdown. The parser is loaded on first use. */
@@ -259,7 +259,13 @@ function takeMarkdown(editor: Editor, event: ClipboardEvent, options: PasteOptio
   const text = data?.getData("text/plain") ?? "";
   const isCode = view.state.selection.$from.parent.type.spec.code === true;
   const isRich = data?.types.includes("text/html") === true;
-  if (!view.editable || isCode || isRich || text.length > pasteHtmlCharsMax || !marks.test(text)) {
+  if (
+    !view.editable ||
+    isCode ||
+    isRich ||
+    text.length > pasteHtmlCharsMax ||
+    !markdownSyntax.test(text)
+  ) {
     return false;
   }
   event.preventDefault();
@@ -275,8 +281,8 @@ function takeMarkdown(editor: Editor, event: ClipboardEvent, options: PasteOptio
 async function pasteLate(editor: Editor, pasted: Pasted, options: PasteOptions): Promise<void> {
   const { state } = editor;
   const { binding } = ySyncPluginKey.getState(state) as { readonly binding: never };
-  const meant = { selection: state.selection, inNote: getRelativeSelection(binding, state) };
-  await (await import("./late-paste.ts")).putPasted(editor, meant, pasted, options);
+  const destination = { selection: state.selection, inNote: getRelativeSelection(binding, state) };
+  await (await import("./late-paste.ts")).putPasted(editor, destination, pasted, options);
 }
 
 function track(pasting: Promise<void>, { onLatePaste }: PasteOptions): void {
@@ -288,7 +294,7 @@ function track(pasting: Promise<void>, { onLatePaste }: PasteOptions): void {
  * Intercepts files and content that is large or has images. Returns false if ProseMirror should
  * handle the event.
  */
-function take(
+function intercept(
   editor: Editor,
   data: DataTransfer | null,
   event: Event,
@@ -339,3 +345,6 @@ function selectPlace(view: EditorView, at: number | undefined): void {
   const place = TextSelection.near(view.state.doc.resolve(at));
   view.dispatch(view.state.tr.setSelection(place));
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export type { PasteStatus as PasteNews };

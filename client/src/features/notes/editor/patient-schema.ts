@@ -16,11 +16,11 @@ import {
   type NodeType,
   type Schema,
 } from "@tiptap/pm/model";
-import { isTaken } from "../../../model/note/attributes.ts";
+import { isAllowedAttribute } from "../../../model/note/attributes.ts";
 import { gapsAmong } from "../../../model/note/table.ts";
 
-const strangerNode = "stranger";
-const strangerMark = "strangerMark";
+const unknownNodeName = "stranger";
+const unknownMarkName = "strangerMark";
 
 /**
  * The most missing cells in a table, ten times the paste limit. Neither merged cells nor concurrent
@@ -32,8 +32,8 @@ const tableGapsMax = 20_000;
  * The placeholder for a block that this version does not know, or that concurrent edits made
  * invalid.
  */
-export const Stranger = TiptapNode.create({
-  name: strangerNode,
+export const UnknownNode = TiptapNode.create({
+  name: unknownNodeName,
   group: "block",
   atom: true,
   selectable: false,
@@ -48,8 +48,8 @@ export const Stranger = TiptapNode.create({
 });
 
 /** The placeholder for formatting that this version does not know. */
-export const StrangerMark = TiptapMark.create({
-  name: strangerMark,
+export const UnknownMark = TiptapMark.create({
+  name: unknownMarkName,
   excludes: "",
   renderHTML() {
     return ["span", 0];
@@ -57,10 +57,10 @@ export const StrangerMark = TiptapMark.create({
 });
 
 /**
- * @param onStranger Called on a node, mark or attribute that only a newer version can have written.
+ * @param onUnknown Called on a node, mark or attribute that only a newer version can have written.
  * Editing must then stop, because the binding would drop content that it cannot map.
  */
-export function makePatient(schema: Schema, onStranger: () => void): void {
+export function makeSchemaTolerant(schema: Schema, onUnknown: () => void): void {
   const makeNode = schema.node.bind(schema);
   const makeMark = schema.mark.bind(schema);
   const makeText = schema.text.bind(schema);
@@ -73,13 +73,13 @@ export function makePatient(schema: Schema, onStranger: () => void): void {
   ): Node => {
     const known = typeof type === "string" ? schema.nodes[type] : type;
     if (known === undefined) {
-      onStranger();
-      return makeNode(strangerNode);
+      onUnknown();
+      return makeNode(unknownNodeName);
     }
     if (known.name === "table" && gapsAmong(Fragment.from(content).content) > tableGapsMax) {
-      return makeNode(strangerNode);
+      return makeNode(unknownNodeName);
     }
-    const clean = cleanAttributes(attrs, known.spec.attrs, onStranger);
+    const clean = cleanAttributes(attrs, known.spec.attrs, onUnknown);
     try {
       return makeNode(known, clean, content, marks);
     } catch {
@@ -91,23 +91,23 @@ export function makePatient(schema: Schema, onStranger: () => void): void {
         );
       }
       // Concurrent changes can leave a list item empty, or a list without items.
-      return known.createAndFill(clean, content, marks) ?? makeNode(strangerNode);
+      return known.createAndFill(clean, content, marks) ?? makeNode(unknownNodeName);
     }
   };
 
   schema.mark = (type: string | MarkType, attrs: Attrs | null = null): Mark => {
     const known = typeof type === "string" ? schema.marks[type] : type;
     if (known === undefined) {
-      onStranger();
-      return makeMark(strangerMark);
+      onUnknown();
+      return makeMark(unknownMarkName);
     }
-    return makeMark(known, cleanAttributes(attrs, known.spec.attrs, onStranger));
+    return makeMark(known, cleanAttributes(attrs, known.spec.attrs, onUnknown));
   };
 
   schema.text = (text: string, marks?: readonly Mark[] | null): Node => {
     // ProseMirror would throw on an embed or on empty text.
     const isText = typeof text === "string" && text !== "";
-    if (!isText) onStranger();
+    if (!isText) onUnknown();
     // Drop marks that exclude each other, such as code and bold applied concurrently.
     const together = Mark.setFrom(marks).reduce((set, mark) => mark.addToSet(set), Mark.none);
     return makeText(isText ? text : "\uFFFC", together);
@@ -122,21 +122,24 @@ function fitting(part: Node, type: NodeType): Node[] {
   if (type.contentMatch.matchType(part.type) !== null) {
     return [part.mark(type.allowedMarks(part.marks))];
   }
-  const words: unknown = part.type.name === "hardBreak" ? "\n" : part.attrs["title"];
-  return typeof words === "string" && words !== "" ? [type.schema.text(words)] : [];
+  const text: unknown = part.type.name === "hardBreak" ? "\n" : part.attrs["title"];
+  return typeof text === "string" && text !== "" ? [type.schema.text(text)] : [];
 }
 
 /** Keeps only known attributes with valid values, because attributes from peers are untrusted. */
 function cleanAttributes(
   attrs: Attrs | null,
   known: Readonly<Record<string, AttributeSpec>> | undefined,
-  onStranger: () => void,
+  onUnknown: () => void,
 ): Attrs | null {
   if (attrs === null) return null;
   const clean: Record<string, unknown> = {};
   for (const [name, value] of Object.entries(attrs) as [string, unknown][]) {
-    if (known === undefined || !Object.hasOwn(known, name)) onStranger();
-    else if (isTaken(name, value, known)) clean[name] = value;
+    if (known === undefined || !Object.hasOwn(known, name)) onUnknown();
+    else if (isAllowedAttribute(name, value, known)) clean[name] = value;
   }
   return clean;
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { makeSchemaTolerant as makePatient, UnknownNode as Stranger, UnknownMark as StrangerMark };

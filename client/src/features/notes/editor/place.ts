@@ -20,7 +20,7 @@ interface Changed {
 }
 
 /** Tracks a position in the editor across local and remote edits, until `leave` is called. */
-export class Place {
+export class TrackedPosition {
   readonly #editor: Editor;
   readonly #side: -1 | 1;
   #at: number;
@@ -66,13 +66,14 @@ export class Place {
 }
 
 /** Where files go. Files chosen at the end of a line land after it, so the place must too, or their order reverses. */
-export function placeForFiles(editor: Editor, at: number): Place {
+export function placeForFiles(editor: Editor, at: number): TrackedPosition {
   const $at = editor.state.doc.resolve(at);
   const { parent, parentOffset, depth } = $at;
   // A toggle's first line cannot be split.
-  if (parent.type.name === "detailsSummary") return new Place(editor, $at.after(depth - 1), 1);
+  if (parent.type.name === "detailsSummary")
+    return new TrackedPosition(editor, $at.after(depth - 1), 1);
   const endsLine = parent.isTextblock && parentOffset > 0 && parentOffset === parent.content.size;
-  return new Place(editor, endsLine ? $at.after() : at, 1);
+  return new TrackedPosition(editor, endsLine ? $at.after() : at, 1);
 }
 
 const bindingOf = ({ state }: Editor): Binding =>
@@ -94,3 +95,6 @@ export function besideChange(before: Node, after: Node, at: number): number {
   if (start === null || end === null || at <= start) return at;
   return at >= end.a ? at + end.b - end.a : Math.max(start, Math.min(at, end.b));
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { TrackedPosition as Place };

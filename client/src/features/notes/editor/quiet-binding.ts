@@ -12,7 +12,7 @@ import { StepMap } from "@tiptap/pm/transform";
 import type { EditorView } from "@tiptap/pm/view";
 import { getRelativeSelection, ySyncPluginKey, yUndoPluginKey } from "@tiptap/y-tiptap";
 import * as Y from "yjs";
-import { affectedBy, arrangementOf, isTakenAway } from "@skein/shared/note/lines.ts";
+import { affectedBy, arrangementOf, isHiddenShell } from "@skein/shared/note/lines.ts";
 import { type Bound, writeBlocks } from "./write-blocks.ts";
 import { writeLine } from "./write-line.ts";
 
@@ -57,8 +57,8 @@ export const QuietBinding = Extension.create({
         },
         view: (view) => {
           const { binding } = ySyncPluginKey.getState(view.state) as SyncState;
-          const known = new KnownNodes(binding);
-          drawInAnyCase(view, binding, known);
+          const known = new RenderCache(binding);
+          renderDespiteLostCaret(view, binding, known);
           undoNothingTwice(view);
           let shown = view.state.doc;
           binding._prosemirrorChanged = (doc) => {
@@ -107,7 +107,7 @@ export const QuietBinding = Extension.create({
  */
 function undoNothingTwice(view: EditorView): void {
   const { undoManager } = yUndoPluginKey.getState(view.state) as { undoManager: Y.UndoManager };
-  undoManager.deleteFilter = (item) => !isTakenAway(item);
+  undoManager.deleteFilter = (item) => !isHiddenShell(item);
 }
 
 /**
@@ -115,7 +115,7 @@ function undoNothingTwice(view: EditorView): void {
  * parents by itself. But a moved line is shown somewhere other than where its text is stored, so
  * only the note's arrangement tells which blocks contain it.
  */
-class KnownNodes {
+class RenderCache {
   readonly #binding: Binding;
   #arrangement: unknown;
   /**
@@ -132,8 +132,8 @@ class KnownNodes {
   /** Remembers a local write, so that the next remote change re-renders it as it is stored. */
   wrote(types: readonly Y.XmlElement[], { changed }: Y.Transaction): void {
     for (const type of types) this.#written.add(type);
-    const isLetters = [...changed.keys()].every((type) => type instanceof Y.XmlText);
-    if (!isLetters) this.#arrangement = null;
+    const isOnlyText = [...changed.keys()].every((type) => type instanceof Y.XmlText);
+    if (!isOnlyText) this.#arrangement = null;
   }
 
   forget(transaction: Y.Transaction): void {
@@ -156,7 +156,7 @@ class KnownNodes {
  * note that has become shorter. The editor would then keep showing the old content, and write it
  * back on the next keystroke.
  */
-function drawInAnyCase(view: EditorView, binding: Binding, known: KnownNodes): void {
+function renderDespiteLostCaret(view: EditorView, binding: Binding, known: RenderCache): void {
   const draw = binding._observeFunction;
   binding.type.unobserveDeep(draw);
   binding._observeFunction = (events, transaction) => {

@@ -9,7 +9,7 @@ import { Decoration, DecorationSet } from "@tiptap/pm/view";
 
 type Direction = "ltr" | "rtl";
 /** A block whose direction differs from its parent's. */
-type Turn = readonly [from: number, to: number, dir: Direction];
+type DirectionChange = readonly [from: number, to: number, dir: Direction];
 
 const rightToLeft =
   /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc\u{10800}-\u{10fff}\u{1e800}-\u{1efff}]/u;
@@ -26,21 +26,24 @@ function directionOf({ text, children }: Node): Direction | undefined {
 }
 
 /** Nodes are immutable, so a keystroke revisits only the blocks that contain it. */
-const cache = { ltr: new WeakMap<Node, Turn[]>(), rtl: new WeakMap<Node, Turn[]>() };
+const cache = {
+  ltr: new WeakMap<Node, DirectionChange[]>(),
+  rtl: new WeakMap<Node, DirectionChange[]>(),
+};
 
 /** Positions count from the start of the node's content. */
-function turnsIn(node: Node, inherited: Direction): readonly Turn[] {
+function directionChangesIn(node: Node, inherited: Direction): readonly DirectionChange[] {
   const known = cache[inherited].get(node);
   if (known !== undefined) return known;
   const own = (directed.test(node.type.name) ? directionOf(node) : undefined) ?? inherited;
-  const turns: Turn[] = own === inherited ? [] : [[-1, node.nodeSize - 1, own]];
+  const changes: DirectionChange[] = own === inherited ? [] : [[-1, node.nodeSize - 1, own]];
   node.forEach((child, offset) => {
     if (child.isTextblock) return;
-    for (const [from, to, dir] of turnsIn(child, own))
-      turns.push([offset + 1 + from, offset + 1 + to, dir]);
+    for (const [from, to, dir] of directionChangesIn(child, own))
+      changes.push([offset + 1 + from, offset + 1 + to, dir]);
   });
-  cache[inherited].set(node, turns);
-  return turns;
+  cache[inherited].set(node, changes);
+  return changes;
 }
 
 export const BlockDirection = Extension.create({
@@ -51,7 +54,9 @@ export const BlockDirection = Extension.create({
         decorations: ({ doc }) =>
           DecorationSet.create(
             doc,
-            turnsIn(doc, "ltr").map(([from, to, dir]) => Decoration.node(from, to, { dir })),
+            directionChangesIn(doc, "ltr").map(([from, to, dir]) =>
+              Decoration.node(from, to, { dir }),
+            ),
           ),
       },
     }),

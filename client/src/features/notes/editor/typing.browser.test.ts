@@ -7,7 +7,7 @@ import { defineNote } from "@skein/shared/note/note-schema.ts";
 import type { OpenNote } from "../../../runtime/api/notes.ts";
 import { addWritingKeys } from "../aids/writing-keys.ts";
 import { noteEditor } from "./note-editor.ts";
-import type { PasteNews } from "./paste.ts";
+import type { PasteStatus } from "./paste.ts";
 import { undoStateOf } from "./undo-selection.ts";
 import "./editor.css";
 
@@ -17,7 +17,7 @@ function open() {
   const doc = new Y.Doc();
   defineNote(doc);
   const awareness = new Awareness(doc);
-  const news: PasteNews[] = [];
+  const news: PasteStatus[] = [];
   const files: string[] = [];
   const made = noteEditor({
     element: document.body.appendChild(document.createElement("div")),

@@ -4,7 +4,7 @@ import type { Mapping } from "@tiptap/pm/transform";
 import * as Y from "yjs";
 
 /** A Yjs element, with its editor node and position before the edit. */
-export interface Place {
+export interface PlacedElement {
   readonly type: Y.XmlElement;
   readonly node: Node;
   readonly at: number;
@@ -19,10 +19,14 @@ interface Whereabouts {
   readonly lineIn: ReadonlyMap<unknown, number>;
 }
 
-export function whereabouts(places: readonly Place[], after: Node, mapping: Mapping): Whereabouts {
+export function whereabouts(
+  places: readonly PlacedElement[],
+  after: Node,
+  mapping: Mapping,
+): Whereabouts {
   const blocks = new Map<number, Y.XmlElement>();
-  const at = new Map<number, Place[]>();
-  const cut = new Set<Place>();
+  const at = new Map<number, PlacedElement[]>();
+  const cut = new Set<PlacedElement>();
   const lines = places.filter(({ node }) => node.isTextblock);
   const inverse = mapping.invert();
   const isInserted = (place: number): boolean => inverse.mapResult(place).deletedAfter;
@@ -64,21 +68,21 @@ export function whereabouts(places: readonly Place[], after: Node, mapping: Mapp
       if (here === undefined) {
         const same =
           [...cut].find((each) => each.node === node) ??
-          [...cut].find((each) => node.content.size > 0 && wordsIn(each.node) === wordsIn(node));
+          [...cut].find((each) => node.content.size > 0 && textOf(each.node) === textOf(node));
         if (same !== undefined && isInserted(place) && cut.delete(same)) at.set(place, [same]);
         return;
       }
-      const words = wordsIn(node);
+      const text = textOf(node);
       for (;;) {
-        const known = here.map((each) => wordsIn(each.node)).join("");
+        const known = here.map((each) => textOf(each.node)).join("");
         const [first, last] = [here[0], here.at(-1)];
-        if (known.length >= words.length || !first || !last) return;
+        if (known.length >= text.length || !first || !last) return;
         const before = lines[lines.indexOf(first) - 1];
-        const behind = lines[lines.indexOf(last) + 1];
-        if (behind && cut.has(behind) && words.startsWith(known + wordsIn(behind.node))) {
-          here.push(behind);
-          cut.delete(behind);
-        } else if (before && cut.has(before) && words.endsWith(wordsIn(before.node) + known)) {
+        const following = lines[lines.indexOf(last) + 1];
+        if (following && cut.has(following) && text.startsWith(known + textOf(following.node))) {
+          here.push(following);
+          cut.delete(following);
+        } else if (before && cut.has(before) && text.endsWith(textOf(before.node) + known)) {
           here.unshift(before);
           cut.delete(before);
         } else return;
@@ -89,7 +93,7 @@ export function whereabouts(places: readonly Place[], after: Node, mapping: Mapp
 
 /** A move deletes a block and inserts an equal one. Fills in the positions of it and its descendants. */
 function findReinserted(
-  places: readonly Place[],
+  places: readonly PlacedElement[],
   positions: (number | undefined)[],
   after: Node,
   isInserted: (place: number) => boolean,
@@ -132,7 +136,7 @@ export const isItem = ({ type }: Node): boolean =>
 /** Identifies a list item by its first line, whatever the steps did to the item's start. */
 function followFirstLines(
   blocks: Map<number, Y.XmlElement>,
-  places: readonly Place[],
+  places: readonly PlacedElement[],
   lines: ReadonlyMap<number, readonly Y.XmlElement[]>,
   after: Node,
 ): void {
@@ -148,10 +152,10 @@ function followFirstLines(
   }
 }
 
-const wordsIn = (node: Node): string => node.textBetween(0, node.content.size, undefined, "\uFFFC");
+const textOf = (node: Node): string => node.textBetween(0, node.content.size, undefined, "\uFFFC");
 
 /** Returns the new start of the block that holds this content, or undefined if it was deleted. */
-function placeNow({ node, at }: Place, after: Node, mapping: Mapping): number | undefined {
+function placeNow({ node, at }: PlacedElement, after: Node, mapping: Mapping): number | undefined {
   if (node.isTextblock) {
     const start = mapping.mapResult(at + 1, 1);
     const end = mapping.mapResult(at + 1 + node.content.size, -1);
@@ -168,3 +172,6 @@ function placeNow({ node, at }: Place, after: Node, mapping: Mapping): number | 
   const now = after.nodeAt(place);
   return now !== null && now.isTextblock === node.isTextblock ? place : undefined;
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export type { PlacedElement as Place };

@@ -9,7 +9,7 @@ import { Mapping, type StepMap } from "@tiptap/pm/transform";
 import { updateYFragment } from "@tiptap/y-tiptap";
 import * as Y from "yjs";
 import { isTable } from "@skein/shared/note/elements.ts";
-import { bringBack, moveBlock, tableLayoutOf, takeOverLine } from "@skein/shared/note/lines.ts";
+import { restoreBlock, moveBlock, tableLayoutOf, takeOverLine } from "@skein/shared/note/lines.ts";
 import {
   type Reshaped,
   reshapeTable,
@@ -17,7 +17,7 @@ import {
 } from "@skein/shared/note/reshape-table.ts";
 import type { TableLayout } from "@skein/shared/note/table-layout.ts";
 import { type NodeAt, shapeOf } from "./table-shape.ts";
-import { isItem, isTablePart, type Place, whereabouts } from "./whereabouts.ts";
+import { isItem, isTablePart, type PlacedElement, whereabouts } from "./whereabouts.ts";
 
 /** The parts of the Yjs binding that are used here. */
 export interface Bound {
@@ -39,7 +39,7 @@ export function writeBlocks(
   const { type: content, mapping } = binding;
   const { doc } = content;
   if (doc === null) throw new Error("The note is not attached to a Yjs document.");
-  const places: Place[] = [];
+  const places: PlacedElement[] = [];
   const tables = new Map<unknown, NodeAt & { readonly layout: TableLayout | undefined }>();
   collect(content, before, 0, changedIn(before, after));
   const steps = new Mapping([...maps]);
@@ -69,7 +69,7 @@ export function writeBlocks(
   for (const { drop } of reshaped) drop();
   for (const type of [...left.values()].flat()) mapping.delete(type);
   for (const [type, node] of texts) {
-    bringBack(type);
+    restoreBlock(type);
     updateYFragment(doc, type, node, binding as never);
   }
   for (const { keep } of reshaped) keep();

@@ -3,7 +3,7 @@ import type { Node } from "@tiptap/pm/model";
 import type { StepMap } from "@tiptap/pm/transform";
 import { updateYFragment } from "@tiptap/y-tiptap";
 import type * as Y from "yjs";
-import { bringBack } from "@skein/shared/note/lines.ts";
+import { restoreBlock } from "@skein/shared/note/lines.ts";
 import type { Bound } from "./write-blocks.ts";
 
 /** Works like `writeBlocks`. For any other kind of edit it writes nothing and returns undefined. */
@@ -34,7 +34,7 @@ export function writeLine(
     path.push(type);
   }
   for (const [depth, each] of [content, ...path].entries()) mapping.set(each, $new.node(depth));
-  bringBack(type);
+  restoreBlock(type);
   updateYFragment(content.doc as Y.Doc, type, $new.parent, binding as never);
   return path;
 }

@@ -1,15 +1,15 @@
 /** Creates, lists and revokes a note's guest links. */
 import { type ReactNode, useState } from "react";
-import { namesInWords } from "../../../model/text/list-words.ts";
+import { formatNames } from "../../../model/text/list-words.ts";
 import { spaceOfNotes } from "../../../runtime/api/note-links.ts";
 import type { GuestLink, GuestRole, NoteSharing } from "../../../runtime/api/note-sharing.ts";
 import { Button } from "../../../ui/button.tsx";
 import { copyShown } from "../../../ui/clipboard.ts";
 import { TextField } from "../../../ui/field.tsx";
 import { FormError } from "../../../ui/form.tsx";
-import { tell } from "../../../ui/notices.tsx";
+import { showNotice } from "../../../ui/notices.tsx";
 import { useMaybeObservable, useNow, useObservable } from "../../../ui/observable.ts";
-import { useApp, useSpace, useWays } from "../../common/app-context.ts";
+import { useApp, useSpace, useAppNavigation } from "../../common/app-context.ts";
 import { useMayWrite } from "../../common/may-write.ts";
 import { inviteState } from "../../invites/invite-words.ts";
 import { problemOf } from "./use-sharing.ts";
@@ -82,7 +82,7 @@ interface LinkRowProps {
 }
 
 function LinkRow({ link, sharing, mayRenew, isCreating }: LinkRowProps): ReactNode {
-  const { app, go, show } = useWays();
+  const { app, go, show } = useAppNavigation();
   const mayWrite = useMayWrite();
   const held = app.space(link.space);
   const own = held?.within === undefined ? undefined : held;
@@ -98,21 +98,21 @@ function LinkRow({ link, sharing, mayRenew, isCreating }: LinkRowProps): ReactNo
   const hasEnded = guests !== undefined && open.length === 0 && (invites.length > 0 || !isCreating);
   const label = `Link to ${verbs[link.role]}`;
   const hint =
-    guests && (guests.length === 0 ? "No guests yet." : `Used by ${namesInWords(guests, 10)}.`);
+    guests && (guests.length === 0 ? "No guests yet." : `Used by ${formatNames(guests, 10)}.`);
   const renew = (): void => {
     setIsRenewing(true);
     sharing
       .renewLink(link)
-      .catch((error: unknown) => tell(problemOf(error)))
+      .catch((error: unknown) => showNotice(problemOf(error)))
       .finally(() => setIsRenewing(false));
   };
   const revoke = (): void => {
     sharing.revokeLink(link.space).then(
       () =>
-        tell(
+        showNotice(
           `The link stops working when ${own ? "this device" : link.creator} is online. Guests keep what they have received.${link.role === "editor" ? ` Edits that have not reached the note go to ${own ? "your" : `${link.creator}’s`} private notes.` : ""}`,
         ),
-      (error: unknown) => tell(problemOf(error)),
+      (error: unknown) => showNotice(problemOf(error)),
     );
   };
   return (
@@ -122,7 +122,7 @@ function LinkRow({ link, sharing, mayRenew, isCreating }: LinkRowProps): ReactNo
           This link to {verbs[link.role]} has ended and admits no new guests. Links end after a
           year, or when you revoke a device.{" "}
           {guests.length > 0 &&
-            `${namesInWords(guests, 10)} can still ${verbs[link.role]} the note.`}
+            `${formatNames(guests, 10)} can still ${verbs[link.role]} the note.`}
         </p>
       ) : url === undefined ? (
         <p>

@@ -1,18 +1,18 @@
 /** Chooses a note's audience, and says what a move reveals and leaves behind. */
 import { type ReactNode, useState } from "react";
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
-import { namesInWords } from "../../../model/text/list-words.ts";
+import { formatNames } from "../../../model/text/list-words.ts";
 import { spaceOfNotes } from "../../../runtime/api/note-links.ts";
 import type { SpaceDescription } from "../../../runtime/api/space-kind.ts";
-import { readersInWords, spaceTitle } from "../../../runtime/api/space-words.ts";
+import { readersInWords, spaceTitle } from "../../../runtime/api/space-text.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
 import { Choice } from "../../../ui/field.tsx";
 import { FormError } from "../../../ui/form.tsx";
 import { useMaybeObservable, useObservable } from "../../../ui/observable.ts";
-import { useSpace, useWays } from "../../common/app-context.ts";
+import { useSpace, useAppNavigation } from "../../common/app-context.ts";
 import { useMayWrite } from "../../common/may-write.ts";
-import { visibleTo } from "./audience-words.ts";
+import { visibleTo } from "./audience-text.ts";
 import { GuestLinks } from "./guest-links.tsx";
 import { problemOf, useOutsiders, useSharing } from "./use-sharing.ts";
 
@@ -31,7 +31,7 @@ interface ShareNoteProps {
 }
 
 export function ShareNoteDialog({ note, onClose }: ShareNoteProps): ReactNode {
-  const { app, go } = useWays();
+  const { app, go } = useAppNavigation();
   const space = useSpace();
   const sharing = useSharing(note);
   const mayWrite = useMayWrite();
@@ -96,7 +96,7 @@ export function ShareNoteDialog({ note, onClose }: ShareNoteProps): ReactNode {
         ))}
         {outdated.length > 0 && (
           <p className="field-hint">
-            <bdi>{namesInWords(outdated)}</bdi> must update Skein to see notes there. Older versions
+            <bdi>{formatNames(outdated)}</bdi> must update Skein to see notes there. Older versions
             add members without a warning about notes.
           </p>
         )}
@@ -125,7 +125,7 @@ export function ShareNoteDialog({ note, onClose }: ShareNoteProps): ReactNode {
 
 /** The note's own audience is always among them, whatever the lists show. */
 function useAudiences(current: SpaceDescription): readonly Audience[] {
-  const outer = spaceOfNotes(useWays().app, useSpace());
+  const outer = spaceOfNotes(useAppNavigation().app, useSpace());
   const workspace = useObservable(outer.description);
   const inner = useObservable(outer.innerSpaces);
   const offered = useObservable(outer.conversations)

@@ -4,12 +4,12 @@ import { Lock, Share2 } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { Button, IconButton } from "../../../ui/button.tsx";
 import { usePhone } from "../../../ui/media.ts";
-import { tell } from "../../../ui/notices.tsx";
+import { showNotice } from "../../../ui/notices.tsx";
 import { useMaybeObservable, useObservable } from "../../../ui/observable.ts";
-import { useSpace, useWays } from "../../common/app-context.ts";
+import { useSpace, useAppNavigation } from "../../common/app-context.ts";
 import { useIsGuestSpace } from "../../common/is-guest-space.ts";
 import { useLinkTarget } from "../../common/use-link-target.ts";
-import { audienceLabel } from "./audience-words.ts";
+import { audienceLabel } from "./audience-text.ts";
 import { problemOf, useOutsiders, useSharing } from "./use-sharing.ts";
 
 interface NoteProps {
@@ -18,7 +18,7 @@ interface NoteProps {
 
 export function AudienceButton({ note }: NoteProps): ReactNode {
   const space = useSpace();
-  const { show } = useWays();
+  const { show } = useAppNavigation();
   const phone = usePhone();
   const kind = useObservable(space.kind);
   const outsiders = useOutsiders(note, useSharing(note));
@@ -40,7 +40,7 @@ export function AudienceButton({ note }: NoteProps): ReactNode {
 }
 
 function LinkEnded({ note }: NoteProps): ReactNode {
-  const { show } = useWays();
+  const { show } = useAppNavigation();
   const hasUnsent = useObservable(useSpace().outbox).length > 0;
   return (
     <div className="note-news">
@@ -57,14 +57,14 @@ function LinkEnded({ note }: NoteProps): ReactNode {
 }
 
 export function MoveNews({ note }: NoteProps): ReactNode {
-  const { go } = useWays();
+  const { go } = useAppNavigation();
   const { within, isRemoved } = useSpace();
   const isRevoked = useObservable(isRemoved);
   const sharing = useSharing(note);
   const original = useMaybeObservable(sharing?.editedOriginal);
   const target = useLinkTarget(note);
   const settle = (answer: "merge" | "ignore"): void => {
-    sharing?.settle(answer).catch((error: unknown) => tell(problemOf(error)));
+    sharing?.settle(answer).catch((error: unknown) => showNotice(problemOf(error)));
   };
   if (useIsGuestSpace()) {
     if (isRevoked) return <LinkEnded note={note} />;

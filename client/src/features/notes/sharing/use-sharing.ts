@@ -4,7 +4,7 @@ import { type NoteSharing, SharingRefused } from "../../../runtime/api/note-shar
 import { useMaybeObservable, useShown } from "../../../ui/observable.ts";
 import { useOpen } from "../../../ui/use-open.ts";
 import { useApp, useSpace } from "../../common/app-context.ts";
-import type { Outsiders } from "./audience-words.ts";
+import type { Outsiders } from "./audience-text.ts";
 
 const close = (sharing: NoteSharing | undefined): void => sharing?.close();
 

@@ -28,14 +28,14 @@ export function useAliases(space: Space | undefined, typed: string): readonly Al
   const [aliases, setAliases] = useState<readonly Alias[]>([]);
   useEffect(() => {
     if (space === undefined || typed === "") return;
-    let isOver = false;
+    let isCancelled = false;
     // Without the index, notes are still offered by title.
     findAliases(space, typed).then(
-      (found) => isOver || setAliases(found),
+      (found) => isCancelled || setAliases(found),
       () => {},
     );
     return () => {
-      isOver = true;
+      isCancelled = true;
     };
   }, [space, typed]);
   return typed === "" ? [] : aliases;

@@ -5,8 +5,8 @@ import { Selection } from "@tiptap/pm/state";
 import { openLink } from "../../../model/note/links.ts";
 import type { Space } from "../../../runtime/api/space.ts";
 import { attempt } from "../../../ui/attempt.ts";
-import { tell } from "../../../ui/notices.tsx";
-import { useWays } from "../../common/app-context.ts";
+import { showNotice } from "../../../ui/notices.tsx";
+import { useAppNavigation } from "../../common/app-context.ts";
 import { noteNamed, storeLinkTargets } from "./named-links.ts";
 import { revealAnchors, wantedAnchor } from "./anchors.ts";
 import { showPreviews } from "./previews.ts";
@@ -17,11 +17,11 @@ import { audienceWith } from "../../../runtime/api/audiences.ts";
 import { spaceOfNotes } from "../../../runtime/api/note-links.ts";
 
 export function useSource(editor: Editor, space: Space, openNote: string): void {
-  const { app, go } = useWays();
+  const { app, go } = useAppNavigation();
   const outer = spaceOfNotes(app, space);
   const openNamed = useEffectEvent(async ({ body, anchor = "", note: stored }: Part) => {
     const note = await noteNamed(space, body, stored, outer);
-    if (note === undefined) return tell(`No note is called “${body}”.`);
+    if (note === undefined) return showNotice(`No note is called “${body}”.`);
     wantedAnchor.set({ note, anchor });
     go({ kind: "note", space: (audienceWith(outer, note)?.space ?? space).tag, note });
   });

@@ -4,14 +4,14 @@ import { useSpace } from "../../common/app-context.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
 import { useMayWrite } from "../../common/may-write.ts";
-import { tell } from "../../../ui/notices.tsx";
+import { showNotice } from "../../../ui/notices.tsx";
 import { useNow, useObservable } from "../../../ui/observable.ts";
-import { momentWords } from "../../../ui/time-words.ts";
-import { activityWords } from "./activity-words.ts";
+import { formatDateTime } from "../../../ui/time-words.ts";
+import { describeActivity } from "./activity-words.ts";
 import type { NoteActivity } from "../../../runtime/api/notes.ts";
 import "./activity-dialog.css";
 
-const atOnce = 100;
+const pageSize = 100;
 
 export function ActivityDialog({ onClose }: { readonly onClose: () => void }) {
   const space = useSpace();
@@ -19,7 +19,7 @@ export function ActivityDialog({ onClose }: { readonly onClose: () => void }) {
   const members = useObservable(space.members);
   const mayWrite = useMayWrite();
   const nowMs = useNow(60_000);
-  const [countMax, setCountMax] = useState(atOnce);
+  const [countMax, setCountMax] = useState(pageSize);
   const [activity, setActivity] = useState<readonly NoteActivity[] | "failed">();
   useEffect(() => {
     let isOpen = true;
@@ -34,10 +34,10 @@ export function ActivityDialog({ onClose }: { readonly onClose: () => void }) {
   const undo = ({ hash }: NoteActivity) => {
     space.takeBackActivity(hash).then(
       (isDone) =>
-        tell(
+        showNotice(
           isDone ? "Undone for everyone." : "This cannot be undone because it was changed again.",
         ),
-      () => tell("Undo failed. Please try again."),
+      () => showNotice("Undo failed. Please try again."),
     );
   };
   const nameOf = (by: NoteActivity["by"]) =>
@@ -55,9 +55,9 @@ export function ActivityDialog({ onClose }: { readonly onClose: () => void }) {
               {activity.map((each) => (
                 <li key={each.hash}>
                   <span className="activity-words row-body">
-                    <bdi>{nameOf(each.by)}</bdi> <bdi>{activityWords(each, tree)}</bdi>
+                    <bdi>{nameOf(each.by)}</bdi> <bdi>{describeActivity(each, tree)}</bdi>
                   </span>
-                  <span className="row-detail">{momentWords(each.timeMs, nowMs)}</span>
+                  <span className="row-detail">{formatDateTime(each.timeMs, nowMs)}</span>
                   {mayWrite && (
                     <Button size="small" look="quiet" onPress={() => undo(each)}>
                       Undo
@@ -67,7 +67,7 @@ export function ActivityDialog({ onClose }: { readonly onClose: () => void }) {
               ))}
             </ol>
             {activity.length >= countMax && (
-              <Button look="quiet" onPress={() => setCountMax(countMax + atOnce)}>
+              <Button look="quiet" onPress={() => setCountMax(countMax + pageSize)}>
                 Show earlier
               </Button>
             )}

@@ -3,12 +3,12 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { ChangedField } from "@skein/shared/space/catalog-history.ts";
 import { noteOf } from "@skein/shared/space/catalog-view.ts";
 import { NoteTree } from "@skein/shared/space/note-tree.ts";
-import { activityWords } from "./activity-words.ts";
+import { describeActivity } from "./activity-words.ts";
 
 const [beds, garden] = ["a1".repeat(8), "b2".repeat(8)] as [DocumentId, DocumentId];
 const tree = new NoteTree([noteOf(beds, { title: "Beds" }), noteOf(garden, { title: "Garden" })]);
 const words = (...fields: readonly [string, ChangedField["before"], ChangedField["after"]][]) =>
-  activityWords(
+  describeActivity(
     {
       ...{ hash: "", actor: "", timeMs: 0 },
       notes: [

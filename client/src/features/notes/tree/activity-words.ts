@@ -7,7 +7,7 @@ import type { NoteGesture } from "@skein/shared/space/catalog-history.ts";
 import type { NoteTree } from "@skein/shared/space/note-tree.ts";
 import { counted } from "../../../model/text/list-words.ts";
 
-export function activityWords({ notes }: NoteGesture, tree: NoteTree): string {
+export function describeActivity({ notes }: NoteGesture, tree: NoteTree): string {
   const quoted = (title: unknown) =>
     `“${typeof title === "string" && title.trim() !== "" ? title.trim() : "Untitled"}”`;
   const [first] = notes;
@@ -42,10 +42,13 @@ export function activityWords({ notes }: NoteGesture, tree: NoteTree): string {
   }
   const tags = fields.filter((each) => each.name.startsWith("#"));
   if (tags.length > 0) {
-    const said = tags.map((tag) => `${tag.after === true ? "" : "no "}${tag.name}`).join(", ");
-    return `tagged ${name}: ${said}`;
+    const list = tags.map((tag) => `${tag.after === true ? "" : "no "}${tag.name}`).join(", ");
+    return `tagged ${name}: ${list}`;
   }
   return field("published") === undefined
     ? `changed ${name}`
     : `changed the publishing settings of ${name}`;
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { describeActivity as activityWords };

@@ -6,7 +6,7 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { Space } from "../../../runtime/api/space.ts";
 import { announce } from "../../../ui/announce.tsx";
 import { hasMod } from "../../../ui/keys.ts";
-import { tell } from "../../../ui/notices.tsx";
+import { showNotice } from "../../../ui/notices.tsx";
 import { placeBeside, placeByKey, type NotePlace, type Side } from "./note-places.ts";
 import { setOpen } from "./open-folders.ts";
 import "./arrange-notes.css";
@@ -105,7 +105,7 @@ async function move(space: Space, note: DocumentId, to: NotePlace): Promise<bool
   try {
     await space.moveNote(note, to.parent, to.place);
   } catch {
-    tell("The note could not be moved. Please try again.");
+    showNotice("The note could not be moved. Please try again.");
     return false;
   }
   if (to.parent !== undefined) setOpen(space.tag, to.parent, true);

@@ -8,12 +8,12 @@ import { spaceOfNotes } from "../../../runtime/api/note-links.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
 import { FormError } from "../../../ui/form.tsx";
-import { tell } from "../../../ui/notices.tsx";
+import { showNotice } from "../../../ui/notices.tsx";
 import { useObservable, useShown } from "../../../ui/observable.ts";
 import { useAction } from "../../../ui/use-action.ts";
 import { useOpen } from "../../../ui/use-open.ts";
-import { useSpace, useWays } from "../../common/app-context.ts";
-import { originalsWords } from "./originals-words.ts";
+import { useSpace, useAppNavigation } from "../../common/app-context.ts";
+import { describeOriginals } from "./originals-text.ts";
 
 const leaveOpen = (): void => {};
 
@@ -33,7 +33,7 @@ export function DeleteDialog({
   const isDelayed = useObservable(space.delaysErasure);
   const trashed = useShown(space.tree, (now) => notes.filter((note) => now.is("trashed", note)));
   const count = trashed.filter((note) => tree.get(note)?.kind === "page").length;
-  const { app } = useWays();
+  const { app } = useAppNavigation();
   const kind = useObservable(space.kind);
   const planning = useOpen(
     useCallback(() => app.planDeletion(space.tag, trashed), [app, space, trashed]),
@@ -47,7 +47,7 @@ export function DeleteDialog({
   const { busy, failed, run } = useAction(async () => {
     await plan?.run();
     // Replaces an offer to undo the move to the trash.
-    tell("Permanently deleted.");
+    showNotice("Permanently deleted.");
     onClose();
   });
   return (
@@ -58,7 +58,7 @@ export function DeleteDialog({
             `This erases the text, history, comments and files of ${counted(count, "note")} ${kind === "private notes" ? "from all your devices, as they" : "for everyone, as their devices"} sync. `}
           You cannot undo this.
         </p>
-        {plan && originalsWords(plan).map((words) => <p key={words}>{words}</p>)}
+        {plan && describeOriginals(plan).map((words) => <p key={words}>{words}</p>)}
         {hasMoved && <p>A note that was moved to another audience stays there.</p>}
         {isDelayed && (
           <p>

@@ -1,8 +1,8 @@
 /** Creates a note, empty or from a template, and opens it with the caret in its title. */
 import { useState } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import { useSpace, useWays } from "../../common/app-context.ts";
-import { tell } from "../../../ui/notices.tsx";
+import { useSpace, useAppNavigation } from "../../common/app-context.ts";
+import { showNotice } from "../../../ui/notices.tsx";
 import { openFresh } from "../../common/fresh-note.ts";
 
 export { takeFresh } from "../../common/fresh-note.ts";
@@ -16,7 +16,7 @@ export interface NewNote {
 
 export function useNewNote(): NewNote {
   const space = useSpace();
-  const { go } = useWays();
+  const { go } = useAppNavigation();
   const [busy, setBusy] = useState(false);
   const makeIn = (folder: DocumentId | undefined) => {
     setBusy(true);
@@ -25,7 +25,7 @@ export function useNewNote(): NewNote {
       .then((note) => {
         openFresh(go, space.tag, note);
       })
-      .catch(() => tell("The note could not be created. Please try again."))
+      .catch(() => showNotice("The note could not be created. Please try again."))
       .finally(() => setBusy(false));
   };
   const makeFrom = (template: DocumentId) => {
@@ -34,11 +34,13 @@ export function useNewNote(): NewNote {
       .newFromTemplate(template)
       .then((note) => {
         if (note === undefined) {
-          return tell("A newer version of Skein wrote this template. Update this app to use it.");
+          return showNotice(
+            "A newer version of Skein wrote this template. Update this app to use it.",
+          );
         }
         return openFresh(go, space.tag, note);
       })
-      .catch(() => tell("The note could not be created. Please try again."))
+      .catch(() => showNotice("The note could not be created. Please try again."))
       .finally(() => setBusy(false));
   };
   return { makeFrom, make: () => makeIn(undefined), makeIn, busy };

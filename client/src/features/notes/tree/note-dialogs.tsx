@@ -9,7 +9,7 @@ import { BareButton } from "../../../ui/bare-button.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
 import { TextField } from "../../../ui/field.tsx";
-import { tell } from "../../../ui/notices.tsx";
+import { showNotice } from "../../../ui/notices.tsx";
 import { useObservable } from "../../../ui/observable.ts";
 import { placeOfNote } from "./note-places.ts";
 import { later, Meanwhile } from "../../../ui/later.tsx";
@@ -41,7 +41,7 @@ export function NewFolderDialog({
       onClose();
     } catch {
       setBusy(false);
-      tell("The folder could not be created. Please try again.");
+      showNotice("The folder could not be created. Please try again.");
     }
   };
   return (
@@ -92,7 +92,7 @@ interface Target {
 }
 
 /** The number of targets from which the search field is shown. */
-const soughtMin = 9;
+const searchFieldMin = 9;
 const shownMax = 200;
 
 export function MoveNoteDialog({ note, onClose }: Closes & { readonly note: DocumentId }) {
@@ -103,14 +103,14 @@ export function MoveNoteDialog({ note, onClose }: Closes & { readonly note: Docu
   const here = tree.parentOf(note);
   const targets = targetsFor(tree, note);
   const found = findIn(targets, typed);
-  const isLong = targets.length >= soughtMin;
+  const isLong = targets.length >= searchFieldMin;
   const move = ({ folder, label }: Target) => {
     const before = placeOfNote(tree, note);
     const failed = "The note could not be moved. Please try again.";
     attempt(
       space.moveNote(note, folder, "last").then(() => {
         if (folder !== undefined) setOpen(space.tag, folder, true);
-        tell(
+        showNotice(
           `“${title}” is ${folder === undefined ? "now at the top level" : `now in “${label}”`}.`,
           {
             label: "Undo",

@@ -17,19 +17,19 @@ import {
   Trash2,
 } from "lucide-react";
 import type { CatalogNote } from "@skein/shared/space/catalog-view.ts";
-import { trashedWords } from "../publish-words.ts";
-import { useSpace, useWays } from "../../common/app-context.ts";
+import { trashedMessage } from "../publish-words.ts";
+import { useSpace, useAppNavigation } from "../../common/app-context.ts";
 import { attempt } from "../../../ui/attempt.ts";
 import { BareButton } from "../../../ui/bare-button.tsx";
 import { isComposing } from "../../../ui/keys.ts";
 import { Menu, type MenuEntry } from "../../../ui/menu.tsx";
 import { useMayWrite } from "../../common/may-write.ts";
-import { tell } from "../../../ui/notices.tsx";
+import { showNotice } from "../../../ui/notices.tsx";
 import { useObservable } from "../../../ui/observable.ts";
 import { useNewNote } from "./new-note.ts";
 import { documentOf, placeOf } from "../../../model/places/place.ts";
 
-export interface NoteGestures {
+export interface NoteActions {
   /** The display name. */
   readonly name: string;
   /** Undefined leaves the title unchanged. */
@@ -39,9 +39,9 @@ export interface NoteGestures {
   readonly trash: () => void;
 }
 
-export function useNoteGestures({ id, title, kind }: CatalogNote): NoteGestures {
+export function useNoteActions({ id, title, kind }: CatalogNote): NoteActions {
   const space = useSpace();
-  const { go } = useWays();
+  const { go } = useAppNavigation();
   const name = title.trim() || "Untitled";
   const failed = "The note could not be moved. Please try again.";
   const put = (trashed: boolean) => attempt(space.trashNote(id, trashed), failed);
@@ -55,13 +55,15 @@ export function useNoteGestures({ id, title, kind }: CatalogNote): NoteGestures 
     duplicate() {
       const copied = space.duplicateNote(id, `${name} (copy)`).then((copy) => {
         if (copy !== undefined) return go({ kind: "note", space: space.tag, note: copy });
-        return tell(`A newer version of Skein wrote “${name}”. Update this app to duplicate it.`);
+        return showNotice(
+          `A newer version of Skein wrote “${name}”. Update this app to duplicate it.`,
+        );
       });
       attempt(copied, "The note could not be duplicated. Please try again.");
     },
     archive() {
       archive(true);
-      tell(`“${name}” was archived${space.within ? "" : " for everyone"}.`, {
+      showNotice(`“${name}” was archived${space.within ? "" : " for everyone"}.`, {
         label: "Undo",
         run: () => archive(false),
       });
@@ -73,10 +75,10 @@ export function useNoteGestures({ id, title, kind }: CatalogNote): NoteGestures 
       }
       put(true);
       const published = space.notes.get().find((note) => note.id === id)?.published;
-      tell(
+      showNotice(
         kind === "folder"
           ? `“${name}” and its contents are in the trash.`
-          : trashedWords(`“${name}”`, published),
+          : trashedMessage(`“${name}”`, published),
         { label: "Undo", run: () => put(false) },
       );
     },
@@ -89,10 +91,10 @@ export function NoteMenu({
   onRename,
 }: {
   readonly note: CatalogNote;
-  readonly gestures: NoteGestures;
+  readonly gestures: NoteActions;
   readonly onRename: () => void;
 }) {
-  const { show } = useWays();
+  const { show } = useAppNavigation();
   const space = useSpace();
   const { makeIn } = useNewNote();
   const mayWrite = useMayWrite();
@@ -116,7 +118,8 @@ export function NoteMenu({
     () => {
       const failed = "The note could not be changed. Please try again.";
       attempt(space.makeTemplate(id, !template), failed);
-      if (!template) tell(`“${name}” is now a template. Use it from the menu above the notes.`);
+      if (!template)
+        showNotice(`“${name}” is now a template. Use it from the menu above the notes.`);
     },
   );
   const save = entry("Save or copy", <Download aria-hidden />, () => {
@@ -207,3 +210,6 @@ export function RenameInput({ value, onDone, onKeyedOut }: RenameInputProps) {
     />
   );
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { type NoteActions as NoteGestures, useNoteActions as useNoteGestures };

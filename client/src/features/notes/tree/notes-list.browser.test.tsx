@@ -10,7 +10,11 @@ import type { App } from "../../../runtime/api/app.ts";
 import type { Space } from "../../../runtime/api/space.ts";
 import { Cell } from "../../../platform/observable.ts";
 import { Announcer } from "../../../ui/announce.tsx";
-import { SpaceContext, type Ways, WaysContext } from "../../common/app-context.ts";
+import {
+  SpaceContext,
+  type AppNavigation,
+  AppNavigationContext,
+} from "../../common/app-context.ts";
 import { NotesList } from "./notes-list.tsx";
 
 const noteOf = (title: string, kind: CatalogNote["kind"] = "page"): CatalogNote => ({
@@ -51,12 +55,12 @@ function show(notes: readonly CatalogNote[]): () => readonly (string | undefined
   const space = spaceWith(notes);
   const app = { shown: Promise.resolve() } as unknown as App;
   root.render(
-    <WaysContext value={{ app } as Ways}>
+    <AppNavigationContext value={{ app } as AppNavigation}>
       <SpaceContext value={space}>
         <NotesList place={{ kind: "space", space: space.tag, list: "notes" }} />
         <Announcer />
       </SpaceContext>
-    </WaysContext>,
+    </AppNavigationContext>,
   );
   return () =>
     [...document.querySelectorAll<HTMLElement>("[data-note]")].map((item) => {

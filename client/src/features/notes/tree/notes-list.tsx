@@ -17,14 +17,14 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { CatalogNote } from "@skein/shared/space/catalog-view.ts";
 import type { NoteTree } from "@skein/shared/space/note-tree.ts";
 import { Cell } from "../../../platform/observable.ts";
-import { SpaceContext, useSpace, useWays } from "../../common/app-context.ts";
+import { SpaceContext, useSpace, useAppNavigation } from "../../common/app-context.ts";
 import { BareButton } from "../../../ui/bare-button.tsx";
 import { IconButton } from "../../../ui/button.tsx";
 import { focusWhenFree } from "../../../ui/focus-when-free.ts";
 import { useMayWrite } from "../../common/may-write.ts";
 import { useObservable } from "../../../ui/observable.ts";
 import { useNewNote } from "./new-note.ts";
-import { NoteMenu, RenameInput, useNoteGestures } from "./note-menu.tsx";
+import { NoteMenu, RenameInput, useNoteActions } from "./note-menu.tsx";
 import { type NoteSort, sorted } from "../../../model/note/note-sort.ts";
 import { NotesMore } from "./notes-more.tsx";
 import { openFolders, setOpen } from "./open-folders.ts";
@@ -74,7 +74,7 @@ interface SectionProps extends ListProps {
 
 function Section({ place, heading = false, audience, continues = false }: SectionProps) {
   const space = useSpace();
-  const ways = useWays();
+  const ways = useAppNavigation();
   const where = audience === undefined ? "" : ` for ${audience}`;
   const tree = useObservable(space.tree);
   const { make, busy } = useNewNote();
@@ -199,7 +199,7 @@ function PageLink({ place, list, icon, label }: PageLinkProps) {
 function useArranging(mayWrite: boolean): RefObject<HTMLUListElement | null> {
   const list = useRef<HTMLUListElement>(null);
   const space = useSpace();
-  const { app } = useWays();
+  const { app } = useAppNavigation();
   useEffect(() => {
     if (!mayWrite) return undefined;
     const over = new AbortController();
@@ -289,7 +289,7 @@ const NoteRow = memo(function NoteRow({ note, suffix, isCurrent, isExpanded }: N
   const space = useSpace();
   const mayWrite = useMayWrite();
   const [renames, setRenames] = useState(false);
-  const gestures = useNoteGestures(note);
+  const actions = useNoteActions(note);
   const { id, title, kind } = note;
   const row = useRef<HTMLDivElement>(null);
   if (renames) {
@@ -299,7 +299,7 @@ const NoteRow = memo(function NoteRow({ note, suffix, isCurrent, isExpanded }: N
           value={title}
           onDone={(name) => {
             setRenames(false);
-            gestures.rename(name);
+            actions.rename(name);
           }}
           onKeyedOut={() => focusWhenFree(() => row.current?.querySelector(".row-link") ?? null)}
         />
@@ -313,13 +313,13 @@ const NoteRow = memo(function NoteRow({ note, suffix, isCurrent, isExpanded }: N
   );
   const label = (
     <bdi className={`row-label${title.trim() === "" ? " row-untitled" : ""}`}>
-      {gestures.name + suffix}
+      {actions.name + suffix}
     </bdi>
   );
   const onKeyDown = ({ key }: React.KeyboardEvent) => {
     if (!mayWrite) return;
     if (key === "F2") setRenames(true);
-    else if (key === "Delete") gestures.trash();
+    else if (key === "Delete") actions.trash();
   };
   return (
     <div className="row" ref={row}>
@@ -344,7 +344,7 @@ const NoteRow = memo(function NoteRow({ note, suffix, isCurrent, isExpanded }: N
           {label}
         </a>
       )}
-      <NoteMenu note={note} gestures={gestures} onRename={() => setRenames(true)} />
+      <NoteMenu note={note} gestures={actions} onRename={() => setRenames(true)} />
     </div>
   );
 });

@@ -1,18 +1,18 @@
 /** The menu of the whole note list: templates, sort order, activity and import. */
 import { ArrowDownWideNarrow, FilePlus2, FolderInput, History, MoreHorizontal } from "lucide-react";
-import { useSpace, useWays } from "../../common/app-context.ts";
+import { useSpace, useAppNavigation } from "../../common/app-context.ts";
 import { attempt } from "../../../ui/attempt.ts";
 import { BareButton } from "../../../ui/bare-button.tsx";
 import { useMayWrite } from "../../common/may-write.ts";
 import { Menu, type MenuEntry } from "../../../ui/menu.tsx";
 import { useObservable } from "../../../ui/observable.ts";
 import { useNewNote } from "./new-note.ts";
-import { noteSorts, sortWords } from "../../../model/note/note-sort.ts";
+import { noteSorts, sortLabels } from "../../../model/note/note-sort.ts";
 import { noteLabel } from "../../../model/note/note-labels.ts";
 
 export function NotesMore() {
   const space = useSpace();
-  const { show } = useWays();
+  const { show } = useAppNavigation();
   const mayWrite = useMayWrite();
   const tree = useObservable(space.tree);
   const sort = useObservable(space.noteSort);
@@ -20,7 +20,7 @@ export function NotesMore() {
   const templates = tree.notes.filter(({ id, template }) => template && tree.isListed(id));
   const sorts = noteSorts.map((each): MenuEntry => ({
     id: each,
-    label: sortWords[each],
+    label: sortLabels[each],
     icon: <ArrowDownWideNarrow aria-hidden />,
     isCurrent: each === sort,
     onAction: () => attempt(space.sortNotes(each), "The order could not be saved."),

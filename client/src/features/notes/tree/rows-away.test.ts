@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { noteOf } from "@skein/shared/space/catalog-view.ts";
 import { NoteTree } from "@skein/shared/space/note-tree.ts";
-import { rowsAway } from "./rows-away.ts";
+import { flaggedRows } from "./rows-away.ts";
 
 const note = (title: string, fields: object = {}) =>
   noteOf(title.repeat(16) as DocumentId, { title, ...fields });
@@ -16,7 +16,7 @@ it("shows what is archived in its folders, and what is in the trash only there",
     note("e"),
   ]);
   const shown = (flag: "archived" | "trashed") =>
-    rowsAway(tree, flag).map(({ note: { title }, depth }) => `${title}${depth}`);
+    flaggedRows(tree, flag).map(({ note: { title }, depth }) => `${title}${depth}`);
   expect(shown("archived")).toEqual(["a0", "b1"]);
   expect(shown("trashed")).toEqual(["c0", "d1"]);
 });

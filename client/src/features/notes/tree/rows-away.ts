@@ -2,12 +2,12 @@
 import type { CatalogNote } from "@skein/shared/space/catalog-view.ts";
 import type { NoteFlag, NoteTree } from "@skein/shared/space/note-tree.ts";
 
-export interface AwayRow {
+export interface FlaggedRow {
   readonly note: CatalogNote;
   readonly depth: number;
 }
 
-export function rowsAway(tree: NoteTree, flag: NoteFlag): AwayRow[] {
+export function flaggedRows(tree: NoteTree, flag: NoteFlag): FlaggedRow[] {
   // A note that is both archived and trashed is listed only in the trash.
   const isAway = ({ id }: CatalogNote) =>
     tree.is(flag, id) && (flag === "trashed" || !tree.is("trashed", id));
@@ -15,9 +15,9 @@ export function rowsAway(tree: NoteTree, flag: NoteFlag): AwayRow[] {
     const parent = tree.parentOf(note.id);
     return isAway(note) && (parent === undefined || !tree.is(flag, parent));
   };
-  const open: AwayRow[] = tree.notes.filter(isTop).map((note) => ({ note, depth: 0 }));
+  const open: FlaggedRow[] = tree.notes.filter(isTop).map((note) => ({ note, depth: 0 }));
   open.reverse();
-  const rows: AwayRow[] = [];
+  const rows: FlaggedRow[] = [];
   for (let next = open.pop(); next !== undefined; next = open.pop()) {
     const { depth } = next;
     rows.push(next);
@@ -26,3 +26,6 @@ export function rowsAway(tree: NoteTree, flag: NoteFlag): AwayRow[] {
   }
   return rows;
 }
+
+/** @public Former names, for programs written against earlier releases. */
+export { flaggedRows as rowsAway, type FlaggedRow as AwayRow };

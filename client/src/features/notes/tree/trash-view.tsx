@@ -1,14 +1,14 @@
 /** The trash: editors restore its notes and folders, and owners delete them permanently. */
 import { useState } from "react";
 import { FileText, Folder, RotateCcw, Trash2 } from "lucide-react";
-import { useSpace, useWays } from "../../common/app-context.ts";
+import { useSpace, useAppNavigation } from "../../common/app-context.ts";
 import { attempt } from "../../../ui/attempt.ts";
 import { Button, IconButton } from "../../../ui/button.tsx";
 import { useMayWrite } from "../../common/may-write.ts";
 import { useObservable } from "../../../ui/observable.ts";
 import { later, Meanwhile } from "../../../ui/later.tsx";
 import type { Deletion } from "./delete-dialog.tsx";
-import { rowsAway } from "./rows-away.ts";
+import { flaggedRows } from "./rows-away.ts";
 import { noteLabel } from "../../../model/note/note-labels.ts";
 import "./trash-view.css";
 
@@ -18,11 +18,11 @@ const rowsAtOnce = 200;
 
 export function TrashView() {
   const space = useSpace();
-  const { go } = useWays();
+  const { go } = useAppNavigation();
   const mayWrite = useMayWrite();
   const [countMax, setCountMax] = useState(rowsAtOnce);
   const tree = useObservable(space.tree);
-  const rows = rowsAway(tree, "trashed");
+  const rows = flaggedRows(tree, "trashed");
   const mayDelete = useObservable(space.mayDeleteNotes);
   const [deletion, setDeletion] = useState<Deletion>();
   const all = rows.map(({ note }) => note.id);

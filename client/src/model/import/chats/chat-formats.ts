@@ -1,7 +1,7 @@
 /** Recognises a chat by its content, whether or not Skein can import it. */
 import { isWhatsAppName } from "../detect-source.ts";
 import { fileHead, textBytesMax } from "../file-head.ts";
-import { isOfProgram, type VaultFile } from "../vault-file.ts";
+import { isHiddenOrSystemFile, type VaultFile } from "../vault-file.ts";
 import { nameOf } from "../vault-map.ts";
 import { authorForm } from "./whatsapp-authors.ts";
 import { timestampOf } from "./whatsapp-dates.ts";
@@ -66,7 +66,7 @@ async function detect(file: VaultFile, signal: AbortSignal): Promise<ChatFormat 
   const name = nameOf(file.path);
   const isText = /\.(?:te?xt|md|markdown|mdown)$|^[^.]+$/iu.test(name);
   const possible = signatures.filter(([, form]) => form.test(name));
-  if (file.isAttachment || isOfProgram(file.path) || !(isText || possible.length > 0))
+  if (file.isAttachment || isHiddenOrSystemFile(file.path) || !(isText || possible.length > 0))
     return undefined;
   if (file.size > textBytesMax) return "too large";
   if (name === "_chat.txt") return "WhatsApp";

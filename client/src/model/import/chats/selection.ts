@@ -1,6 +1,6 @@
 /** Divides chosen files into chats and notes. Every member reads notes, so nothing of a chat export may be among them. */
 import { FileLedger } from "../file-ledger.ts";
-import { isOfProgram, type LeftOut, type Vault, type VaultFile } from "../vault-file.ts";
+import { isHiddenOrSystemFile, type LeftOut, type Vault, type VaultFile } from "../vault-file.ts";
 import { folderOf, nameOf } from "../vault-map.ts";
 import type { ChatContext, ImportedChat } from "./chat-export.ts";
 import { type ChatFormat, chatFormatOf } from "./chat-formats.ts";
@@ -66,7 +66,7 @@ export async function readSelection(vault: Vault, signal: AbortSignal): Promise<
 
   const unused = others.filter((file) => !used.has(file) && !formats.has(file));
   const isMedia = mediaTest(formats, unused);
-  const files = unused.filter(({ path }) => !isMedia(path) && !isOfProgram(path));
+  const files = unused.filter(({ path }) => !isMedia(path) && !isHiddenOrSystemFile(path));
   for (const file of used) ledger.use(file);
   for (const file of files) ledger.skip(file, "is not part of a chat");
   for (const [file, format] of formats) if (refusals[format]) ledger.skip(file, refusals[format]);

@@ -1,7 +1,7 @@
 /** A Slack export: lists of users and conversations, and for each conversation a folder with a JSON file a day. */
 import { stringOf } from "../../note/source-syntax.ts";
 import { firstOf, type Json, listOf, parseJson, recordOf } from "../json.ts";
-import { isOfProgram, type Vault, type VaultFile } from "../vault-file.ts";
+import { isHiddenOrSystemFile, type Vault, type VaultFile } from "../vault-file.ts";
 import { folderOf, nameOf } from "../vault-map.ts";
 import { type ChatContext, chatText, type ImportedChat, mapInSlices } from "./chat-export.ts";
 import { slackMessage } from "./slack-message.ts";
@@ -20,7 +20,7 @@ export function slackRoots(paths: readonly string[]): string[] {
 }
 
 export async function slackChats(vault: Vault, context: ChatContext): Promise<ImportedChat[]> {
-  const files = vault.files.filter(({ path }) => !isOfProgram(path));
+  const files = vault.files.filter(({ path }) => !isHiddenOrSystemFile(path));
   const chats: ImportedChat[] = [];
   for (const root of slackRoots(files.map(({ path }) => path))) {
     const inside = files.filter(({ path }) => path.startsWith(root));

@@ -1,6 +1,6 @@
 /** WhatsApp's "Export chat", from Android and iOS. */
 import type { SavedMessage } from "../../export/space-file.ts";
-import { isOfProgram, type Vault, type VaultFile } from "../vault-file.ts";
+import { isHiddenOrSystemFile, type Vault, type VaultFile } from "../vault-file.ts";
 import { folderOf, nameOf } from "../vault-map.ts";
 import { type ChatContext, chatText, type ImportedChat, mapInSlices } from "./chat-export.ts";
 import { chatFormatOf, isMarkdown } from "./chat-formats.ts";
@@ -10,7 +10,7 @@ import { Timeline, type Timestamp, timestampOf } from "./whatsapp-dates.ts";
 import { markerFinder } from "./whatsapp-media.ts";
 
 export async function whatsAppChats(vault: Vault, context: ChatContext): Promise<ImportedChat[]> {
-  const own = vault.files.filter(({ path }) => !isOfProgram(path));
+  const own = vault.files.filter(({ path }) => !isHiddenOrSystemFile(path));
   const chats: ImportedChat[] = [];
   for (const [folder, files] of Map.groupBy(own, ({ path }) => folderOf(path))) {
     for (const file of files) {

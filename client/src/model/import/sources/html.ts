@@ -9,7 +9,7 @@ import { isLinkAddress } from "../../note/links.ts";
 import { noteKit } from "../../note/note-kit.ts";
 import { pasteCellsMax } from "../../note/paste-slices.ts";
 import { normalizeHtml } from "../../note/normalize-html.ts";
-import { fileNode, finishedNodes, headOf, noteLettersMax } from "../foreign-text.ts";
+import { fileNode, finishedNodes, headOf, importedCharsMax } from "../foreign-text.ts";
 import { elementBeside, inertDom, unwrap } from "../inert-dom.ts";
 import type { NoteFormat, ReadContext, SourceAdapter } from "../note-source.ts";
 import { styleOf } from "./enex-elements.ts";
@@ -36,7 +36,7 @@ export const htmlFormat = (
       return original("is HTML, which only a browser can import");
     const root = inertDom(text);
     if (root === undefined) return undefined;
-    if (root.textContent.length > noteLettersMax) return original("is too long for a note");
+    if (root.textContent.length > importedCharsMax) return original("is too long for a note");
     const tables = [...root.querySelectorAll("table")];
     if (tables.some((table) => table.querySelectorAll("td, th").length > pasteCellsMax)) {
       return original("has a table with too many cells");

@@ -3,7 +3,7 @@ import { splitName } from "../../export/file-names.ts";
 import type { SavedNode } from "../../export/space-file.ts";
 import { type Property, yamlOf } from "../../note/properties.ts";
 import { segmentsOf } from "../../text/linkify.ts";
-import { fileNode, noteLettersMax, propertiesOf, withBreaks } from "../foreign-text.ts";
+import { fileNode, importedCharsMax, propertiesOf, withBreaks } from "../foreign-text.ts";
 import { frontOf } from "../front-matter.ts";
 import { firstOf, type Json, listOf, parseJson, recordOf } from "../json.ts";
 import type { NoteFormat, SourceAdapter, SourceFile } from "../note-source.ts";
@@ -98,7 +98,7 @@ function formatOf(note: Json, media: readonly string[]): NoteFormat {
   const [text, rich] = [firstOf(note, "textContent"), firstOf(note, "textContentHtml")];
   const items = listOf(note["listContent"]).map(recordOf);
   return {
-    charsMax: rich !== "" && text.length <= noteLettersMax ? bytesMax : noteLettersMax,
+    charsMax: rich !== "" && text.length <= importedCharsMax ? bytesMax : importedCharsMax,
     head(path) {
       // The file of an untitled note is named after its time.
       const [start = ""] = /\S.{0,59}/u.exec(text || firstOf(items[0], "text")) ?? [];

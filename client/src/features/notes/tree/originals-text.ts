@@ -1,12 +1,12 @@
 /** Says what a permanent deletion does to the originals of moved notes, and who can read those that remain. */
-import { namesInWords } from "../../../model/text/list-words.ts";
+import { formatNames } from "../../../model/text/list-words.ts";
 import type { DeletionPlan, PlannedOriginal } from "../../../runtime/api/note-sharing.ts";
-import { readersInWords, spaceTitle } from "../../../runtime/api/space-words.ts";
+import { readersInWords, spaceTitle } from "../../../runtime/api/space-text.ts";
 
-export function originalsWords({ originals, isComplete }: Omit<DeletionPlan, "run">): string[] {
+export function describeOriginals({ originals, isComplete }: Omit<DeletionPlan, "run">): string[] {
   const groups = Map.groupBy(originals, ({ audience, fate }) => `${audience.space} ${fate}`);
   const sentences = [...groups.values()].flatMap((group) =>
-    group[0] ? groupWords(group[0], group) : [],
+    group[0] ? describeGroup(group[0], group) : [],
   );
   return isComplete
     ? sentences
@@ -16,8 +16,11 @@ export function originalsWords({ originals, isComplete }: Omit<DeletionPlan, "ru
       ];
 }
 
-function groupWords({ audience, fate }: PlannedOriginal, all: readonly PlannedOriginal[]): string {
-  const titles = namesInWords(all.map(({ title }) => `“${title.trim() || "Untitled"}”`));
+function describeGroup(
+  { audience, fate }: PlannedOriginal,
+  all: readonly PlannedOriginal[],
+): string {
+  const titles = formatNames(all.map(({ title }) => `“${title.trim() || "Untitled"}”`));
   const [noun, remain] = all.length === 1 ? ["original", "remains"] : ["originals", "remain"];
   const [where, readers] = [spaceTitle(audience), readersInWords(audience)];
   switch (fate) {

@@ -1,7 +1,8 @@
 /** Explains whether a device can be fully revoked. */
 import type { Custody, OwnDevice } from "../../runtime/api/devices.ts";
 
-export const wrongWords = "These are not your recovery words. Check their order and spelling.";
+export const wrongRecoveryWordsText =
+  "These are not your recovery words. Check their order and spelling.";
 
 const byCustody: Readonly<Record<Custody | "older", string>> = {
   none: "Can be fully revoked",
@@ -11,7 +12,7 @@ const byCustody: Readonly<Record<Custody | "older", string>> = {
   older: "May store your recovery words, so it cannot be fully revoked. Update Skein on it",
 };
 
-export const custodyWords = ({ custody, isForgetting }: OwnDevice): string =>
+export const custodyText = ({ custody, isForgetting }: OwnDevice): string =>
   isForgetting === true
     ? `Deletes your recovery words once it is ${custody === undefined ? "updated and " : ""}online`
     : byCustody[custody ?? "older"];

@@ -1,5 +1,5 @@
 /** Interface text for device revocation. */
-import { counted, namesInWords } from "../../model/text/list-words.ts";
+import { counted, formatNames } from "../../model/text/list-words.ts";
 import type { DeviceAct, RevocationRow, RevocationState } from "../../runtime/api/revocation.ts";
 
 /**
@@ -33,8 +33,8 @@ function groupName({ kind, name }: RevocationRow, count: number): string {
   }
 }
 
-export function waitWords({ state, waitsFor }: RevocationState): string {
-  const names = namesInWords(
+export function revocationStatusText({ state, waitsFor }: RevocationState): string {
+  const names = formatNames(
     waitsFor.map(({ name }) => name),
     6,
   );
@@ -47,8 +47,8 @@ export function waitWords({ state, waitsFor }: RevocationState): string {
   }[state];
 }
 
-export function actWords({ kind, role, names }: DeviceAct): string {
-  const who = namesInWords(names, Infinity);
+export function deviceActionText({ kind, role, names }: DeviceAct): string {
+  const who = formatNames(names, Infinity);
   const article = role === "reader" ? "a" : "an";
   return {
     invited: `Created ${article} ${role} invite, ${who === "" ? "unused" : `used by ${who}`}`,

@@ -1,5 +1,5 @@
 /** User-facing text that names a space and its readers. */
-import { namesInWords } from "../../model/text/list-words.ts";
+import { formatNames } from "../../model/text/list-words.ts";
 import type { SpaceDescription } from "./space-kind.ts";
 
 const readersMax = 20;
@@ -27,8 +27,8 @@ export function readersInWords({ kind, name, isDirect, others, former }: SpaceDe
       return `all current and future members of ${name}`;
     case "conversation":
       return [
-        namesInWords(["you", ...others.map(({ called }) => called)], readersMax),
-        ...(former.length > 0 ? [`possibly ${namesInWords(former, readersMax)} (left)`] : []),
+        formatNames(["you", ...others.map(({ called }) => called)], readersMax),
+        ...(former.length > 0 ? [`possibly ${formatNames(former, readersMax)} (left)`] : []),
         ...(isDirect ? [] : [`anyone added to ${name} later`]),
       ].join(", and ");
     case "guest copy":

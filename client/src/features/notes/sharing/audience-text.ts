@@ -1,6 +1,6 @@
 /** Says who can read a note: the members of its space, and anyone it is shared with beyond them. */
 import type { KindOfSpace, SpaceDescription } from "../../../runtime/api/space-kind.ts";
-import { readersInWords } from "../../../runtime/api/space-words.ts";
+import { readersInWords } from "../../../runtime/api/space-text.ts";
 
 export interface Outsiders {
   readonly hasGuests: boolean;

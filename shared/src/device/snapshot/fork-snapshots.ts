@@ -5,11 +5,11 @@ import { seqOf } from "../../clock/version-vector.ts";
 import type { BlobId, ReplicaId } from "../../id/id.ts";
 import { ownFirst } from "../../log/branch.ts";
 import type { LogHead, Split } from "../../log/store.ts";
-import type { Arrival } from "./arrival.ts";
+import type { SnapshotBootstrap } from "./arrival.ts";
 import type { Installation } from "./install.ts";
 import { blobsOf, decodeManifest, type Manifest, vectorOf } from "./manifest.ts";
 import { offersOf } from "./notice.ts";
-import type { Taken } from "./shelf.ts";
+import type { InstalledSnapshot } from "./shelf.ts";
 import type { SnapshotSource } from "./source.ts";
 import type { PartLoader } from "./part-loader.ts";
 import type { KeeperOptions, SnapshotKeeper } from "./keeper.ts";
@@ -21,7 +21,7 @@ export class Foundations {
   readonly #keeper: Keeper;
   readonly #source: SnapshotSource;
   readonly #parts: PartLoader;
-  readonly #arrival: Arrival;
+  readonly #arrival: SnapshotBootstrap;
   /** Prepared snapshots, keyed by the branch that is to be split off. */
   readonly #foundations = new Map<ReplicaId, Installation>();
   #preparing = false;
@@ -34,7 +34,7 @@ export class Foundations {
     keeper: Keeper,
     source: SnapshotSource,
     parts: PartLoader,
-    arrival: Arrival,
+    arrival: SnapshotBootstrap,
   ) {
     this.#options = options;
     this.#keeper = keeper;
@@ -89,8 +89,13 @@ export class Foundations {
     const row = await shelf.checkpoint();
     const own = row && decodeManifest(keyring.suite, keyring.space, row);
     const taken = await shelf.unconfirmed();
-    if (own !== undefined && !isMalformed(own) && (await this.#isAtHand(own))) {
-      const found = await this.#foundedOn(own, split, (await shelf.held())?.root ?? [], taken);
+    if (own !== undefined && !isMalformed(own) && (await this.#hasAllChunks(own))) {
+      const found = await this.#installationFrom(
+        own,
+        split,
+        (await shelf.held())?.root ?? [],
+        taken,
+      );
       if (found !== undefined) return found;
     }
     for (const offer of offersOf(board.notices, this.#keeper.memberOf)) {
@@ -99,7 +104,7 @@ export class Foundations {
       if (manifest === undefined || manifest === "void") continue;
       const { author, digest, root, witnesses } = offer;
       const unconfirmed = witnesses.length === 0 ? { digest, author } : undefined;
-      const found = await this.#foundedOn(manifest, split, root.chunks, unconfirmed);
+      const found = await this.#installationFrom(manifest, split, root.chunks, unconfirmed);
       if (found === undefined) continue;
       for (const { replica, branch } of manifest.logs) {
         if (branch !== undefined) gate.know(replica, branch.signer);
@@ -109,27 +114,27 @@ export class Foundations {
     return undefined;
   }
 
-  async #foundedOn(
+  async #installationFrom(
     manifest: Manifest,
     split: Split,
     root: readonly BlobId[],
-    unconfirmed: Taken | undefined,
+    unconfirmed: InstalledSnapshot | undefined,
   ): Promise<Installation | undefined> {
     if (!isFoundation(manifest, split, [...this.#keeper.heads])) return undefined;
-    if (!(await this.#isWithout(split, manifest))) return undefined;
+    if (!(await this.#excludesBranch(split, manifest))) return undefined;
     const given = await this.#parts.gather(manifest);
     return given && { manifest, given, appliedAtMs: 0, root, unconfirmed };
   }
 
   /** Whether all its chunks are stored here. No peer may have those of a local checkpoint. */
-  async #isAtHand(manifest: Manifest): Promise<boolean> {
+  async #hasAllChunks(manifest: Manifest): Promise<boolean> {
     const { shelf } = this.#options;
     for (const id of blobsOf(manifest)) if ((await shelf.get(id)) === undefined) return false;
     return true;
   }
 
   /** Whether the manifest has none of the branch's entries under the id of the log being split. */
-  async #isWithout({ replica, branch, into }: Split, { logs }: Manifest): Promise<boolean> {
+  async #excludesBranch({ replica, branch, into }: Split, { logs }: Manifest): Promise<boolean> {
     const { store, keyring } = this.#options;
     const log = logs.find((each) => each.replica === replica);
     if (log === undefined || log.seq < branch.seq) return true;
