@@ -79,11 +79,19 @@ async function main(args: readonly string[]): Promise<number> {
   let running: RunningRelay;
   try {
     const yjs = {
-      ...{ access: config.yjs, store: store.yjs },
-      ...{ roomBytesMax: config.spaceBytesMax, bytesMax: config.yjsBytesMax },
+      access: config.yjs,
+      store: store.yjs,
+      roomBytesMax: config.spaceBytesMax,
+      bytesMax: config.yjsBytesMax,
     };
     running = await serve({
-      ...{ config, store, yjs, bus, newRate, app, log },
+      config,
+      store,
+      yjs,
+      bus,
+      newRate,
+      app,
+      log,
       metrics: [...store.metrics, ...metrics],
       upkeep: [...store.upkeep, ...(await expiryJobs(config, store.registry, log))],
       push: config.push && { ...config.push, store: store.push },

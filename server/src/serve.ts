@@ -179,7 +179,11 @@ export async function serve(options: ServeOptions): Promise<RunningRelay> {
       app,
       store,
       readiness: new Readiness({
-        ...{ store, bus, limits, isUnlimited, isDraining },
+        store,
+        bus,
+        limits,
+        isUnlimited,
+        isDraining,
         clock: env.clock,
       }),
       newSpaces: new NewSpaces({
@@ -268,7 +272,14 @@ export async function serve(options: ServeOptions): Promise<RunningRelay> {
   if (admin && storeTimes) {
     admin.show(
       new Metrics({
-        ...{ meter, relay, sockets, bus, fleet: balancer, yjs, storeTimes, isDraining },
+        meter,
+        relay,
+        sockets,
+        bus,
+        fleet: balancer,
+        yjs,
+        storeTimes,
+        isDraining,
         sessionsMax: config.sessionsMax,
         others: options.metrics ?? [],
       }),

@@ -231,7 +231,13 @@ export class Replica implements ExchangeHost {
     );
     return new LogOpener(
       {
-        ...{ delivery, exchange: this.exchange, store, tag, keyring, gate, onBug },
+        delivery,
+        exchange: this.exchange,
+        store,
+        tag,
+        keyring,
+        gate,
+        onBug,
         isAtRest: () => this.isAtRest,
         onOpened: () => this.#deliver(),
         onChanged: () => host.onChanged(),

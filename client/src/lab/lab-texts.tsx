@@ -13,7 +13,7 @@ export function LabTexts({ run }: { readonly run: LabRun }) {
   return (
     <ul className="lab-texts">
       {devices.map((device, at) => (
-        <Card key={device.party} {...{ run, device, at }} />
+        <Card key={device.party} run={run} device={device} at={at} />
       ))}
     </ul>
   );

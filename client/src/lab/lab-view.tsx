@@ -91,7 +91,7 @@ function Running({ scenario, preset, onBegin, onRestart }: RunningProps) {
     // oxlint-disable-next-line react/exhaustive-deps -- another scenario has another key
   }, []);
   return run === undefined ? null : (
-    <World run={run} {...{ scenario, preset, onBegin, onRestart }} />
+    <World run={run} scenario={scenario} preset={preset} onBegin={onBegin} onRestart={onRestart} />
   );
 }
 

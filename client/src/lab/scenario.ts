@@ -14,9 +14,20 @@ const spaceKinds = ["note", "rich", "recorded", "channel", "catalog"] as const;
  */
 export const documentKinds = [
   ...spaceKinds,
-  ...["counter-operations", "counter", "set-operations", "set"],
-  ...["map-operations", "map", "list-operations", "list"],
-  ...["upwards", "maximum", "growing", "latest", "at-once", "tallies"],
+  "counter-operations",
+  "counter",
+  "set-operations",
+  "set",
+  "map-operations",
+  "map",
+  "list-operations",
+  "list",
+  "upwards",
+  "maximum",
+  "growing",
+  "latest",
+  "at-once",
+  "tallies",
 ] as const;
 export type DocumentKind = (typeof documentKinds)[number];
 

@@ -58,7 +58,11 @@ export function browserPage(): BrowserPage {
   });
 
   return {
-    ...{ visible, active, suspended, conceal, onRestored },
+    visible,
+    active,
+    suspended,
+    conceal,
+    onRestored,
     left: left.signal,
     onHide: (listener) => hiding.on(listener),
     onLeave: (listener) => leaving.on(listener),

@@ -52,8 +52,10 @@ export class Anteroom {
     return new Anteroom(
       options,
       {
-        ...{ keyring: new Keyring(suite, space.tag, space.contentKey), space: space.tag },
-        ...{ replica: replicaIdOf(suite, pair.publicKey), ...pair },
+        keyring: new Keyring(suite, space.tag, space.contentKey),
+        space: space.tag,
+        replica: replicaIdOf(suite, pair.publicKey),
+        ...pair,
       },
       read,
     );
@@ -65,8 +67,15 @@ export class Anteroom {
     this.#sealer = sealer;
     this.#effects = new Effects(onBug);
     this.#exchange = new Exchange({
-      ...{ env, suite, tag: space.tag, heads: [], registers: [], store: nullStore(true) },
-      ...{ effects: this.#effects, forwards: "held", shelf: noShelf },
+      env,
+      suite,
+      tag: space.tag,
+      heads: [],
+      registers: [],
+      store: nullStore(true),
+      effects: this.#effects,
+      forwards: "held",
+      shelf: noShelf,
       host: {
         ...silentHost,
         onRegister: (register) => {
@@ -88,9 +97,14 @@ export class Anteroom {
       },
     });
     this.access = {
-      ...{ tag: space.tag, mode: "read", certificates: [space.certificate] },
-      ...{ accessKey: read.secret, exchange: this.#exchange, replica: sealer.replica },
-      ...{ replicaPublicKey: sealer.publicKey, replicaKey: sealer.secret },
+      tag: space.tag,
+      mode: "read",
+      certificates: [space.certificate],
+      accessKey: read.secret,
+      exchange: this.#exchange,
+      replica: sealer.replica,
+      replicaPublicKey: sealer.publicKey,
+      replicaKey: sealer.secret,
     };
   }
 

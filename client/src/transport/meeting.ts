@@ -51,13 +51,18 @@ export class Meeting {
     const write = await suite.signingPairFromSeed(space.seeds.write);
     const keyring = new Keyring(suite, space.tag, space.contentKey);
     const replica = replicaIdOf(suite, publicKey);
-    const sealer = { ...{ keyring, replica, publicKey, secret }, space: space.tag };
+    const sealer = { keyring, replica, publicKey, secret, space: space.tag };
     const meeting = new Meeting(options, sealer);
     meeting.#transport.add(
       {
-        ...{ tag: space.tag, mode: "write", certificates: [space.certificate] },
-        ...{ accessKey: write.secret, exchange: meeting.#exchange() },
-        ...{ replica, replicaPublicKey: publicKey, replicaKey: secret },
+        tag: space.tag,
+        mode: "write",
+        certificates: [space.certificate],
+        accessKey: write.secret,
+        exchange: meeting.#exchange(),
+        replica,
+        replicaPublicKey: publicKey,
+        replicaKey: secret,
       },
       [options.relay],
     );
@@ -72,7 +77,13 @@ export class Meeting {
     this.#effects = new Effects(onBug);
     this.#alarm = new Alarm(env.clock);
     this.#transport = new RelayTransport({
-      ...{ env, suite, newSocket, fetch, onBug, durable: false, on: true },
+      env,
+      suite,
+      newSocket,
+      fetch,
+      onBug,
+      durable: false,
+      on: true,
       // Lets a cluster's load balancer send both devices to the same relay.
       sharedAt: () => [space.tag],
       host: {
@@ -132,16 +143,16 @@ export class Meeting {
         this.#effects.start(this.#receive(publicKey.slice(), whisper.slice()), () => {}),
     };
     return new Exchange({
-      ...{
-        env,
-        suite,
-        host,
-        tag: space.tag,
-        heads: [],
-        registers: [],
-        store: nullStore(false),
-      },
-      ...{ effects: this.#effects, forwards: "held", shelf: noShelf },
+      env,
+      suite,
+      host,
+      tag: space.tag,
+      heads: [],
+      registers: [],
+      store: nullStore(false),
+      effects: this.#effects,
+      forwards: "held",
+      shelf: noShelf,
     });
   }
 }

@@ -426,7 +426,10 @@ export class PeerMesh {
     before?.end(codes.closed, "offered anew");
     const { replica: peer } = neighbour;
     neighbour.call = this.#newCall({
-      ...{ peer, attempt, hasOffered, isByHand: false },
+      peer,
+      attempt,
+      hasOffered,
+      isByHand: false,
       onSignal: (_call, signal) => this.#options.space.whisper(peer, signal),
       onEnded: () => {},
     });
@@ -436,17 +439,18 @@ export class PeerMesh {
   #newCall({ peer, attempt, hasOffered, isByHand, onSignal, onEnded }: NewCall): PeerCall {
     const { env, suite, effects, space, durable, newSocket, servers, onChanged } = this.#options;
     return new PeerCall({
-      ...{
-        env,
-        suite,
-        effects,
-        access: space.access,
-        standing: space.standing,
-        durable,
-        newSocket,
-        servers: servers(),
-      },
-      ...{ peer, attempt, hasOffered, isByHand },
+      env,
+      suite,
+      effects,
+      access: space.access,
+      standing: space.standing,
+      durable,
+      newSocket,
+      servers: servers(),
+      peer,
+      attempt,
+      hasOffered,
+      isByHand,
       host: {
         framesOf: (other) => this.#neighbour(other).frames,
         hasOtherWay: ({ peer: other }) => other !== undefined && this.#canSignal(other),
@@ -527,7 +531,10 @@ export class PeerMesh {
         addresses: new Allowance(this.#options.env, addresses),
         frames: newFrameAllowance(this.#options.env),
         keptOutUntilMs: Number.NEGATIVE_INFINITY,
-        ...{ wantedAtMs: undefined, calledAtMs: undefined, call: undefined, link: undefined },
+        wantedAtMs: undefined,
+        calledAtMs: undefined,
+        call: undefined,
+        link: undefined,
         beganAtMs: Number.NEGATIVE_INFINITY,
         renewals: 0,
         renewAtMs: Number.NEGATIVE_INFINITY,

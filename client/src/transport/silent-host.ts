@@ -7,10 +7,23 @@ import type { ExchangeHost, SpaceStore } from "@skein/shared/sync/exchange.ts";
 const ignore = (): void => {};
 
 export const silentHost: ExchangeHost = {
-  ...{ onVerified: ignore, onHeld: ignore, onRegister: ignore, onStored: ignore },
-  ...{ onCompared: ignore, onFork: ignore, onFound: ignore, onSplit: ignore, onHole: ignore },
-  ...{ onMended: ignore, onListed: ignore, onTruncate: ignore, onInvite: ignore },
-  ...{ onSessionClosed: ignore, onIdle: ignore, onStoreFailed: ignore, onWhisper: ignore },
+  onVerified: ignore,
+  onHeld: ignore,
+  onRegister: ignore,
+  onStored: ignore,
+  onCompared: ignore,
+  onFork: ignore,
+  onFound: ignore,
+  onSplit: ignore,
+  onHole: ignore,
+  onMended: ignore,
+  onListed: ignore,
+  onTruncate: ignore,
+  onInvite: ignore,
+  onSessionClosed: ignore,
+  onIdle: ignore,
+  onStoreFailed: ignore,
+  onWhisper: ignore,
 };
 
 /**

@@ -33,7 +33,9 @@ export class Metrics {
     const registers = [this.#registry];
     const gauge = (name: string, help: string, read: () => number): void => {
       new Gauge({
-        ...{ name, help, registers },
+        name,
+        help,
+        registers,
         collect() {
           this.set(read());
         },
@@ -41,7 +43,9 @@ export class Metrics {
     };
     const counter = (name: string, help: string, read: () => number): void => {
       new Counter({
-        ...{ name, help, registers },
+        name,
+        help,
+        registers,
         collect() {
           this.reset();
           this.inc(read());
@@ -55,7 +59,10 @@ export class Metrics {
       counted: Tally<Labels>,
     ): void => {
       new Counter({
-        ...{ name, help, registers, labelNames: [...labelNames] },
+        name,
+        help,
+        registers,
+        labelNames: [...labelNames],
         collect() {
           this.reset();
           for (const { words, count } of counted.rows()) this.labels(...words).inc(count);

@@ -79,7 +79,10 @@ async function readSpaces(store: AdminStore): Promise<SpaceInfo[]> {
       const cell = sponsors.get(space);
       const sponsor = cell instanceof Uint8Array ? spaceTag(cell) : null;
       return {
-        ...{ space, entries, bytes, fileBytes },
+        space,
+        entries,
+        bytes,
+        fileBytes,
         lastActivity: isoTime(activity.get(space)),
         blockedAt: isoTime(blocks.get(space)),
         sponsor: sponsor === space ? null : sponsor,

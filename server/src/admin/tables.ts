@@ -36,8 +36,17 @@ export const certificates: Table = {
 const logs: Table = {
   name: "logs",
   columns: [
-    ...["space", "replica", "public_key", "first", "last", "hash", "base", "body_bytes"],
-    ...["signer", "branch_seq", "branch_hash"],
+    "space",
+    "replica",
+    "public_key",
+    "first",
+    "last",
+    "hash",
+    "base",
+    "body_bytes",
+    "signer",
+    "branch_seq",
+    "branch_hash",
   ],
   sqlite: {
     select: `SELECT tag, replica, public_key, first, last, hash, base,

@@ -146,8 +146,11 @@ export class StorePoller {
       if (previous === undefined || hashes.length !== run.entries.length) return "moved";
       if (held.to > 0 && !equalBytes(previous, held.hash)) return "apart";
       exchange.heldElsewhere({
-        ...{ ...run, ...ifBranch(head.branch) },
-        ...{ publicKey, previous, hashes },
+        ...run,
+        ...ifBranch(head.branch),
+        publicKey,
+        previous,
+        hashes,
       });
     }
     const held = exchange.holdings.head(replica);

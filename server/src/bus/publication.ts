@@ -115,7 +115,13 @@ export function decodePublication(space: SpaceTag, bytes: Uint8Array): Publicati
         return {
           kind: "run",
           run: {
-            ...{ replica, publicKey, previous, first, entries, hashes, signature },
+            replica,
+            publicKey,
+            previous,
+            first,
+            entries,
+            hashes,
+            signature,
             ...ifBranch(branch),
           },
         };

@@ -285,8 +285,17 @@ export class Sockets {
     this.#countByAddress.set(address, (this.#countByAddress.get(address) ?? 0) + 1);
     const { env, limits, meter, log, onBug } = this.#options;
     const line = new LimitedSocket({
-      ...{ id, ws, socket, outgoing: this.#outgoing, rates: this.#rates, outBytesMax },
-      ...{ env, limits, meter, log, onBug },
+      id,
+      ws,
+      socket,
+      outgoing: this.#outgoing,
+      rates: this.#rates,
+      outBytesMax,
+      env,
+      limits,
+      meter,
+      log,
+      onBug,
       charge: (messages, bytes) => this.#charge(address, messages, bytes),
       onClosed: () => {
         this.#open.delete(line);

@@ -551,7 +551,9 @@ export class MemoryRelayStore implements RelayStore {
 }
 
 const copyOf = ({ n, bytes, hash }: StoredCertificate): StoredCertificate => ({
-  ...{ n, bytes: bytes.slice(), hash: hash.slice() },
+  n,
+  bytes: bytes.slice(),
+  hash: hash.slice(),
 });
 
 function supersedes(certificate: StoredCertificate, held: StoredCertificate): boolean {

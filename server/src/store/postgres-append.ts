@@ -166,8 +166,13 @@ export class LogAppendBatch {
     const known = this.#logs.get(key);
     if (known !== undefined) return known;
     const pending = {
-      ...{ id, space: bytesOfId(space), replica },
-      ...{ log: undefined, isStored: false, added: [], hashes: new Map<number, Uint8Array>() },
+      id,
+      space: bytesOfId(space),
+      replica,
+      log: undefined,
+      isStored: false,
+      added: [],
+      hashes: new Map<number, Uint8Array>(),
     };
     this.#logs.set(key, pending);
     return pending;

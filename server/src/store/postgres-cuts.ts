@@ -181,7 +181,10 @@ export async function split(
   const end = first - 1;
   const base = await hashAt(session, { space, log }, end);
   let split: HeadRow = {
-    ...{ ...log, replica: bytesOfId(into), from: first, base },
+    ...log,
+    replica: bytesOfId(into),
+    from: first,
+    base,
     branch: branchRowOf(branch),
   };
   const ids = [space, log.replica] as const;

@@ -57,8 +57,12 @@ export async function registers(
       )
     : database.query(selectRegisters, tag));
   return rows.map(([replica, publicKey, name, number, bodyHash, bytes]) => ({
-    ...{ replica: replicaId(replica), publicKey, name: registerName(name) },
-    ...{ number, bodyHash, bytes },
+    replica: replicaId(replica),
+    publicKey,
+    name: registerName(name),
+    number,
+    bodyHash,
+    bytes,
   }));
 }
 
@@ -146,8 +150,12 @@ export class RegisterWriteBatch {
     this.#quotas.expect(space, cost, cappedCost(name, cost));
     const key = space + replica + name;
     const pending = this.#registers.get(key) ?? {
-      ...{ space, replica, name },
-      ...{ held: undefined, cost: 0, newest: undefined },
+      space,
+      replica,
+      name,
+      held: undefined,
+      cost: 0,
+      newest: undefined,
     };
     this.#registers.set(key, pending);
     return () => this.#put(pending, register);

@@ -11,18 +11,25 @@ export function putRotation(
   const space = makeSpace(rows, tag);
   rows.run(
     `DELETE FROM rotations WHERE space = ? AND previous = ? AND (next <> ? OR bytes = ?)`,
-    ...[space, previous, next, bytes],
+    space,
+    previous,
+    next,
+    bytes,
   );
   rows.run(
     `INSERT INTO rotations (space, previous, next, bytes) VALUES (?, ?, ?, ?)`,
-    ...[space, previous, next, bytes],
+    space,
+    previous,
+    next,
+    bytes,
   );
   rows.run(
     `DELETE FROM rotations WHERE id IN (
        SELECT id FROM (
          SELECT id, sum(length(bytes)) OVER (ORDER BY id DESC) AS total FROM rotations WHERE space = ?
        ) WHERE total > ?)`,
-    ...[space, rotationBytesPerSpaceMax],
+    space,
+    rotationBytesPerSpaceMax,
   );
 }
 
@@ -31,6 +38,7 @@ export const rotationsAfter = (rows: Rows, tag: Uint8Array, previous: Uint8Array
     .all(
       `SELECT bytes FROM rotations
        WHERE space = (SELECT id FROM spaces WHERE tag = ?) AND previous = ? ORDER BY id`,
-      ...[tag, previous],
+      tag,
+      previous,
     )
     .map((row) => blob(row, "bytes"));

@@ -247,7 +247,9 @@ export class SqliteStore implements RelayStore {
 
   async dropBodies(space: SpaceTag, log: ReplicaId, bodies: readonly DroppedBody[]): Promise<void> {
     const rows = bodies.map(({ seq, hash, bodyHash }) => ({
-      ...{ seq, hash: hash.slice(), bodyHash: bodyHash.slice() },
+      seq,
+      hash: hash.slice(),
+      bodyHash: bodyHash.slice(),
     }));
     await this.#thread.call("dropBodies", [bytesOfId(space), bytesOfId(log), rows]);
   }

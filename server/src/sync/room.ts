@@ -144,7 +144,10 @@ export class Room implements ExchangeHost {
     this.#inboxes = new Inboxes(options, () => this.#notifyIfEmpty());
     if (store.addressedRegisters !== undefined) this.#exchange.inbox = this.#inboxes;
     this.#poller = new StorePoller({
-      ...{ tag, store, exchange: this.#exchange, turns: options.turns },
+      tag,
+      store,
+      exchange: this.#exchange,
+      turns: options.turns,
       // `explain` also logs the error.
       onFailed: (error) => void options.explain(error),
     });

@@ -42,7 +42,10 @@ export function runFrom(run: StructRun, clock: number): StructRun {
   const moved = first.length - from.position;
   const behind = struct.clock + struct.length;
   return {
-    ...{ client: run.client, start: clock, end: run.end, count: run.count - before },
+    client: run.client,
+    start: clock,
+    end: run.end,
+    count: run.count - before,
     bytes: first.raw(from.rest()).finish(),
     marks: run.marks
       .filter((each) => each.clock >= behind)

@@ -122,7 +122,9 @@ export class YjsRoom implements ClientHost, SavesUpdates, MemoryHolder {
     this.#written = new TokenBucket({ perSecond, burst: limits.spaceBytesPerMinute }, now);
     this.#changedAtMs = now;
     this.#poller = new YjsStorePoller({
-      ...{ turns: options.turns, clock: env.clock, onFailed: options.onFailed },
+      turns: options.turns,
+      clock: env.clock,
+      onFailed: options.onFailed,
       read: async () => {
         const stored = await store.read(name, this.#arrivals.through);
         if (!this.#closed) await this.#applyStored(stored);

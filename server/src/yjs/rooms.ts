@@ -73,14 +73,17 @@ export class YjsRooms {
     this.#cache = new CacheBudget(limits.yjsCacheBytesMax);
     this.#memory = new HeldMemory(limits.yjsHeldBytesMax);
     this.#stored = new StoredTotal({
-      ...{ store, bytesMax, clock: env.clock },
+      store,
+      bytesMax,
+      clock: env.clock,
       countEveryMs: limits.yjsCountEveryMs,
       onFailed: (error) => this.#failed(error),
     });
     this.#openings = new TaskSemaphore(limits.yjsOpeningsMax);
     this.#pollSlots = new TaskSemaphore(limits.looksAtOnceMax);
     this.#saver = new Saver({
-      ...{ store, roomBytesMax },
+      store,
+      roomBytesMax,
       gatherMs: limits.yjsGatherMs,
       retryMs: limits.yjsSaveRetryMs,
       giveUpAfterMs: limits.yjsSaveWithinMs,
@@ -135,7 +138,9 @@ export class YjsRooms {
     if (path === "/yjs") {
       return (line) =>
         new HocuspocusSocket({
-          ...{ line, env, limits },
+          line,
+          env,
+          limits,
           admits: (token) => isAdmitted || isValid(token),
           openRoom: (name) => this.#openRoom(name),
           onFailed: (error) => this.#failed(error),
@@ -175,9 +180,16 @@ export class YjsRooms {
     const held = this.#rooms.get(name);
     if (held !== undefined) return held;
     const opening = YjsRoom.open({
-      ...{ name, address: addressOfRoom(name), saver: this.#saver, compactor: this.#compactor },
-      ...{ cache: this.#cache, memory: this.#memory, stored: this.#stored },
-      ...{ openings: this.#openings, turns: this.#pollSlots, ...this.#options },
+      name,
+      address: addressOfRoom(name),
+      saver: this.#saver,
+      compactor: this.#compactor,
+      cache: this.#cache,
+      memory: this.#memory,
+      stored: this.#stored,
+      openings: this.#openings,
+      turns: this.#pollSlots,
+      ...this.#options,
       onEmpty: (room) => this.#onEmpty(room),
       onFailed: (error) => this.#failed(error),
     });

@@ -364,7 +364,16 @@ export function readyOf(
   const { replica, seq, hash, plain, nonces, openedAt } = entry;
   const [document, operations] = [plain?.document, plain?.operations ?? []];
   return {
-    ...{ replica, seq, hash, lamport, deps, document, operations, nonces, openedAt, appliedAtMs },
+    replica,
+    seq,
+    hash,
+    lamport,
+    deps,
+    document,
+    operations,
+    nonces,
+    openedAt,
+    appliedAtMs,
     ...(deps.some(({ replica: one }, at) => one !== named[at]?.replica) && { named }),
     ...ifBranch(entry.branch),
   };

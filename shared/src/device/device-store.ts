@@ -241,7 +241,11 @@ export class KvDeviceStore extends DeviceLog implements DeviceStore {
     if (manifest.space !== space)
       throw new Error(`the manifest is for space ${manifest.space}, not ${space}`);
     const scope = [
-      ...[stores.applied, stores.heads, stores.segments, stores.spares, stores.writers],
+      stores.applied,
+      stores.heads,
+      stores.segments,
+      stores.spares,
+      stores.writers,
       ...installedStores,
     ];
     const body = async (tx: Writing): Promise<Application> => {

@@ -276,7 +276,10 @@ export async function unreadMessages(
   }
   const newestFirst: MessageRecord[] = [];
   const found = (more: Partial<Unread> = {}): Unread => ({
-    ...{ coming: 0, far: [], before: new Map<ReplicaId, number>(), ...more },
+    coming: 0,
+    far: [],
+    before: new Map<ReplicaId, number>(),
+    ...more,
     messages: newestFirst.reverse(),
   });
   const isEnough = (key: OrderKey) =>

@@ -40,7 +40,11 @@ export const headOf = (
   replica: ReplicaId,
   { publicKey, from, to, hash, base, branch }: HeadRow,
 ): LogHead => ({
-  ...{ replica, publicKey, from, to, hash },
+  replica,
+  publicKey,
+  from,
+  to,
+  hash,
   ...ifHeldBranch(branch, base ?? zeroHash),
 });
 

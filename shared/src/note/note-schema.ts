@@ -12,9 +12,16 @@ export const noteSchemaVersion = 6;
 
 /** The elements added in schema version 2, under their Tiptap names where those exist. */
 const elementsAddedIn2: ReadonlySet<string> = new Set([
-  ...["table", "tableRow", "tableHeader", "tableCell"],
-  ...["details", "detailsSummary", "detailsContent"],
-  ...["callout", "noteLink", "file"],
+  "table",
+  "tableRow",
+  "tableHeader",
+  "tableCell",
+  "details",
+  "detailsSummary",
+  "detailsContent",
+  "callout",
+  "noteLink",
+  "file",
 ]);
 
 /** The inline marks added in schema version 4. */
@@ -26,9 +33,17 @@ const elementsAddedIn6: ReadonlySet<string> = new Set(["footnote"]);
 const marksAddedIn6: ReadonlySet<string> = new Set(["superscript", "subscript", "source"]);
 
 const attributesAddedIn6: ReadonlySet<string> = new Set([
-  ...["taskList.firstNumber", "taskItem.status", "hardBreak.soft", "callout.marker"],
-  ...["codeBlock.info", "codeBlock.targets", "file.anchor", "file.syntax"],
-  ...["noteLink.anchor", "noteLink.label", "noteLink.syntax"],
+  "taskList.firstNumber",
+  "taskItem.status",
+  "hardBreak.soft",
+  "callout.marker",
+  "codeBlock.info",
+  "codeBlock.targets",
+  "file.anchor",
+  "file.syntax",
+  "noteLink.anchor",
+  "noteLink.label",
+  "noteLink.syntax",
 ]);
 
 const copiesRoot = "copies";

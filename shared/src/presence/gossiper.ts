@@ -472,6 +472,8 @@ const rumoursOf = (content: Outgoing["content"]): readonly Rumour[] =>
   content.kind === "presence" ? content.rumours : content.gossip.rumours;
 
 const mentionedBy = ({ replica, incarnation, version }: Rumour): Mention => ({
-  ...{ replica, incarnation, version },
+  replica,
+  incarnation,
+  version,
   silentS: undefined,
 });

@@ -449,8 +449,12 @@ const compareNumbers = (a: Numbers, b: Numbers): number =>
   a.incarnation - b.incarnation || a.version - b.version;
 
 const goneSince = (replica: ReplicaId, { atMs, via }: Sighting): DevicePresence => ({
-  ...{ replica, heardAtMs: atMs, via },
-  ...{ presence: "offline", where: undefined, typing: false },
+  replica,
+  heardAtMs: atMs,
+  via,
+  presence: "offline",
+  where: undefined,
+  typing: false,
 });
 
 function viewOf({ rumour, heard }: Neighbour, now: number): DevicePresence {

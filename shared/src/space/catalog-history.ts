@@ -104,7 +104,9 @@ function gestureOf(
     note.fields.set(key, { name: key, before: note.fields.get(key)?.before ?? before, after });
   }
   return {
-    ...{ hash, actor, timeMs: time * 1_000 },
+    hash,
+    actor,
+    timeMs: time * 1_000,
     notes: [...notes].map(([id, { isNew, fields }]) => ({
       id,
       isNew,

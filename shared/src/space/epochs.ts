@@ -87,7 +87,10 @@ export class Epochs {
       if (role !== undefined && !isAtLeast(known, role)) held.set(grant.recipient, role);
     }
     this.#byHash.set(hash, {
-      ...{ certificate: epoch.certificate, hash, previous: toHex(parsed.previous), n: parsed.n },
+      certificate: epoch.certificate,
+      hash,
+      previous: toHex(parsed.previous),
+      n: parsed.n,
       salt: toHex(parsed.salt),
       since: isFirst ? { id, lamport } : before.since,
       seen: isFirst ? this.#seenIn(id) : before.seen,

@@ -170,7 +170,10 @@ export class MembershipGate {
     const facts: MembershipFact[] = [];
     for (const [at, { lamport, operations }] of words.toSorted((a, b) => a.seq - b.seq).entries()) {
       const verdict = await verifyMembershipEntry(this.#context, {
-        ...{ replica, seq: unseenSeq + at, lamport, deps: [] },
+        replica,
+        seq: unseenSeq + at,
+        lamport,
+        deps: [],
         operations: operations.map((raw, index) => ({ ...raw, index })),
       });
       facts.push(...verdict.facts.filter(({ op }) => unheardClaims.has(op.kind)));

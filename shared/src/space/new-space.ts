@@ -68,7 +68,11 @@ export async function spaceOfSecret(
     await derive("content"),
   ];
   return foundSpace(suite, {
-    ...{ salt: salt.subarray(0, accessSaltBytes), read, write, admin, contentKey },
+    salt: salt.subarray(0, accessSaltBytes),
+    read,
+    write,
+    admin,
+    contentKey,
   });
 }
 

@@ -75,7 +75,11 @@ function readSpace(reader: Reader): OwnSpace {
   const keys = decodeKeys(reader.bytes(limits.settingValueBytesMax));
   if (typeof keys === "string") throw new Malformed(`The keys cannot be read: ${keys}.`);
   return {
-    ...{ state: "in", kind, name, sinceMs, keys },
+    state: "in",
+    kind,
+    name,
+    sinceMs,
+    keys,
     within: within.every((byte) => byte === 0) ? undefined : spaceTag(within),
   };
 }

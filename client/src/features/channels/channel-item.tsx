@@ -30,7 +30,9 @@ export function ConversationItem({
   const notify = levelOf(useObservable(useApp().setting(levelKey(tag, id))));
   return (
     <Row
-      {...{ tag, id, notify }}
+      tag={tag}
+      id={id}
+      notify={notify}
       shown={row}
       conversation={row}
       isCurrent={(row.parts ?? [row]).some(({ channel }) => isAt(place, channel))}
@@ -50,7 +52,9 @@ export function ChannelItem({
   const { id, notify } = channel;
   return (
     <Row
-      {...{ id, notify, conversation }}
+      id={id}
+      notify={notify}
+      conversation={conversation}
       tag={space.tag}
       shown={channel}
       isCurrent={isAt(place, id)}

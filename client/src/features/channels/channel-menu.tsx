@@ -24,7 +24,10 @@ export function ChannelMenu({ channel: { id, name }, isCurrent, inRow = false }:
   const { tag, within } = useSpace();
   return (
     <ChannelOptions
-      {...{ tag, id, isCurrent, inRow }}
+      tag={tag}
+      id={id}
+      isCurrent={isCurrent}
+      inRow={inRow}
       called={within === undefined ? `#${name}` : name}
     />
   );

@@ -48,7 +48,10 @@ export function useNotifyEntries({ id, notify }: ChannelRow): readonly MenuEntry
     const Icon = icons[level];
     const isCurrent = level === notify;
     return {
-      ...{ id: level, label, isCurrent, icon: <Icon aria-hidden /> },
+      id: level,
+      label,
+      isCurrent,
+      icon: <Icon aria-hidden />,
       ...(isCurrent && { aside: <Check aria-hidden /> }),
       onAction: () => choose(level),
     };

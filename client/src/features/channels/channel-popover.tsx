@@ -64,7 +64,10 @@ function Entries({
   const notify = useNotifyEntries(channel);
   const announcements = useAnnouncementEntries(channel);
   const entry = (label: string, icon: MenuEntry["icon"], onAction: () => void): MenuEntry => ({
-    ...{ id: label, label, icon, onAction },
+    id: label,
+    label,
+    icon,
+    onAction,
   });
   const isDirect = conversation?.kind === "direct";
   const mayChange = useMayPost(id);

@@ -342,7 +342,11 @@ const Conversation = memo(function Conversation({
         >
           <MessageList
             key={parts.map(({ id }) => id).join()}
-            {...{ channel, name, conversation, sent, sought: jumpTarget }}
+            channel={channel}
+            name={name}
+            conversation={conversation}
+            sent={sent}
+            sought={jumpTarget}
           />
           <TypingLine channel={channel.id} parts={parts} />
           {!hasComposer && (

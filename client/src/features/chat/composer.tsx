@@ -159,7 +159,8 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
 
   const insert = (emoji: string) => {
     const { selectionStart: from, selectionEnd: to } = field.current ?? {
-      ...{ selectionStart: text.length, selectionEnd: text.length },
+      selectionStart: text.length,
+      selectionEnd: text.length,
     };
     caretAfter.current = from + emoji.length;
     change(`${text.slice(0, from)}${emoji}${text.slice(to)}`);
@@ -242,7 +243,10 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
   const press = (key: string): boolean => {
     if (completion !== undefined) {
       return pressInNames(key, {
-        ...{ count: completion.names.length, chosen, onMove: setChosen, onChoose: choose },
+        count: completion.names.length,
+        chosen,
+        onMove: setChosen,
+        onChoose: choose,
         onClose: () => setCompletion(undefined),
       });
     }

@@ -167,7 +167,13 @@ export const MessageRow = memo(function MessageRow({
             {isMine && <ChangeWaiting channel={channel} message={key} />}
           </p>
         ) : poll ? (
-          <MessagePoll id={textId} {...{ channel, message, poll, isStop }} />
+          <MessagePoll
+            id={textId}
+            channel={channel}
+            message={message}
+            poll={poll}
+            isStop={isStop}
+          />
         ) : (
           message.text !== "" && (
             <MessageText id={textId} text={message.text} mentions={message.mentions} />
@@ -180,7 +186,9 @@ export const MessageRow = memo(function MessageRow({
             </Meanwhile>
           </Failure>
         )}
-        {isMine && message.files.length > 0 && <FilesWaiting {...{ channel, message, isStop }} />}
+        {isMine && message.files.length > 0 && (
+          <FilesWaiting channel={channel} message={message} isStop={isStop} />
+        )}
         {/* An edit that adds text to a files-only message has no earlier version, so it needs its own indicator. */}
         {isMine && message.files.length > 0 && message.earlier.length === 0 && (
           <ChangeWaiting channel={channel} message={key} />
@@ -257,7 +265,9 @@ type FilesProps = Pick<MessageRowProps, "channel" | "message" | "isStop">;
 
 function FilesWaiting({ channel, message, isStop }: FilesProps) {
   const { waitsFor } = useReceipt(channel, message.key);
-  return waitsFor === "file" ? <StopSending {...{ channel, message, isStop }} /> : null;
+  return waitsFor === "file" ? (
+    <StopSending channel={channel} message={message} isStop={isStop} />
+  ) : null;
 }
 
 /** The button is delayed, because small files finish uploading before it could be pressed. */

@@ -83,7 +83,10 @@ export function CommentField({
   const press = (key: string): boolean => {
     if (completion !== undefined) {
       return pressInNames(key, {
-        ...{ count: completion.names.length, chosen, onMove: setChosen, onChoose: choose },
+        count: completion.names.length,
+        chosen,
+        onMove: setChosen,
+        onChoose: choose,
         onClose: () => setCompletion(undefined),
       });
     }

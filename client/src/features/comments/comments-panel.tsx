@@ -308,7 +308,13 @@ function Thread({ comments, thread, isSought, isGone, watch, onResolve }: Thread
       {isGone && <p className="text-caption">This text is no longer in the note.</p>}
       <ol className="comment-messages">
         {messages.map((message) => (
-          <Comment key={message.key} {...{ comments, thread, message, watch }} />
+          <Comment
+            key={message.key}
+            comments={comments}
+            thread={thread}
+            message={message}
+            watch={watch}
+          />
         ))}
       </ol>
       {mayWrite && isCommitted && (

@@ -80,7 +80,9 @@ function FileLists({ channel, onListed }: FileListsProps): React.ReactNode {
               <li key={each.file.object.chunks[0]}>
                 {each.file.preview && (
                   <Picture
-                    {...{ files, file: each.file, preview: each.file.preview }}
+                    files={files}
+                    file={each.file}
+                    preview={each.file.preview}
                     isStop
                     isTile
                     onMessage={() => jumpToMessage(each)}

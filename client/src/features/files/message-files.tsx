@@ -100,7 +100,7 @@ export function Picture(props: PictureProps) {
         {picture !== undefined && <img src={picture} alt="" />}
         {why && <span className="text-caption file-picture-why">{why}</span>}
       </BareButton>
-      {sending && !isTile && <PictureState transfer={sending} {...{ name, isStop }} />}
+      {sending && !isTile && <PictureState transfer={sending} name={name} isStop={isStop} />}
       {isOpen && (
         <Failure what="This image" onClose={() => setOpen(false)}>
           <Meanwhile>
@@ -170,7 +170,7 @@ export function FileCard({ files, file, isStop }: FileProps) {
             {moving === undefined ? formatBytes(file.object.size) : describeTransfer(moving)}
           </span>
         </p>
-        {moving && <TryNow transfer={moving} {...{ name, isStop }} />}
+        {moving && <TryNow transfer={moving} name={name} isStop={isStop} />}
         {coming === undefined ? (
           <IconButton
             label={`Save ${name}`}

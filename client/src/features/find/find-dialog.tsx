@@ -91,7 +91,10 @@ export function FindDialog({ typed: initialText = "", onClose }: FindDialogProps
   const named = [...close, ...loose]
     .slice(0, isTyped && tag === undefined ? namesMax : shownMax)
     .map(({ id, kind, icon, label, run: go }): Row => ({
-      ...{ id, kind, icon, run: go },
+      id,
+      kind,
+      icon,
+      run: go,
       words: <bdi className="row-label">{label}</bdi>,
     }));
   const found = isTyped ? named.toSpliced(close.length, 0, ...texts) : named;
@@ -277,7 +280,8 @@ function useEntries(): Entry[] {
         .get()
         .filter(({ trashed }) => !trashed)
         .map(({ id, tags }): Entry => ({
-          ...{ id, tags },
+          id,
+          tags,
           label: noteLabel(holder.tree.get(), id),
           kind: kind === "space" ? "Note" : `Note · ${name}`,
           icon: <FileText aria-hidden />,

@@ -73,7 +73,15 @@ export function VersionView({ history, version, onGone }: VersionProps) {
           )}
         </p>
       </header>
-      {mayWrite && <VersionActions {...{ history, version, onGone, moment }} isNow={at === 0} />}
+      {mayWrite && (
+        <VersionActions
+          history={history}
+          version={version}
+          onGone={onGone}
+          moment={moment}
+          isNow={at === 0}
+        />
+      )}
       <Choice
         label="Show"
         value={look}

@@ -110,7 +110,10 @@ export function connectionGraph(
     const hasReported = reportsByReplica.get(replica) !== undefined;
     return {
       ...(placeOf.get(replica) ?? relay),
-      ...{ replica, member, presence, isThis },
+      replica,
+      member,
+      presence,
+      isThis,
       number: member.devices.length > 1 ? index + 1 : undefined,
       words: describeConnections(lines.has(replica), neighbours, hasReported),
     };

@@ -138,7 +138,10 @@ export const secretOf = (
   { memoryKib, passes, lanes }: Cost,
 ): Promise<Uint8Array> =>
   argon2idAsync(passphrase.normalize("NFKC"), salt, {
-    ...{ m: memoryKib, t: passes, p: lanes, dkLen: 32 },
+    m: memoryKib,
+    t: passes,
+    p: lanes,
+    dkLen: 32,
   });
 
 async function keyOf(

@@ -80,8 +80,10 @@ function editsOf(before: string, now: string): readonly Hunk[] {
     const [at = 0, until = 0] = [there[hunk.at], there[hunk.until]];
     const same = inCommon(before.slice(from, to), now.slice(at, until));
     return {
-      ...{ from: from + same.start, to: to - same.end },
-      ...{ at: at + same.start, until: until - same.end },
+      from: from + same.start,
+      to: to - same.end,
+      at: at + same.start,
+      until: until - same.end,
     };
   });
 }

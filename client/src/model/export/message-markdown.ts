@@ -58,7 +58,9 @@ function fileMarkdown({ name, path, preview }: SavedFile): string {
 }
 
 const heading = (level: number, text: string): SavedNode => ({
-  ...{ type: "heading", attrs: { level }, content: words(text.replaceAll(/\s+/gu, " ")) },
+  type: "heading",
+  attrs: { level },
+  content: words(text.replaceAll(/\s+/gu, " ")),
 });
 const withLineFeeds = (text: string): string => text.replaceAll(/\r\n?/gu, "\n");
 const paragraph = (content: readonly SavedNode[]): SavedNode => ({ type: "paragraph", content });
@@ -94,7 +96,8 @@ function nodeOf(block: Block): SavedNode {
     }
     case "list": {
       const content = block.items.map((item) => ({
-        ...{ type: "listItem", content: [paragraph(nodesIn(item))] },
+        type: "listItem",
+        content: [paragraph(nodesIn(item))],
       }));
       return block.start === undefined
         ? { type: "bulletList", content }

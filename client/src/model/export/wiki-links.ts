@@ -27,7 +27,9 @@ export const readWikiLink: Rule = (state, silent) => {
   if (written === undefined) return false;
   if (!silent) {
     const link: WikiLink = {
-      ...{ written, name: name.trim(), words: words.trim() },
+      written,
+      name: name.trim(),
+      words: words.trim(),
       heading: heading.replace(/^#+/u, "").trim(),
     };
     Object.assign(state.push("wiki_link", "", 0), { content: written, meta: link });

@@ -128,7 +128,8 @@ const wordsIn = (line: Content): readonly Word[] =>
   line.flatMap((piece): readonly Word[] =>
     piece instanceof Text
       ? markedWordsOf(piece.runs).map(({ key, isBlank, runs }) => ({
-          ...{ key, isBlank },
+          key,
+          isBlank,
           pieces: [new Text(runs)],
         }))
       : [{ key: piece.key, isBlank: false, pieces: [piece] }],

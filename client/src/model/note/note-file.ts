@@ -20,8 +20,13 @@ export interface FileAttributes {
 }
 
 const defaults: FileAttributes = {
-  ...{ file: "", name: "", alt: "", caption: "" },
-  ...{ width: 100, pictureWidth: 0, pictureHeight: 0 },
+  file: "",
+  name: "",
+  alt: "",
+  caption: "",
+  width: 100,
+  pictureWidth: 0,
+  pictureHeight: 0,
 };
 
 export const NoteFile = Node.create({

@@ -27,13 +27,37 @@ export const folded = (text: string): string =>
 
 /** Letters that Unicode does not decompose, but that people still type in their plain form. */
 const plainByLetter: Readonly<Record<string, string>> = {
-  ...{ ı: "i", ł: "l", ø: "o", đ: "d", ħ: "h", ß: "ss", æ: "ae", œ: "oe", ς: "σ" },
+  ı: "i",
+  ł: "l",
+  ø: "o",
+  đ: "d",
+  ħ: "h",
+  ß: "ss",
+  æ: "ae",
+  œ: "oe",
+  ς: "σ",
   // Persian and Arabic keyboards, then Hebrew final letters.
-  ...{ ک: "ك", ی: "ي", ى: "ي", ة: "ه", ٱ: "ا" },
-  ...{ ך: "כ", ם: "מ", ן: "נ", ף: "פ", ץ: "צ" },
-  ...{ "’": "'", "‘": "'", "“": '"', "”": '"', "„": '"', "‐": "-", "–": "-" },
+  ک: "ك",
+  ی: "ي",
+  ى: "ي",
+  ة: "ه",
+  ٱ: "ا",
+  ך: "כ",
+  ם: "מ",
+  ן: "נ",
+  ף: "פ",
+  ץ: "צ",
+  "’": "'",
+  "‘": "'",
+  "“": '"',
+  "”": '"',
+  "„": '"',
+  "‐": "-",
+  "–": "-",
   // Tatweel, soft hyphen and zero-width non-joiner.
-  ...{ "\u0640": "", "\u00AD": "", "\u200C": "" },
+  "\u0640": "",
+  "\u00AD": "",
+  "\u200C": "",
 };
 
 const unparted = new RegExp(`[${Object.keys(plainByLetter).join("")}]`, "gu");

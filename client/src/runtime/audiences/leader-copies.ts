@@ -117,7 +117,9 @@ export class LeaderCopies {
 
   #forward(from: NoteRef, target: NoteSpace, move: MoveRecord): Stop {
     return startCopyJob({
-      ...{ status: this.#status, source: from.space, target },
+      status: this.#status,
+      source: from.space,
+      target,
       watch: (onChange) => [
         watchDocument(from.space.core, from.note, onChange),
         listingOf(from).subscribe(onChange),
@@ -141,7 +143,9 @@ export class LeaderCopies {
     };
     readClaim();
     return startCopyJob({
-      ...{ status: this.#status, source: space, target },
+      status: this.#status,
+      source: space,
+      target,
       isClaimed: () => isCloser.get(),
       watch: (onChange) => [
         watchDocument(target.core, target.core.documents.settings, readClaim),

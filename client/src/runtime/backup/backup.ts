@@ -31,8 +31,13 @@ export type { Backup, BackupOptions } from "../api/transfer.ts";
 
 /** Stores that are not backed up, because they are specific to this device or can be rebuilt. */
 const unbackedStores: readonly string[] = [
-  ...[stores.meta, stores.spaces, stores.leadership, stores.writers, stores.spares],
-  ...[stores.receipts, stores.words],
+  stores.meta,
+  stores.spaces,
+  stores.leadership,
+  stores.writers,
+  stores.spares,
+  stores.receipts,
+  stores.words,
 ];
 /** Content-addressed stores, which need not be read in the same transaction as the rest. */
 const largeStores: readonly string[] = [stores.pieces, stores.blobs];
@@ -79,7 +84,10 @@ export async function makeBackup(
   const kept = records.filter(({ value }) => !isDeletedLocally(value));
   const file = await SealingFile.begin(suite, env.random, passphrase, cost);
   const head: Head = {
-    ...{ database: databaseVersion, madeAtMs: env.clock.now(), name, seed },
+    database: databaseVersion,
+    madeAtMs: env.clock.now(),
+    name,
+    seed,
     spaces: kept.map(({ key, value }) => {
       const { kind, name: spaceName, sinceMs, within, links } = value;
       const [keys, { certificates }] = [encodeKeys(keysOf(value)), shownKeys(value)];
@@ -252,7 +260,10 @@ async function storeRestoredIdentity(device: Device, { name, seed, spaces }: Hea
     const spaceKeys = decodeKeys(keys);
     if (typeof spaceKeys === "string") throw new CannotOpen("newer version");
     const record: SpaceRecord = {
-      ...{ kind, name: spaceName, sinceMs, ...openedBy(device, spaceKeys) },
+      kind,
+      name: spaceName,
+      sinceMs,
+      ...openedBy(device, spaceKeys),
       replica: await newReplica(suite, identity, tag),
       admission: { kind: "named" },
       ...(certificates && { certificates }),

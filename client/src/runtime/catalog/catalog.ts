@@ -129,7 +129,13 @@ export class SpaceCatalog {
         return channels
           .sort(compareChannels)
           .map(({ id, name, topic, archived, pinned, stays, general }) => ({
-            ...{ id, name: names.get(id) ?? name, topic, archived, pinned, stays, general },
+            id,
+            name: names.get(id) ?? name,
+            topic,
+            archived,
+            pinned,
+            stays,
+            general,
             ...(core.rules.hasRestrictions(id) && { hasRestrictions: true as const }),
           }))
           .toSorted((a, b) => Number(b.pinned) - Number(a.pinned));

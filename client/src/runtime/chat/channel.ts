@@ -128,14 +128,20 @@ export class LiveChannel implements OpenChannel {
     this.#amendments = new ChannelAmendments(core, channel);
     this.#views = new MessageViews(core, this.#amendments, options.removals.hidden);
     this.#receipts = new ChannelReceipts({
-      ...{ core, channel, faults: options.faults, rows: this.#rows },
+      core,
+      channel,
+      faults: options.faults,
+      rows: this.#rows,
       changed: this.#amendments.version,
       message: (key) => this.#window.message(key),
       files: (message) => this.#amendments.filesOf(message),
       changes: (message) => this.#amendments.of(message).changes,
     });
     this.#pages = new ChannelPages({
-      ...{ core, channel, window: this.#window, amendments: this.#amendments },
+      core,
+      channel,
+      window: this.#window,
+      amendments: this.#amendments,
       onChanged: () => this.#changed(),
       onLeft: () => this.#forgetOthers(),
       isHidden: (message) =>

@@ -147,7 +147,11 @@ export class LeaderExpiry implements Sleeper {
     const goesAtMs: ExpiringOptions["goesAtMs"] = (log, seq, dueMs) =>
       log === core.log ? ownExpiresAtMs(dueMs, core.ledger.storedByMs(log, seq)) : 0;
     const options = {
-      ...{ kv, store, keyring: core.keyring, mayOrder, goesAtMs },
+      kv,
+      store,
+      keyring: core.keyring,
+      mayOrder,
+      goesAtMs,
       beforeGoing: async (entries: readonly OpenedEntry[]) => {
         await Promise.all([beforeGoing(entries), forgetEdits(core, entries)]);
         // If the service was closed meanwhile, the cleanup may be incomplete.

@@ -41,7 +41,9 @@ export class AppServices {
     this.storage = new StorageWatch(device.platform, device.name);
     this.link = new LeaderLink(device, { kind: "connecting", relay: relayName(device.relay) });
     this.held = new HeldSpaces({
-      ...{ device, me: () => this.account.current, status: this.link.status },
+      device,
+      me: () => this.account.current,
+      status: this.link.status,
       newSpace: (core, listed) =>
         new LiveSpace(core, this.link, this.attention, app, settings, listed, this.held.personal),
       onOpened: () => this.attention.say(),

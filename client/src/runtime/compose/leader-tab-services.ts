@@ -60,7 +60,11 @@ export class LeaderTabServices {
     const { transport, peers } = this.network;
     this.publisher = this.#register(new StatusPublisher(this));
     this.spaces = new LedSpaces({
-      ...{ device, cores, transport, peers, onChanged },
+      device,
+      cores,
+      transport,
+      peers,
+      onChanged,
       begin: (core) => LeaderSpace.begin(core, epoch, this.#hostOf(core)),
       onStarted: (space) => {
         this.attention.replay(space);
@@ -83,13 +87,17 @@ export class LeaderTabServices {
     );
     this.relays = this.#register(
       new LeaderRelays({
-        ...{ cores, transport, onChanged },
+        cores,
+        transport,
+        onChanged,
         isInSync: (relay) => this.spaces.get(relay.tag)?.hasAllOf(relay) === true,
       }),
     );
     this.#handing = this.#register(
       new HandingOver({
-        ...{ device, cores, enter: options.onHandedOver },
+        device,
+        cores,
+        enter: options.onHandedOver,
         ofIdle: (tag) =>
           [...(idle?.all.values() ?? [])]
             .sort((a, b) => a.summary.row.awaited.length - b.summary.row.awaited.length)
@@ -105,7 +113,9 @@ export class LeaderTabServices {
     this.frontDesk = this.#register(new JoinRequestInbox({ device, cores, transport, onChanged }));
     this.#register(
       new JoinRequester({
-        ...{ device, transport, personal: ownSpaces.personal },
+        device,
+        transport,
+        personal: ownSpaces.personal,
         me: () => ownSpaces.me(),
         enter: ({ tag, record }) => ownSpaces.enter(tag, record),
       }),

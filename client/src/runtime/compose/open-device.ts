@@ -44,7 +44,10 @@ export async function openDevice(
       Promise.reject(new Error("The device is locked, and no unlock handler was provided.")),
   } = options;
   const lock = await DeviceLock.open({
-    ...{ platform, name, kv: opening.kv, unlock },
+    platform,
+    name,
+    kv: opening.kv,
+    unlock,
     onHide: () => options.onHide?.(),
     onLocked: () => void Promise.resolve(app()?.untilWritten()).then(options.onLocked),
     onErased: () => (options.onErased ?? options.onLocked)?.(),

@@ -314,7 +314,9 @@ export class LiveSpace implements Space {
   async openHistory(note: DocumentId): Promise<NoteHistory> {
     const { NoteHistory: History } = await import("../history/note-history.ts");
     return History.open({
-      ...{ core: this.core, notes: this.#services.notes, note },
+      core: this.core,
+      notes: this.#services.notes,
+      note,
       seen: this.#services.notes.seenBefore(note),
     });
   }

@@ -179,8 +179,12 @@ export class TabRole {
     ]);
     if (port === undefined || this.#epoch !== epoch || this.#closed) return;
     this.#notifier = new LeadingNotifier({
-      ...{ device: this.#device, leaderEpoch: epoch, port },
-      ...{ spaces: this.#spaces.all, summaries: this.#spaces.summaries, status: link.status },
+      device: this.#device,
+      leaderEpoch: epoch,
+      port,
+      spaces: this.#spaces.all,
+      summaries: this.#spaces.summaries,
+      status: link.status,
       onlookers,
       notifies: nested(app.me, (me) => me && app.setting(deviceKey(me.device))),
       quiet: app.setting(quietKey),

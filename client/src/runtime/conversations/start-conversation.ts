@@ -49,7 +49,9 @@ export async function startConversation(
   const { relays } = parent.core.record.get();
   const admission = { kind: "founder", others: others.slice(0, namedAtOnceMax) } as const;
   const core = await held.found(kind, name ?? "direct", account.current, {
-    ...{ within, relays, admission },
+    within,
+    relays,
+    admission,
   });
   await held.space(core.tag)?.admit(others.slice(namedAtOnceMax));
   return core.tag;

@@ -111,7 +111,12 @@ export async function restoreIdentity(
   const certificate = parseDeviceCertificate(deviceCertificate);
   if (isMalformed(certificate)) throw certificate;
   return {
-    ...{ name, seed, sealedSeed, member, device, deviceCertificate },
+    name,
+    seed,
+    sealedSeed,
+    member,
+    device,
+    deviceCertificate,
     memberKeys: certificate.member,
     isFurther: stored.isFurther ?? false,
     memberId: memberIdOf(suite, certificate.member),

@@ -128,7 +128,9 @@ export const withKeysOfRelay = (
   ...withContentKeys(record, incoming.contentKeys),
   certificates: [...record.certificates.slice(0, at + 1), ...incoming.certificates],
   seeds: incoming.seeds,
-  ...{ ahead: undefined, undelivered: undefined, removed: undefined },
+  ahead: undefined,
+  undelivered: undefined,
+  removed: undefined,
 });
 
 /**

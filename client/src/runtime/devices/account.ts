@@ -132,7 +132,8 @@ export class Account {
     const identity = this.identity.get() && (await this.unlocked(secret));
     return beginLinking(
       {
-        ...{ device: this.#device, identity },
+        device: this.#device,
+        identity,
         personal: identity && personalSpace(this.#held)[0].record.get(),
         settings: this.#held.personal.get(),
         revocable: revocable || this.custody.get() !== "words",

@@ -18,7 +18,9 @@ export async function newPerson(
 ): Promise<StoredIdentity> {
   const [member, device] = await Promise.all([memberOfSeed(suite, seed), newIdentity(suite)]);
   return {
-    ...{ name, seed, device: storeKeys(suite, device) },
+    name,
+    seed,
+    device: storeKeys(suite, device),
     deviceCertificate: await makeDeviceCertificate(suite, member, publicKeysOf(device)),
   };
 }
@@ -37,7 +39,11 @@ export async function foundSpace(
       ? await spaceOfSecret(suite, seed, memberLabels.personal)
       : await newSpace(suite, env.random, identity.memberId);
   const record: SpaceRecord = {
-    ...{ kind, name, seeds, certificates: [certificate], contentKeys: [contentKey] },
+    kind,
+    name,
+    seeds,
+    certificates: [certificate],
+    contentKeys: [contentKey],
     relays: [relay],
     replica: await newReplica(suite, identity, tag),
     admission: { kind: "founder" },

@@ -112,11 +112,16 @@ class LiveLinking implements Linking {
     const linking = new LiveLinking(place, at);
     const { device } = place;
     linking.#party = await partyOf(place, {
-      ...{ env: device.env, suite: device.suite, space: at.space.tag },
+      env: device.env,
+      suite: device.suite,
+      space: at.space.tag,
       onChanged: () => linking.#updateState(),
     });
     linking.#meeting = await Meeting.open({
-      ...{ env: device.env, suite: device.suite, relay: at.relay, space: at.space },
+      env: device.env,
+      suite: device.suite,
+      relay: at.relay,
+      space: at.space,
       newSocket: (address) => device.platform.newSocket(address),
       fetch: (address, init) => device.platform.fetch(address, init),
       onHeard: (from, plain) => {
@@ -230,11 +235,15 @@ async function partyOf(
   if (identity === undefined) {
     const own = await newIdentity(suite);
     return new LinkingGuest({
-      ...{ ...options, device: own },
+      ...options,
+      device: own,
       keep: async (grant) => {
         const { name, seed, deviceCertificate } = grant;
         const stored: StoredIdentity = {
-          ...{ name, deviceCertificate, device: storeKeys(suite, own), isFurther: true },
+          name,
+          deviceCertificate,
+          device: storeKeys(suite, own),
+          isFurther: true,
           ...(seed && { seed: seed.slice() }),
         };
         await keep(device, stored, grant.personal);
@@ -246,7 +255,8 @@ async function partyOf(
   const { memberKeys, name } = identity;
   const member = await memberOf(device, identity);
   return new LinkingHost({
-    ...{ ...options, member: memberKeys },
+    ...options,
+    member: memberKeys,
     grant: async (keys) => {
       const seed = revocable === true ? undefined : identity.seed;
       // Recorded first, so that the new device can never pass for an older app with the seed.
@@ -254,7 +264,8 @@ async function partyOf(
       const opens = keysOf(settings?.core.record.get() ?? personal);
       return {
         deviceCertificate: await makeDeviceCertificate(suite, member, keys),
-        ...{ seed, name },
+        seed,
+        name,
         personal: seed ? opens : { ...opens, seeds: seedsForRole(opens.seeds, "editor") },
       };
     },
@@ -276,7 +287,9 @@ async function keep(
     throw new Error("The keys from the other device do not open the personal space.");
   }
   const record: SpaceRecord = {
-    ...{ kind: "personal", name: stored.name, ...openedBy(device, keys) },
+    kind: "personal",
+    name: stored.name,
+    ...openedBy(device, keys),
     replica: await newReplica(suite, await restoreIdentity(suite, stored), chain.space),
     admission: { kind: "named" },
     sinceMs: env.clock.now(),

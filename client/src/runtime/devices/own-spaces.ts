@@ -160,7 +160,10 @@ export class OwnSpaces {
       !isConnected || listedIn(personal, tag) === undefined;
     if (!isOut || this.#closed || [...this.#withheld].some(mustWait)) return;
     await signOut({
-      ...{ device: this.#device, me: me.deviceId, cores: this.#cores, personal },
+      device: this.#device,
+      me: me.deviceId,
+      cores: this.#cores,
+      personal,
       status: this.#host.status,
       forget: () => this.#host.forget(),
       isClosed: () => this.#closed,
@@ -290,8 +293,11 @@ export class OwnSpaces {
     // Added first, so that a change during the check triggers another run.
     this.#withheld.add(tag);
     const isSafe = await mayListKeys({
-      ...{ tag, record, personal: personal.core },
-      ...{ cores: this.#cores.get(), status: this.#host.status.get() },
+      tag,
+      record,
+      personal: personal.core,
+      cores: this.#cores.get(),
+      status: this.#host.status.get(),
       isErased: (device) => hasErasedItself(personal, device),
       isUpdate: record.isAnew !== true && listedIn(personal, tag) !== undefined,
     });
@@ -331,7 +337,8 @@ function trustedListing(
 export function keysOf(record: SpaceRecord): InviteKeys {
   const shown = shownKeys(record);
   return {
-    ...{ seeds: shown.seeds, ...keysToHand({ ...record, ...shown }) },
+    seeds: shown.seeds,
+    ...keysToHand({ ...record, ...shown }),
     addresses: addressesToHand(record.relays),
     // The receiving device belongs to an existing member, so it needs no invite.
     inviteSeed: new Uint8Array(32),
@@ -390,7 +397,10 @@ export function recordOf(
   { kind, name, sinceMs, within, keys }: Extract<OwnSpace, { state: "in" }>,
 ): Omit<SpaceRecord, "replica"> {
   return {
-    ...{ kind, name, sinceMs, ...openedBy(device, keys) },
+    kind,
+    name,
+    sinceMs,
+    ...openedBy(device, keys),
     // The user is already a member, so the device only has to introduce itself.
     admission: { kind: "named" },
     links: [],

@@ -82,7 +82,9 @@ export async function exportSpace(
   const channels = await exportChannels(space, target, files);
   const { members } = core.membership.get();
   const file: SpaceFile = {
-    ...{ format: spaceFormat, version: spaceFileVersion, name },
+    format: spaceFormat,
+    version: spaceFileVersion,
+    name,
     members: [...members.values()].map(({ id, role }) => ({ name: savedName(core, id), role })),
     ...noted,
     channels,
@@ -155,7 +157,8 @@ async function exportNotes(
     .filter(({ kind }) => kind === "folder")
     .toSorted((a, b) => tree.depthOf(a.id) - tree.depthOf(b.id))
     .map((folder) => ({
-      ...{ id: folder.id, title: folder.title },
+      id: folder.id,
+      title: folder.title,
       ...placeOf(tree, folder),
       ...(folder.trashed && { trashed: true }),
     }));

@@ -66,7 +66,11 @@ async function handedVersion(
       : nodesOf(claimed.content);
   const { by, fromMs, toMs, vector, from } = version;
   return {
-    ...{ by, fromMs, toMs, vector, from },
+    by,
+    fromMs,
+    toMs,
+    vector,
+    from,
     blocks: nodes.map((node) => JSON.stringify(node)),
     letters: claimed.letters.map(([count, author]) => [count, claimed.authors[author]] as const),
   };

@@ -97,7 +97,11 @@ export class LeaderHistories {
     const { core, desk, sessions, object, memberOf, onDue } = this.#options;
     const { HistoryExchange: Post } = await import("./past-post.ts");
     return new Post({
-      ...{ core, desk, sessions, object, memberOf },
+      core,
+      desk,
+      sessions,
+      object,
+      memberOf,
       untilIdle: () => this.#untilIdle(),
       onHandedOn: onDue,
       onTaken: (note) => {

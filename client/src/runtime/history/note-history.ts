@@ -199,7 +199,9 @@ export class NoteHistory implements NoteHistoryApi {
         .map(({ version: { key, by, fromMs, toMs, from }, isNew }): NoteVersion => {
           const people = new Map(by.map((replica) => [core.memberOf(replica) ?? replica, replica]));
           return {
-            ...{ key, isNew, name: undefined },
+            key,
+            isNew,
+            name: undefined,
             toldBy: from && (core.memberOf(from) === core.me ? "own" : this.#author(from)),
             people: [...people.values()].map((replica) => this.#author(replica)),
             fromMs: fromMs === unknownStartMs ? undefined : shownMs(fromMs),

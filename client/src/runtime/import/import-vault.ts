@@ -208,7 +208,8 @@ class VaultImport {
       const saying = comments && { comments, notes: this.#notes, namesAuthors: true };
       const said = saying && (await importSavedComments(core, id, saying));
       const written = writeFirstText(core, peers, id, {
-        ...{ content, files: named },
+        content,
+        files: named,
         ...(said && { said }),
       });
       // The `Promise.all` below reports a failure.
@@ -247,8 +248,10 @@ class VaultImport {
       }
       const { name, object, preview } = kept;
       const here: Partial<FileAttributes> = {
-        ...{ file: nameOfObject(object), name },
-        ...{ pictureWidth: preview?.width ?? 0, pictureHeight: preview?.height ?? 0 },
+        file: nameOfObject(object),
+        name,
+        pictureWidth: preview?.width ?? 0,
+        pictureHeight: preview?.height ?? 0,
       };
       files.set(path, kept);
       // A picture is exported as an embed anyway.
@@ -341,7 +344,13 @@ class VaultImport {
           "differs from an earlier import, so both versions are kept",
         );
       plans.push({
-        ...{ id, title, tags, createdMs, icon, template, archived },
+        id,
+        title,
+        tags,
+        createdMs,
+        icon,
+        template,
+        archived,
         parent: to?.parent,
       });
     }

@@ -62,7 +62,9 @@ export async function createFromSaved<Made extends NewSpace>(
     icon,
     archived,
   }: Pick<SavedFolder, "parent" | "icon" | "archived">) => ({
-    ...{ parent: parent === undefined ? undefined : notes.get(parent), icon, archived },
+    parent: parent === undefined ? undefined : notes.get(parent),
+    icon,
+    archived,
   });
   for (const folder of file.folders ?? []) {
     const id = space.catalog.newNoteId();

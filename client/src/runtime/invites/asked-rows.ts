@@ -14,7 +14,12 @@ export const askedRows = (
     (bytes) =>
       allAsked(bytes).map(
         ([id, { state, atMs, role, spaceName: space, inviterName: inviter }]) => ({
-          ...{ id, state, role, space, inviter, atMs: shownMs(atMs) },
+          id,
+          state,
+          role,
+          space,
+          inviter,
+          atMs: shownMs(atMs),
         }),
       ),
     sameValue,

@@ -38,9 +38,16 @@ export async function ask(
 ): Promise<"asked" | InviteRefusal> {
   if (asking === undefined) return refusal("damaged", "it does not accept join requests");
   const asked: Asked = {
-    ...{ state: "new", atMs: device.env.clock.now(), seed: device.env.random.bytes(seedBytes) },
-    ...{ token: link, relay, anteroom: asking.secret, desk: asking.desk, role: preview.role },
-    ...{ spaceName: preview.space, inviterName: preview.inviter },
+    state: "new",
+    atMs: device.env.clock.now(),
+    seed: device.env.random.bytes(seedBytes),
+    token: link,
+    relay,
+    anteroom: asking.secret,
+    desk: asking.desk,
+    role: preview.role,
+    spaceName: preview.space,
+    inviterName: preview.inviter,
   };
   await personal.set(askedKey(inviteCodeHash(device.suite, link.code)), encodeAsked(asked));
   return "asked";
@@ -147,7 +154,12 @@ export class JoinRequester {
     const space = await anteroomOf(suite, asked.anteroom);
     const pair = await suite.signingPairFromSeed(asked.seed);
     const room = await Anteroom.open({
-      ...{ env, suite, space, pair, onBug, onChanged: () => this.#refresh.ask() },
+      env,
+      suite,
+      space,
+      pair,
+      onBug,
+      onChanged: () => this.#refresh.ask(),
     });
     const answerSecret = await answerSecretOf(suite, asked);
     const { name, device: own, deviceCertificate } = me();

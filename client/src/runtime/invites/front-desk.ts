@@ -174,7 +174,10 @@ export class JoinRequestInbox {
         if (held !== undefined) this.#closeAnteroom(held);
         const { suite, env, onBug } = device;
         const room = await Anteroom.open({
-          ...{ env, suite, onBug, onChanged: () => this.#refresh.ask() },
+          env,
+          suite,
+          onBug,
+          onChanged: () => this.#refresh.ask(),
           space: await anteroomOf(suite, desk.secret),
           pair: await suite.newSigningPair(),
         });
@@ -229,7 +232,9 @@ async function keysFor(core: SpaceCore, role: Role) {
   await core.appendMembership({ kind: "invite", ...said });
   const record = core.record.get();
   return {
-    ...{ seeds: seedsForRole(record.seeds, role), ...keysToHand(record), inviteSeed },
+    seeds: seedsForRole(record.seeds, role),
+    ...keysToHand(record),
+    inviteSeed,
     addresses: addressesToHand(record.relays),
   };
 }

@@ -186,7 +186,12 @@ export async function inviteByHand(core: SpaceCore, link: LeaderLink): Promise<H
   const { token, codeHash, publicKey, preview, keys } = await sealInvite(core, "editor", expiresMs);
   const uses = 1;
   await core.appendMembership({
-    ...{ kind: "invite", publicKey, role: "editor", expiresMs, uses, codeHash },
+    kind: "invite",
+    publicKey,
+    role: "editor",
+    expiresMs,
+    uses,
+    codeHash,
   });
   const carried = parseHandCode(offer.code);
   if (typeof carried === "string")

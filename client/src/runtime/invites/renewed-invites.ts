@@ -56,7 +56,11 @@ export async function renewInvites(
       if ((await bringAnteroom(core.device, relay, desk, core)).kind === "refused") break;
     }
     const answer = await request({
-      ...{ type: "invite", codeHash, uses, preview, keys },
+      type: "invite",
+      codeHash,
+      uses,
+      preview,
+      keys,
       expiresMs: expiryAtRelay(env, expiresMs),
     });
     if (answer.kind === "refused") continue;

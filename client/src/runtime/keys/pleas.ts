@@ -227,7 +227,10 @@ async function claimsOf(
   const { facts } = await verifyMembershipEntry(
     { suite: device.suite, space: tag, adminKey: founding.adminKey, salt: founding.salt },
     {
-      ...{ replica, seq: 1, lamport: 1, deps: [] },
+      replica,
+      seq: 1,
+      lamport: 1,
+      deps: [],
       operations: operations.map((operation, index) => ({ ...operation, index })),
     },
   );

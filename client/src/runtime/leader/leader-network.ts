@@ -32,7 +32,11 @@ export class LeaderNetwork {
     this.#offline = offline;
     this.#relayOnly = relayOnly;
     this.transport = new RelayTransport({
-      ...{ env, suite, durable, host, onBug },
+      env,
+      suite,
+      durable,
+      host,
+      onBug,
       newSocket: (address) => platform.newSocket(address),
       fetch: (address, init) => platform.fetch(address, init),
       on: !offline,
@@ -41,7 +45,10 @@ export class LeaderNetwork {
     this.stun = new StunServers(device);
     const { newPeerSocket } = platform;
     this.peers = new PeerTransport({
-      ...{ env, suite, durable, onBug },
+      env,
+      suite,
+      durable,
+      onBug,
       newSocket: newPeerSocket === "browser" ? peerSockets() : newPeerSocket,
       servers: () => this.stun.servers,
       on: !offline && !relayOnly,

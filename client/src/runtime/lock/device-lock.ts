@@ -177,7 +177,8 @@ export class DeviceLock {
     const keys = isNew ? [...before, platform.env.random.bytes(rowKeyBytes)] : before;
     const sealed = await sealKeys(platform.env.random, passphrase, keys, cost);
     this.#stored = await this.#records.update(recordKey, (stored) => ({
-      ...{ sealed, idleMinutes: stored?.idleMinutes },
+      sealed,
+      idleMinutes: stored?.idleMinutes,
       isWhole: !isNew && stored?.isWhole === true,
     }));
     await this.#use(keys);

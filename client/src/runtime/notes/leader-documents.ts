@@ -35,7 +35,10 @@ export class LeaderDocuments {
       return outcome !== "fenced";
     });
     this.#stopCompacting = compactWhileLeading({
-      ...{ core, catalog, readMark, onFenced },
+      core,
+      catalog,
+      readMark,
+      onFenced,
       leaderEpoch: epoch,
     });
   }

@@ -95,7 +95,9 @@ export async function readNoteHistory(
     device.models.document(tag, note),
   ]);
   const before = [...kept].map(([number, version]): PastVersion => ({
-    ...{ version, number, text: undefined },
+    version,
+    number,
+    text: undefined,
     isNew: [...version.vector].some(([replica, seq]) => isNew(replica, seq)),
   }));
   const newest = before.at(-1)?.number ?? 0;

@@ -182,7 +182,10 @@ export class PublishedNotes implements Publishing {
       end.push(() => void note.close());
       if (isClosed) return carried.close();
       const carrier = new Begun({
-        ...{ note, address, env, onBug },
+        note,
+        address,
+        env,
+        onBug,
         newSocket: (to) => platform.newSocket(to),
       });
       carried.carrier = carrier;

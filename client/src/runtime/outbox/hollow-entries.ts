@@ -22,7 +22,10 @@ export function announceErased(core: SpaceCore, entries: readonly OpenedEntry[])
       operation.kind === fileKind ? (fileOf(operation) ?? []) : [],
     );
     const entry: ErasedEntry = {
-      ...{ document, replica, seq, messages },
+      document,
+      replica,
+      seq,
+      messages,
       objects: files.flatMap(objectsOf),
     };
     core.device.tabs.post({ kind: "hollow", space: core.tag, entry });

@@ -125,7 +125,8 @@ export class SpaceSearch {
       unlinked.push({ note: id, excerpt: excerptAt(words.text, at) });
     }
     return {
-      ...{ linked: linked.slice(0, mentionsMax), unlinked: unlinked.slice(0, mentionsMax) },
+      linked: linked.slice(0, mentionsMax),
+      unlinked: unlinked.slice(0, mentionsMax),
       hasMore: Math.max(linked.length, unlinked.length) > mentionsMax,
       isReading,
     };

@@ -27,7 +27,9 @@ export async function deleteSpaceAtRelay(
   }
   const heads = (await store.heads(tag)).filter(({ to }) => to > 0);
   const rows = heads.map(({ publicKey, to: seq, hash, branch }) => ({
-    ...{ publicKey, seq, hash },
+    publicKey,
+    seq,
+    hash,
     ...(branch && { branch: { seq: branch.seq, hash: branch.hash } }),
   }));
   // Greater than any snapshot's number, since a snapshot cannot cover more entries than exist.

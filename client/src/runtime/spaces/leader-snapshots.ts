@@ -159,7 +159,9 @@ export class LeaderSnapshots {
       },
     });
     this.#histories = new LeaderHistories({
-      ...{ core, desk, idleAtMs },
+      core,
+      desk,
+      idleAtMs,
       sessions: () => replica.exchange.sessions,
       object: (ref) => this.keeper.object(ref),
       memberOf: this.#memberOf,

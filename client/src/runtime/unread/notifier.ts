@@ -356,7 +356,8 @@ export class Notifier {
         space:
           this.#options.summaries.get().length > 1 && !space.within ? space.name.get() : undefined,
         messages: messages.map(({ author, text, namesMe }) => ({
-          ...{ text, namesMe },
+          text,
+          namesMe,
           author: author === undefined ? "" : core.nameOf(author),
         })),
         count: messages.length + (isForAll ? news.coming : 0),

@@ -344,7 +344,9 @@ export class SnapshotMaintenance {
     const manifest = offer && (await source.manifest(offer));
     if (offer === undefined || manifest === undefined || manifest === "void") return false;
     const rows = manifest.logs.map(({ publicKey, seq, hash, branch }) => ({
-      ...{ publicKey, seq, hash },
+      publicKey,
+      seq,
+      hash,
       ...ifBranch(branch),
     }));
     // The entry count serves as the order's number, because one author's snapshots only grow.

@@ -74,7 +74,7 @@ export function Aids({ editor, note, readOnly, onLink, onUp, isFinding, onFindin
   useEffect(() => repeatTasks(editor, note.doc.getXmlFragment(note.fragment)), [editor, note]);
   const showsAuthors = useObservable(authorsShownIn) === note.id;
   const hasMouse = matchMedia("(pointer: fine)").matches;
-  const islands = <Islands {...{ editor, attached: note.files, readOnly }} />;
+  const islands = <Islands editor={editor} attached={note.files} readOnly={readOnly} />;
   const [asked, setAsked] = useState(0);
   const [asksDue, setAsksDue] = useState(false);
   const onFind = () => {
@@ -90,10 +90,17 @@ export function Aids({ editor, note, readOnly, onLink, onUp, isFinding, onFindin
   const always = (
     <>
       {islands}
-      {isFinding && <FindBar {...{ editor, readOnly, asked }} onClose={() => onFinding(false)} />}
+      {isFinding && (
+        <FindBar
+          editor={editor}
+          readOnly={readOnly}
+          asked={asked}
+          onClose={() => onFinding(false)}
+        />
+      )}
       {showsAuthors && (
         <Meanwhile>
-          <AuthorsBar {...{ editor, note }} onClose={() => authorsShownIn.set(undefined)} />
+          <AuthorsBar editor={editor} note={note} onClose={() => authorsShownIn.set(undefined)} />
         </Meanwhile>
       )}
     </>
@@ -121,8 +128,8 @@ export function Aids({ editor, note, readOnly, onLink, onUp, isFinding, onFindin
           />
         </Meanwhile>
       )}
-      <LinkTools {...{ editor, onLink }} />
-      {hasMouse && <SelectionTools {...{ editor, onLink, onComment }} />}
+      <LinkTools editor={editor} onLink={onLink} />
+      {hasMouse && <SelectionTools editor={editor} onLink={onLink} onComment={onComment} />}
       {hasMouse && <BlockHandle editor={editor} />}
     </>
   );

@@ -75,7 +75,8 @@ export function partsOf(passages: readonly Passage[]): readonly Part[] {
   return [...letters]
     .toSorted(([, a], [, b]) => b - a)
     .map(([author, count], rank) => ({
-      ...{ author, letters: count },
+      author,
+      letters: count,
       hue: author?.id === undefined ? unknownHue : hueClass(author.id).replace("hue-", ""),
       line: lines[rank % lines.length] ?? "none",
     }));

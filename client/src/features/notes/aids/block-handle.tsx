@@ -92,18 +92,25 @@ function groupsFor(
       { id: "up", label: "Move up", icon: <ArrowUp aria-hidden />, onAction: move("up") },
       { id: "down", label: "Move down", icon: <ArrowDown aria-hidden />, onAction: move("down") },
       {
-        ...{ id: "duplicate", label: "Duplicate", icon: <Copy aria-hidden /> },
+        id: "duplicate",
+        label: "Duplicate",
+        icon: <Copy aria-hidden />,
         onAction: move("duplicate"),
       },
       {
-        ...{ id: "delete", label: "Delete", icon: <Trash2 aria-hidden />, isDangerous: true },
+        id: "delete",
+        label: "Delete",
+        icon: <Trash2 aria-hidden />,
+        isDangerous: true,
         onAction: move("delete"),
       },
     ],
     blockKinds
       .filter(({ isHere }) => isHere !== undefined)
       .map((kind) => ({
-        ...{ id: kind.name, label: kind.name, icon: kind.icon },
+        id: kind.name,
+        label: kind.name,
+        icon: kind.icon,
         onAction: withBlock(() => become(kind)),
       })),
   ];

@@ -81,7 +81,9 @@ interface Offers {
 
 function offers(editor: Editor, type: EnclosingBlock["type"], what: string): Offers {
   const entry = (label: string, run: () => void, isCurrent = false): MenuEntry => ({
-    ...{ id: label, label, isCurrent },
+    id: label,
+    label,
+    isCurrent,
     onAction: () => {
       editor.commands.focus();
       run();
@@ -90,7 +92,8 @@ function offers(editor: Editor, type: EnclosingBlock["type"], what: string): Off
   switch (type) {
     case "table":
       return {
-        ...{ label: "Rows and columns", shown: "Table" },
+        label: "Rows and columns",
+        shown: "Table",
         groups: tableActions.map((group) =>
           group.map(({ name, icon, put }) => ({ ...entry(name, () => put(editor)), icon })),
         ),
@@ -111,7 +114,8 @@ function offers(editor: Editor, type: EnclosingBlock["type"], what: string): Off
     }
     case "callout":
       return {
-        ...{ label: "Callout type", shown: calloutName(what as CalloutKind) },
+        label: "Callout type",
+        shown: calloutName(what as CalloutKind),
         groups: [
           calloutKinds.map((kind) =>
             entry(calloutName(kind), () => editor.commands.setCallout(kind), kind === what),

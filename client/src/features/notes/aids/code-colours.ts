@@ -33,12 +33,32 @@ const grammars: Readonly<Record<string, () => Promise<Grammar>>> = {
 
 /** Maps highlight.js token classes to colour names. */
 const colourOf: Readonly<Record<string, string>> = {
-  ...{ keyword: "word", literal: "word", "selector-tag": "word", name: "word", section: "word" },
-  ...{ string: "string", regexp: "string", symbol: "string", addition: "string", code: "string" },
-  ...{ number: "number", bullet: "number", link: "number", deletion: "number" },
-  ...{ comment: "quiet", quote: "quiet", meta: "quiet", doctag: "quiet" },
-  ...{ title: "name", attr: "name", attribute: "name", type: "name", built_in: "name" },
-  ...{ property: "name", "selector-class": "name", "selector-id": "name" },
+  keyword: "word",
+  literal: "word",
+  "selector-tag": "word",
+  name: "word",
+  section: "word",
+  string: "string",
+  regexp: "string",
+  symbol: "string",
+  addition: "string",
+  code: "string",
+  number: "number",
+  bullet: "number",
+  link: "number",
+  deletion: "number",
+  comment: "quiet",
+  quote: "quiet",
+  meta: "quiet",
+  doctag: "quiet",
+  title: "name",
+  attr: "name",
+  attribute: "name",
+  type: "name",
+  built_in: "name",
+  property: "name",
+  "selector-class": "name",
+  "selector-id": "name",
 };
 const highlightNameOf = (colour: string): string => `code-${colour}`;
 const highlightNames = [...new Set(Object.values(colourOf).map(highlightNameOf))];

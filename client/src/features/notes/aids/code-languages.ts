@@ -20,9 +20,24 @@ export const codeLanguages: readonly (readonly [language: string, name: string])
 
 /** Other names that people write after a code fence. */
 const aliases: Readonly<Record<string, string>> = {
-  ...{ sh: "bash", shell: "bash", zsh: "bash", "c++": "cpp", js: "javascript", jsx: "javascript" },
-  ...{ ts: "typescript", tsx: "typescript", py: "python", rs: "rust", html: "xml", svg: "xml" },
-  ...{ md: "markdown", yml: "yaml", patch: "diff", golang: "go", h: "c", hpp: "cpp" },
+  sh: "bash",
+  shell: "bash",
+  zsh: "bash",
+  "c++": "cpp",
+  js: "javascript",
+  jsx: "javascript",
+  ts: "typescript",
+  tsx: "typescript",
+  py: "python",
+  rs: "rust",
+  html: "xml",
+  svg: "xml",
+  md: "markdown",
+  yml: "yaml",
+  patch: "diff",
+  golang: "go",
+  h: "c",
+  hpp: "cpp",
 };
 
 export function languageOf(written: string): string {

@@ -142,8 +142,11 @@ export function Completions({ editor, ...known }: CompletionsProps) {
 }
 
 const labels = {
-  ...{ block: "Blocks", member: "Members", note: "Notes" },
-  ...{ tag: "Tags", emoji: "Emoji" },
+  block: "Blocks",
+  member: "Members",
+  note: "Notes",
+  tag: "Tags",
+  emoji: "Emoji",
 } as const;
 
 /**
@@ -202,7 +205,9 @@ function useEntries(
       if (isCancelled) return;
       setEmoji(
         all.map(({ emoji: sign, label }) => ({
-          ...{ key: sign, name: label, icon: <span aria-hidden>{sign}</span> },
+          key: sign,
+          name: label,
+          icon: <span aria-hidden>{sign}</span>,
           put: write(sign),
         })),
       );
@@ -275,7 +280,9 @@ function noteEntries(
   const isThere = named.some(({ title }) => title.toLowerCase() === wanted.toLowerCase());
   return [
     ...found.map(({ id, title, label }) => ({
-      ...{ key: id, name: label, icon: <FileText aria-hidden /> },
+      key: id,
+      name: label,
+      icon: <FileText aria-hidden />,
       put: (editor: Editor) => name(editor, id, title),
     })),
     ...rankMatches(aliases, typed, ({ alias }) => alias)
@@ -284,11 +291,9 @@ function noteEntries(
         const { title = alias, label = alias } = named.find(({ id }) => id === note) ?? {};
         const link = { type: "noteLink", attrs: { note, title, label: alias } };
         return {
-          ...{
-            key: `${note} ${alias}`,
-            name: `${alias} (${label})`,
-            icon: <FileText aria-hidden />,
-          },
+          key: `${note} ${alias}`,
+          name: `${alias} (${label})`,
+          icon: <FileText aria-hidden />,
           put: (editor: Editor) => void editor.commands.insertContent(link),
         };
       }),
@@ -296,7 +301,9 @@ function noteEntries(
       ? []
       : [
           {
-            ...{ key: "new", name: `New note “${wanted}”`, icon: <FilePlus aria-hidden /> },
+            key: "new",
+            name: `New note “${wanted}”`,
+            icon: <FilePlus aria-hidden />,
             put: (editor: Editor) => {
               const place = new TrackedPosition(editor, editor.state.selection.from, -1);
               const made = createNote(wanted)

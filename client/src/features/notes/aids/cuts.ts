@@ -71,7 +71,8 @@ export const isIn = (from: CharId, length: number, { client, clock }: CharId): b
   from.client === client && from.clock <= clock && clock < from.clock + length;
 
 const charIdAt = ({ client, clock }: CharId, offset: number): CharId => ({
-  ...{ client, clock: clock + offset },
+  client,
+  clock: clock + offset,
 });
 
 /** Pairs each character of the piece with its copy. */

@@ -93,7 +93,8 @@ export function FindBar({ editor, readOnly, asked, onClose }: FindBarProps) {
           label="Find"
           hidesLabel
           placeholder="Find"
-          {...{ value: query, inputRef: field }}
+          value={query}
+          inputRef={field}
           onChange={(next) => {
             setQuery(next);
             setPlace(0);

@@ -84,11 +84,12 @@ export function NoteFile({ editor, island, attached, readOnly }: NoteFileProps) 
         </p>
       )}
       {file?.preview !== undefined && (
-        <Picture {...{ files, file, preview: file.preview }} alt={attributes.alt} />
+        <Picture files={files} file={file} preview={file.preview} alt={attributes.alt} />
       )}
       {file?.preview !== undefined && !readOnly && (
         <PictureEdge
-          {...{ name, preview: file.preview }}
+          name={name}
+          preview={file.preview}
           width={draggedWidth ?? widthOf(attributes.width)}
           onDraw={setDraggedWidth}
           onWidth={(width) => {
@@ -108,7 +109,10 @@ export function NoteFile({ editor, island, attached, readOnly }: NoteFileProps) 
               ...(isPicture
                 ? [
                     widths.map(({ label, width, icon }) => ({
-                      ...{ id: label, label, icon, isCurrent: width === attributes.width },
+                      id: label,
+                      label,
+                      icon,
+                      isCurrent: width === attributes.width,
                       onAction: () => change({ width }),
                     })),
                   ]
@@ -138,7 +142,9 @@ export function NoteFile({ editor, island, attached, readOnly }: NoteFileProps) 
       )}
       {isDescribing && (
         <Describe
-          {...{ name, attributes, isPicture }}
+          name={name}
+          attributes={attributes}
+          isPicture={isPicture}
           onDone={change}
           onClose={() => setDescribing(false)}
         />

@@ -69,7 +69,9 @@ export function SelectionTools({ editor, onLink, onComment }: SelectionToolsProp
         state.doc.textBetween(selection.from, selection.to).trim() !== "" &&
         selection.$from.parent.type.spec.code !== true;
       return {
-        ...{ isWords, from: selection.from, to: selection.to },
+        isWords,
+        from: selection.from,
+        to: selection.to,
         on: ["link", ...marks.map(({ mark }) => mark)].filter((mark) => editor.isActive(mark)),
         kind: kindHere(editor),
       };
@@ -94,7 +96,10 @@ export function SelectionTools({ editor, onLink, onComment }: SelectionToolsProp
               blockKinds
                 .filter(({ isHere }) => isHere !== undefined)
                 .map(({ name, icon, put }) => ({
-                  ...{ id: name, label: name, icon, isCurrent: name === kind },
+                  id: name,
+                  label: name,
+                  icon,
+                  isCurrent: name === kind,
                   onAction: () => {
                     editor.commands.focus();
                     put(editor);
@@ -110,7 +115,8 @@ export function SelectionTools({ editor, onLink, onComment }: SelectionToolsProp
           {marks.map(({ mark, label, keys, Icon }) => (
             <IconButton
               key={mark}
-              {...{ label, keys }}
+              label={label}
+              keys={keys}
               isPressed={on.includes(mark)}
               onPress={() => void editor.chain().focus().toggleMark(mark).run()}
             >

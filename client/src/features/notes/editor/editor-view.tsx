@@ -110,7 +110,9 @@ function OpenEditor({ note, me, readOnly, onStranger, onReady, onUp }: EditorVie
     <div className="editor">
       {editor !== undefined && (
         <Tools
-          {...{ editor, readOnly, linking }}
+          editor={editor}
+          readOnly={readOnly}
+          linking={linking}
           onLinking={setLinking}
           onFind={() => setFinding(!isFinding)}
         />
@@ -125,7 +127,9 @@ function OpenEditor({ note, me, readOnly, onStranger, onReady, onUp }: EditorVie
         <Failure what="The editing tools">
           <Meanwhile>
             <Aids
-              {...{ editor, readOnly, isFinding }}
+              editor={editor}
+              readOnly={readOnly}
+              isFinding={isFinding}
               note={note}
               onLink={() => setLinking(true)}
               onUp={onUp}

@@ -13,7 +13,11 @@ export async function findAliases(space: Space, typed: string): Promise<readonly
   const found = await space.search({
     words: `alias ${typed}`,
     in: space.notes.get().flatMap(({ id, trashed }) => (trashed ? [] : [id])),
-    ...{ from: undefined, beforeMs: undefined, tags: undefined, hasLink: false, hasFile: false },
+    from: undefined,
+    beforeMs: undefined,
+    tags: undefined,
+    hasLink: false,
+    hasFile: false,
   });
   const notes = found?.texts.filter((text) => text.kind === "note") ?? [];
   if (notes.length === 0) return [];

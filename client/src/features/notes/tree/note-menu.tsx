@@ -101,7 +101,10 @@ export function NoteMenu({
   const isFavourite = useObservable(space.favourites).includes(id);
   const StarIcon = isFavourite ? StarOff : Star;
   const entry = (label: string, icon: MenuEntry["icon"], onAction: () => void): MenuEntry => ({
-    ...{ id: label, label, icon, onAction },
+    id: label,
+    label,
+    icon,
+    onAction,
   });
   const favourite = entry(
     isFavourite ? "Remove from favourites" : "Add to favourites",
