@@ -47,7 +47,7 @@ const closers: Readonly<Record<string, RegExp>> = {
 };
 
 /** Reads Skein's form, and those of Obsidian Tasks, Dataview, Logseq and imported Evernote tasks. */
-export function datesIn(text: string, kind: keyof typeof markers): TaskDate[] {
+function datesIn(text: string, kind: keyof typeof markers): TaskDate[] {
   return Array.from(text.matchAll(markers[kind]), (match) => {
     const [whole, outer = "", marker = "", inner = "", written = "", time = ""] = match;
     const closer = (opener: string, at: number): string =>
