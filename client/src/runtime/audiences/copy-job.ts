@@ -1,4 +1,7 @@
-/** Runs a task after either of two notes changes, on one of the user's connected devices. */
+/**
+ * Runs a task that copies between two notes in different spaces, whenever either changes. Only one
+ * of the user's devices runs it, and only while in sync.
+ */
 import { type Observable, Soon } from "../../platform/observable.ts";
 import { SharingRefused } from "../api/note-sharing.ts";
 import { supports } from "../core/features.ts";
@@ -16,7 +19,7 @@ interface JobOptions {
   readonly target: NoteSpace;
   /** Subscribes to the task's inputs. Returns the unsubscribe functions. */
   readonly watch: (onChange: () => void) => readonly (() => void)[];
-  /** Whether this device runs the task even if it is not elected. */
+  /** Whether this device runs the task even if `isElected` picks another. */
   readonly isClaimed?: () => boolean;
   /**
    * Resolves with true when done, false to retry with backoff, or "poll" to run again after the
@@ -41,7 +44,7 @@ export function startCopyJob({
   const mayRun = (): boolean =>
     isDue &&
     !isStopped &&
-    // A removed member never catches up, but still has links to close.
+    // A removed member never catches up with `source`, but still has guest links to close.
     (source.isRemoved.get() || isCurrent(status.get(), source)) &&
     isCurrent(status.get(), target) &&
     (isClaimed?.() === true || isElected(status.get(), target));

@@ -1,4 +1,7 @@
-/** Plans the permanent deletion of notes together with the originals that they were moved from. */
+/**
+ * Plans the permanent deletion of notes together with their originals: the trashed notes that
+ * stayed behind when they were moved to another space.
+ */
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import { type DeletionPlan, type PlannedOriginal, SharingRefused } from "../api/note-sharing.ts";
@@ -19,7 +22,8 @@ export async function planDeletion(
   if (space === undefined) throw new Error(`The space ${tag} is not open on this device.`);
   let traces = await traceAll(held, space, notes);
   if (!traces.every(({ isComplete }) => isComplete)) {
-    // A conversation whose notes are all deleted can be idle, and still has their move records.
+    // A conversation whose notes are all deleted may not be loaded ("idle"), but its settings still
+    // record the moves.
     held.idle?.wakeWithin(space.within ?? tag);
     await space.core.ready;
     traces = await traceAll(held, space, notes);

@@ -1,6 +1,6 @@
 /**
- * Copies comments from the guests' copy of a note to the host's note. No comments are copied to the
- * guests.
+ * Copies comments from a guest link's copy of a note to the real note of the host, the member who
+ * created the link. No comments are copied to the guests.
  */
 import { commentMarks, placeComment, resolveComment } from "@skein/shared/note/comment-places.ts";
 import { commentsOn } from "@skein/shared/note/comments-channel.ts";
@@ -46,7 +46,9 @@ export async function copyGuestComments(from: NoteRef, to: NoteRef): Promise<voi
   });
 }
 
-/** Text that no longer fits below the header continues in a reply. */
+/**
+ * Puts a line that names the guest before the text. Text that no longer fits continues in a reply.
+ */
 function attributed(message: SavedMessage): SavedMessage[] {
   const text = `${guestHeader(message.author)}\n${message.text}`;
   const { read } = new TextEncoder().encodeInto(text, new Uint8Array(limits.postBytesMax));

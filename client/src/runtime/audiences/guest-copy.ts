@@ -1,5 +1,6 @@
 /**
- * Keeps the guests' copy of a note in sync with the note. Only content is copied, never history or
+ * Keeps a note in sync with the copy that its guests open, which is in a separate space. The host,
+ * the member who created the guest link, runs this. Only content is copied, never history or
  * authors.
  */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";

@@ -1,4 +1,7 @@
-/** Creates and closes the space behind a guest link. */
+/**
+ * Creates and closes guest links. A link is an invite to a separate space that holds only a copy of
+ * one note. Its creator is the *host*.
+ */
 import { fromHex } from "@skein/shared/bytes/bytes.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { guestNoteId } from "../../model/note/derived-ids.ts";
@@ -101,7 +104,7 @@ async function inviteGuests(space: NoteSpace, role: GuestRole): Promise<string> 
   throw new SharingRefused(`The relay did not accept the link (${invite.detail}).`);
 }
 
-/** A private relay refuses the space at first, until its parent has sponsored it. */
+/** A private relay refuses a new space at first, until the parent space has vouched for it. */
 const untilConnected = ({ sync }: NoteSpace): Promise<void> =>
   new Promise((resolve) => {
     const timer = setTimeout(resolve, connectMsMax);
@@ -133,6 +136,7 @@ export async function closeLink(
   const closer = await readCloser(core);
   if (closer === undefined) await recordCloser(core);
   // Guests can write until the relay has the new keys, so the device has to sync again after that.
+  // `ahead` and `undelivered` are set until then.
   if ((await dismissGuests(guests)) || closer === undefined) return false;
   const { ahead, undelivered } = core.record.get();
   if ((ahead ?? undelivered) !== undefined) return false;
@@ -144,8 +148,8 @@ export async function closeLink(
     // A relay may have stored entries of readers, which must never count.
     if (link.created?.role === "editor" && !(await acceptLastEntries(guests, isOverdue)))
       return false;
-    // Check this only now: a device that leaves the space copies those entries even if it has not
-    // claimed the closing.
+    // `closer` is the device that claimed the job of closing. Check it only now: a device that
+    // leaves the space copies the guests' last entries even without that claim.
     if (!closer.isThisDevice) return false;
     const { keepGuestWork } = await import("./guest-copy.ts");
     if (!(await keepGuestWork(held, source, guests, link, isOverdue))) return false;

@@ -1,4 +1,7 @@
-/** Decides whether edits to a moved note's original can be merged without asking. */
+/**
+ * Moving a note copies it to another space and trashes the original. This file merges edits that
+ * reach the original afterwards ("late" edits), if that is safe without asking.
+ */
 import { dominates } from "@skein/shared/clock/version-vector.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import { canEdit, type NoteRef, type NoteSpace, type NoteSpaces } from "./note-ref.ts";
@@ -20,7 +23,8 @@ export async function forwardLateEdits(
   move: MoveRecord,
 ): Promise<void> {
   const { core, catalog } = from.space;
-  // The vector includes the entry that trashed the original.
+  // Wait until `move.copied` is applied here, because it includes the entry that trashed the
+  // original.
   if (!core.mayWrite || !space.core.mayWrite || !dominates(core.vector.get(), move.copied)) return;
   await catalog.catchUp();
   // An original that was restored from the trash is an independent note from now on.
@@ -35,7 +39,8 @@ export async function forwardLateEdits(
     return (
       late.length > 0 &&
       space.tree.get().get(move.note) !== undefined &&
-      // Nobody may write into an audience from outside, or have their text shown to new readers unasked.
+      // Every late author must be an editor of the new space, and every reader there must be a
+      // member of the old one.
       late.every(([log]) => canEdit(space, core.memberOf(log))) &&
       readers.every(({ id, hasLeft }) => hasLeft || members.get(id)?.hasLeft === false)
     );

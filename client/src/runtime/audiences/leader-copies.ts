@@ -1,4 +1,8 @@
-/** In the leader tab, keeps a job running for each of the user's guest links and moved notes. */
+/**
+ * In the leader tab, runs a job for each of the user's guest links, which syncs the guests' copy of
+ * the note, and for each note that they moved to another space, which forwards later edits of the
+ * original.
+ */
 import { guestNoteId } from "../../model/note/derived-ids.ts";
 import { Cell, derived, type Observable, Soon } from "../../platform/observable.ts";
 import type { Device } from "../core/device.ts";
@@ -66,7 +70,8 @@ export class LeaderCopies {
       if (!this.#isClosed && !this.#running.has(key)) this.#running.set(key, start());
     };
     const spaces = this.#held.all.get();
-    // Every move and link involves a hidden space.
+    // Every move and link involves a space inside another (`within`), so without one there is
+    // nothing to read.
     for (const space of spaces.some(({ within }) => within) ? spaces : []) {
       const { core } = space;
       if (this.#isClosed || hostsGuests(core)) continue;
@@ -84,7 +89,8 @@ export class LeaderCopies {
         const target = spaces.find(({ tag }) => tag === link.space);
         if (!target || !hostsGuests(target.core) || target.within !== (space.within ?? space.tag))
           continue;
-        // Ignore grants by other members: only this user chooses what their guests receive.
+        // A grant names the note and role of a link. Ignore grants by other members: only this user
+        // chooses what their guests receive.
         const grant = link.by === core.me ? link.grant : undefined;
         ensure([core.replica, target.core.replica, grant?.note].join(), () =>
           this.#serve(space, target, { ...link, grant }),

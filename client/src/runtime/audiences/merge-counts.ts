@@ -1,7 +1,8 @@
 /**
- * Detects merges that have only partly synced. A merge writes the text in one space and the merge
- * base in another, and the two sync separately. Merging again with only one half would repeat or
- * undo the edit, so each device counts its merges in both documents.
+ * Detects merges between a note and its copy that have only partly synced. Such a merge has two
+ * halves: it writes the text in one space and the merge base in another, and these sync separately.
+ * Merging again with only one half would repeat or undo the edit, so each device counts its merges
+ * in both documents.
  */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { SpaceCore } from "../core/space-core.ts";

@@ -1,4 +1,7 @@
-/** Moves a note to another audience, and merges edits that reach the original afterwards. */
+/**
+ * Changes who can read a note, by copying it to the space of those readers (an *audience*) and
+ * trashing the original. Also merges "late" edits, which reach the original afterwards.
+ */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { type Content, isSame } from "../../model/content/content.ts";
 import { merge } from "../../model/content/merge.ts";

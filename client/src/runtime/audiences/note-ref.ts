@@ -1,4 +1,7 @@
-/** Types and helpers that refer to a note together with its space. */
+/**
+ * Types and helpers that refer to a note together with its space. A space's *audiences* are the
+ * space itself, its conversations and the user's private notes. Each is stored as a separate space.
+ */
 import type { DocumentId, MemberId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { SpaceCatalog } from "../catalog/catalog.ts";
 import { hostsGuests } from "../core/space-kind.ts";

@@ -1,4 +1,7 @@
-/** Implements `NoteSharing` for one note, for as long as a view shows it. */
+/**
+ * Implements `NoteSharing` for one note while a view shows it: its guest links, moves to other
+ * readers, and edits that reached the original after a move.
+ */
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import {
   Cell,

@@ -1,4 +1,7 @@
-/** Traces a note back through its moves to the originals that it was copied from. */
+/**
+ * Moving a note to another space copies it under a new id and trashes the original. This file
+ * follows a note's move records back to all its originals.
+ */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { lineageOf } from "../../model/note/derived-ids.ts";
 import { hasLateEdits } from "./move-note.ts";
@@ -79,7 +82,10 @@ const sameLineage = (audiences: readonly NoteSpace[], note: DocumentId): NoteRef
       .map(({ id }) => ({ space, note: id })),
   );
 
-/** Any editor can write a move record, so the original has to confirm it. */
+/**
+ * Any editor can write a move record, so it counts only if the original stores a merge base for
+ * that move.
+ */
 async function confirmMove(
   candidates: readonly NoteRef[],
   move: DocumentId,

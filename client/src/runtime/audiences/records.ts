@@ -1,4 +1,7 @@
-/** Records of moves and guest links, in the settings of a note's space (docs/protocol/audiences.md). */
+/**
+ * Reads and writes the records of notes that were moved from another space, and of guest links.
+ * They are settings of the note's space (docs/protocol/audiences.md).
+ */
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import { compareStamps } from "@skein/shared/crdt/crdt.ts";
 import type { DocumentId, MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
@@ -17,9 +20,9 @@ export interface MoveRecord {
 export interface LinkRecord {
   readonly space: SpaceTag;
   readonly by: MemberId;
-  /** Undefined once it is revoked. */
+  /** The note and role that the link gives its guests. Undefined once it is revoked. */
   readonly grant: { readonly note: DocumentId; readonly role: GuestRole } | undefined;
-  /** The first grant and its author. Still set after a revocation. */
+  /** The first grant and its author, the *host*. Still set after a revocation. */
   readonly created:
     | { readonly note: DocumentId; readonly role: GuestRole; readonly host: MemberId }
     | undefined;
@@ -97,8 +100,8 @@ export async function recordClosed(core: SpaceCore, space: SpaceTag): Promise<vo
 }
 
 /**
- * Finds the device that closes a revoked link: the user's first device with an unexpired claim in
- * the guest space.
+ * Finds the device that closes a revoked link: the user's first device with an unexpired claim,
+ * which is the setting `closer` in the guests' space.
  */
 export async function readCloser(
   core: SpaceCore,

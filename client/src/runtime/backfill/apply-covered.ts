@@ -1,6 +1,6 @@
 /**
- * Adds verified disappearing messages that predate a snapshot ("covered" entries) to the read
- * models.
+ * Adds verified disappearing messages that predate a snapshot ("covered" entries) to the tables
+ * that views read. Snapshots omit them, so a *backfill* fetches them from the relay.
  */
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
 import { amendmentsOf } from "@skein/shared/device/amendment-rows.ts";

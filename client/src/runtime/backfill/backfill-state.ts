@@ -1,4 +1,7 @@
-/** Records the backfill of the current snapshot. Installing another snapshot deletes the row. */
+/**
+ * Stores the progress of a backfill, which scans the relay's logs for the disappearing messages
+ * that a snapshot covers but omits. Installing another snapshot deletes the row.
+ */
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
 import type { Reading, Writing } from "@skein/shared/device/kv.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";

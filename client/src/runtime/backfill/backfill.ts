@@ -58,8 +58,8 @@ export class Backfill {
     }
     const results = [...this.#scans.values()];
     if (results.includes(undefined)) {
-      // Only a listing of heads says where the relay's logs begin, and the relay sends none while
-      // digests are equal.
+      // Ask the relay to list its logs again. Only that list says where they begin now, and the
+      // relay omits it while both sides are in sync.
       relay.refresh();
       if (!acceptsGaps) return "failed";
     }

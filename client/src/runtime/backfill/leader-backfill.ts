@@ -1,4 +1,7 @@
-/** Schedules the backfill of disappearing messages after a snapshot was loaded (docs/design/retention.md). */
+/**
+ * Schedules the backfill: fetching from the relay the disappearing messages that a loaded snapshot
+ * omits (docs/design/retention.md).
+ */
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
 import type { Exchange } from "@skein/shared/sync/exchange.ts";
 import type { Session } from "@skein/shared/sync/session.ts";

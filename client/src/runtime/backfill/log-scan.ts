@@ -1,6 +1,7 @@
 /**
- * Finds the disappearing entries below one log's base. They count only if their hash chain ends in the base, which the
- * snapshot's digest and the author's later signatures cover.
+ * Reads a relay's copy of one log up to the *base*, the last entry that a snapshot replaced on this
+ * device, to find disappearing entries. They count only if their hash chain ends in the base, which
+ * the snapshot's digest and the author's later signatures cover.
  */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import type { CoveredEntry } from "@skein/shared/device/covered-rows.ts";

@@ -1,4 +1,7 @@
-/** Stops a prune order before each log's first unexpired disappearing entry, of which snapshots hold no copy. */
+/**
+ * Limits an owner's order to the relay to prune the logs that a snapshot covers. Each log is kept
+ * from its first unexpired disappearing entry on, because snapshots omit those.
+ */
 import { readCovered } from "@skein/shared/device/covered-rows.ts";
 import { dueEntries } from "@skein/shared/device/expiry-rows.ts";
 import { stores } from "@skein/shared/device/stores.ts";

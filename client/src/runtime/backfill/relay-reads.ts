@@ -46,7 +46,8 @@ export function fetchEntries(
   first: number,
   last: number,
 ): Promise<Run | undefined> {
-  // A second request for the log would cancel a repair or a fork search.
+  // Requests for entries that the device has already passed (`lend`) run one per log. A second
+  // would cancel a repair or a fork search.
   if (!session.mayLend(replica, last) || session.isLending(replica))
     return Promise.resolve(undefined);
   return new Promise((resolve) => {

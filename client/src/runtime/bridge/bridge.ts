@@ -73,7 +73,8 @@ export class Bridge {
       this.#writeMerged(merge(common, this.#note.content, room));
       return "joined";
     }
-    // The flag is stored in the room, so that it survives a change of carrier.
+    // The flag is stored in the room, so that it survives when another device takes over the
+    // syncing.
     if (!bridges.has(lossKey)) bridges.set(lossKey, true);
     return "great loss";
   }

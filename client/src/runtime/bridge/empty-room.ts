@@ -7,8 +7,8 @@ import { bridgesOf, carrierKey, commonOf, connectRoom, contentOf, noCarrier } fr
 const answerWithinMs = 10_000;
 
 /**
- * Empties a room and marks it so that no bridge refills it. True once the relay confirms that it is
- * empty. False if the relay is unreachable or refuses.
+ * Empties the note's public Yjs room, and flags it so that no device copies the note there again.
+ * True once the relay confirms that it is empty. False if the relay is unreachable or refuses.
  */
 export async function emptyRoom(
   address: RoomAddress,

@@ -1,9 +1,10 @@
 /**
- * Wraps the y-websocket provider's socket to add two hooks. Incoming updates are shown to the
- * bridge first, and outgoing updates wait until the note's content is stored on a relay or peer.
+ * Wraps the y-websocket provider's socket to a published note's public Yjs room, to add two hooks.
+ * Incoming updates go to `onUpdate` first, and outgoing updates wait until the note's content is
+ * stored on a relay or peer.
  *
- * Without that wait, a tab crash could leave the room ahead of the note. The next carrier would
- * mistake the difference for deletions by members.
+ * Without that wait, a tab crash could leave the room ahead of the note. The next device to sync
+ * the two would mistake the difference for deletions by members.
  */
 import { decode } from "@skein/shared/bytes/reader.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";

@@ -1,6 +1,7 @@
 /**
  * The layout of a published note's Yjs room on the relay (docs/protocol.md section 13.1): the
- * content that external editors open, and the state that bridges share.
+ * content that external editors open, and the state of the *bridges*, which merge the room with the
+ * note on members' devices.
  */
 import { WebsocketProvider } from "y-websocket";
 import type * as Y from "yjs";
@@ -14,7 +15,10 @@ export const commonOf = (room: Y.Doc): Y.XmlFragment => room.getXmlFragment("ske
 
 /** Coordination state shared between bridges. */
 export const bridgesOf = (room: Y.Doc): Y.Map<unknown> => room.getMap("skein:bridge");
-/** Holds the mark of the carrier, the device that currently syncs the room with its note. */
+/**
+ * Holds the random id ("mark") of the carrier, the device that currently syncs the room with its
+ * note.
+ */
 export const carrierKey = "carrier";
 /** Set while the user has to decide about content that is missing from the room. */
 export const lossKey = "loss";

@@ -1,4 +1,4 @@
-/** Derives the channel rows of a space or conversation, with their unread counts. */
+/** Derives the sidebar's channel rows for a space or conversation, with their unread counts. */
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import { levelKey, levelOf } from "../../model/settings/notify-settings.ts";
 import { Cell, derived, nested, type Observable, sameValue } from "../../platform/observable.ts";
@@ -16,7 +16,10 @@ interface ChannelListOptions {
   readonly marks: ReadMarks;
   readonly commented: CommentedNotes;
   readonly settingsByKey: Observable<ReadonlyMap<string, string> | undefined>;
-  /** The stored row of an idle conversation, shown until the database has been read. */
+  /**
+   * The row that was cached while the conversation was not loaded. It is shown until the database
+   * has been read.
+   */
   readonly listed: ListedConversation | undefined;
 }
 
@@ -28,7 +31,10 @@ export class ChannelList {
   readonly conversationAlone: Observable<ConversationRow | undefined>;
   /** Set by the parent space while another conversation has the same name. */
   readonly numberedName = new Cell<string | undefined>(undefined);
-  /** Set by the parent space while the conversation has duplicates. */
+  /**
+   * Set by the parent space while there are duplicates: direct conversations with the same members,
+   * shown as one.
+   */
   readonly merged = new Cell<Partial<ConversationRow> | undefined>(undefined);
 
   constructor({ core, catalog, marks, commented, settingsByKey, listed }: ChannelListOptions) {

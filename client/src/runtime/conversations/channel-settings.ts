@@ -1,4 +1,7 @@
-/** Changes a channel's description and placement, which a conversation stores outside its catalog. */
+/**
+ * Names, describes, pins and archives a channel. A space stores all that in its catalog, the shared
+ * list of channels. A conversation stores only its topic there.
+ */
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { ChannelDescription } from "@skein/shared/space/catalog.ts";
 import type { SpaceCatalog } from "../catalog/catalog.ts";
@@ -49,7 +52,10 @@ export class ChannelSettings {
       : this.#put({ pinned });
   }
 
-  /** Stores the placement in the user's personal settings. It does not affect other members. */
+  /**
+   * Stores `pinned` and `archived` in the user's personal settings, for every conversation that is
+   * shown in this row. It does not affect other members.
+   */
   async #put(change: Partial<ConversationPlace>): Promise<void> {
     for (const { space } of this.#row.get()?.parts ?? [{ space: this.#core.tag }]) {
       const key = placeKey(space);

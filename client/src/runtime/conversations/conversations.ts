@@ -15,7 +15,7 @@ import { descriptionOf, isParticipant, othersIn } from "./describe-space.ts";
 import { mergeDuplicates } from "./duplicates.ts";
 import { hostsGuests, kindOf } from "../core/space-kind.ts";
 
-/** What lists show of a conversation that is not open. */
+/** The cached list row of an *idle* conversation: one that this tab has not loaded. */
 export interface ListedConversation {
   readonly row: ConversationRow;
   readonly news: readonly ChannelNews[];
@@ -44,7 +44,7 @@ export class Conversations {
   );
   /**
    * Changes to rows that depend on other rows: a number after a repeated name, or the merged state
-   * of duplicates.
+   * of direct conversations with the same members.
    */
   readonly #adjusted = derived([this.#unmerged], adjustmentsAmong, sameValue);
   #stopNumbering: (() => void) | undefined;
@@ -256,7 +256,7 @@ export function conversationOf(
       if (kind !== "conversation" || isBlocked || !isParticipant(core)) return undefined;
       const isFounder = record.admission.kind === "founder";
       // Hide a direct conversation that someone else started until it has a message. With
-      // disappearing messages, a used one can be empty too.
+      // disappearing messages (`stays`), a used one can be empty too.
       const isUsed = isBegun || its.stays !== undefined;
       if (isDirect && !isUsed && !isFounder && record.isAskedFor !== true) return undefined;
       const { here, gone, left } = othersIn(core);

@@ -58,7 +58,10 @@ export const descriptionOf = (
     sameValue,
   );
 
-/** Implements `Space.innerSpaces`. A listed conversation is described by its row, because it may be idle. */
+/**
+ * Implements `Space.innerSpaces`. A listed conversation is described by its list row, because it
+ * may not be loaded.
+ */
 export const innerSpacesOf = (
   { core, conversations }: OpenSpace,
   open: Observable<readonly OpenSpace[]>,
@@ -103,8 +106,8 @@ const unlisted = ({
   });
 
 /**
- * A removed member still counts, because they keep their data. Someone who got the keys but was
- * never added does not.
+ * Whether the user takes part. A removed member still counts, because they keep their data. Someone
+ * who got the keys but was never added does not.
  */
 export function isParticipant(core: SpaceCore): boolean {
   const { left, admission } = core.record.get();

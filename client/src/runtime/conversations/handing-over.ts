@@ -1,6 +1,7 @@
 /**
- * Exchanges conversation keys between devices, in the leader tab. It publishes keys for members'
- * devices that have not joined yet, and joins the conversations whose keys others publish for this
+ * Exchanges conversation keys between devices, in the leader tab. A *handover* is a conversation's
+ * keys, encrypted to members' devices that have not joined yet, and published in a register of the
+ * parent space. This file publishes handovers, and joins the conversations that others hand to this
  * device. Both are derived from stored state, so closing a tab loses nothing, and a member's later
  * devices get the keys like the first.
  */
@@ -43,7 +44,7 @@ export interface HandingOverHost {
    * started the space yet.
    */
   give(space: SpaceTag, handovers: readonly Handover[]): boolean;
-  /** The handovers of that space's idle conversations. */
+  /** The cached handovers of that space's conversations that are not loaded ("idle"). */
   ofIdle?(space: SpaceTag): readonly Handover[];
   /**
    * Called when another member offers this device a conversation. The device may already have
@@ -256,8 +257,8 @@ export class HandingOver {
     const before = this.#given.get(core);
     const isSame =
       before?.length === handovers.length && handovers.every((each, at) => each === before[at]);
-    // A conversation that has opened meanwhile is in neither list. Opening it schedules another
-    // check.
+    // A conversation that was loaded meanwhile is in neither `ofIdle` nor `all`. Loading it
+    // schedules another check.
     if (isSame || this.#closed || all !== this.#host.cores.get()) return;
     // Newest first: if not all fit, those are the ones that members are waiting for.
     if (this.#host.give(core.tag, handovers.toReversed())) this.#given.set(core, handovers);

@@ -1,6 +1,8 @@
 /**
- * Everything outside a conversation's logs and registers that its row or its services depend on, as comparable text.
- * An idle conversation opens when this changes. A service that reacts to other outside state must add it here.
+ * An *idle* conversation is not loaded into memory, and the sidebar shows a cached row for it. This
+ * file serializes the outside state on which that row and the conversation's background tasks
+ * depend: the parent space's members and relays, and the user's settings. The conversation is
+ * loaded when the text changes. A task that reacts to other outside state must add it here.
  */
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import type { MemberId, SpaceTag } from "@skein/shared/id/id.ts";
@@ -110,7 +112,11 @@ export class IdleContext {
   }
 }
 
-/** No change of keys or of the user's membership is under way. */
+/**
+ * Whether no change of keys or of the user's membership is under way: a relay has accepted all
+ * certificates (`entered`, `ahead`, `undelivered`), it stores no revoked invites (`isToWithdraw`),
+ * and the user's other devices have been told of the join (`isAnew`).
+ */
 export const isSettled = (record: SpaceRecord): boolean =>
   record.seeds.role === "owner" &&
   record.entered === record.certificates.length &&

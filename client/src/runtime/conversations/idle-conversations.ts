@@ -1,7 +1,8 @@
 /**
- * Tracks the conversations that a tab has not opened. Each is listed from its stored summary until
- * it is needed: by the user, another tab, the relay (idle-watches.ts), a deadline, or a change in
- * its context. It then stays open for the life of the tab.
+ * Tracks *idle* conversations: those that a tab has not loaded into memory. Each is listed from its
+ * stored summary until it is needed: by the user, another tab, the relay (idle-watches.ts), a
+ * deadline, or a change of the parent space or the settings (`IdleContext`). It is then opened
+ * ("woken") for the life of the tab.
  */
 import type { MemberId, SpaceTag } from "@skein/shared/id/id.ts";
 import { Events, type Observable } from "../../platform/observable.ts";
@@ -160,8 +161,8 @@ export class IdleConversations {
     this.#unsubscribers.push(
       () => alarm.close(),
       status.subscribe(followLeader),
-      // Every tab sends each new leader a command for each space that it has open, so the leader
-      // opens them too.
+      // Every tab sends each new leader a command (`wish`) for each space that it has open, so the
+      // leader opens them too.
       device.tabs.on("wish", ({ wish }) => {
         if ("space" in wish) this.wake(wish.space);
       }),

@@ -1,6 +1,7 @@
 /**
- * Stored summaries of idle conversations. A summary is valid only for the logs and registers it was made from:
- * storing a register deletes it in the same transaction, and the log heads are compared when it is read.
+ * Stores the summaries from which the sidebar lists *idle* conversations, those not loaded into
+ * memory. A summary is valid only for the logs and registers it was made from: storing a register
+ * deletes it in the same transaction, and the log heads are compared when it is read.
  */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import { queuedErasures } from "@skein/shared/device/erasure-queue.ts";
@@ -25,11 +26,14 @@ const form = 4;
 export interface IdleSummary extends ListedConversation, Pick<SpaceWatch, "replica" | "digests"> {
   /** Including those who have left. */
   readonly members: readonly MemberId[];
-  /** See `IdleContext`. */
+  /** The outside state that the summary depends on, serialized by `IdleContext`. */
   readonly context: string;
   /** Keys for members' devices that have not joined yet. */
   readonly handover: Handover | undefined;
-  /** When a message expires or leases are due. */
+  /**
+   * When the conversation must be loaded, because a message expires or its files' leases at the
+   * relay need renewing.
+   */
   readonly wakeAtMs: number;
 }
 

@@ -1,6 +1,6 @@
 /**
- * Asks the relay to watch idle conversations, and opens one when it has activity. Runs in the
- * leader tab.
+ * Asks the relay to watch the conversations that are not loaded into memory ("idle"), and opens one
+ * when it has activity. Runs in the leader tab.
  */
 import type { RelayLink } from "@skein/shared/device/link.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";

@@ -58,8 +58,8 @@ export async function judgeOffer(
     const { handedBy } = entrance;
     return handedBy !== undefined && privacy.blocks.get().has(handedBy) ? "later" : "request";
   }
-  // A block exempts the groups that the user was already in. Remove the exemption for one that they
-  // have left since.
+  // Blocking a member does not hide the groups that the user already shared with them. Remove that
+  // exemption for a group that the user has left since.
   for (const [member, value] of privacy.blocks.get()) {
     const narrowed = withoutEarlier(value, tag);
     if (usedKey !== undefined && narrowed !== value) await personal.set(blockKey(member), narrowed);

@@ -1,4 +1,7 @@
-/** Lists the audiences whose notes a user can read in a space. */
+/**
+ * Lists the audiences whose notes a user can read in a space: the whole space, each conversation,
+ * and the user alone.
+ */
 import { derived, each, type Observable } from "../../platform/observable.ts";
 import type { NoteAudience } from "../api/audiences.ts";
 import type { OpenSpace } from "../core/open-space.ts";
@@ -7,8 +10,8 @@ import { guestNoteId } from "../../model/note/derived-ids.ts";
 import { isParticipant } from "./describe-space.ts";
 
 /**
- * Includes audiences that a block hides. Conversations with notes are never idle, so `inner` has
- * them all.
+ * Includes conversations that are hidden because a member is blocked. Conversations with notes are
+ * always loaded, so `inner` has them all.
  */
 export const audiencesOf = (
   space: OpenSpace,

@@ -29,7 +29,10 @@ export function pendingReadmissions({ membership, board, scope }: SpaceCore): Ma
   return pending;
 }
 
-/** Takes the place of the invite seed in a handover. All zeros for a first admission. */
+/**
+ * Encodes the readmission for the invite seed field of the keys that are sent to the member. All
+ * zeros for a first admission.
+ */
 export function readmissionId(admission: OpId | undefined): Uint8Array<ArrayBuffer> {
   const id = new Uint8Array(32);
   if (admission !== undefined) {

@@ -73,7 +73,8 @@ async function readmit(
     const space = held.space(row.space);
     await space?.core.ready;
     if (space?.core.mayWrite !== true || space.core.membership.get().members.size > 2) continue;
-    // Its notes would be revealed without a warning.
+    // Skip a conversation with notes, which the returning member would see without the user being
+    // warned.
     await space.catalog.untilCurrent();
     if (space.notes.get().length > 0) continue;
     await space.admit([other]);

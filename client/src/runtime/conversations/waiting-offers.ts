@@ -13,7 +13,7 @@ interface Waiting extends Offer {
   readonly deferral?: Deferral;
 }
 
-/** Per sending device. */
+/** How many withdrawn offers are kept per sending device. */
 const withdrawnMax = 256;
 
 export class WaitingOffers {
@@ -25,7 +25,10 @@ export class WaitingOffers {
     this.#core = core;
   }
 
-  /** Nothing reports the end of a deletion, so such an offer has to be polled. */
+  /**
+   * Whether an offer waits for this device to delete its earlier copy of the conversation. Nothing
+   * reports the end of that, so it has to be polled.
+   */
   get awaitsDeletion(): boolean {
     return [...this.#bySender.values()].flat().some(({ deferral }) => deferral === "leaving");
   }

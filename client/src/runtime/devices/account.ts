@@ -84,7 +84,10 @@ export class Account {
     this.#link.wish({ kind: "name", name });
   }
 
-  /** The identity with its seed, for one action. Rejects if `secret` is wrong. */
+  /**
+   * The identity with its seed, the secret that the recovery words encode, for one action. Rejects
+   * if `secret` (the words or their passphrase) is wrong.
+   */
   async unlocked(secret: string | undefined): Promise<OwnIdentity> {
     const seed = await this.#seed(secret);
     if (secret !== undefined && seed === undefined)

@@ -29,7 +29,8 @@ export const arrivalOf = (
       }
       if (names.length > 0) return { kind: "coming", names };
       const here = spaces.get(tag);
-      // A private relay refuses a personal space that it has never stored.
+      // The personal space lists the user's spaces. A private relay refuses it if it has never
+      // stored it, so none will arrive.
       if (here?.network.kind === "refused") return { kind: "nothing" };
       if (here?.equal === true && here.missing === 0) return { kind: "nothing" };
       return { kind: "looking", isConnected: here?.network.kind === "connected" };

@@ -1,6 +1,6 @@
 /**
- * Orders a new invite after the user's revocations. A revocation closes the invites that precede it
- * in a space's log, whenever it was made, so it has to be published there first.
+ * Delays a new invite until the user's device revocations are in the space's log. A revocation
+ * closes every invite that precedes it there, so publishing it later would close the new one.
  */
 import { revokedDevices } from "@skein/shared/space/membership-revocation.ts";
 import type { PersonalSettings } from "../core/settings.ts";

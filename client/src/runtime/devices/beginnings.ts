@@ -32,8 +32,8 @@ export async function foundSpace(
   name: string,
 ): Promise<{ readonly tag: SpaceTag; readonly record: SpaceRecord }> {
   const { seed } = identity;
-  // The personal space is derived from the seed, so that the seed alone can recover all of a user's
-  // spaces.
+  // The personal space stores the keys of the user's other spaces. It is derived from the seed, so
+  // that the seed alone can recover them all.
   const { tag, certificate, seeds, contentKey } =
     kind === "personal" && seed !== undefined
       ? await spaceOfSecret(suite, seed, memberLabels.personal)

@@ -1,4 +1,7 @@
-/** Stores the member seed on a managing device, and unlocks it for one action. */
+/**
+ * Stores the member seed, the secret that the recovery words encode, and unlocks it for one action.
+ * A device keeps it unencrypted, under a passphrase (`sealedSeed`), or not at all.
+ */
 import type { Identity } from "@skein/shared/crypto/identity.ts";
 import { isSeedOf, memberOfSeed } from "@skein/shared/crypto/member-seed.ts";
 import { parseCarried } from "@skein/shared/space/linking-secret.ts";

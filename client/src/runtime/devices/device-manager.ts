@@ -1,4 +1,7 @@
-/** Implements `DeviceManager` of api/devices.ts. Loaded on demand. */
+/**
+ * Implements `DeviceManager` of api/devices.ts: revokes or signs out the user's other devices, and
+ * chooses where the recovery words are stored. Loaded on demand.
+ */
 import type { DeviceId, SpaceTag } from "@skein/shared/id/id.ts";
 import { signRevocation } from "@skein/shared/space/membership-revocation.ts";
 import { derived, type Observable, sameValue } from "../../platform/observable.ts";
@@ -76,7 +79,8 @@ export class LiveDeviceManager implements DeviceManager {
     const seed = await seedOfWords(device, identity(), words);
     if (seed === undefined) return false;
     const me = { ...identity(), seed };
-    // An earlier request would delete the seed again, also in a leader tab that is behind.
+    // Clear any earlier request that this device forget the seed. It would delete the seed again,
+    // also in a leader tab that is behind.
     await personal.set(forgetKey(me.deviceId), "");
     await personal.core.untilApplied(personal.core.head.get());
     await storeSeed(device, seed, here);
@@ -125,8 +129,9 @@ export class LiveDeviceManager implements DeviceManager {
   }
 
   /**
-   * Waits for the personal space to sync, because a stale device list would leave newer devices
-   * without keys. Returns false if no relay is connected.
+   * Waits for the personal space, which lists the user's devices, to sync: a stale list would leave
+   * newer devices without keys. `ahead` is set while the relay lacks new keys. Returns false if no
+   * relay is connected.
    */
   async #untilSynced(): Promise<boolean> {
     const { tag, record } = this.#personal.core;

@@ -1,4 +1,7 @@
-/** Decides which requests to sign out or to delete the recovery words a device obeys. */
+/**
+ * Decides which requests to sign out or to delete the recovery words (the seed) a device obeys. The
+ * requests are personal settings, which any of the user's devices can write.
+ */
 import type { DeviceId } from "@skein/shared/id/id.ts";
 import { outKey } from "../api/devices.ts";
 import { custodyOf } from "../core/identity.ts";
@@ -6,9 +9,9 @@ import type { PersonalSettings } from "../core/settings.ts";
 import { goneKey } from "./signed-out.ts";
 import { authorOf, isByRevoked, isSigned } from "./signed-settings.ts";
 
-/** Holds the device's `Custody`. */
+/** The setting that says how the device stores the recovery words (its `Custody`). */
 export const custodyKey = (device: DeviceId): string => `device/${device}/custody`;
-/** When the device was asked to delete the recovery words. */
+/** The setting that holds when the device was asked to delete the recovery words. */
 export const forgetKey = (device: DeviceId): string => `device/${device}/forget`;
 
 export const hasErasedItself = (personal: PersonalSettings, device: DeviceId): boolean =>

@@ -49,10 +49,13 @@ export type { LinkingView, Linking, LinkingRefusal } from "../api/devices.ts";
 export interface LinkingPlace {
   readonly device: Device;
   readonly identity: OwnIdentity | undefined;
-  /** The record of the personal space. */
+  /**
+   * The keys and local state of the personal space, which holds the user's settings and the keys of
+   * their other spaces.
+   */
   readonly personal: SpaceRecord | undefined;
   readonly settings?: PersonalSettings | undefined;
-  /** Withholds the seed from the new device. */
+  /** Withholds the seed (the recovery words) from the new device, so that it can be revoked. */
   readonly revocable?: boolean;
   /** Called once this device has stored its identity. */
   readonly onLinked: () => Promise<void>;

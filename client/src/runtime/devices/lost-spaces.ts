@@ -1,6 +1,7 @@
 /**
- * Finds the spaces that one device removed from the user's list or listed with false keys, and
- * lists them again.
+ * The user's devices share a list of their spaces and keys, in the personal settings. This file
+ * finds the spaces that one device, such as a stolen one, removed from that list or listed with
+ * false keys, and lists them again.
  */
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { compareStamps } from "@skein/shared/crdt/crdt.ts";
@@ -21,8 +22,8 @@ import { authorOf } from "./signed-settings.ts";
 type Joined = Extract<OwnSpace, { state: "in" }>;
 
 /**
- * A device that was recovered from words has no retained records, but earlier values in the list's
- * history have the keys.
+ * Takes the keys from the records that this device kept after the removal (`retained`), or else
+ * from the list's earlier values. A device that was recovered from words has only those.
  */
 export async function lostSpaces(
   personal: PersonalSettings,

@@ -1,6 +1,6 @@
 /**
- * Lists the user's devices, from what each publishes in the personal space, and whether each is
- * online.
+ * Lists the user's devices and whether each is online. Each publishes its details in the personal
+ * space, the hidden space that only the user's devices share.
  */
 import type { DeviceId } from "@skein/shared/id/id.ts";
 import type { Device } from "../core/device.ts";

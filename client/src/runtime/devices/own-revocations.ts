@@ -1,4 +1,8 @@
-/** The revocations in the user's personal space, and which of their other spaces each concerns. */
+/**
+ * Reads the user's revoked devices from the personal space, which only their devices share, and
+ * decides in which other spaces each revocation must be published. The personal space also *lists*
+ * the keys of those spaces.
+ */
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import type { DeviceId, SpaceTag } from "@skein/shared/id/id.ts";
 import { isRevokedDevice, isRevokedLog } from "@skein/shared/space/membership-revocation.ts";
@@ -21,12 +25,16 @@ async function historyOf({ core }: PersonalSettings): Promise<readonly (Stamp & 
   return (await device.models.operations(tag, documents.settings)).toSorted(compareStamps);
 }
 
-/** The end of the signature, which the revoked device could not have written in advance. */
+/**
+ * Identifies a revocation by the end of its signature, which the revoked device could not have
+ * written in advance.
+ */
 const markOf = ({ proof }: RevokedDevice): string => toHex(proof.subarray(-16));
 
 /**
- * Call before listing a space's keys. Devices revoked before the first listing never had them, and
- * revoking those there would close the user's invite link and rotate for nothing.
+ * Call before listing a space's keys. The first time, it records the devices that are already
+ * revoked. They never had the keys, and revoking them there would close the user's invite link and
+ * rotate for nothing.
  */
 export async function markIfNew(personal: PersonalSettings, tag: SpaceTag): Promise<void> {
   const revoked = ownRevoked(personal.core);
@@ -66,7 +74,8 @@ export class OwnRevocations {
   get all(): readonly RevokedDevice[] {
     const { core } = this.#personal;
     if (isRevokedLog(core.membership.get(), core.replica)) return [];
-    // Membership is evaluated ahead of the preceding settings, which hold the user's review.
+    // Wait until the log is applied up to the revocation. Membership is evaluated ahead of the
+    // settings before it, which say what the user chose to void (`disowned`).
     return ownRevoked(core).filter(
       ({ isLogged, since: { id } }) =>
         !isLogged || id.seq <= (core.vector.get().get(id.replica) ?? 0),

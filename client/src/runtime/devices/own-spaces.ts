@@ -1,9 +1,10 @@
 /**
- * Gives all of a user's devices the same spaces. Runs in the leader tab. It lists the keys of this
- * device's spaces in the encrypted personal space, and joins the spaces that other devices have
- * listed there (docs/design/devices.md). A space that is left on one device is left on all (see the
- * table in parting.ts). Every step is derived from the records and settings, so closing a tab loses
- * nothing.
+ * Gives all of a user's devices the same spaces. Runs in the leader tab. "The list" is one setting
+ * per space, with its keys, in the personal space, which only the user's devices can read. This
+ * file writes this device's spaces to the list, and joins those that other devices have listed
+ * (docs/design/devices.md). A space that is left on one device is left on all (see the table in
+ * parting.ts). Every step is derived from the local records and the settings, so closing a tab
+ * loses nothing.
  */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
@@ -144,7 +145,8 @@ export class OwnSpaces {
     if (!personal.core.mayWrite) return;
     const me = this.#host.me();
     await cancelForgedSignOuts(personal, me.deviceId);
-    // Parallel copies would fork the log over this every day.
+    // A `staleCopy` starts from the same old state on every run. Parallel ones would fork the log
+    // over this every day.
     if (!this.#device.platform.staleCopy)
       await publishDeviceInfo(this.#device, personal, me.deviceId);
     const name = personal.get(nameKey).get();
@@ -190,7 +192,8 @@ export class OwnSpaces {
       if (record === undefined || record.retained !== undefined) continue;
       if (step === "list") await this.#syncKeys(personal, tag, record, listing);
       else if (step === "list as left") await this.#listAsLeft(personal, tag, record);
-      // Retaining a space also changes the records of its conversations, so start again.
+      // Retaining a space (closing it but keeping its data, after an unsigned departure) also
+      // changes the records of its conversations, so start again.
       else if (step === "follow" && (await this.#retains(personal, tag, record)))
         return this.#compareSpaces(personal, isOut);
       if (step === "list as left" || step === "follow") await this.#host.follow(tag);
@@ -245,7 +248,8 @@ export class OwnSpaces {
     const here = ownSpaceOf(record);
     if (here === undefined) return;
     const core = this.#cores.get().find((each) => each.tag === tag);
-    // Listed once per move: two devices that disagree would otherwise overwrite each other for ever.
+    // A move to another relay is listed only once: two devices that disagree would otherwise
+    // overwrite each other for ever.
     const hasMoved = record.isMoveUnlisted === true && core !== undefined;
     if (listing?.state !== "in" || isAhead(here.keys, listing.keys)) {
       if (!(await this.#list(personal, tag, record, here))) return;
@@ -318,7 +322,10 @@ export async function opensSpace(
   return chain.kind !== "refused" && chain.space === tag && fits(device, keys, chain.newest);
 }
 
-/** A device that has the space replaces whatever keys a revoked device listed. */
+/**
+ * Ignores keys that a revoked device listed if this device has the space, so that it lists its own
+ * instead.
+ */
 function trustedListing(
   personal: PersonalSettings,
   tag: SpaceTag,
@@ -377,7 +384,7 @@ export function listedIn(
 
 /**
  * Whether the list has all of the record's keys, so that the space can be reopened without the
- * record.
+ * record. `isAnew` marks a join that is not listed yet.
  */
 export function isListed(
   personal: PersonalSettings | undefined,

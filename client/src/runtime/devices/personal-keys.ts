@@ -1,7 +1,7 @@
 /**
- * Rotates the keys of the personal space, which lists the keys of all other spaces. Devices get
- * editor keys there. The admin key can only be derived from the seed, so a stolen device cannot
- * rotate first.
+ * Rotates the keys of the personal space, in which the user's devices share the keys of all other
+ * spaces. Devices get editor keys there. The admin key can only be derived from the seed (the
+ * recovery words), so a stolen device cannot rotate first.
  */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import { seedsForRole } from "@skein/shared/crypto/access-keys.ts";
@@ -31,7 +31,10 @@ export async function loggedEpochs({ device, tag, documents }: MembershipLog): P
   return epochs;
 }
 
-/** Whether the relay has the keys that this device writes with, and no revoked device has them. */
+/**
+ * Whether the relay has the keys that this device writes with (`ahead` is unset), and no revoked
+ * device has them.
+ */
 export async function isPersonalSafe(core: SpaceCore): Promise<boolean> {
   if (ownRevoked(core).length === 0) return true;
   const { suite } = core.device;

@@ -1,6 +1,7 @@
 /**
- * Orders this device's decision to erase itself with its removals of other devices. If both went ahead, two managing
- * devices could each delete the seed while relying on the other's copy.
+ * A lock that orders this device's decision to erase itself with its removals of other devices. If
+ * both went ahead, two devices that store the recovery words could each delete them while relying
+ * on the other's copy.
  */
 import type { PersonalSettings } from "../core/settings.ts";
 import { hasErasedItself } from "./device-requests.ts";

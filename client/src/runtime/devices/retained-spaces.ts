@@ -1,6 +1,7 @@
 /**
- * A space that was left without the member's signature may have been left by a thief. The other
- * devices close it but keep its data and keys for 30 days, and do not announce the departure.
+ * Handles a space that another of the user's devices left without the member's signature, as a
+ * thief might. This device *retains* it: it closes the space but keeps its data and keys for 30
+ * days, and does not announce the departure.
  */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { isDeletedLocally } from "@skein/shared/space/parting.ts";

@@ -1,6 +1,7 @@
 /**
- * Decides when a space's keys may be written to the personal space. An entry is never encrypted
- * again, so a device that has missed a revocation would leave them readable by the revoked device.
+ * Decides when a space's keys may be written to the personal space, where the user's devices share
+ * a list of their spaces. An entry is never encrypted again, so a device that has missed a
+ * revocation would leave the keys readable by the revoked device.
  */
 import type { DeviceId, SpaceTag } from "@skein/shared/id/id.ts";
 import { isRevokedDevice } from "@skein/shared/space/membership-revocation.ts";
@@ -27,8 +28,9 @@ export interface Listing {
 export async function mayListKeys(listing: Listing): Promise<boolean> {
   const { personal, cores, status, tag, record, isUpdate } = listing;
   const link = status.spaces.get(personal.tag);
-  // A relay admits only the current personal keys, so a connection confirms them. Without a relay
-  // or peer, nothing could be sent anyway.
+  // A relay admits only the current personal keys, so a connection confirms them. Without one,
+  // wait, unless a peer is connected or the space is being removed from this device ("putting
+  // away").
   const isNeededNow = (link?.peers.direct.length ?? 0) > 0 || record.left === "putting away";
   if (link?.network.kind !== "connected" && !isNeededNow) return false;
   // Rotated keys can arrive before the revocation that caused them.

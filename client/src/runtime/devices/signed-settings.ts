@@ -1,6 +1,7 @@
 /**
- * Personal settings that make another device delete something. Any device can write any setting,
- * so these count only with the member's signature, which is stored in a second setting.
+ * Signs and verifies the personal settings that make another device delete something. Any of the
+ * user's devices can write any setting, so these count only with the member's signature, which is
+ * stored in a second setting.
  */
 import { Writer } from "@skein/shared/bytes/writer.ts";
 import { memberOfSeed } from "@skein/shared/crypto/member-seed.ts";

@@ -57,8 +57,8 @@ async function markGone({ device, me, personal }: SigningOut): Promise<boolean> 
   if (!(await mustSignOut(personal, me))) return false;
   const { replicas = [] } = core.membership.get().members.get(core.me) ?? {};
   const devices = replicas.map((each) => each.device);
-  // A managing device can request a sign-out without the user typing the recovery words, so its
-  // request must not erase their last copy.
+  // A managing device, one that stores the recovery words, can request a sign-out without the user
+  // typing them. So its request must not erase their last copy.
   const managing = devices.filter((each) => reportedCustody(personal, each) !== "none");
   const author = authorOf(personal, outKey(me));
   const groups = managing.some((each) => each === author) ? [devices, managing] : [devices];

@@ -82,8 +82,8 @@ class TabJournal implements WorkJournal {
       const { marks } = this.#device.platform;
       return marks && act(marks);
     } catch {
-      // Web storage is full or blocked. The task continues, and the browser still asks before the
-      // tab closes.
+      // Web storage (`marks`) is full or blocked. The task continues, and the browser still asks
+      // before the tab closes.
       return undefined;
     }
   }

@@ -1,6 +1,6 @@
 /**
- * Runs the leader's work on deleted notes, but only while in sync: a device that is behind may have
- * missed a restore or a demotion.
+ * Runs the leader tab's work on permanently deleted notes, but only while in sync: a device that is
+ * behind may have missed that a note was restored, or that the owner who deleted it was demoted.
  */
 import type { Observable } from "../../platform/observable.ts";
 import { trackTask } from "../core/pending-work.ts";

@@ -43,7 +43,7 @@ interface EraseOptions {
 interface Progress {
   readonly documents: readonly DocumentId[];
   readonly scannedTo: VersionVector;
-  /** Logs whose entries below the base were looked up at the relay. */
+  /** Logs whose beginning, which a snapshot replaced on this device, was scanned at the relay. */
   readonly scannedAtRelay: readonly ReplicaId[];
 }
 
@@ -97,8 +97,8 @@ export async function eraseNotes(options: EraseOptions): Promise<boolean> {
 }
 
 /**
- * Erases entries below each log's base at the relay. A device that loaded a snapshot lacks them,
- * but the relay may still have them. Adds finished logs to `scanned`.
+ * Erases entries at the relay that lie below each log's base, where a snapshot replaced them on
+ * this device. Adds finished logs to `scanned`.
  */
 async function eraseBelowBases(
   { core, sessions, isClosed, onErased }: EraseOptions,

@@ -1,4 +1,7 @@
-/** Writes an owner's steps of a permanent deletion: request, then cancel or confirm, then erase. */
+/**
+ * Writes an owner's steps of permanently deleting notes to the space's settings: request, then
+ * cancel (if the note was restored meanwhile) or confirm, then erase.
+ */
 import { keyOfId } from "@skein/shared/crdt/crdt.ts";
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
 import { stores } from "@skein/shared/device/stores.ts";
@@ -117,7 +120,7 @@ async function dueForErasure(core: SpaceCore): Promise<DocumentId[]> {
   return confirmed.flatMap(([note, { id }]) => (overdue.has(keyOfId(id)) ? [note] : []));
 }
 
-/** Empties every room in which the notes were ever published. */
+/** Empties every public Yjs room on the relay in which the notes were ever published. */
 async function emptyRooms(
   core: SpaceCore,
   publishing: Publishing,

@@ -1,6 +1,6 @@
 /**
- * Reissues erasures that were carried out before their author's demotion was known. The demotion
- * voids them, but the text cannot be brought back.
+ * Handles notes that an owner erased before that owner's demotion was known. The demotion voids
+ * ("refuses") the erasure, but the text cannot be brought back, so a current owner issues it again.
  */
 import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
 import type { Session } from "@skein/shared/sync/session.ts";

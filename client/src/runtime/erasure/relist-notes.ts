@@ -1,6 +1,7 @@
 /**
- * Returns notes to the trash if a demotion or revocation voided their deletion after they were unlisted. Completing
- * the deletion instead would let a former owner have any note erased.
+ * Returns notes to the trash if they were already removed from the catalog (the space's list of
+ * notes) when a demotion or revocation voided their deletion. Completing the deletion instead would
+ * let a former owner have any note erased.
  */
 import type { SpaceCatalog } from "../catalog/catalog.ts";
 import type { SpaceCore } from "../core/space-core.ts";

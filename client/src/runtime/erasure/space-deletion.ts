@@ -24,7 +24,8 @@ export class SpaceDeletion {
     );
     this.request = async (notes, options) =>
       (await steps()).requestDeletion(core, catalog, notes, options);
-    // The removal from the catalog can arrive after the step that a demotion voided.
+    // Counts the notes that are missing from the catalog although a demotion voided their deletion.
+    // The removal can arrive after the voided step.
     const unlisted = derived(
       [core.rules.deletions.refused, catalog.changed],
       (refused) =>

@@ -1,6 +1,6 @@
 /**
- * Reads the catalog from the database, for an owner's checks before an irreversible step. The tab's
- * own view stays stale when a refresh fails.
+ * Reads the catalog, the space's list of notes and channels, from the database, for an owner's
+ * checks before erasing notes. The tab's own view stays stale when a refresh fails.
  */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { commentsOn } from "@skein/shared/note/comments-channel.ts";
@@ -9,7 +9,10 @@ import type { SpaceCore } from "../core/space-core.ts";
 
 interface StoredCatalog {
   readonly tree: NoteTree;
-  /** Any editor can list one of these ids as a note, and erasing that would erase the messages. */
+  /**
+   * The ids that hold messages. Any editor can list one of them as a note, and erasing that would
+   * erase the messages.
+   */
   readonly channels: ReadonlySet<DocumentId>;
 }
 

@@ -1,4 +1,4 @@
-/** Answers the requests that tabs send to the leader. */
+/** Answers the requests that tabs send to the leader, the one tab that owns the network. */
 import type { Answer as LinkAnswer } from "@skein/shared/device/link.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { HandAnswer } from "../api/sync.ts";
@@ -20,7 +20,8 @@ interface AnswerSources {
   readonly tokens: SpaceTokens;
   readonly frontDesk: JoinRequestInbox;
   /**
-   * Also returns a space that is idle or not started yet, since searching needs only the database.
+   * Also returns a space that is not loaded or not syncing yet, since searching needs only the
+   * database.
    */
   coreOf(space: SpaceTag): SpaceCore | undefined;
 }
@@ -74,7 +75,8 @@ async function exchangeCode(
   space: SpaceTag,
   code: string | undefined,
 ): Promise<HandAnswer> {
-  // Someone who joins by a code answers it at once, while the space is still opening.
+  // `code` is a WebRTC offer or answer that users pass by hand. Someone who joins by one answers it
+  // at once, while the space is still opening.
   const core = (await spaces.whenLed(space))?.core;
   if (core === undefined) return { kind: "refused", reason: "failed" };
   const mesh = network.peers.mesh(space);

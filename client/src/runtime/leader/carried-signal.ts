@@ -1,4 +1,6 @@
-/** Delivers a connection signal that arrived in a space to the conversation it is meant for. */
+/**
+ * Delivers a WebRTC signal that arrived through a parent space to the conversation it is meant for.
+ */
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import type { ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import { parseWhisper } from "@skein/shared/protocol/whisper.ts";
@@ -17,7 +19,7 @@ export function deliverCarriedSignal(
   if (typeof code === "string") return;
   const whisper = parseWhisper(code.whisper);
   if (isMalformed(whisper)) return;
-  // The caller repeats its signal.
+  // Load the conversation if it is not loaded. It misses this signal, but the sender repeats it.
   idle?.wake(whisper.space);
   const conversation = spaces.get(whisper.space);
   if (conversation?.core.record.get().within === outer) conversation.carried.hear(from, code);

@@ -22,7 +22,7 @@ export class DueDeletions {
     this.#spaces = spaces;
   }
 
-  /** Does nothing in a tab that does not lead. */
+  /** Does nothing unless this is the leader tab, which owns the network. */
   async run(leader: Leader | undefined): Promise<void> {
     const { env, troubles } = this.#device;
     if (leader === undefined || this.#isEnding) return;

@@ -1,4 +1,7 @@
-/** Stores the summary of an open conversation whenever it has no work left, so that the next page need not open it. */
+/**
+ * Stores the summary of an open conversation whenever it has no work left. The next page load lists
+ * the conversation from that summary and leaves it unloaded ("idle").
+ */
 import { dominates } from "@skein/shared/clock/version-vector.ts";
 import { dueRelayErasures, nextExpiryMs } from "@skein/shared/device/expiry-rows.ts";
 import { readAlreadySentRange } from "@skein/shared/device/hollowing.ts";
@@ -123,7 +126,7 @@ function isIdle({ space, parent, led }: SummaryOptions): boolean {
     isSettled(core.record.get()) &&
     sameValue(core.record.get().relays, parent.core.record.get().relays) &&
     parent.ending.get() === undefined &&
-    // The sidebar lists its notes.
+    // A conversation with notes must be loaded, because the sidebar lists them.
     space.tree.get().notes.length === 0 &&
     core.pending === 0 &&
     core.rules.deletions.unfinished.size === 0 &&
@@ -131,7 +134,8 @@ function isIdle({ space, parent, led }: SummaryOptions): boolean {
     core.sent.get().storedTo >= core.head.get() &&
     core.board.profile(core.replica)?.name === core.identity().name &&
     core.board.sharesReads([core.replica]) === sharing?.shares &&
-    // A mention quotes text, which no summary may hold. Private read marks change in another space.
+    // A mention quotes text, which no summary may hold. Read positions that the user does not share
+    // are stored in another space, so the unread counts could go stale.
     space.news
       .get()
       .every((news) => news.mentions.length === 0 && !news.isMore && sharing.since === 0) &&

@@ -1,4 +1,4 @@
-/** A space in the leader tab, as the services that work across spaces see it. */
+/** A space that the leader tab syncs ("leads"), as the services that work across spaces see it. */
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
 import type { SpaceAccess } from "@skein/shared/device/link.ts";

@@ -1,4 +1,7 @@
-/** Starts leading each space that the device has open, connects it, and stops when it closes. */
+/**
+ * In the leader tab, starts syncing ("leading") each space that the device has open, connects it,
+ * and stops when it closes.
+ */
 import type { SpaceAccess } from "@skein/shared/device/link.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { Effects } from "@skein/shared/sync/effects.ts";
@@ -80,7 +83,10 @@ export class LedSpaces<Space extends LedSpace = LedSpace> {
     return this.get(tag);
   }
 
-  /** Undefined if this tab stops leading first. */
+  /**
+   * Waits for the personal space, which holds the user's settings. Undefined if this tab stops
+   * leading first.
+   */
   async whenPersonal(): Promise<Space | undefined> {
     const find = (): Space | undefined =>
       [...this.#spaces.values()].find(({ core }) => core.record.get().kind === "personal");
@@ -147,7 +153,8 @@ export class LedSpaces<Space extends LedSpace = LedSpace> {
     const space = await this.#options.begin(core);
     if (this.#closed) space.close();
     try {
-      // Withdraw private read marks before any peer can request them.
+      // Withdraw the read positions that the user no longer shares, before any peer can request
+      // them.
       await space.marks.begin();
     } catch (error) {
       space.close();

@@ -1,4 +1,7 @@
-/** Passes on to presence what each tab is showing, also for spaces that are led only later. */
+/**
+ * Tells each space's presence service what every tab is showing. It remembers that for spaces that
+ * the leader tab starts only later.
+ */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { Attention } from "../core/tabs.ts";
 import type { LedSpace } from "./led-space.ts";

@@ -1,8 +1,9 @@
 /**
- * Decides when a device introduces itself to a space. Runs in the leader tab. It waits until the
- * device has caught up: earlier messages were addressed to the members of the time, and an
- * introduction without dependencies would sort before all of them (`SpaceCore.introduce`). A device
- * that may write introduces itself in its log, and a read-only one in a register.
+ * Decides when a device introduces itself to a space, that is, announces its keys and its member.
+ * Runs in the leader tab. It waits until the device has caught up: earlier messages were addressed
+ * to the members of the time, and an introduction without dependencies would sort before all of
+ * them (`SpaceCore.introduce`). A device that may write introduces itself in its log, and a
+ * read-only one in a register (a signed value outside the log).
  */
 import type { OwnRegisterStore } from "@skein/shared/device/register-desk.ts";
 import { prefixOf } from "@skein/shared/id/id.ts";

@@ -83,8 +83,8 @@ export class FirstDevices {
     if (kind !== "shared" || knownDevices?.by === core.replica || this.#isWriting) return;
     const meIn = (space: SpaceCore | undefined) => space?.membership.get().members.get(core.me);
     if (meIn(core)?.replicas.some(({ replica }) => replica === core.replica) !== true) return;
-    // A linked or restored device introduces itself before it has read anything, so wait for the
-    // existing devices.
+    // A linked or restored device (`named`) introduces itself before it has read anything, so wait
+    // for the existing devices.
     if (admission.kind === "named" && !this.#hasReadAll()) return;
     this.#isWriting = true;
     acknowledgeDevices(core, devicesOf(meIn(this.#personal())))

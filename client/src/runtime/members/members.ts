@@ -131,8 +131,8 @@ export function memberRows(
 const notBehind: Behind = { count: 0, of: "everybody" };
 
 /**
- * Whether the space has few enough logs for devices to publish their whole clock after every
- * change.
+ * Whether the space has few enough logs for devices to publish their whole clock (version vector)
+ * after every change.
  */
 const publishesFullClock = ({ device }: SpaceCore, vector: VersionVector): boolean =>
   renewEveryMs(device.platform.registers ?? registerPace, vector.size, false) === 0;
@@ -148,8 +148,8 @@ function behindOf(
   whole: VersionVector | undefined,
 ): Behind | undefined {
   const clock = core.board.clock(replica);
-  // The ledger also has ephemeral acknowledgements that are ahead of the clock, including those
-  // from before this tab opened.
+  // The ledger, this device's record of delivery receipts, can be ahead of the published clock. It
+  // includes receipts from before this tab opened.
   const ofMine = Math.max(seqOf(clock, core.log), core.ledger.deliveredTo(replica, core.log));
   const lacksMine = Math.max(0, head - ofMine);
   if (whole === undefined || usesInboxes(core) || !publishesFullClock(core, clock)) {

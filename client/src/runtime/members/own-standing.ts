@@ -8,7 +8,8 @@ export function ownRole(core: SpaceCore): Observable<Role> {
   return derived([core.membership, core.record], ({ members }, { seeds, removed }) => {
     if (removed !== undefined) return "reader";
     const role = members.get(core.me)?.role ?? seeds.role;
-    // Use the lower role, because the keys for a new role arrive a little later.
+    // Use the lower of the assigned role and the role of the held keys (`seeds`), because the keys
+    // for a new role arrive a little later.
     return numberOfRole[role] < numberOfRole[seeds.role] ? role : seeds.role;
   });
 }

@@ -8,7 +8,8 @@ import { expiresMs } from "./message-views.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
 /**
- * Omits refused messages, and expired ones even if they are not erased yet.
+ * Omits messages that an announcement-only channel refuses, and expired ones even if they are not
+ * erased yet.
  * @param messages must be consecutive in the channel.
  */
 export async function amendedMessages(

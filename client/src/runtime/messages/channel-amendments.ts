@@ -50,7 +50,10 @@ export const authorsIn = (core: SpaceCore, channel?: DocumentId): Authors => ({
   isRefused: (operation) => channel !== undefined && core.rules.isRefused(channel, operation),
 });
 
-/** The map key for a message, from its stamp as amendments refer to it. */
+/**
+ * A message's *name*: the map key made from its stamp (id and Lamport time) as amendments refer to
+ * it.
+ */
 const nameOfStamp = (stamp: Stamp): string => orderKey(stamp);
 
 /**
@@ -66,8 +69,8 @@ export class ChannelAmendments {
   /** Incremented on every change. */
   readonly version = new Cell(0);
   /**
-   * Other reads of the same channel also run through this, so that `remove` and `beginAnew`
-   * invalidate them.
+   * Tracks reads in progress. Other reads of the same channel also run through this, so that
+   * `remove` and `beginAnew` invalidate them: their `stands` filter then rejects the stale rows.
    */
   readonly reads = new ChannelReads();
   readonly #core: SpaceCore;
@@ -105,7 +108,10 @@ export class ChannelAmendments {
     return this.#foldPins().names.has(nameOfStamp(this.stampOf(message)));
   }
 
-  /** The user's last pin or unpin of the message, if it was refused and would have changed something. */
+  /**
+   * The user's last pin or unpin of the message, if an announcement-only channel refused it and it
+   * would have changed something.
+   */
   refusedPin(message: Message): "pin" | "unpin" | undefined {
     if (this.#pins.size === 0) return undefined;
     const kind = this.#foldPins().refused.get(nameOfStamp(this.stampOf(message)));
@@ -159,7 +165,7 @@ export class ChannelAmendments {
     return this.#awaited.has(nameOfStamp(stamp));
   }
 
-  /** Caches a message from the window, so that quoting it needs no read. */
+  /** Caches a message that the view has already loaded, so that quoting it needs no read. */
   know(message: Message): void {
     this.#named.set(nameOfStamp(this.stampOf(message)), message);
   }

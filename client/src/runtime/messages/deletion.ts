@@ -1,4 +1,4 @@
-/** The operations that delete a message, for its author or an owner. */
+/** Builds the operations that delete a message, for its author or a space owner. */
 import { encodeAmendment } from "@skein/shared/chat/amendment.ts";
 import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
 import { type AmendedMessage, signedId } from "@skein/shared/crdt/op/amendment.ts";

@@ -1,3 +1,4 @@
+/** Lists a space's members with their current names, for resolving @mentions. */
 import { Roster } from "../../model/chat/roster.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 

@@ -1,4 +1,7 @@
-/** Binds and resolves the mentions of a message against the members of its space. */
+/**
+ * Converts a message's @mentions between the names that users type and see, and the member ids that
+ * are stored.
+ */
 import { type Poll, pollOf, withoutPollFooter } from "@skein/shared/chat/poll.ts";
 import {
   bindMentions,

@@ -57,8 +57,8 @@ export class MessageViews {
   }
 
   /**
-   * Filters out other members' refused messages, and expired ones. An expired message may not be
-   * erased yet if the device was off.
+   * Filters out expired messages, and other members' messages that an announcement-only channel
+   * refuses. An expired message may not be erased yet if the device was off.
    */
   standing(messages: readonly Message[]): readonly Message[] {
     const nowMs = this.#core.device.env.clock.now();
@@ -68,7 +68,10 @@ export class MessageViews {
     );
   }
 
-  /** The pinned messages, newest pin first. Those in the window keep their window keys. */
+  /**
+   * The pinned messages, newest pin first. Those among `rows`, the loaded part of the channel (the
+   * *window*), keep their keys.
+   */
   pinned(rows: readonly WindowRow[]): readonly Message[] {
     return this.#amendments.pinned.flatMap((stamp) => {
       const message = this.named(stamp, rows);
@@ -245,7 +248,9 @@ export function expiresMs(
   if (dueMs === undefined || replica !== core.log) return dueMs;
   const leftByMs = core.ledger.storedByMs(replica, seq);
   if (leftByMs !== undefined) return ownExpiresAtMs(dueMs, leftByMs);
-  // A preview has no ledger, so it cannot tell whether an overdue message was sent.
+  // The ledger records when own entries were sent. It is not loaded during a large space's first
+  // paint (`preview`), so `miss` requests the full load. Either way this returns undefined for an
+  // overdue message.
   return dueMs > core.device.env.clock.now() ? dueMs : core.preview?.miss();
 }
 

@@ -1,4 +1,7 @@
-/** Completes deletions that had to wait for sync, for updated devices or for a role change. */
+/**
+ * In the leader tab, completes owners' deletions of other members' messages that had to wait for
+ * sync, for updated devices or for a role change. Each is stored as a *review*.
+ */
 import { amendmentOf } from "@skein/shared/chat/amendment.ts";
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
 import { readReviews } from "@skein/shared/device/erasure-queue.ts";

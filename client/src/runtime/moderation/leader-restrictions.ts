@@ -1,4 +1,7 @@
-/** Completes and enforces the restrictions of announcement channels, in an owner's leader tab. */
+/**
+ * In an owner's leader tab, enforces announcement-only ("restricted") channels: it records from
+ * where in each log a restriction applies, and reverts non-owners' changes to the channel.
+ */
 import type { SpaceCatalog } from "../catalog/catalog.ts";
 import { trackTask } from "../core/pending-work.ts";
 import type { SpaceCore } from "../core/space-core.ts";

@@ -1,4 +1,8 @@
-/** Writes an owner's restrictions and deletions. */
+/**
+ * Writes an owner's deletions of messages, and the steps that make a channel announcement-only
+ * ("restricted"). A restriction's *cut* is the log positions up to which everyone's entries still
+ * count. Its *baseline* is the channel's name and other fields at that point.
+ */
 import { encodeAmendment } from "@skein/shared/chat/amendment.ts";
 import { type AnnouncementStep, encodeAnnouncement } from "@skein/shared/chat/announcements.ts";
 import type { AmendedMessage } from "@skein/shared/crdt/op/amendment.ts";

@@ -1,4 +1,8 @@
-/** Keeps the catalog and the owners' record of announcement channels in agreement. */
+/**
+ * An announcement-only ("restricted") channel has its name and other fields in two places: the
+ * catalog, which any editor can change, and a record that only owners write. This file keeps the
+ * two in agreement.
+ */
 import { encodeChannelFields, type Restriction } from "@skein/shared/chat/announcements.ts";
 import { keyOfId, type RawOperation } from "@skein/shared/crdt/crdt.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";

@@ -1,4 +1,7 @@
-/** Implements `Moderation`. Loaded on first use. */
+/**
+ * Implements `Moderation`: announcement-only channels, deleting a member's messages, and blocking.
+ * Loaded on first use.
+ */
 import { type OrderKey, orderKey } from "@skein/shared/chat/order-key.ts";
 import { draftPost } from "@skein/shared/chat/post.ts";
 import { AmendedMessage } from "@skein/shared/crdt/op/amendment.ts";
@@ -46,7 +49,8 @@ async function setAnnouncementOnly(
 ): Promise<void> {
   await requireOwner(core);
   if (isOn === core.rules.isAnnouncementOnly(channel)) return;
-  // A device that is behind would cut off messages that others have read. The leader adds the cut later.
+  // The cut is the log positions after which only owners' messages count. A device that is behind
+  // would cut off messages that others have read, so the leader tab then adds it later.
   const cut = core.catchUp.isInSync.get() ? (["cut"] as const) : [];
   if (!isOn) await reconcile(core, catalog, channel);
   await appendSteps(core, catalog, channel, isOn ? ["restrict", ...cut] : ["open"]);

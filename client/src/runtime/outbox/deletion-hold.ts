@@ -1,4 +1,7 @@
-/** Holds back this device's entries while the deletion of an unsent message can be undone or is being written. */
+/**
+ * Delays sending this device's entries while the deletion of an unsent message can be undone or is
+ * being written. Each such *hold* is a shared Web Lock.
+ */
 import { namesBeside } from "../core/beside-database.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 

@@ -1,6 +1,7 @@
 /**
  * Tracks whether this device's entries in a space may have been sent, because only unsent entries
- * can be cancelled. A database row marks the unsent range (shared/device/hollowing.ts).
+ * can be cancelled. A database row marks the unsent range (shared/device/hollowing.ts). "Handing"
+ * means sending, and "away" means that the row exists.
  *
  * The row alone is not enough: a frozen leader tab may resume with its connections and keep
  * sending. So a tab holds a shared Web Lock, which is never stolen, from before it reads entries to
@@ -130,7 +131,8 @@ export class Handing {
     await untilNoHold(core, true);
     const isNew = core.record.get().admission.kind === "joiner" && core.sent.get().sentTo === 0;
     if (isNew && core.mayWrite && !this.#closed && core.head.get() + core.pending > 0) {
-      // Messages in the wrong place are better than none.
+      // A new member's first messages are rewritten to sort after the history. If that fails, they
+      // are sent as they are.
       await whileNotSending(core, () => moveEarlyPosts(core)).catch(() => {});
       // The user may have deleted one meanwhile.
       await untilNoHold(core, true);

@@ -1,4 +1,6 @@
-/** Notifies this tab and the others that entries were erased. */
+/**
+ * Notifies this tab and the others that entries were erased ("hollow": only their headers remain).
+ */
 import { amendmentOf } from "@skein/shared/chat/amendment.ts";
 import { fileKind, fileOf, objectsOf } from "@skein/shared/chat/file.ts";
 import { orderKey } from "@skein/shared/chat/order-key.ts";

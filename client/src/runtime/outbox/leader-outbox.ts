@@ -1,4 +1,4 @@
-/** Reconciles this device's log with what other parties hold of it. */
+/** In the leader tab, reconciles this device's log with what relays and peers hold of it. */
 import { type AlreadySentRange, readAlreadySentRange } from "@skein/shared/device/hollowing.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import type { Replica } from "@skein/shared/replica.ts";
@@ -24,7 +24,7 @@ export class LeaderOutbox {
     this.#options = options;
   }
 
-  /** Marks entries as sent once a durable party has stored them. */
+  /** Marks entries as sent once a relay or peer with durable storage has them. */
   onOwnStored(): void {
     const { core, replica, onChanged } = this.#options;
     const durable = [...replica.exchange.sessions].filter(

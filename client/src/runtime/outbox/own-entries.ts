@@ -5,7 +5,7 @@ import { limits } from "@skein/shared/protocol/limits.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
 /**
- * Reads up to one run, starting at `seq`. Empty if there are no such entries. Throws
+ * Reads up to one batch of entries, starting at `seq`. Empty if there are no such entries. Throws
  * `DamagedEntries`.
  */
 export const openOwn = (

@@ -1,6 +1,6 @@
 /**
- * Web Push in the leader tab: keeps this device subscribed, publishes its user's preferences, and
- * runs the senders.
+ * Web Push in the leader tab: keeps this device subscribed, publishes its user's notification
+ * preferences to the other members, and runs a `PushSender` for each space.
  */
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import type { DeviceId, SpaceTag } from "@skein/shared/id/id.ts";
@@ -31,7 +31,10 @@ interface LeaderPushOptions {
   readonly spaces: Observable<readonly OpenSpace[]>;
   readonly personal: Observable<PersonalSettings | undefined>;
   readonly status: Observable<LeaderStatus>;
-  /** Sets this device's `push` register in a space. */
+  /**
+   * Sets this device's `push` register in a space: the signed value from which other members'
+   * devices learn how to notify it.
+   */
   readonly publish: (space: SpaceTag, register: Uint8Array) => void;
 }
 

@@ -1,3 +1,4 @@
+/** Builds the notification preferences that this device publishes to a space's other members. */
 import type { DeviceId } from "@skein/shared/id/id.ts";
 import { levelOf, quietKey } from "../../model/settings/notify-settings.ts";
 import type { PushPreferences } from "../../model/settings/push-preferences.ts";

@@ -1,4 +1,7 @@
-/** Decides who is woken for this device's new messages in a channel, and what they are shown. */
+/**
+ * Decides which devices get a push notification for this device's new messages in a channel, and
+ * what it shows.
+ */
 import type { PushPreview } from "@skein/shared/chat/push-preview.ts";
 import { type AmendedMessage, signedId } from "@skein/shared/crdt/op/amendment.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";

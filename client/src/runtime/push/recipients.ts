@@ -1,4 +1,7 @@
-/** Which devices can be woken for a space, according to the members' `push` registers. */
+/**
+ * Finds the devices that can get push notifications for a space, from the preferences that each
+ * publishes in its `push` register.
+ */
 import type { DeviceId, MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 import { isRevokedDevice } from "@skein/shared/space/membership-revocation.ts";
 import {

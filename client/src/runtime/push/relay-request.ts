@@ -1,3 +1,4 @@
+/** Sends push subscriptions and notifications to a space's relay over HTTP. */
 import { Passes } from "../../transport/blobs-over-http.ts";
 import { shownKeys } from "../core/key-record.ts";
 import type { SpaceCore } from "../core/space-core.ts";

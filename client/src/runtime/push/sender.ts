@@ -79,8 +79,9 @@ export class PushSender {
   /** The last entry whose confirmations were awaited, so that a retry does not wait again. */
   #awaitedTo = 0;
   /**
-   * Whether the relay can hold a push back until the recipient confirms. Assumed for each
-   * connection until the relay shows otherwise, in which case this device waits instead.
+   * Whether the relay can delay ("hold") a push, to give the recipient time to confirm the message.
+   * Assumed for each connection until the relay shows otherwise, in which case this device waits
+   * instead.
    */
   #relayHolds = true;
   #ticket: string | undefined;
@@ -156,7 +157,8 @@ export class PushSender {
     const from = (this.#cursor ??= await this.#readCursor());
     if (this.#needsCursor) await this.#moveCursor(from, true);
     if (from >= this.#postedTo) {
-      // A conversation idles only once its cursor has passed all own entries.
+      // Keep a conversation's cursor past all own entries. Otherwise the next start would have to
+      // load the conversation to check for pushes.
       if (within !== undefined && this.#isCursorStored && from < this.#lastOwnApplied)
         await this.#moveCursor(this.#lastOwnApplied, true);
       return true;

@@ -1,4 +1,6 @@
-/** Submits a relay's access token through the leader. */
+/**
+ * Submits the token that a private relay requires, through the leader tab, which owns the network.
+ */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
 import type { TokenAnswer } from "../api/app.ts";

@@ -1,11 +1,13 @@
 /**
- * Keeps each space at the right relay, for the leading tab. Besides the user's own choice:
- *  1. A shared space follows its owners' notice once this device can reach the new relay.
- *  2. A space that is new to this device, and names only relays that this page may not use, stays there until
- *     the user says that it has moved. A page cannot tell a relay that is gone from one that still has the
- *     members. Only the personal space, which has no other members, adopts the page's relay unasked.
- *  3. Conversations and guest links follow their space. The personal space follows the last space to leave
- *     its relay.
+ * Keeps each space at the right relay, in the leader tab. Besides the user's own choice:
+ *  1. A shared space moves to the relay that its owners announce (the *notice*) once this device
+ *     can reach it.
+ *  2. A space that is new to this device (`entered` is unset), and names only relays that this page
+ *     may not use, stays there until the user says that it has moved. A page cannot tell a relay
+ *     that is gone from one that still has the members. Only the personal space, which holds the
+ *     user's settings and has no other members, adopts the page's relay unasked.
+ *  3. Conversations and guest links move with their parent space. The personal space moves when the
+ *     last shared space leaves its relay, to that space's new relay.
  * Nothing else changes a relay: no link does.
  */
 import type { SpaceTag } from "@skein/shared/id/id.ts";

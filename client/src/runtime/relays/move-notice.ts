@@ -1,6 +1,7 @@
 /**
- * An owner's notice that a space has moved, stored as the setting `relay`. It names the addresses that
- * it replaces, so an old notice does not redirect a device that has since gone elsewhere.
+ * Reads and writes an owner's notice that a space has moved to another relay, stored as the setting
+ * `relay`. It names the addresses that it replaces, so an old notice does not redirect a device
+ * that has since gone elsewhere.
  */
 import { isMalformed, Malformed } from "@skein/shared/bytes/malformed.ts";
 import { decode } from "@skein/shared/bytes/reader.ts";
@@ -40,7 +41,9 @@ export async function writeMoveNotice(core: SpaceCore, to: RelayOrigin): Promise
 
 /** The latest notice by a current owner. */
 export async function readMoveNotice(core: SpaceCore): Promise<MoveNotice | undefined> {
-  // The personal space follows the others. A notice there could only come from a stolen device.
+  // The personal space, which holds the user's settings, needs no notice: each device moves it when
+  // the user's shared spaces have left its relay. A notice there could only come from a stolen
+  // device.
   if (core.record.get().kind === "personal") return undefined;
   const operations = await core.device.models.operations(core.tag, core.documents.settings);
   const { memberByReplica } = core.membership.get();

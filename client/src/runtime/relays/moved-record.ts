@@ -1,3 +1,4 @@
+/** Updates a space's local record when the space moves to another relay. */
 import { formatInviteLink, parseInviteLink } from "@skein/shared/space/invite-link.ts";
 import type { RelayOrigin } from "../../transport/address.ts";
 import type { OwnLink, SpaceRecord } from "../core/space-records.ts";
@@ -10,7 +11,10 @@ export function movedRecord(record: SpaceRecord, to: RelayOrigin): SpaceRecord {
   return { ...record, relays: [to], movedFrom, links, isMoveUnlisted: true };
 }
 
-/** A restored space that names another relay, and has neither connected nor been moved on this device. */
+/**
+ * Whether a shared space came from another of the user's devices (`named`), does not name the relay
+ * `own`, and has neither connected (`entered`) nor been moved on this device.
+ */
 export function awaitsAddress(record: SpaceRecord, own: RelayOrigin): boolean {
   const { kind, admission, entered, movedFrom, relays } = record;
   const isRestored = kind === "shared" && admission.kind === "named";
@@ -20,6 +24,7 @@ export function awaitsAddress(record: SpaceRecord, own: RelayOrigin): boolean {
 function movedLink(link: OwnLink, to: RelayOrigin): OwnLink {
   const token = parseInviteLink(link.url);
   if (token.kind === "refusal") return link;
-  // Its sealed keys name the old address, so no version that a relay has is current.
+  // The invite's encrypted keys name the old address. An empty `version` matches no relay's copy,
+  // so it is uploaded again. Links for join requests (`asks`) keep their version.
   return { ...link, url: formatInviteLink(to, token), ...(link.asks !== true && { version: "" }) };
 }

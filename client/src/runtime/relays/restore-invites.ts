@@ -19,8 +19,8 @@ export async function missingInvites(core: SpaceCore, relay: RelayOrigin): Promi
 }
 
 /**
- * Withdraws revoked or used-up invites, and marks lost ones for `renewInvites`. False if it must be
- * repeated.
+ * Withdraws revoked or used-up invites from the relay, and flags those that it lost, so that
+ * `renewInvites` uploads them again. False if it must be repeated.
  */
 export async function restoreInvites(
   core: SpaceCore,

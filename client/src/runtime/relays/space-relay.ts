@@ -1,4 +1,7 @@
-/** Implements api/relay.ts in any tab. The leading tab acts on what it writes (leader-relays.ts). */
+/**
+ * Implements api/relay.ts in any tab: shows, checks and changes the relay that a space uses. The
+ * leader tab reconnects accordingly (leader-relays.ts).
+ */
 import { addressBytesMax } from "@skein/shared/space/invite-bundle.ts";
 import { type RelayOrigin, relayOrigin } from "../../transport/address.ts";
 import { fetchConnectionReport, isUsableRelay } from "../../transport/relay-reports.ts";

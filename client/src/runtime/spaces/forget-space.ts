@@ -30,8 +30,9 @@ export async function untilFilesAreSent(
 }
 
 /**
- * Deletes all of the space's data except its record, which says that it was left. A retained space
- * is kept until its retention ends.
+ * Deletes all of the space's data except its record, which says that it was left. A `retained`
+ * space, which another device left and the user may still restore, is kept until its retention
+ * ends.
  */
 export async function forgetSpace(device: Device, tag: SpaceTag): Promise<void> {
   const record = await spaceRecords(device.kv).get(tag);

@@ -1,4 +1,7 @@
-/** Enters existing spaces, by an invite or from the user's own list. */
+/**
+ * Joins existing spaces, by an invite or from the list of spaces and keys that the user's devices
+ * share in their personal settings.
+ */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { InvitePreview, InviteRefusal } from "../api/invites.ts";
 import type { Device } from "../core/device.ts";

@@ -1,4 +1,7 @@
-/** Routes key requests and their replies among the devices that are present. */
+/**
+ * Helpers for key requests, with which a device that missed a key rotation asks online owners for
+ * the current keys. Requests and replies are ephemeral messages ("whispers").
+ */
 import { epochIdOf } from "@skein/shared/crypto/keyring.ts";
 import { encodeWhisperContent, type KeyContent } from "@skein/shared/gossip/whisper-content.ts";
 import type { ReplicaId, MemberId } from "@skein/shared/id/id.ts";

@@ -1,4 +1,7 @@
-/** Passes what the leader's replica receives to every tab, including its own. */
+/**
+ * Passes the entries and registers that the leader tab receives for a space to every tab, including
+ * itself.
+ */
 import { postKind } from "@skein/shared/chat/post.ts";
 import type { AppliedState, ReadyEntry } from "@skein/shared/device/store.ts";
 import type { StoredRegister } from "@skein/shared/log/store.ts";

@@ -1,8 +1,8 @@
 /**
- * Tracks which of a space's logs have forked, for display to the user. Most forks heal within
- * seconds (docs/protocol.md 4.6): both branches are then stored, and nothing needs doing. A fork
- * that does not heal is reported after a while, because entries on one of its branches reach
- * nobody.
+ * Tracks which of a space's logs have forked (two different entries at one position), for display
+ * to the user. Most forks heal within seconds (docs/protocol.md 4.6): both branches are then
+ * stored, and nothing needs doing. A fork that does not heal is reported after a while, because
+ * entries on one of its branches reach nobody.
  */
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import { signerOf } from "@skein/shared/log/branch.ts";

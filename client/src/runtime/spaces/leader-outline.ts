@@ -1,4 +1,7 @@
-/** Keeps the stored outline of a large space current, for the next start's first paint. */
+/**
+ * Keeps a large space's stored *outline* current: each log's author and each member's name. The
+ * next start paints messages with it before the membership is loaded.
+ */
 import { stores } from "@skein/shared/device/stores.ts";
 import { sameValue, Soon } from "../../platform/observable.ts";
 import type { SpaceCore } from "../core/space-core.ts";

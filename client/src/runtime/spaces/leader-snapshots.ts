@@ -172,7 +172,8 @@ export class LeaderSnapshots {
       core.onWritten.on(() => {
         this.#writtenAtMs = env.clock.now();
       }),
-      // Erasing announces its channel in the same way as a snapshot part does.
+      // `onFilled` fires for a loaded snapshot part, but also when a channel's messages were
+      // erased.
       core.onFilled.on(() => this.keeper.onErased()),
       this.#pendingParts.subscribe(onChanged),
     );
@@ -217,7 +218,10 @@ export class LeaderSnapshots {
     };
   }
 
-  /** Removed members and revoked devices count neither as authors nor as witnesses. */
+  /**
+   * Removed members and revoked devices count neither as a snapshot's authors nor as its witnesses,
+   * who confirm it.
+   */
   readonly #memberOf: MemberOf = (replica) => {
     if (isRevokedLog(this.#options.core.membership.get(), replica)) return undefined;
     const { memberByReplica, members } = this.#options.core.membership.get();

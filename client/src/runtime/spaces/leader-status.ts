@@ -1,4 +1,4 @@
-/** Derives the sync status of a space from the leader's services. */
+/** Derives a space's sync status, which every tab displays, from the leader tab's services. */
 import type { OwnRegisterStore } from "@skein/shared/device/register-desk.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 import { tooManyLogs } from "@skein/shared/sync/exchange.ts";

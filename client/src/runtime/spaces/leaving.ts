@@ -31,9 +31,9 @@ export interface LeavingContext {
 }
 
 /**
- * Finishes a departure that the space's record has begun. It waits for as long as the device is
- * offline. Resolves with true once the record's keys are deleted, or false if the tab closed or the
- * record changed first.
+ * Finishes a departure that the record's `left` field has begun. It waits for as long as the device
+ * is offline. Resolves with true once the record's keys are deleted (the `"over"` transition), or
+ * false if the tab closed or the record changed first.
  */
 export async function finishLeaving(core: SpaceCore, context: LeavingContext): Promise<boolean> {
   const { left, replica } = core.record.get();
@@ -57,8 +57,8 @@ export async function finishLeaving(core: SpaceCore, context: LeavingContext): P
 }
 
 /**
- * A space that is put away is restored from the keys in the user's list, so the leader tab must
- * have written them there.
+ * A space that is put away is restored from the list of spaces and keys in the user's personal
+ * settings, so the leader tab must have written its keys there.
  */
 const canComeBack = ({ tag, record }: SpaceCore, { personal }: LeavingContext): boolean =>
   record.get().left !== "putting away" || isListed(personal.get(), tag, record.get());
@@ -76,8 +76,8 @@ async function sendRemaining(core: SpaceCore, context: LeavingContext): Promise<
       .spaces.get(core.tag)
       ?.forks.some((fork) => fork.isStranded) === true;
   const isUnsentGivenUp = () => core.givesUp.get() && (core.mayOnlyRead || isStranded());
-  // A user who puts a space away still sees it and what is blocking. One who has left does not, and
-  // would wait forever.
+  // `stands` is the reason why an upload is stalled. A user who puts a space away still sees the
+  // space and that reason. One who has left does not, and would wait forever.
   const isGivenUp = (file: BlobId): boolean => {
     if (isUnsentGivenUp()) return true;
     const { stands } = status.get().spaces.get(core.tag)?.transfers.get(file) ?? {};

@@ -41,7 +41,10 @@ export class LogDamage implements LeaderService {
     };
   }
 
-  /** Whether the relay has pruned the position of this device's first unsent entry, and no rebase helps. */
+  /**
+   * Whether this device's unsent entries are stuck: the relay has pruned the position of the first,
+   * and they cannot be rewritten on top of a snapshot.
+   */
   #isStranded(): boolean {
     const { exchange, ownLog } = this.#replica;
     const head = exchange.holdings.head(ownLog);

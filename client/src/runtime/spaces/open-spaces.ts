@@ -39,7 +39,7 @@ export interface OpenSpacesOptions<Space> {
 }
 
 export class OpenSpaces<Space extends ManagedSpace> {
-  /** Includes the personal space. */
+  /** Includes the personal space, the hidden space that holds the user's settings. */
   readonly cores = new Cell<readonly SpaceCore[]>([]);
   /** Spaces and conversations, in the order in which they were joined. */
   readonly all = new Cell<readonly Space[]>([]);
@@ -50,7 +50,10 @@ export class OpenSpaces<Space extends ManagedSpace> {
   readonly isWhole = new Cell(false);
   /** Whether conversations may stay unopened. Headless programs open all of them. */
   allowsIdle = false;
-  /** The conversations that are not in `all` and `cores` yet. */
+  /**
+   * The *idle* conversations: those listed from a cached summary and not loaded, so not in `all`
+   * and `cores` yet.
+   */
   idle: IdleConversations | undefined;
   protected readonly entry: SpaceEntry;
   protected readonly exit: SpaceExit;
@@ -196,7 +199,7 @@ export class OpenSpaces<Space extends ManagedSpace> {
     try {
       const records = this.#closed ? [] : await this.#records.all();
       const kept = records.filter(({ value }) => !isDeletedLocally(value));
-      // Without summaries every conversation is opened.
+      // If the summaries cannot be read, every conversation is opened.
       await (this.#findingIdle = this.#findIdle(kept).catch(() => {}));
       const active = kept.filter(({ key }) => !this.#closed && this.idle?.all.has(key) !== true);
       await Promise.all(active.map(({ key, value }) => this.#openStored(key, value)));
@@ -332,5 +335,8 @@ export class OpenSpaces<Space extends ManagedSpace> {
   }
 }
 
-/** A space that is being put away stays listed until all of its data is stored elsewhere. */
+/**
+ * A space that is being removed from this device only ("put away") stays listed until all of its
+ * data is stored elsewhere.
+ */
 const isShown = ({ left }: SpaceRecord): boolean => left === undefined || left === "putting away";

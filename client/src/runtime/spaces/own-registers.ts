@@ -1,4 +1,7 @@
-/** Reads back this device's stored registers, so that new values get higher version numbers. */
+/**
+ * Reads back this device's stored registers, so that new values get higher version numbers. A
+ * register is a signed value, such as a profile, of which only the newest version is kept.
+ */
 import { type RegisterTopic, topicName } from "@skein/shared/device/register-board.ts";
 import { OwnRegisterStore } from "@skein/shared/device/register-desk.ts";
 import type { RegisterName } from "@skein/shared/id/id.ts";

@@ -1,4 +1,7 @@
-/** Describes a space to the transport for direct connections. */
+/**
+ * Gives the WebRTC transport what it needs for one space: credentials, which peers to connect to,
+ * and a way to signal them.
+ */
 import type { SpaceAccess } from "@skein/shared/device/link.ts";
 import { encodeWhisperContent } from "@skein/shared/gossip/whisper-content.ts";
 import type { Effects } from "@skein/shared/sync/effects.ts";

@@ -1,4 +1,7 @@
-/** Applies stored operations that an earlier version of the app did not understand. */
+/**
+ * Applies operations that an earlier version of the app stored without understanding them ("parked"
+ * operations).
+ */
 import type { SpaceCore } from "../core/space-core.ts";
 
 /** Reports a storage error instead of rejecting, so that a full disk does not stop sync. */

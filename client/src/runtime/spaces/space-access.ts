@@ -1,4 +1,7 @@
-/** The credentials that open a space at a relay or a peer. */
+/**
+ * Builds the credentials with which this device connects to a space at a relay or a peer. `plea` is
+ * a request for the current keys, from a device that lacks them.
+ */
 import type { SpaceAccess } from "@skein/shared/device/link.ts";
 import type { Mode } from "@skein/shared/protocol/messages.ts";
 import { shownKeys } from "../core/key-record.ts";

@@ -34,15 +34,17 @@ export class SpaceEntry {
   }
 
   /**
-   * Joins by an invite. Returns false if the invite's keys are those of the user's personal space.
+   * Joins by an invite. `isAnew` marks the join as not yet shared with the user's other devices.
+   * Returns false if the invite's keys are those of the personal space, which holds the user's
+   * settings.
    */
   async join(tag: SpaceTag, entrance: Entrance, identity: OwnIdentity): Promise<boolean> {
     const replica = await newReplica(this.#host.device.suite, identity, tag);
     const record = await this.#host.records.add(tag, { ...entrance, replica, isAnew: true });
     if (record.kind === "personal") return false;
     const { kv, suite } = this.#host.device;
-    // This allows entries written before the first connection to be reordered after the space's
-    // history.
+    // Mark the new log as unsent, so that entries written before the first connection can be
+    // reordered after the space's history.
     if (equalBytes(record.replica.publicKey, replica.publicKey))
       await endSendingOwnEntries(kv, tag, replicaIdOf(suite, replica.publicKey));
     await this.#enter(tag, record);

@@ -18,7 +18,7 @@ interface ExitHost {
   readonly personal: Observable<PersonalSettings | undefined>;
   readonly cores: Observable<readonly SpaceCore[]>;
   isClosed(): boolean;
-  /** Opens the idle conversations of a space. */
+  /** Opens those conversations of a space that are not loaded yet. */
   openWithin(tag: SpaceTag): Promise<void>;
   opening(tag: SpaceTag): Promise<SpaceCore> | undefined;
   close(core: SpaceCore): Promise<void>;
@@ -33,8 +33,8 @@ export class SpaceExit {
   }
 
   /**
-   * Starts removing a space and its conversations. A conversation that could not be opened is
-   * removed once it can be.
+   * Starts removing a space and its conversations. `finish` applies the last event, `"over"`. A
+   * conversation that could not be opened is removed once it can be.
    */
   async part(tag: SpaceTag, event: Exclude<Parting, "over">): Promise<void> {
     await this.#host.openWithin(tag);
@@ -45,7 +45,8 @@ export class SpaceExit {
     const inner = isChanged ? records.filter(({ value }) => value.within === tag) : [];
     const parting: SpaceCore[] = [];
     for (const { key, value } of [...inner, itself]) {
-      // The user's list has an entry for each conversation, which may not be marked as left yet.
+      // "listed as left" means that the list of spaces that the user's devices share says so. Each
+      // conversation has its own entry there, which may not say so yet.
       const its = key !== tag && event === "listed as left" ? "leave" : event;
       const part = (record: SpaceRecord) => recordAfter(record, its);
       if (part(value) === value) continue;

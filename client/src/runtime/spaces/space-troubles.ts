@@ -76,8 +76,9 @@ function reportRefusal(
     const reason = code === codes.unproven ? ({ why, ...(by && { by }) } as const) : {};
     troubles.raise({ kind, atMs, space, code, detail, ...reason });
   }
-  // The personal space, and conversations that others started, need no token: the relay admits them
-  // once it has admitted a shared space.
+  // Only a shared space or a conversation that this device started asks for a token. The relay
+  // admits the user's hidden personal space and other conversations once it has admitted a shared
+  // space.
   const isOwn = spaceKind === "shared" || (spaceKind !== "personal" && admission.kind !== "named");
   if (kind === "token needed" && isOwn) troubles.raise({ kind, atMs, space, relay });
 }

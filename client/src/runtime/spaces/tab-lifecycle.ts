@@ -102,15 +102,16 @@ export class TabLifecycle {
     if (this.#closed) return;
     const { isPrivate, persistent } = await storage.look();
     if (this.#closed) return;
-    // Peers show "safe to close" based on this claim, and a private window cannot always be
-    // detected.
+    // Tells peers whether this device's storage is durable. They show "safe to close" based on
+    // that, and a private window cannot always be detected, so it must be persistent too.
     role.begin(persistent && !isPrivate);
     const looking = setInterval(() => {
       if (platform.page.visible.get()) void storage.look();
       void role.endSpaces();
     }, checkStorageEveryMs);
     this.#unsubscribers.push(() => clearInterval(looking));
-    // The tab that created the identity was closed before it created the personal space.
+    // The tab that created the identity was closed before it created the personal space, which
+    // holds the user's settings.
     if (identity !== undefined && held.personal.get() === undefined) {
       await held.foundPersonal(identity);
     }
