@@ -1,8 +1,11 @@
 /**
- * Records which member each `@Name` in a message means (docs/protocol/messages.md).
+ * Records which member each `@Name` in a chat message means, in a trailer of invisible characters
+ * appended to its text (docs/protocol/messages.md).
  *
- * The record is part of the text, because version 0.2.0 does not erase an entry that has any further operation. It is
- * written as trailing white space, which that version's display, Markdown parser and search ignore.
+ * A separate operation in the message's log entry would be simpler. But devices on app version
+ * 0.2.0 do not erase an entry that holds an operation they do not know, so the text would outlive
+ * its deletion there. The trailer's characters count as white space, which that version's display,
+ * Markdown parser and search ignore.
  */
 import { limits } from "../protocol/limits.ts";
 
@@ -35,7 +38,10 @@ function checksum(text: string): number {
   return sum;
 }
 
-/** An older version can copy or quote a trailer, or type after it. */
+/**
+ * Removes trailers anywhere in the text. An older app version can copy or quote one, or type after
+ * it.
+ */
 export const withoutTrailers = (text: string): string =>
   text.replaceAll(/[\uFEFF\u200A]{80,}/gu, (run) =>
     run.includes(zero) && run.includes(one) ? "" : run,

@@ -24,7 +24,9 @@ interface Cell {
 }
 
 /**
- * @param isForeign Accept other programs' syntax, such as callouts with custom titles and kinds.
+ * @param isForeign The text is an imported file, so other programs' syntax is accepted, such as
+ * callouts with custom titles and kinds.
+ * @param remark Adds a line to the import's report about content that a note cannot display.
  */
 export function noteBlocks(
   tokens: readonly Token[],

@@ -1,4 +1,8 @@
-/** markdown-it rules for syntax that CommonMark would change or drop: formulas, footnotes, comments and more. */
+/**
+ * markdown-it rules for syntax that CommonMark would change or drop: formulas, footnotes, comments
+ * and more. It becomes `source` tokens, which a note stores verbatim. Some rules apply only to
+ * imported files, which have `surroundings` (a link resolver and the import's report).
+ */
 import MarkdownIt, { type StateBlock, type StateInline } from "markdown-it";
 import { sourceAt } from "../note/source-syntax.ts";
 import type { Environment } from "./surroundings.ts";

@@ -1,5 +1,6 @@
 /**
- * Files are blocks in a note but inline in Markdown, so this splits paragraphs around each file.
+ * Rearranges parsed Markdown tokens around attached files and images. These are blocks in a note
+ * but inline in Markdown, so paragraphs are split around each file.
  */
 import type { Token } from "markdown-it";
 import type { NewToken } from "./markdown-blocks.ts";

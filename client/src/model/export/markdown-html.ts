@@ -65,7 +65,10 @@ function imageOf(html: string, newToken: NewToken): Token | undefined {
 
 const styled = /\sstyle="\s*(?:background|background-color|color)\s*:\s*([a-z]+)[\s;]*"/iu;
 
-/** Converts the HTML tags that correspond to marks, and leaves the others unchanged. */
+/**
+ * Converts the HTML tags that correspond to editor marks (inline formatting), and leaves the others
+ * unchanged. With `isForeign`, for imported files, it also accepts images and tags with attributes.
+ */
 export function withHtmlMarks(
   tokens: readonly Token[],
   newToken: NewToken,

@@ -1,4 +1,8 @@
-/** Turns Markdown links, images and wiki links into note links, files, or source text that keeps the address. */
+/**
+ * Turns Markdown links, images and wiki links into note links, files, or verbatim source text that
+ * keeps the address. `Surroundings` resolves an address to another note or file of the same import.
+ * Pasted text has none.
+ */
 import type { Token } from "markdown-it";
 import { isLinkAddress } from "../note/links.ts";
 import type { FileAttributes } from "../note/note-file.ts";

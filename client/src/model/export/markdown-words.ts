@@ -1,4 +1,7 @@
-/** Converts markdown-it's inline tokens to those of a note. */
+/**
+ * Converts markdown-it's inline tokens to those of a note. `surroundings` is given only for an
+ * imported file: it resolves links, and reports content that is kept as verbatim source text.
+ */
 import type { Token } from "markdown-it";
 import { isActiveHtml } from "./active-content.ts";
 import type { NewToken } from "./markdown-blocks.ts";
@@ -50,7 +53,8 @@ export function noteInlineTokens(
       if (nesting === 1) same.push(token);
       else same.pop();
     }
-    // The parser forgets open marks at a code span, and at the end of bold within bold.
+    // prosemirror-markdown's parser forgets open marks at a code span, and at the end of bold
+    // within bold, so they are opened again.
     if (type === "code_inline" || nesting === -1) {
       return [token, ...[...openMarks.values()].flatMap((same) => same.slice(-1))];
     }

@@ -9,8 +9,8 @@ const form = /==(?=[^\s=])((?:[^\n=]|=(?!=))+)==/uy;
 type Rule = Parameters<ParserInline["ruler"]["before"]>[2];
 
 /**
- * Applies only to imported files, which have `surroundings`. In other text, `==` may be a
- * comparison.
+ * Applies only to imported files, which are parsed with `surroundings` (their link resolver). In
+ * pasted text, `==` may be a comparison.
  */
 export const readHighlight: Rule = (state, silent) => {
   if ((state.env as Environment).surroundings === undefined) return false;

@@ -1,6 +1,6 @@
 /**
- * The front matter of an exported note: its properties as typed, followed by metadata from the
- * catalog.
+ * Builds an exported note's Markdown file. Its YAML front matter has the properties that users
+ * typed in the note, followed by the app's own metadata (`NoteHead`).
  */
 import { type Content, Element, type Piece, Text } from "../content/content.ts";
 import { knownProperties, valuesIn } from "../note/properties.ts";
@@ -45,7 +45,7 @@ const quoted = (text: string): string => JSON.stringify(text);
 
 /** The whole Markdown file of a note. */
 export function noteFileText(note: NoteHead, content: Content, addresses: Addresses): string {
-  // Two members may each have added a block while offline.
+  // Two members may each have added a properties block while offline.
   const typed = content
     .flatMap((piece) => {
       const yaml = propertiesIn(piece);
@@ -58,7 +58,10 @@ export function noteFileText(note: NoteHead, content: Content, addresses: Addres
   return frontMatterOf(note, typed) + noteMarkdown(note.title, body, addresses);
 }
 
-/** Undefined for other blocks, and for text that would end the front matter early. That stays a code block. */
+/**
+ * Returns the YAML of a properties block. Undefined for other blocks, and for text that would end
+ * the front matter early. That stays a code block.
+ */
 function propertiesIn(piece: Piece): string | undefined {
   if (!(piece instanceof Element) || piece.attributes["language"] !== propertiesLanguage)
     return undefined;

@@ -27,7 +27,10 @@ import { type Addresses, noteLinkRun, withRawNodes } from "./write-source.ts";
 export type { Addresses };
 
 const schema = getSchema(noteKit);
-/** Source text is a node while it is written, so that the serializer neither escapes nor trims it. */
+/**
+ * Source text is Markdown that a note stores verbatim, such as a formula. It is a node while it is
+ * written, so that the serializer neither escapes nor trims it.
+ */
 const Raw = NodeExtension.create({
   name: "raw",
   group: "inline",

@@ -7,8 +7,8 @@ import { continuesName, delimitedAtEnd } from "../note/emphasis.ts";
 import { readMarkdownLines } from "./read-markdown.ts";
 
 /**
- * These characters are hidden from the parser by mapping them to Unicode noncharacters, which it
- * treats as letters.
+ * These characters are hidden from the Markdown parser (markdown-it) by mapping them to Unicode
+ * noncharacters, which it treats as letters.
  */
 const shielded = "\\*_& \t";
 const firstShield = 0xfd_d0;
@@ -26,7 +26,7 @@ const codeLine = /^(?:#!|\$ |@@ |[\w.]+ ?= ?\S|[a-z][\w-]*:(?: |$))|(?:[{}]|\)[;
 const address = /https?:\/\/[^\s*)]+/gu;
 /** Bounds the search for an opening delimiter. */
 const emphasisCharsMax = 500;
-/** Pairing more than this would freeze the page. */
+/** The limit on `*` and `_` characters. Pairing more than this would freeze the page. */
 const delimitersMax = 10_000;
 
 /** Undefined if the text should be pasted as it is. */
@@ -57,7 +57,10 @@ function withoutFences(lines: readonly string[]): string[] {
   });
 }
 
-/** A list would drop the signs of a diff, and renumber years or selected steps. */
+/**
+ * Whether parsing lines as a list would change their markers. It would drop the signs of a diff,
+ * and renumber years or selected steps.
+ */
 function changesMarkers(lines: readonly string[]): boolean {
   let open: RegExpExecArray[] = [];
   return lines.some((line) => {
@@ -137,7 +140,10 @@ function protectInline(line: string): string {
   });
 }
 
-/** The parser drops some text, such as surplus table cells and unused link definitions. */
+/**
+ * Whether a pasted word is missing from the parsed document. markdown-it drops some text, such as
+ * surplus table cells and unused link definitions.
+ */
 function losesWords(lines: readonly string[], json: string): boolean {
   const word = /[\p{L}\p{N}]+/gu;
   const kept = new Set(

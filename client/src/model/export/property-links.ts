@@ -1,9 +1,15 @@
-/** Points links in exported properties at their notes' current file names. */
+/**
+ * On export, updates the `[[wiki links]]` in a note's YAML properties to the current file names of
+ * the linked notes.
+ */
 import { entriesIn, invalidLineIn } from "../note/properties.ts";
 import { targetsOf, wikiLinks } from "../note/source-syntax.ts";
 import type { Addresses } from "./write-source.ts";
 
-/** The typed name becomes the link's label. @param targets the block's attribute. */
+/**
+ * The typed name becomes the link's label.
+ * @param targets the properties block's attribute that maps each typed name to a note id.
+ */
 export function withCurrentLinks(yaml: string, targets: unknown, addresses: Addresses): string {
   const notes = targetsOf(targets);
   const current = (entry: string): string =>

@@ -18,7 +18,10 @@ const form = /!?\[\[([^\][\n|#]*)(#[^\][\n|]*)?(?:\|([^\][\n]*))?\]\](?!\((?:htt
 
 type Rule = Parameters<ParserInline["ruler"]["before"]>[2];
 
-/** Applies only to imported files, which have `surroundings`. Elsewhere the brackets stay text. */
+/**
+ * A markdown-it rule. It applies only to imported files, which are parsed with `surroundings`
+ * (their link resolver). In pasted text the brackets stay text.
+ */
 export const readWikiLink: Rule = (state, silent) => {
   const { surroundings } = state.env as Environment;
   if (surroundings === undefined) return false;

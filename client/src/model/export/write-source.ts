@@ -1,4 +1,7 @@
-/** Prepares source text and note links for the Markdown serializer. */
+/**
+ * Prepares note links and source text for the Markdown serializer. Source text is Markdown that a
+ * note stores verbatim, such as a formula.
+ */
 import { type Attributes, isEqual, type Run } from "../content/content.ts";
 import { sourceLanguage, stringOf } from "../note/source-syntax.ts";
 import type { SavedNode } from "./space-file.ts";

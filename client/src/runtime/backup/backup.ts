@@ -54,7 +54,10 @@ interface SpaceHead {
   readonly sinceMs: number;
   readonly within: SpaceTag | undefined;
   readonly keys: Uint8Array;
-  /** The whole chain, which an empty relay needs and `keys` may abridge. Older files lack it, and `links`. */
+  /**
+   * The space's whole certificate chain, which an empty relay needs and `keys` may abridge. Older
+   * files lack it, and `links`.
+   */
   readonly certificates?: readonly Uint8Array[];
   readonly links?: SpaceRecord["links"];
 }
@@ -130,7 +133,8 @@ function rowsOf(kv: Kv, tag: SpaceTag): Promise<readonly Blob[]> {
       writer = new Writer(pieceBytes);
     };
     for (const store of scope) {
-      // An idle conversation's summary is valid on this device only.
+      // In `registers`, this key holds the summary of an idle (not loaded) conversation, which is
+      // valid on this device only.
       const single = store === stores.registers ? undefined : await tx.get(store, tag);
       if (single !== undefined) writeValue(writer, [store, tag, single]);
       let from: Key | undefined = beginningWith(tag).from;

@@ -1,6 +1,7 @@
 /**
- * Refills a database that was erased under an open tab with the keys that the tab still has in memory. Every space
- * gets a new replica: nobody here knows how far the old log reached, so continuing it could reuse a position.
+ * Refills a database that was erased under an open tab with the keys that the tab still has in
+ * memory. Every space gets a new replica (this device's signing key and log there): the old log's
+ * length is unknown, so continuing it could reuse a position.
  */
 import { stores } from "@skein/shared/device/stores.ts";
 import type { IdleConversation } from "../conversations/idle-conversations.ts";
@@ -11,7 +12,10 @@ import type { SpaceCore } from "../core/space-core.ts";
 import { newReplica, type SpaceRecord, spaceRecords } from "../core/space-records.ts";
 import type { DeviceLock } from "../lock/device-lock.ts";
 
-/** Changes nothing if another tab has restored the device, or has set up a new one. */
+/**
+ * Changes nothing if another tab has restored the device, or has set up a new one. `cores` are the
+ * loaded spaces, and `idle` the conversations that are stored but not loaded.
+ */
 export async function restoreErased(
   { name, platform, suite }: Device,
   lock: DeviceLock,

@@ -1,6 +1,6 @@
 /**
  * Loads Automerge's WebAssembly. It is over a megabyte, so it is never inlined, and is fetched from
- * our origin only when the catalog changes or is edited.
+ * our origin only when a catalog (a space's list of notes and channels) changes or is edited.
  */
 import wasmAddress from "@automerge/automerge/automerge.wasm?url";
 import { initializeWasm } from "@automerge/automerge/slim";

@@ -1,6 +1,7 @@
 /**
- * Holds the catalog's Automerge document in this tab. It pulls applied updates from the log and
- * encodes user edits as operations. Loaded on demand, never before the first paint.
+ * Holds the Automerge document of the catalog (a space's list of notes and channels) in this tab.
+ * It pulls applied updates from the log and encodes user edits as operations. Loaded on demand,
+ * never before the first paint.
  */
 import { Writer } from "@skein/shared/bytes/writer.ts";
 import { compareStamps, type RawOperation, type Stamp } from "@skein/shared/crdt/crdt.ts";

@@ -1,6 +1,6 @@
 /**
- * The stored row from which the catalog is rendered without loading Automerge. `form` is its schema
- * version.
+ * The database row from which the catalog (a space's list of notes and channels) is rendered
+ * without loading Automerge. `form` is its schema version.
  */
 import type { CatalogModel } from "@skein/shared/device/read-models.ts";
 import type { CatalogView } from "@skein/shared/space/catalog-view.ts";

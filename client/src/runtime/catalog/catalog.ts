@@ -1,8 +1,8 @@
 /**
- * A space's list of notes and channels in one tab. It normally renders from the read model, a plain
- * row that the leader tab maintains. The Automerge engine is loaded by the leader when the catalog
- * changes, and by any tab in which the user edits the catalog. Such a tab then renders from the
- * engine.
+ * The catalog: a space's list of notes and channels, in one tab. It normally renders from the read
+ * model, a plain database row that the leader tab (the one that syncs) maintains. The engine, which
+ * holds the Automerge document, is loaded by the leader when the catalog changes, and by any tab in
+ * which the user edits the catalog. Such a tab then renders from the engine.
  */
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { encodeChannelFields } from "@skein/shared/chat/announcements.ts";
@@ -52,7 +52,7 @@ export type NotePlan = Omit<NewNote, "createdBy"> & {
   readonly createdBy?: NewNote["createdBy"] | undefined;
 };
 
-/** Stores the row under the leader's epoch. Returns false if this tab is no longer the leader. */
+/** Stores the row if this tab is still the leader. Otherwise returns false. */
 export type StoreCatalogRow = (upTo: number, model: CatalogRow) => Promise<boolean>;
 
 export class SpaceCatalog {
@@ -287,12 +287,18 @@ export class SpaceCatalog {
     );
   }
 
-  /** A channel as the catalog has it after all applied changes, including refused ones. */
+  /**
+   * A channel as the catalog has it after all applied changes, including those that `shownChannel`
+   * ignores.
+   */
   async storedChannel(channel: DocumentId): Promise<CatalogChannel | undefined> {
     return channelIn((await this.#pulled()).view, channel);
   }
 
-  /** A channel without the changes that its restriction refuses. */
+  /**
+   * A channel as it is displayed. Only owners may change an announcement-only channel, so the
+   * fields that they recorded override the catalog's.
+   */
   shownChannel(channel: DocumentId): CatalogChannel | undefined {
     const fields = this.#core.rules.recordedFields(channel);
     return withFields(channel, channelIn(this.#view.get(), channel), fields);
@@ -311,7 +317,10 @@ export class SpaceCatalog {
     );
   }
 
-  /** The last write to each field among the wanted changes. Compacted changes have no stamp, and are omitted. */
+  /**
+   * The last write to each field among the wanted changes. Compacted changes have no stamp
+   * (operation id and Lamport time), and are omitted.
+   */
   async channelWrites(
     channel: DocumentId,
     isWanted: (change: Stamp) => boolean,

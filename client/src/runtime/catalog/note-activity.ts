@@ -1,4 +1,7 @@
-/** Attributes changes in the note tree to members. Loaded on demand, with the catalog's engine. */
+/**
+ * Finds the member who made each change (`NoteGesture`) to a space's note tree, which is an
+ * Automerge document. Loaded on demand.
+ */
 import { automergeActor, peerSeed } from "@skein/shared/crdt/engine/peer.ts";
 import { beginningWith, partOf } from "@skein/shared/device/key.ts";
 import { stores } from "@skein/shared/device/stores.ts";
@@ -17,8 +20,9 @@ export type { NoteActivity } from "../api/notes.ts";
 const countersMax = 3;
 
 /**
- * An actor id does not identify its author. It is derived from a writer session, though, and the
- * device knows the sessions of all logs that it has read, so it can recompute the ids.
+ * An actor id does not identify its author. It is derived from a writer session (one tab writing to
+ * one log), though, and the device knows the sessions of all logs that it has read, so it can
+ * recompute the ids.
  */
 export async function withAuthors(
   core: SpaceCore,

@@ -1,7 +1,7 @@
 /**
- * Loads pages of messages into a channel's window, one at a time: older ones, newer ones, or those
- * around a message. Messages far from the reading position are dropped, so that memory stays
- * bounded while scrolling.
+ * Loads pages of messages into a channel's window (the part that is in memory), one at a time:
+ * older ones, newer ones, or those around a message. Messages far from the reading position are
+ * dropped, so that memory stays bounded while scrolling.
  */
 import { type OrderKey, orderKey } from "@skein/shared/chat/order-key.ts";
 import { compareStamps } from "@skein/shared/crdt/crdt.ts";
@@ -186,8 +186,8 @@ export class ChannelPages {
   }
 
   /**
-   * Returns false if every message found was withdrawn during the read. The caller then retries,
-   * because an empty window has no position to continue from.
+   * Returns false if every message found was removed during the read (`read.stands` is false for
+   * those). The caller then retries, because an empty window has no position to continue from.
    */
   async #read(find: () => Promise<Found | undefined>, read: Read): Promise<boolean> {
     const { window, amendments } = this.#options;

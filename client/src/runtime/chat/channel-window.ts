@@ -148,10 +148,11 @@ export class ChannelWindow {
   }
 
   /**
-   * Checks for unreported messages between the window and the given newest page. If there is such a
-   * gap, the window is cut off before it, even if some of the newest messages were added meanwhile.
-   * Returns false if there is no gap.
-   * @param holeTo the end of the snapshot part before that page that is still downloading.
+   * Checks for messages that were stored without notifying this tab, between the window and the
+   * given newest page. If there is such a gap, the window is cut off before it, even if some of the
+   * newest messages were added meanwhile. Returns false if there is no gap.
+   * @param holeTo if history before that page is still downloading from a snapshot, the key at
+   * which it ends.
    */
   endBefore({ messages: [first], hasMore }: Page, holeTo: OrderKey | undefined): boolean {
     if (!hasMore || this.#hasNewer || (first !== undefined && this.isOlder(first))) return false;
@@ -184,8 +185,8 @@ export class ChannelWindow {
   }
 
   /**
-   * Empties the window because the logs are reapplied after a forked log was split. Message ids may
-   * change.
+   * Empties the window because the space's logs are applied again from the start, after one of them
+   * forked. Message ids may change.
    */
   beginAnew(): void {
     this.#rows = [];

@@ -27,10 +27,17 @@ import { holdSending } from "../outbox/deletion-hold.ts";
 import { textToStore } from "../messages/mention-text.ts";
 import type { ChannelOptions } from "./channel.ts";
 
-/** A timeout is needed because nothing is applied while there is no leader tab. */
+/**
+ * Limits the wait for a deletion to be applied. Only the leader tab applies log entries, and there
+ * may be none.
+ */
 const appliedMsMax = 10_000;
 
-/** The open channel. A `message` parameter is a key in the window or a message's stable name. */
+/**
+ * The open channel. Its `window` is the messages in memory, and `amendments` their edits,
+ * deletions, reactions and pins. A `message` parameter is a row's key in the window, or a message's
+ * stable name, which is the same on every device.
+ */
 interface WriterHost {
   readonly window: ChannelWindow;
   readonly amendments: ChannelAmendments;
@@ -229,8 +236,8 @@ export class ChannelWriter {
       if (stamp !== undefined) await this.#amendments.readNamed([stamp]);
       const stored = stamp && this.#amendments.named(stamp);
       if (stored !== undefined) await this.#removeNow(stored);
-      // If the logs are being reapplied, the message will reappear. Keep the record for the next
-      // page load.
+      // A void read means that the logs are being applied again, so the message will reappear. Keep
+      // the record for the next page load.
       else if (!read.isVoid) forgetRemoval(core, { channel: this.#options.channel, message });
     });
   }
@@ -289,7 +296,8 @@ export class ChannelWriter {
     const { core, channel } = this.#options;
     const { expiry } = this.#amendments.of(message);
     if (expiry !== undefined) operations.push(encodeAmendment({ ...expiry, kind: "expire" }));
-    // A change to an unsent message may be cancelled with it, so it must carry no dependencies.
+    // A change to an unsent message may be cancelled with it. `disappears` keeps data that other
+    // entries need out of its entry.
     const appending = { disappears: expiry !== undefined || this.#isUnsent(message) };
     const movesSince = watchMoves(core);
     const build = (): RawOperation[] => {

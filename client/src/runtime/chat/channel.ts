@@ -97,7 +97,7 @@ export class LiveChannel implements OpenChannel {
   readonly #writer: ChannelWriter;
   #closed = false;
 
-  /** @param isPreview do not wait for the members to load; see `previewChannel`. */
+  /** @param isPreview do not wait for the space's members to load; see preview-channel.ts. */
   static async open(options: ChannelOptions, isPreview = false): Promise<LiveChannel> {
     const { core, channel } = options;
     const live = new LiveChannel(options);
@@ -106,7 +106,7 @@ export class LiveChannel implements OpenChannel {
     if (!isPreview) await core.ready;
     await core.know([{ kind: "read", document: channel }]);
     await live.#begin();
-    // Each pinned message may be in a different segment, so pins are loaded after the list is
+    // Each pinned message may need a separate database read, so pins are loaded after the list is
     // shown.
     void Promise.all([core.ready, core.device.shown]).then(() =>
       setTimeout(() => live.#loadReferenced([])),
@@ -188,7 +188,8 @@ export class LiveChannel implements OpenChannel {
       this.draftAbout.subscribe(() => {
         if (this.draftAbout.get()?.isDeleted === true) this.#draft.endEdit();
       }),
-      // A refused unpin can bring back a pin whose message was never read.
+      // A change of permissions can invalidate an unpin, and so bring back a pin whose message was
+      // never loaded.
       core.rules.version.subscribe(() => this.#loadReferenced([])),
       core.onArriving.on((entry) => this.#applied([entry])),
       core.onApplied.on((entries) => this.#applied(entries)),
@@ -262,7 +263,8 @@ export class LiveChannel implements OpenChannel {
   }
 
   /**
-   * Finds a message by its key or its stable name. A name also finds messages outside the window.
+   * Finds a message by its row key or its stable name, which is the same on every device. A name
+   * also finds messages outside the window.
    */
   async #stored(message: string): Promise<StoredMessage | undefined> {
     const here = this.#window.message(this.#keyHere(message) ?? "");
@@ -363,7 +365,10 @@ export class LiveChannel implements OpenChannel {
     return preview?.outline ? ready.then(action) : action();
   }
 
-  /** A write that waits for the members counts as unsaved, so that closing the page warns. */
+  /**
+   * Runs a write once the space's members are loaded. Until then it counts as unsaved, so that
+   * closing the page warns.
+   */
   #write<T>(action: () => Promise<T>): Promise<T> {
     const { preview, ready, device } = this.#options.core;
     if (preview?.outline === undefined) return action();
@@ -416,8 +421,8 @@ export class LiveChannel implements OpenChannel {
   }
 
   /**
-   * Points the draft at the copy of a message that was reposted after the space's history
-   * (early-posts.ts).
+   * A message posted before the space's history arrived is cancelled and posted again
+   * (early-posts.ts). This points a drafted reply or edit at the copy.
    */
   #followCopy({ replica, seq }: Pick<OpId, "replica" | "seq">): void {
     const { edit, answers } = this.draft.get();

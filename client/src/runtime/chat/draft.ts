@@ -1,7 +1,7 @@
 /**
  * Stores the content of a channel's composer while the user types. A closing page cannot wait for
- * the database, so an unfinished write is also put into synchronous web storage, where the next
- * page load finds it.
+ * the database, so an unfinished write is also put into synchronous web storage (`besideDatabase`),
+ * where the next page load finds it.
  */
 import type { OpenedEntry } from "@skein/shared/device/delivery.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";

@@ -1,6 +1,6 @@
 /**
- * A background migration in the leader tab. It adds replies that an older version applied to the
- * reply index (answer-rows.ts).
+ * A background migration in the leader tab. It adds chat replies ("answers") that an older version
+ * stored to the index from which threads are read (answer-rows.ts).
  */
 import { indexReplies } from "@skein/shared/device/answer-rows.ts";
 import type { SpaceCore } from "../core/space-core.ts";

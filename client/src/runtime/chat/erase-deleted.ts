@@ -1,5 +1,6 @@
 /**
- * Erases a space's deleted messages in the leader tab, together with their files and drafted edits.
+ * Erases the stored content of a space's deleted messages, together with their files and drafted
+ * edits. It runs in the leader tab, the one that syncs.
  */
 import { Writer } from "@skein/shared/bytes/writer.ts";
 import { objectsOf } from "@skein/shared/chat/file.ts";
@@ -40,7 +41,8 @@ export async function eraseDeleted({ core, dropFiles, isClosed }: EraseOptions):
         // placeholder.
         const isUnsent = erasure.id.replica === core.log && erasure.id.seq > core.sent.get().sentTo;
         if (isUnsent || isClosed()) return false;
-        // A device that is behind may not know yet that the owner was demoted.
+        // An owner's deletion of someone else's message waits until this device is in sync, because
+        // that owner may have been demoted.
         const isOwners = !isByAuthor(authorsIn(core), erasure.id.replica, erasure.op.message);
         if (isOwners && !isInSync) return false;
         if (files.length > 0) await dropFiles?.(files.flatMap(({ file }) => objectsOf(file)));
@@ -64,9 +66,9 @@ export async function eraseDeleted({ core, dropFiles, isClosed }: EraseOptions):
 }
 
 /**
- * An erased entry no longer lists its dependencies. Late entries of a removed member are delivered
- * only if something depends on them, so a new entry lists the same dependencies. The author's
- * devices write it, or the device of the owner who erased the message.
+ * A log entry lists the entries that it depends on, and erasing it loses that list. Late entries of
+ * a removed member are delivered only if something depends on them, so a new entry lists the same
+ * dependencies. The author's devices write it, or the device of the owner who erased the message.
  */
 async function restateDependencies(
   core: SpaceCore,

@@ -24,7 +24,10 @@ import type { SpaceCore } from "../core/space-core.ts";
 const retryAfterMs = 3_600_000;
 /** Erasures that have to wait are retried at most this often. */
 const retryErasingMs = 500;
-/** An edit may belong to a message that is already erased. */
+/**
+ * The operations that trigger a run. An edit does, because it may belong to a message that is
+ * already erased.
+ */
 const wakingKinds: ReadonlySet<string | undefined> = new Set(["expire", "erase", "edit"]);
 
 export interface LeaderExpiryOptions {

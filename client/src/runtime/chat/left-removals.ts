@@ -10,8 +10,8 @@ import type { SpaceCore } from "../core/space-core.ts";
 import { deletionMark as mark, untilNoHold } from "../outbox/deletion-hold.ts";
 
 /**
- * A page that is still running finishes its deletion within this time. Otherwise a second deletion
- * is sent, even for a message that was cancelled.
+ * How long to leave a deletion to the tab that recorded it. Taking over too early would send a
+ * second deletion, even for a message that was cancelled.
  */
 const doneWithinMs = 2_000;
 

@@ -1,4 +1,7 @@
-/** Opens the first channel of a large space from its outline, before the members are loaded. */
+/**
+ * Opens the first channel of a large space before its membership is loaded, using the outline: a
+ * stored list of authors and names, without roles.
+ */
 import { restrictionsIn } from "@skein/shared/chat/announcements.ts";
 import { mergeVectors, type VersionVector } from "@skein/shared/clock/version-vector.ts";
 import { RegisterValues } from "@skein/shared/device/register-board.ts";
@@ -10,7 +13,8 @@ export async function previewChannel(options: ChannelOptions): Promise<LiveChann
   const { preview, device, tag } = core;
   await preview?.found;
   if (preview?.outline === undefined || !preview.isSufficient) return undefined;
-  // Use a separate `RegisterValues`, so that the space's own one still sees every register as new.
+  // Read marks are stored in registers (signed values per device). Decode them separately here, so
+  // that the space's own `RegisterValues` still sees every register as new.
   const board = new RegisterValues(core.keyring);
   const [settings, registers] = await Promise.all([
     device.models.operations(tag, core.documents.settings),

@@ -40,8 +40,8 @@ export class ThreadSearch {
   readonly #amendments: ChannelAmendments;
   readonly #opened: Stamp;
   /**
-   * Maps each ancestor's name to its parent, so that the path survives when a message on it
-   * disappears.
+   * Maps each ancestor's name (its stamp as a string) to its parent, so that the path survives when
+   * a message on it disappears.
    */
   readonly #parents = new Map<string, Stamp>();
 

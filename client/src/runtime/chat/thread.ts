@@ -85,7 +85,8 @@ export class LiveThread implements OpenThread {
         else this.#early.push(...ours);
       }),
       core.onHollow.on((entry) => this.#removeEntry(entry)),
-      // The names are kept, so the messages are added again when they are reapplied.
+      // The space's logs are being applied again from the start. `#names` is kept, so the thread's
+      // messages are added again as they come.
       core.onAnew.on(() => {
         this.#early &&= [];
         this.#held.set([]);

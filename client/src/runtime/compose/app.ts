@@ -61,8 +61,8 @@ const writtenWithinMs = 3_000;
 /** The first view that the page will show, so that its data loads first. */
 export interface FirstView {
   /**
-   * The space in the URL. Other conversations are listed afterwards, and idle ones open only when
-   * needed.
+   * The space in the URL. Other conversations are listed afterwards. Idle ones, which are listed
+   * from a stored summary, load only when needed.
    */
   readonly space: SpaceTag | undefined;
   /** A large space then paints its messages before it loads its members. */

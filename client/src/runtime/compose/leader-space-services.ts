@@ -1,4 +1,7 @@
-/** Creates and registers the services that run for one space in the leader tab. */
+/**
+ * Creates and connects the services that run for one space in the leader tab, the one tab of a
+ * device that syncs and applies log entries.
+ */
 import { DeviceFileStore, withFileChunks } from "@skein/shared/device/file-shelf.ts";
 import type { OwnRegisterStore } from "@skein/shared/device/register-desk.ts";
 import { readOnlySnapshotBlobs } from "@skein/shared/device/snapshot/keeper.ts";

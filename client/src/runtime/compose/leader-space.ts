@@ -1,4 +1,7 @@
-/** Routes the leader's commands and the replica's events to the services of one space. */
+/**
+ * Runs one space in the leader tab, the one tab of a device that syncs. It routes commands from all
+ * tabs, and events from the `Replica` (the sync engine), to the space's services.
+ */
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
 import type { Answer, RelayRequest, SpaceAccess } from "@skein/shared/device/link.ts";
@@ -38,14 +41,17 @@ import type { CopyCoordinator } from "../core/copy-coordinator.ts";
 export interface LeaderSpaceHost {
   /** The space's status may have changed. */
   onChanged(): void;
-  /** `wakeAtMs` may be earlier. Nothing else has changed. */
+  /** The time of the next `tick` (`wakeAtMs`) may be earlier. Nothing else has changed. */
   onDue(): void;
   /** Another tab is now the leader, so this one must release everything. */
   onDeposed(): void;
   onAwareness(space: SpaceTag, news: AwarenessNews): void;
   /** Another device sent a WebRTC signal to set up a direct connection. */
   onSignal(from: ReplicaId, signal: Signal): void;
-  /** A device of this space forwarded a signal for one of its conversations. */
+  /**
+   * A device of this space forwarded a WebRTC signal for one of its conversations (private channels
+   * and direct messages, each a nested space).
+   */
   onCarried(from: ReplicaId, code: Uint8Array): void;
   /** For a conversation, the enclosing space, while its leader services run. */
   outer(): LeaderSpace | undefined;
@@ -126,18 +132,20 @@ export class LeaderSpace implements ReplicaHost, Sleeper {
     return hasAllOf(this.#services, session);
   }
 
-  /** Whether everything held is applied, and no register, key change or repair is waiting. */
+  /**
+   * Whether all stored entries are applied, and no register write, key change or repair is waiting.
+   */
   get isIdle(): boolean {
     return isIdle(this.#services);
   }
 
   status(network: Network, peers: PeerFacts): SpaceStatus {
-    // No event follows if the author stays unknown.
+    // No event follows if an entry's author stays unknown, so ask for another status update.
     if (this.#services.progress.isIdentifyingAuthors) this.#host.onChanged();
     return statusOf(this.#services, network, peers);
   }
 
-  /** When the leases of files and snapshots are next renewed at the relay. */
+  /** When this device next renews the leases that keep files and snapshots stored at the relay. */
   leasesDueMs(): Promise<number> {
     return this.#services.files.renewalDueMs();
   }

@@ -1,4 +1,7 @@
-/** Creates the services that run once per device, in the leader tab. */
+/**
+ * Creates the services that run once per device, in the leader tab (the one that syncs). `idle`
+ * tracks conversations that are listed from a stored summary but not loaded.
+ */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { Events } from "../../platform/observable.ts";
 import { Alarm } from "../../transport/alarm.ts";

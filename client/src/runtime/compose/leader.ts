@@ -1,4 +1,7 @@
-/** Routes the commands of all tabs, and the page's events, to the services of the leader tab. */
+/**
+ * The entry point of the leader tab, the one tab of a device that syncs. It routes the commands of
+ * all tabs, and the page's events, to its services.
+ */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { Cell, Events, Observable } from "../../platform/observable.ts";
 import type { HandingOverHost } from "../conversations/handing-over.ts";
@@ -36,11 +39,16 @@ export interface LeaderOptions {
   readonly onDeposed: () => void;
   /** Called when another member offers this device the keys of a conversation. */
   readonly onHandedOver: HandingOverHost["enter"];
-  /** Syncs the list of spaces with the user's other devices. */
+  /** Syncs which spaces the user belongs to with their other devices. */
   readonly ownSpaces: OwnSpacesHost;
-  /** Conversations that are not among `cores` yet. */
+  /**
+   * Conversations that are listed from a stored summary but not loaded, and so not among `cores`.
+   */
   readonly idle?: IdleConversations | undefined;
-  /** If given, summaries of its conversations are stored for the next page. */
+  /**
+   * If given, summaries of its conversations are stored, so that the next page can list them
+   * without loading them.
+   */
   readonly summarized?: Observable<readonly LiveSpace[]> | undefined;
 }
 

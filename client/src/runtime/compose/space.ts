@@ -134,8 +134,8 @@ export class LiveSpace implements Space {
 
   /**
    * @param settingsByKey the same settings as one map.
-   * @param listed the summary of a conversation that was idle. It is shown until the database has
-   * been read.
+   * @param listed the stored summary from which a conversation was listed before it was loaded. It
+   * is shown until the database has been read.
    */
   constructor(
     core: SpaceCore,

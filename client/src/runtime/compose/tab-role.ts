@@ -1,4 +1,7 @@
-/** Loads and creates the leader's services when this tab becomes the leader, and closes them afterwards. */
+/**
+ * Takes part in the election of the leader, the one tab of a device that syncs. It loads and
+ * creates the leader's services when this tab wins, and closes them afterwards.
+ */
 import type { App } from "../api/app.ts";
 import type { AttentionReporter } from "../core/attention-desk.ts";
 import type { DeviceSettingsRecord } from "../core/device-settings.ts";

@@ -33,7 +33,8 @@ export async function admissionOperations(core: SpaceCore): Promise<readonly Raw
     const signature = await signAdmission(suite, secret, "skein/join", admission);
     admissionOperation = { kind: "join", publicKey, name, signature };
   } else {
-    // The founder has been demoted since, and an earlier log already holds the genesis.
+    // The founder has been demoted since, and an earlier log already holds the genesis (the
+    // operation that creates the space).
     if (seeds.role !== "owner") return [encodeMembershipOperation(introduce)];
     const { secret } = await suite.signingPairFromSeed(seeds.admin);
     const signature = await signAdmission(suite, secret, "skein/genesis", admission);
@@ -55,7 +56,10 @@ export async function admissionOperations(core: SpaceCore): Promise<readonly Raw
     : operations;
 }
 
-/** A new conversation is never handed to devices revoked in its space, so it needs no rotation for them. */
+/**
+ * Records in a new conversation that the devices revoked in its enclosing space never got its keys,
+ * so that it needs no key rotation for them.
+ */
 function firstDenials(core: SpaceCore): readonly RawOperation[] {
   const [certificate] = core.record.get().certificates;
   const grants = (core.outer?.()?.membership.get().revoked ?? [])

@@ -1,4 +1,7 @@
-/** Tracks which entries of a space are applied, and which are shown before they are stored. */
+/**
+ * Tracks in one tab which log entries of a space have been applied to the database, as reported by
+ * the leader tab, and which are shown before they are stored.
+ */
 import { covers, dominates, entriesWithin } from "@skein/shared/clock/version-vector.ts";
 import type { AppliedState, ReadyEntry } from "@skein/shared/device/store.ts";
 import { Arrivals } from "./arrivals.ts";

@@ -7,7 +7,10 @@ import { Cell, type Observable } from "../../platform/observable.ts";
 import type { SpaceCore } from "./space-core.ts";
 import type { LeaderStatus } from "./status.ts";
 
-/** Receivers defer an entry whose Lamport time exceeds this for each entry that they have applied. */
+/**
+ * Receivers defer an entry whose Lamport time exceeds this number times the count of entries that
+ * they have applied.
+ */
 const lamportPerEntryMax = 2 ** 16;
 
 const pollMs = 20;
@@ -77,7 +80,7 @@ export class CatchUp {
     return this.historyEnd > 0 || [...vector.get().keys()].some((each) => each !== log);
   }
 
-  /** Waits up to `listingMsMax` for a pending connection to list the history. */
+  /** Waits up to `listingMsMax` for a connecting relay or peer to report which entries it has. */
   async untilListed(): Promise<void> {
     for (let waitedMs = 0; waitedMs < listingMsMax; waitedMs += pollMs) {
       if (!this.#isOnline || this.knowsHistory) return;

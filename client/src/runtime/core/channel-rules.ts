@@ -1,4 +1,8 @@
-/** Answers, in every tab, who may moderate, which posts are refused and whom the user has blocked. */
+/**
+ * Answers, in every tab, who may moderate, which posts are refused and whom the user has blocked. A
+ * restriction is a period in which a channel is announcement-only, so that only owners' posts
+ * count. Its cut lists the log positions at which it begins.
+ */
 import {
   isRestricted,
   type Restriction,
@@ -42,7 +46,9 @@ export class ChannelRules {
     this.#changed();
   }
 
-  /** @param isAnew everything is being reapplied, possibly under other log ids. */
+  /**
+   * @param isAnew the logs are being applied again from the start, possibly under other log ids.
+   */
   addSettings(operations: Operations, isAnew = false): void {
     if (isAnew) this.#settings.clear();
     if (operations.length === 0 || this.#core.record.get().kind === "personal") return;
@@ -65,7 +71,8 @@ export class ChannelRules {
   }
 
   isByOwner(operation: Stamp): boolean {
-    // Whoever starts a conversation could declare it a shared space in its genesis.
+    // Checks the local record, because whoever starts a conversation could call it a shared space
+    // in its first log entry.
     return (
       this.#core.record.get().kind === "shared" &&
       this.#terms.isByOwner(this.#core.membership.get(), operation)
@@ -95,7 +102,10 @@ export class ChannelRules {
     return this.#restrictions.has(channel);
   }
 
-  /** What applies instead of the catalog while the channel is announcement-only. */
+  /**
+   * The name, topic and other fields that owners recorded. While the channel is announcement-only,
+   * they override the list of channels, which any writer can edit.
+   */
   recordedFields(channel: DocumentId): ChannelFields {
     const fields = this.restricted.get(channel)?.fields ?? [];
     return Object.fromEntries(Array.from(fields, ([name, { value }]) => [name, value]));
@@ -110,7 +120,7 @@ export class ChannelRules {
     await this.readSettings();
   }
 
-  /** Channels that an owner restricted while out of sync. */
+  /** Channels whose restriction has no cut yet, because the owner was out of sync. */
   get awaitingCut(): readonly DocumentId[] {
     return [...this.#restrictions]
       .filter(([, all]) => all.some(({ cut, end }) => (cut ?? end) === undefined))

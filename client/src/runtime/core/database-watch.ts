@@ -1,4 +1,7 @@
-/** What the app does while its database is reopened: it warns, and checks that the data is still its own. */
+/**
+ * Handles a lost database connection: warns the user until pending writes are saved, and checks
+ * that the reopened database still holds this device's data.
+ */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import { type Kv, KvFailure } from "@skein/shared/device/kv.ts";
 import type { SpaceCore } from "./space-core.ts";

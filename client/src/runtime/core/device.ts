@@ -50,7 +50,7 @@ export interface Device {
 
 export interface Platform {
   readonly newCopyCoordinator?: (core: SpaceCore, replica: Replica) => CopyCoordinator;
-  /** Set for a copy of a device that starts from the same old state on every run. */
+  /** Set for a program that starts from the same old copy of a device's data on every run. */
   readonly staleCopy?: {
     /** Gives the space time to catch up, so that a write does not fork its log. */
     untilCurrent(core: SpaceCore): Promise<void>;

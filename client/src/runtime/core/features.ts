@@ -1,4 +1,7 @@
-/** The protocol extensions that devices advertise in their `features` register. */
+/**
+ * Tells which protocol extensions each device supports. A device lists them in its `features`
+ * register, a signed value that syncs to all members.
+ */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import type { OwnRegisterStore } from "@skein/shared/device/register-desk.ts";
 import type { DeviceId, MemberId } from "@skein/shared/id/id.ts";
@@ -22,7 +25,10 @@ const utf8 = new TextEncoder();
 
 const noInbox = utf8.encode("no-inbox");
 
-/** Whether a device says that it syncs without a relay that has inboxes. */
+/**
+ * Whether a device says that it syncs without a relay that has inboxes, where receipts are stored
+ * for one member.
+ */
 export const lacksInbox = (features: readonly Uint8Array[]): boolean =>
   features.some((item) => equalBytes(item, noInbox));
 

@@ -1,8 +1,8 @@
 /**
- * Collects content keys granted to this device in entries that are decrypted but not applied, and
- * may never be. These come from an owner whose removal or demotion may itself turn out to be
- * invalid. The keys decrypt the rest of that log, which every device needs to decide the question.
- * They are not used for writing.
+ * Collects content keys granted to this device in log entries that are decrypted but not applied,
+ * and may never be. These come from an owner whose removal or demotion may itself turn out to be
+ * invalid. The keys decrypt the rest of that log, which every device needs to decide whether it is.
+ * They are not used for writing. An epoch is one generation of the content key.
  */
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import type { EpochGrant } from "@skein/shared/crypto/epoch-grant.ts";

@@ -1,10 +1,16 @@
-/** Which spaces address receipts to authors instead of broadcasting them. */
+/**
+ * Decides which spaces send delivery and read receipts to each author's inbox at the relay, instead
+ * of broadcasting them to all devices.
+ */
 import type { SpaceCore } from "./space-core.ts";
 
 /** Among so few devices a broadcast costs about the same. */
 const broadcastDevicesMax = 3;
 
-/** Not conversations: an idle one notices new read marks only through its digest. */
+/**
+ * Excludes conversations. One that is not loaded learns of new read marks only from the relay's
+ * digest of it, which omits inboxes.
+ */
 export function mayUseInboxes({ record }: SpaceCore): boolean {
   const { kind, within } = record.get();
   return kind !== "personal" && within === undefined;

@@ -1,9 +1,15 @@
-/** WebKit can move a page to the back/forward cache without `beforeunload`, which ends its unfinished writes. */
+/**
+ * Warns the user about a write that was lost on leaving the page. WebKit can move a page to the
+ * back/forward cache without `beforeunload`, which ends its unfinished writes.
+ */
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { besideDatabase } from "./beside-database.ts";
 import type { SpaceCore } from "./space-core.ts";
 
-/** Until the returned function is called, entering that cache leaves a warning, and the text, in the work journal. */
+/**
+ * Until the returned function is called, entering that cache stores a warning, and the text, in
+ * `localStorage` for the next page (devices/work-journal.ts).
+ */
 export function warnIfInterrupted(
   core: SpaceCore,
   warning: () => string,

@@ -1,7 +1,8 @@
 /**
- * Pure functions over a space's stored keys (space-records.ts). A content key is usable as soon as
- * a device has it, but the relay decides which access keys are current. So newer access keys are
- * presented to a relay only when it asks for them.
+ * Pure functions over a space's stored keys (space-records.ts). Content keys encrypt entries, and
+ * are usable as soon as a device has them. Access keys authenticate to a relay, with one
+ * certificate per generation. The relay decides which are current, so newer ones (`ahead`) are
+ * presented only when it asks for them.
  */
 import { equalBytes, toHex } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
@@ -27,7 +28,7 @@ export interface AccessKeys {
   readonly seeds: AccessSeeds;
 }
 
-/** The access keys to present to a relay. */
+/** The access keys to present to a relay: all but those that are `ahead` of it. */
 export const shownKeys = ({ certificates, seeds, ahead }: SpaceRecord): AccessKeys =>
   ahead === undefined
     ? { certificates, seeds }

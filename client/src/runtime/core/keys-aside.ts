@@ -1,8 +1,8 @@
 /**
- * Content keys created in entries that this device has decrypted but not applied, because their log
- * is held back or stalled. Such a key may be meant to exclude someone who remains a member until
- * those entries apply. Everyone else needs it, to decrypt the removals and role changes that
- * determine membership.
+ * Finds the content keys created in entries that this device has decrypted but not applied, because
+ * their log is held back or stalled. Such a key may be meant to exclude someone who remains a
+ * member until those entries apply. Everyone else needs it, to decrypt the removals and role
+ * changes that determine membership.
  */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import type { MemberId } from "@skein/shared/id/id.ts";
@@ -21,7 +21,10 @@ export interface KeysAside {
   readonly against: ReadonlySet<MemberId>;
 }
 
-/** @param isInSync whether this device is in sync. */
+/**
+ * @param epochs the key rotations that are applied.
+ * @param isInSync whether this device is in sync.
+ */
 export function keysAside(core: SpaceCore, epochs: Epochs, isInSync: boolean): KeysAside {
   const { suite } = core.device;
   const { certificates, contentKeys } = core.record.get();

@@ -1,7 +1,7 @@
 /**
- * A tab's connection to the leader: direct calls while it leads, otherwise the tab channel.
- * Commands (`wish`) can be lost when a leader dies, and callers that care resend them. Requests
- * (`ask`) get a reply or time out.
+ * A tab's connection to the leader, the one tab of a device that syncs: direct calls while it
+ * leads, otherwise a BroadcastChannel. Commands (`wish`) can be lost when a leader dies, and
+ * callers that care resend them. Requests (`ask`) get a reply or time out.
  */
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
 import type { BlobId, DocumentId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";

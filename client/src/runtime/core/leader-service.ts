@@ -1,4 +1,6 @@
-/** Work that runs for one space while this tab leads. */
+/**
+ * Work that runs for one space while this tab is the leader, the one tab of a device that syncs.
+ */
 export interface LeaderService {
   /** When `tick` is next needed, on the device's clock; infinity for never. */
   wakeAtMs?(): number;

@@ -20,7 +20,8 @@ export async function loadSpace(
     store.heads(core.tag),
     store.ownLog(core.tag, core.replica),
     store.applied(core.tag),
-    // Read first, because the leader moves operations that an older version parked to the next table.
+    // Parked operations are those that an older version could not interpret. Read them first,
+    // because the leader tab moves them to `operations`.
     models.parked(core.tag),
     models.operations(core.tag, core.documents.membership),
     store.registers(core.tag),

@@ -1,4 +1,7 @@
-/** Answers, in every tab, which notes an owner has deleted permanently. */
+/**
+ * Answers, in every tab, which notes an owner has deleted permanently. A deletion is a series of
+ * log operations: request, then cancel or confirm, then erase.
+ */
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 import type { OpId, Stamp } from "@skein/shared/crdt/crdt.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
@@ -18,7 +21,7 @@ export class NoteDeletions {
   readonly erased: Observable<ReadonlyMap<DocumentId, readonly OpId[]>>;
   /** Confirmations and erasures whose authors were not owners. */
   readonly refused = new Cell<readonly NoteDeletion[]>([]);
-  /** The leader's tasks that have work left. */
+  /** The leader tab's deletion tasks that have work left. */
   readonly unfinished = new Set<object>();
   readonly #valid = new Cell<readonly NoteDeletion[]>([]);
   readonly #core: SpaceCore;

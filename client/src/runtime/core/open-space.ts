@@ -6,7 +6,10 @@ import type { SpaceSummary } from "../api/app.ts";
 import type { ConversationRow } from "../api/chat.ts";
 import type { Cell, Observable } from "../../platform/observable.ts";
 
-/** A composed space, as the services that work across spaces see it. */
+/**
+ * A space that is loaded in this tab: the public `Space` interface, plus the internals that
+ * services working across spaces need.
+ */
 export interface OpenSpace extends Space {
   readonly core: SpaceCore;
   readonly catalog: { untilCurrent(): Promise<void> };

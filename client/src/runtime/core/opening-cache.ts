@@ -1,7 +1,8 @@
 /**
- * Results of the cryptography that opening a large space repeats: verified membership entries and decrypted profiles.
- * Each is looked up by the hash of the stored input it came from, so an outdated cache causes only misses.
- * Members' rights are not cached: they are evaluated from the stored entries at every start.
+ * Caches the results of the cryptography that opening a large space repeats: verified membership
+ * entries and decrypted profiles. Each is looked up by the hash of the stored input it came from,
+ * so an outdated cache causes only misses. Members' rights are not cached: they are evaluated from
+ * the stored entries at every start.
  */
 import { Memo } from "@skein/shared/bytes/memo.ts";
 import type { Kv } from "@skein/shared/device/kv.ts";

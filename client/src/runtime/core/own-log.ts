@@ -1,4 +1,7 @@
-/** Appends to this device's log in a space, never before the entry that introduces the device. */
+/**
+ * Appends to this device's log in a space. Every write waits for the log's first entry, the
+ * introduction, which says whose device this is and why they are a member.
+ */
 import type { RawOperation } from "@skein/shared/crdt/crdt.ts";
 import {
   type Appending,
@@ -69,7 +72,9 @@ export class OwnLog {
     const core = this.#core;
     await this.#untilDone(async () => {
       const head = await load();
-      // Only a joiner has to wait: founders and named members count as recipients already.
+      // A user who joined by invite introduces the device later, once it has the history. Founders
+      // and members admitted by name already count as recipients. `isDone` means that another copy
+      // of the device has written the entry.
       const { admission } = core.record.get();
       const waits = admission.kind === "joiner" || "isDone" in admission;
       if (head === undefined && core.mayWrite && !waits) {

@@ -16,7 +16,10 @@ export interface ReplicaReport {
   readonly room: string;
   readonly written: Readonly<Record<string, number>>;
   readonly held: Readonly<Record<string, number>>;
-  /** Own addressed registers, which reach only the devices whose `inbox` lists their sender or name. */
+  /**
+   * Own registers that are addressed to one member. They reach only the devices whose `inbox` lists
+   * their sender or name.
+   */
   readonly addressed?: Readonly<Record<string, number>>;
   readonly inbox?: readonly string[];
 }

@@ -1,6 +1,6 @@
 /**
- * Distinguishes programs from people, by the traits that their devices list in the `features`
- * register.
+ * Distinguishes programs (bots and scripts) from people, by the traits that their devices publish
+ * in the `features` register, a signed value that syncs to all members.
  */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import type { MemberId } from "@skein/shared/id/id.ts";

@@ -1,7 +1,7 @@
 /**
- * The per-space setting for sharing read receipts. It is stored in the user's personal space, so it
- * applies on all their devices. While sharing is off, their read marks are stored there too.
- * leader-marks.ts enforces the setting.
+ * The per-space setting for sharing read receipts. It is stored in the user's personal space, a
+ * hidden one that syncs only between their devices. While sharing is off, their read marks (how far
+ * they have read) are stored there too. leader-marks.ts enforces the setting.
  */
 import { type VersionVector, mergeVectors } from "@skein/shared/clock/version-vector.ts";
 import { alwaysShared, type Sharing } from "@skein/shared/device/register-values.ts";

@@ -1,4 +1,8 @@
-/** Updates a tab after the leader has signed its unsent entries again at new positions. */
+/**
+ * Tracks where this device's messages moved in its log, so that a tab can update its references. In
+ * a rebase, the leader tab signs unsent entries again at new positions, because another copy of the
+ * device has used the old ones.
+ */
 import type { Rebased } from "@skein/shared/device/snapshot/unsent.ts";
 import type { SpaceCore } from "./space-core.ts";
 
@@ -21,7 +25,10 @@ export function applyRebase(core: SpaceCore, rebased: Rebased): void {
 
 const copies = new WeakMap<SpaceCore, Rebased["moves"]>();
 
-/** Where a newcomer's early posts went (early-posts.ts). Their old positions are never reused. */
+/**
+ * The new positions of messages that a newcomer posted before the history arrived (early-posts.ts).
+ * Their old positions are never reused.
+ */
 export const copiedPosts = (core: SpaceCore): Rebased["moves"] | undefined => copies.get(core);
 
 export function noteCopiedPosts(core: SpaceCore, moves: Rebased["moves"]): void {

@@ -21,13 +21,16 @@ import type { RelayAnswer } from "./tabs.ts";
 
 export interface Candidate {
   readonly tag: SpaceTag;
-  /** Certificate 0, or what `certificatesToBring` returns. */
+  /** The space's first access certificate, or what `certificatesToBring` returns. */
   readonly certificate: Uint8Array;
 }
 
 const answerWithinMs = 10_000;
 
-/** A hello carries only the newest certificates. An empty relay needs a longer chain beforehand. */
+/**
+ * Each key rotation adds an access certificate, and the connection handshake carries only the
+ * newest. An empty relay needs a longer chain beforehand.
+ */
 export function hasLongChain({ suite }: Device, record: SpaceRecord): boolean {
   const { length } = shownKeys(record).certificates;
   return (

@@ -1,6 +1,6 @@
 /**
- * The user's settings: a last-writer-wins map in the *settings* document of their personal space,
- * which syncs to their other devices.
+ * The user's settings: a last-writer-wins map in the *settings* document of their personal space, a
+ * hidden one that syncs only between their devices.
  */
 import { LwwMap } from "@skein/shared/crdt/op/lww-map.ts";
 import type { Delivered, RawOperation, Stamp } from "@skein/shared/crdt/crdt.ts";

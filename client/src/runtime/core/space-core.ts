@@ -1,5 +1,7 @@
 /**
- * Gives services one handle on the state of a space in this tab.
+ * The state of one space (a group's members, keys and content) in this tab, which all of its
+ * services share. Each device appends to its own log in the space. The leader tab applies all logs
+ * to the read models, the database rows that views render from.
  *
  * Invariants:
  * 1. Nothing is appended until the entry that identifies this device (*introduce*) is committed.
@@ -96,7 +98,10 @@ export class SpaceCore {
   readonly board: RegisterValues;
   readonly scope = new ReceiptScope();
   readonly rules: ChannelRules;
-  /** Only in the space whose channel the page was opened for. */
+  /**
+   * Lets messages paint before the members are loaded. Set only in the space whose channel the page
+   * was opened for.
+   */
   readonly preview: SpacePreview | undefined;
   readonly catchUp: CatchUp = new CatchUp(this);
 
@@ -104,13 +109,19 @@ export class SpaceCore {
   readonly membership: Cell<Membership>;
   /** The seq of this device's last committed entry, from any tab. */
   readonly head = new Cell(0);
-  /** See `Space.giveUpUnsent`. */
+  /**
+   * Set when the user removes the space from this device without waiting for unsent changes
+   * (`Space.giveUpUnsent`).
+   */
   readonly givesUp = new Cell(false);
   readonly vector = new Cell<VersionVector>(new Map());
   readonly sent = new Cell<SentMarks>({ sentTo: 0, storedTo: 0 });
   /** The ids of the user's attachments that only this device has in full. */
   readonly outgoing = new Cell<ReadonlySet<BlobId>>(new Set());
-  /** Increments when `board` (the decrypted registers) or `ledger` changes. */
+  /**
+   * Increments when `board` (the decrypted registers: each device's profile, clock and read marks)
+   * or `ledger` changes.
+   */
   readonly registersVersion = new Cell(0);
 
   /** Fires before this tab writes an entry that revokes an owner's keys. */
@@ -430,8 +441,8 @@ export class SpaceCore {
   }
 
   /**
-   * The membership that would result if these removals and role changes in the replica's log were
-   * applied.
+   * The membership that would result if `words`, removals and role changes in the replica's log,
+   * were applied.
    */
   supposing(replica: ReplicaId, words: readonly UnheardWord[]): Promise<Membership> {
     return this.#members.rules.supposing(replica, words);

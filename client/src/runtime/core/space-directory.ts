@@ -1,4 +1,7 @@
-/** The spaces of a device, as services below `compose` see them. */
+/**
+ * The interface through which services list, open, create and join the spaces of this device.
+ * compose/held-spaces.ts implements it.
+ */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { SpaceKind } from "@skein/shared/space/membership-operation.ts";
 import type { Observable } from "../../platform/observable.ts";
@@ -12,12 +15,12 @@ type StoredRecords = Awaited<ReturnType<SpaceRecords["all"]>>;
 type Entrance = Omit<SpaceRecord, "replica">;
 
 export interface SpaceDirectory<Opened extends OpenSpace = OpenSpace> {
-  /** Includes the personal space. */
+  /** Includes the personal space, the hidden one that holds the user's settings. */
   readonly cores: Observable<readonly SpaceCore[]>;
   /** Excludes the personal space. */
   readonly all: Observable<readonly Opened[]>;
   readonly personal: Observable<PersonalSettings | undefined>;
-  /** Resolves once all conversations are open or listed. */
+  /** Resolves once every conversation is loaded, or listed from its stored summary. */
   readonly whole: Promise<void>;
   space(tag: SpaceTag): Opened | undefined;
   core(tag: SpaceTag): SpaceCore | undefined;

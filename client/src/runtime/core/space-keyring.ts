@@ -1,4 +1,4 @@
-/** Keeps a space's keyring in step with the content keys in its record. */
+/** Keeps a space's in-memory keyring in step with the content keys in its stored record. */
 import { Keyring } from "@skein/shared/crypto/keyring.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { Device } from "./device.ts";
@@ -13,7 +13,10 @@ export function keyringOf(device: Device, tag: SpaceTag, { contentKeys }: SpaceR
   return keyring;
 }
 
-/** Registers that were encrypted under a newly added key are read again. */
+/**
+ * If a key was added, rereads the registers (devices' profiles, read marks and so on), since more
+ * of them may decrypt now.
+ */
 export function updateKeyring(core: SpaceCore): void {
   const { contentKeys } = core.record.get();
   const before = core.keyring.keys.length;

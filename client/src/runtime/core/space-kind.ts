@@ -1,4 +1,7 @@
-/** Determines the kind of a space from its record and its members. */
+/**
+ * Determines the kind of a space from its stored record and its genesis, the log operation that
+ * created it. A "guest copy" is a space that shares one note through a guest link.
+ */
 import type { KindOfSpace } from "../api/space-kind.ts";
 import type { SpaceCore } from "./space-core.ts";
 

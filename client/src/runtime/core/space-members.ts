@@ -13,12 +13,15 @@ import { hostsGuests } from "./space-kind.ts";
 
 export class SpaceMembers {
   readonly rules: MembershipGate;
-  /** Applies `rules` for the replica and publishes each change to the membership. */
+  /**
+   * Wraps `rules` for the sync engine, which asks it whether an entry may be applied. It publishes
+   * each change to the membership.
+   */
   readonly gate: Gate;
   /** A log has forked. The event carries its signer. */
   readonly onBranch = new Events<ReplicaId>();
   readonly #core: SpaceCore;
-  /** The signer of each branch. */
+  /** The replica that signs each branch, which is a log that has split off at a fork. */
   readonly #signers = new Map<ReplicaId, ReplicaId>();
 
   constructor(core: SpaceCore) {

@@ -1,6 +1,7 @@
 /**
- * Lets a large space paint stored messages before its membership is evaluated.
- * The outline only labels messages. It holds no roles, and every write waits for `core.ready`.
+ * Lets a large space paint stored messages before its membership is evaluated, using an outline: a
+ * stored list of authors and names. The outline only labels messages. It holds no roles, and every
+ * write waits for `core.ready`.
  */
 import type { Stamp } from "@skein/shared/crdt/crdt.ts";
 import { stores } from "@skein/shared/device/stores.ts";
@@ -12,13 +13,15 @@ export interface Outline {
   readonly since: Stamp;
   /** The user's replicas. */
   readonly own: readonly ReplicaId[];
-  /** Without forked logs, whose read marks cannot be interpreted yet. */
+  /**
+   * The member behind each log. It omits forked logs, whose read marks cannot be interpreted yet.
+   */
   readonly authors: ReadonlyMap<ReplicaId, MemberId>;
   /** In the order of joining. */
   readonly names: ReadonlyMap<MemberId, string>;
 }
 
-/** Leaves room for a frame. */
+/** Long enough for the browser to paint a frame. */
 const repaintMs = 50;
 
 export const outlineKey = (space: SpaceTag): readonly string[] => [space, "outline 1"];

@@ -1,6 +1,7 @@
 /**
- * Feeds other devices' clocks and read marks, from registers and ephemeral messages, into the
- * ledger behind this tab's delivery receipts.
+ * Feeds the ledger from which this tab's delivery receipts are derived. Its inputs are other
+ * devices' clocks (how far they have received each log) and read marks. These arrive in registers
+ * (stored, signed values) and ephemeral messages.
  */
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { RegisterTopic } from "@skein/shared/device/register-board.ts";
@@ -50,7 +51,10 @@ export class SpaceReceipts {
     }
   }
 
-  /** Returns whether receipts may change, beyond what a sent mark of `sentTo` changes anyway. */
+  /**
+   * Takes the leader tab's knowledge of forked logs, which decides which entries a receipt covers.
+   * Returns whether receipts may change, beyond what sending entries up to `sentTo` changes anyway.
+   */
   learnScope(facts: ScopeFacts, sentTo: number): boolean {
     const { scope } = this.#core;
     const isMatched = facts.matchedTo > Math.max(sentTo, scope.matchedTo(facts.ownLog));

@@ -22,29 +22,44 @@ export interface SpaceRecord extends Stay {
   readonly kind: SpaceKind;
   /** The last known name, for listing the space before it is loaded. */
   readonly name: string;
-  /** Access certificates, oldest first. */
+  /**
+   * Access certificates, which authenticate the space to relays, oldest first. Key rotations append
+   * to them.
+   */
   readonly certificates: readonly Uint8Array[];
-  /** Content keys. `K_0` is first and the write key is last, even if that repeats `K_0`. */
+  /**
+   * Content keys, which encrypt entries. The space's original key is first and the write key is
+   * last, even if they are the same.
+   */
   readonly contentKeys: readonly Uint8Array[];
   readonly seeds: AccessSeeds;
   /**
-   * How many of the newest certificates relays have not asked for yet, and the seeds from before
-   * them (key-record.ts).
+   * Set while this device's keys are newer than the relay's: how many of the newest certificates
+   * relays have not asked for yet, and the seeds from before them (key-record.ts).
    */
   readonly ahead?: { readonly certificates: number; readonly seeds: AccessSeeds } | undefined;
   /** How many of those certificates this device must deliver to relays. */
   readonly undelivered?: number | undefined;
-  /** Set while a relay still stores invites that were revoked. */
+  /**
+   * Set from delivering new keys until this device has deleted, at the relay, the invites that are
+   * revoked or that a removed member may have.
+   */
   readonly isToWithdraw?: boolean | undefined;
-  /** The number of certificates when a relay last accepted this device. */
+  /**
+   * The number of certificates that this device presented when a relay last accepted it. Undefined
+   * if none has yet.
+   */
   readonly entered?: number | undefined;
   /** Set if an owner removed the user. `by` is that owner, if known. */
   readonly removed?: { readonly by: MemberId | undefined } | undefined;
   /** Best first, never empty. */
   readonly relays: readonly RelayOrigin[];
-  /** The relays that it had before its last move. */
+  /** The relays that the space used before it last moved to another. */
   readonly movedFrom?: readonly RelayOrigin[];
-  /** The user's list of spaces, from which new devices take the address, does not have that move yet. */
+  /**
+   * Set until that move is written to the user's personal space, from which their new devices get
+   * each space's relay.
+   */
   readonly isMoveUnlisted?: boolean | undefined;
   readonly replica: OwnReplica;
   /** How this device joined. The first entry of its log is built from this. */
@@ -82,7 +97,7 @@ export interface SpaceRecord extends Stay {
    * (retained-spaces.ts).
    */
   readonly retained?: { readonly untilMs: number; readonly record: SpaceRecord } | undefined;
-  /** The primary owners that this device has accepted (leader-terms.ts). */
+  /** The succession of primary owners that this device has accepted (leader-terms.ts). */
   readonly terms?: readonly KeptTerm[];
   /** Invite links created on this device. No other device can show them again. */
   readonly links: readonly OwnLink[];
@@ -94,11 +109,17 @@ export interface OwnReplica extends StoredPair {
 }
 
 export type SpaceAdmission =
-  /** `others`: members that the founder admits in the same entry. */
+  /**
+   * `isRanked`: the space starts with a primary owner. `others`: members that the founder admits in
+   * the same entry.
+   */
   | { readonly kind: "founder"; readonly isRanked?: boolean; readonly others?: readonly MemberId[] }
   /** Somebody else admitted this member by name. */
   | { readonly kind: "named"; readonly isDone?: boolean }
-  /** `isDone`: another copy has written the first entry, and this one downloads it. */
+  /**
+   * Joined by invite. `isDone`: another copy of this device has written the first entry, and this
+   * one downloads it.
+   */
   | { readonly kind: "joiner"; readonly inviteSeed: Uint8Array; readonly isDone?: boolean };
 
 export interface OwnLink {

@@ -1,4 +1,7 @@
-/** Reads the registers of a space's devices: profiles, clocks, read marks and introductions. */
+/**
+ * Reads the registers of a space's devices: profiles, clocks, read marks and introductions. A
+ * register is a device's signed value on one topic, of which only the newest version is stored.
+ */
 import type { Memo } from "@skein/shared/bytes/memo.ts";
 import { namesOf, type RegisterTopic } from "@skein/shared/device/register-board.ts";
 import type { ReceiptPart } from "@skein/shared/gossip/receipt-part.ts";
@@ -120,7 +123,7 @@ export class SpaceRegisters {
 
   /**
    * Other members' clocks and read marks load after the first paint. With hundreds of members they
-   * dominate the load time, and the ledger already holds what they say about this device's
+   * dominate the load time, and the stored receipts already hold what they say about this device's
    * messages.
    */
   async load(registers: readonly StoredRegister[], memo?: Memo): Promise<void> {

@@ -83,7 +83,10 @@ export class SpaceTokens {
     return shown ?? { kind: "connecting", relay: state.relay };
   }
 
-  /** What to tell the user where an unknown space was refused for its long chain of certificates. */
+  /**
+   * The state to show if the relay refused the space's long certificate chain because it needs the
+   * operator's token. Otherwise undefined.
+   */
   needsToken(tag: SpaceTag): RelayState | undefined {
     const attempt = this.#attempts.get(tag);
     if (attempt?.needsToken !== true || attempt.refusal.code !== codes.unproven) return undefined;
@@ -125,7 +128,10 @@ export class SpaceTokens {
     return reason === unrootedChain && hasLongChain(this.#options.device, record);
   }
 
-  /** A shared space that connects can sponsor those that wait. */
+  /**
+   * Once a shared space connects, membership in it can admit its waiting conversations and the
+   * personal space.
+   */
   #onConnected(tag: SpaceTag): void {
     this.#connected.add(tag);
     if (this.#record(tag)?.kind !== "shared") return;

@@ -1,4 +1,7 @@
-/** Waits for entries and snapshot parts to reach a space's read models. */
+/**
+ * Waits for log entries and downloaded snapshot parts to reach a space's read models, the database
+ * rows that views render from.
+ */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { SpaceCore } from "./space-core.ts";
 

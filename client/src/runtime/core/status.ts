@@ -1,6 +1,7 @@
 /**
- * The status that the leader tab broadcasts to other tabs: connections, delivery progress and
- * presence. It is derived, never stored, and small enough to be sent whole on every change.
+ * The status that the leader tab (the one that syncs) broadcasts to other tabs: connections,
+ * delivery progress and presence. It is derived, never stored, and small enough to be sent whole on
+ * every change.
  */
 import type { Transfer } from "@skein/shared/device/file-transfers.ts";
 import type { MemberId, ReplicaId, SpaceTag, BlobId } from "@skein/shared/id/id.ts";
@@ -24,7 +25,7 @@ export interface LeaderStatus {
 
 export interface SpaceStatus {
   readonly network: Network;
-  /** See `SyncState`. */
+  /** The number of device logs. Set only once the space nears its limit. */
   readonly logsUsed?: number;
   /** An owner has moved the space to this relay, which this device cannot reach. */
   readonly movedTo?: string | undefined;
@@ -43,7 +44,10 @@ export interface SpaceStatus {
   readonly forks: readonly ForkFact[];
   /** The log that this device appends to. */
   readonly ownLog: ReplicaId;
-  /** Absent if the leader runs an older version. */
+  /**
+   * The forks that decide which entries a receipt covers. Absent if the leader runs an older
+   * version.
+   */
   readonly scope?: ScopeFacts;
   /** Corrupted entries that have not been repaired yet. */
   readonly holes: readonly HoleFact[];
@@ -54,7 +58,7 @@ export interface SpaceStatus {
   readonly peers: PeerFacts;
   /** File transfers in progress, by file id (`nameOfObject`). */
   readonly transfers: ReadonlyMap<BlobId, Transfer>;
-  /** Filled only while a tab displays them. */
+  /** The connections between devices. Filled only while a tab displays them. */
   readonly connections: readonly DeviceConnections[];
   /** The latest comparison of device states. */
   readonly comparison: Comparison | undefined;

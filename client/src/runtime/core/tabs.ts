@@ -21,7 +21,7 @@ import type { LeaderStatus } from "./status.ts";
 export const tabsVersion = 14;
 
 export type TabMessage =
-  /** Is the leader alive? */
+  /** Asks whether the leader, the one tab that syncs and applies entries, is alive. */
   | { readonly kind: "ping" }
   | { readonly kind: "pong" }
   /** A new tab asks the leader for its status. */
@@ -65,7 +65,7 @@ export type TabMessage =
    */
   | { readonly kind: "filled"; readonly space: SpaceTag; readonly document: DocumentId }
   | { readonly kind: "rebased"; readonly space: SpaceTag; readonly rebased: Rebased }
-  /** A newcomer's early posts were written again below the history. */
+  /** Messages that a newcomer posted before the history arrived were posted again after it. */
   | { readonly kind: "copied"; readonly space: SpaceTag; readonly moves: Rebased["moves"] }
   /** More of a note's version history has arrived. */
   | { readonly kind: "past"; readonly space: SpaceTag; readonly note: DocumentId }
@@ -89,7 +89,7 @@ export type TabMessage =
   | { readonly kind: "removing"; readonly space: SpaceTag }
   /** The catalog's read model was rewritten. */
   | { readonly kind: "catalog"; readonly space: SpaceTag }
-  /** The sync states of the published notes that this device is the carrier of. */
+  /** The sync states of the published notes that this device syncs with external Yjs editors. */
   | {
       readonly kind: "carriers";
       readonly space: SpaceTag;

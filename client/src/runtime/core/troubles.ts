@@ -80,7 +80,10 @@ export class Troubles {
     this.storage(source, error);
   }
 
-  /** Reports a storage error from the source `source`. Pass undefined once that source works again. */
+  /**
+   * Reports a storage error from `source`, any name for the caller. Pass undefined once that source
+   * works again.
+   */
   storage(source: string, error: unknown): void {
     const trouble = error === undefined ? undefined : this.troubleOf(error);
     if (trouble === undefined) this.#failing.delete(source);

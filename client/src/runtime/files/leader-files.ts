@@ -1,7 +1,8 @@
 /**
  * Manages a space's files in the leader tab. It uploads and downloads them
- * (shared/device/file-transfers.ts), renews their leases at the relay while a message refers to
- * them, and deletes the files of deleted messages.
+ * (shared/device/file-transfers.ts), and deletes the files of deleted messages. A relay keeps a
+ * file's encrypted chunks (blobs) under a time-limited lease, which this class renews while a
+ * message refers to them.
  */
 import { understandAmendment } from "@skein/shared/chat/amendment.ts";
 import {
@@ -45,7 +46,9 @@ const checkEveryMs = 3_600_000;
 const restoreAfterMs = 500;
 /** How many of a file's last chunks are checked: as many as are uploaded in parallel. */
 const checkedPieces = 4;
-/** Any write to the space cancels an attempt. */
+/**
+ * The attempts to let the relay delete unneeded blobs. Any write to the space cancels an attempt.
+ */
 const reclaimAttemptsMax = 3;
 const scanBatchSize = 64;
 /**
@@ -454,7 +457,10 @@ export class LeaderFiles implements Sleeper {
     return true;
   }
 
-  /** Its message stops saying "Sent" until the relay has the file again. */
+  /**
+   * Marks the user's own file as not uploaded, so that its message stops saying "Sent" until the
+   * relay has it again.
+   */
   async #markUnsent({ object, atMs }: StoredFile): Promise<void> {
     const { core } = this.#options;
     if ((await this.shelf.say([object], atMs)).length > 0) return;

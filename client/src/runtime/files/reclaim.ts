@@ -1,6 +1,7 @@
 /**
- * Renews every blob that a space needs, then lets the relay delete those whose leases have ended.
- * Any doubt about what is needed cancels the deletion.
+ * Frees a space's storage at the relay. It renews the lease (the time for which the relay keeps it)
+ * of every blob that the space needs, then lets the relay delete those whose leases have ended. Any
+ * doubt about what is needed cancels the deletion.
  */
 import { fileKind, fileOf, objectsOf } from "@skein/shared/chat/file.ts";
 import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
@@ -40,11 +41,12 @@ export async function reclaim(
   await setHasRelayBlobs(kv, tag, hasBlobs);
   if (!hasBlobs) return true;
 
-  // The digest covers these two, so they are read before anything derived from them.
+  // The request carries a digest of these two, so that the relay can refuse it if the space has
+  // changed. They are read before anything derived from them.
   const [heads, registers] = await Promise.all([store.heads(tag), store.registers(tag)]);
   const { version } = await store.applied(tag);
   if ((await models.pending(tag)).length > 0) return false;
-  // Operations of a newer version may refer to blobs.
+  // Parked operations come from a newer version, and may refer to blobs.
   if ((await models.parked(tag)).length > 0) return false;
   const [unapplied, applied] = [await unappliedChunks(core, heads), await fileChunks()];
   if (unapplied === undefined || applied === undefined) return false;
@@ -91,7 +93,11 @@ async function unappliedChunks(
   return chunks;
 }
 
-/** A backfill can miss disappearing messages, so a device that loaded a snapshot waits out their lifetime. */
+/**
+ * The extra time for which the relay must keep blobs. A device that started from a snapshot may
+ * never get older disappearing messages, so it waits out their lifetime. Undefined if that is
+ * unknown.
+ */
 async function omittedLifetimeMs(
   core: SpaceCore,
   heads: readonly LogHead[],

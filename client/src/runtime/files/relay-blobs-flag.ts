@@ -1,6 +1,7 @@
 /**
- * Records that the relay may hold blobs of a space. An idle conversation whose last file was deleted
- * has no other reason to open, and must open for that file to be reclaimed.
+ * Stores a flag that the relay may still hold file data (blobs) of a space. Conversations are
+ * loaded only when needed, and the flag makes one load after its last file was deleted, so that it
+ * frees that file's storage at the relay.
  */
 import type { Kv, Reading } from "@skein/shared/device/kv.ts";
 import { Records } from "@skein/shared/device/records.ts";

@@ -1,4 +1,8 @@
-/** Renews the snapshots and note histories that a new device may need, whoever published them. */
+/**
+ * Renews the relay's leases on the snapshots and note histories that a new device may need, whoever
+ * published them. This runs before the relay is told to delete (reclaim) data whose lease has
+ * ended.
+ */
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { dominates, type VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
@@ -48,8 +52,8 @@ interface Renewal {
 }
 
 /**
- * A snapshot is replaced once a confirmed, undisputed one that is complete at the relay covers it.
- * Until then even a removed member's may be the only copy of pruned entries.
+ * A snapshot is no longer renewed once another covers it that is confirmed, undisputed and complete
+ * at the relay. Until then even a removed member's may be the only copy of pruned entries.
  */
 async function renewSnapshots({ board, source, relay, writerOf }: Renewal): Promise<boolean> {
   const offered = offersOf(board.notices, writerOf).map((offer) => ({

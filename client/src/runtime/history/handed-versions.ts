@@ -129,7 +129,8 @@ export async function mergeSharedHistory(
   // ones being inserted.
   const given = await clocksAtLastSnapshot(core, note, mine.versions.values());
   const isGiven = ({ client, clock }: MovedTextRange) => clock < (given.get(client) ?? 0);
-  // If one of the user's devices knows the note from its start, other members' claims are ignored.
+  // If one of the user's devices knows the note from its start, other members' claims about who
+  // wrote moved text are ignored.
   const isOwnPast = joined
     .slice(0, 1)
     .some((first) => isFirsthand(first) && !cameFromSnapshot(first));
@@ -219,7 +220,7 @@ const isBefore = ({ vector: one }: StoredVersion, { vector: other }: StoredVersi
 const asMoment = <Version extends StoredVersion>(version: Version): Version =>
   version.fromMs === unknownStartMs ? { ...version, fromMs: version.toMs } : version;
 
-/** Returns the claimed moves that overlap neither a known move nor each other. */
+/** Returns the claimed ranges of moved text that overlap neither a known range nor each other. */
 function unknownMoves(
   known: readonly MovedTextRange[],
   claimed: readonly MovedTextRange[],

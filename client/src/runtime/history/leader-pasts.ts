@@ -1,6 +1,7 @@
 /**
- * Decides when the leader tab publishes note histories and fetches those of other devices. The code
- * that does it (history/past-post.ts) is loaded on demand.
+ * Decides when the leader tab publishes notes' version histories ("pasts") at the relay, and
+ * fetches those of other devices. A device that starts from a snapshot lacks them. The code that
+ * does it (history/past-post.ts) is loaded on demand.
  */
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
 import type { OwnRegisterStore } from "@skein/shared/device/register-desk.ts";
@@ -20,7 +21,10 @@ export interface LeaderHistoriesOptions {
   readonly isSettled: () => boolean;
   /** The time at which the user counts as idle. */
   readonly idleAtMs: () => number;
-  /** Called when one of this device's registers may need publishing. */
+  /**
+   * Called when this device's register, the signed value that points to its histories, may need
+   * publishing.
+   */
   readonly onDue: () => void;
 }
 

@@ -50,7 +50,7 @@ export interface HistoryExchangeOptions {
   readonly onTaken: (note: DocumentId) => void;
 }
 
-/** Short histories are packed together, up to the size of one chunk. */
+/** Short histories are combined into one object, a pack, up to the size of one chunk. */
 const packBytes = objectChunkBytes - 1_024;
 
 /**

@@ -87,7 +87,10 @@ export async function importMessages(
   }
 }
 
-/** Files that the earlier import lacked, as replies to their messages. */
+/**
+ * Finds the files that an earlier import of these messages lacked, and returns them as new replies
+ * to those messages.
+ */
 async function lateFiles(
   job: MessageImport,
   messages: readonly SavedMessage[],
@@ -105,7 +108,7 @@ async function lateFiles(
   const replies: SavedMessage[] = [];
   for (const [place, { author, text, files: all = [] }] of messages.entries()) {
     const match = pairs.get(place);
-    // Counted, because an iPhone renumbers the files in each export.
+    // Files are compared by count, because an iPhone renumbers them in each export.
     if (match === undefined || match.text === "" || match.fileNames.length >= all.length) continue;
     if (erased.has(match.timeMs)) continue;
     const at = new Date(match.timeMs).toJSON();

@@ -1,7 +1,7 @@
 /**
- * Imports notes from another app into a space, with their folders, links and files. A note's
- * content is written before it is added to the catalog, so nobody sees an empty note. Everything
- * goes into one folder, so trashing that folder undoes the import.
+ * Imports a vault (another app's exported notes) into a space, with its folders, links and files. A
+ * note's content is written before it is added to the catalog (the list of notes), so nobody sees
+ * an empty note. Everything goes into one folder, so trashing that folder undoes the import.
  */
 import { type AttachedFile, fileNameOf, nameOfObject } from "@skein/shared/chat/file.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";

@@ -37,7 +37,10 @@ export interface MessagesToImport {
   readonly beforeEntry?: (done: number) => void;
 }
 
-/** An entry costs about the same whatever it holds, so these are close to its limits. */
+/**
+ * Messages are batched into log entries. An entry costs about the same whatever it holds, so these
+ * are close to its limits.
+ */
 const entryMessagesMax = 240;
 const entryBytesMax = 48_000;
 /** The number of entries that may share a commit. Cancelling the import waits for them. */
@@ -93,7 +96,7 @@ export async function importSavedMessages(
       // `flush` reports a failure.
       written.catch(() => {});
       queued.push(written);
-      // Pins keep their order.
+      // Wait for the pin to be written, so that pins keep their order.
       if (batch.some(([, { pinned }]) => pinned)) await flush();
     }
   } finally {

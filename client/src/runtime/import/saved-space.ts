@@ -98,8 +98,8 @@ export async function createFromSaved<Made extends NewSpace>(
     if (archived === true) await space.archiveChannel(channel, true);
     if (pinned === true) await space.pinChannel(channel, true);
     if (saved.announcementOnly === true) await restrict(space, channel);
-    // Set the longest lifetime once: devices that load a snapshot use the channel's past settings
-    // to decide how long to keep files at the relay.
+    // Set the longest message lifetime (`stays`) once: devices that load a snapshot use the
+    // channel's past settings to decide how long to keep files at the relay.
     const longestDays = messages.reduce(
       (days, each) => Math.max(days, each.disappearsAfterDays ?? 0),
       0,
@@ -113,7 +113,7 @@ export async function createFromSaved<Made extends NewSpace>(
 }
 
 async function restrict(space: NewSpace, channel: DocumentId): Promise<void> {
-  // The user is an owner once the genesis is applied.
+  // The user is an owner once the log's first entry, which creates the space, is applied.
   await space.core.untilApplied(1);
   await (await requireModeration(space)).setAnnouncementOnly(channel, true);
 }

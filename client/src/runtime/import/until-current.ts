@@ -1,6 +1,6 @@
 /**
- * Lets an import wait for the read models, which lag slightly behind the log, before it checks them
- * for duplicates.
+ * Lets an import wait for the read models (database rows derived from the log), which lag slightly
+ * behind it, before it checks them for duplicates.
  */
 import type { SpaceCore } from "../core/space-core.ts";
 

@@ -33,7 +33,8 @@ export function inviteRows(
     (membership, { links }, desks = []) =>
       membership.invites
         .filter((invite) => !isGiven(invite))
-        // Its creator withdraws a spent invite before an owner revokes it in the log.
+        // Show a link as revoked once a removed member may have it. Its creator deletes it at the
+        // relay before an owner revokes it in the log.
         .map((invite) => ({ ...invite, revoked: isSpent(membership, invite) }))
         .map(({ invite, role, expiresMs, usesAllowed, usesMade, revoked }) => ({
           id: invite,

@@ -111,7 +111,8 @@ export async function createInvite(
   });
   if (answer.kind === "refused") return { kind: "failed", detail: answer.detail };
   const id = inviteId(publicKey);
-  // A space that had no invites when its relay was upgraded sponsors nothing until the token is shown.
+  // A private relay lets a space register its conversations only after seeing the operator's token
+  // for it. An upgraded relay has not yet, if the space had no invites.
   const spaceToken = await rememberedToken(device, answer.relay);
   if (spaceToken !== undefined) {
     await showToken(
@@ -143,7 +144,10 @@ export async function createInvite(
   return { kind: "link", id, url };
 }
 
-/** Publishes a link's request keys, so that other owners' devices receive its join requests too. */
+/**
+ * Publishes the keys that decrypt a link's join requests (`Desk`), so that other owners' devices
+ * receive them too.
+ */
 export const publishJoinRequestKeys = (core: SpaceCore, invite: InviteId, desk: Desk) =>
   core.append(core.documents.settings, () => [
     encodeSetting({ key: deskKey(invite), value: encodeDesk(desk) }),

@@ -20,8 +20,8 @@ type Ask = (request: RelayRequest) => Promise<Answer>;
  * Returns false if some links must wait.
  * @param knowsWhy whether this device has read the reason for the newest keys, which may be meant
  * to exclude a holder of the link.
- * @param aside the same for keys from unapplied entries. A joiner who is entitled to those requests
- * them.
+ * @param aside keys from unapplied entries. If those entries remove someone, links omit these keys,
+ * and a joiner who is entitled to them requests them.
  */
 export async function renewInvites(
   core: SpaceCore,
@@ -47,8 +47,8 @@ export async function renewInvites(
     if (!mayInvite(seeds.role, role)) continue;
     if ((expiresMs ?? Number.POSITIVE_INFINITY) <= env.clock.now()) continue;
     if (!knowsWhy()) return false;
-    // A link that needs approval gets a new anteroom, so that former members cannot read new
-    // requests.
+    // A link that needs approval gets a new anteroom (where join requests wait), so that former
+    // members cannot read new requests.
     const made = { token, inviteSeed, asks, without: keptFromLinks(aside()) };
     const { codeHash, preview, keys, desk } = await sealInvite(core, role, expiresMs, made);
     const relay = token.origin === undefined ? undefined : relayOrigin(token.origin);

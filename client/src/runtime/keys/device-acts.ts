@@ -1,4 +1,7 @@
-/** The invites, grants and removals that one of the user's devices made in a space. */
+/**
+ * Lists the recent invites, role grants and removals that one of the user's devices made in a
+ * space, so that the user can review them when revoking that device.
+ */
 import type { OpId } from "@skein/shared/crdt/crdt.ts";
 import type { DeviceId } from "@skein/shared/id/id.ts";
 import type { DeviceAct } from "../api/revocation.ts";

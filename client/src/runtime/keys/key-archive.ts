@@ -1,6 +1,7 @@
 /**
- * Invites, handovers and personal records hold only the newest 90 content keys. Owners and inviters publish the older
- * ones in registers, so that a new device reads the whole history while nobody else is online.
+ * Archives a space's old content keys. Invites and other transfers of keys to a new device hold
+ * only 90 of them. Owners and inviters publish the older ones in registers (signed values that
+ * relays store), so that a new device reads the whole history while nobody else is online.
  */
 import { concatBytes, equalBytes } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
@@ -45,7 +46,7 @@ export class KeyArchive implements LeaderService {
   readonly #opened = new WeakMap<StoredRegister, ReadonlyMap<EpochId, Uint8Array>>();
   /** The archived keys as last published, concatenated. */
   #published: Uint8Array = new Uint8Array();
-  /** The keys that logs lacked at the last tick. */
+  /** The ids of the keys that were missing to decrypt some log at the last tick. */
   #lacked: ReadonlySet<EpochId> = new Set();
   #isClosed = false;
 
@@ -64,7 +65,10 @@ export class KeyArchive implements LeaderService {
     look();
   }
 
-  /** A log can come to lack a key while nothing is applied. */
+  /**
+   * Checks for newly missing keys, because one can be found missing without any entry being
+   * applied.
+   */
   wakeAtMs(): number {
     const { core, replica } = this.#options;
     const isNew = [...replica.unknownEpochs.values()].some((epoch) => !this.#lacked.has(epoch));
@@ -136,7 +140,7 @@ export class KeyArchive implements LeaderService {
       .filter(([epoch]) => isPlausible || needed.has(epoch))
       .map(([, key]) => key);
     if (keys.length === 0) return;
-    // Right after the first key, because invites take the end of the list.
+    // Insert right after the first key, because invites take the end of the list.
     await core.changeRecord((record) => ({
       ...record,
       contentKeys: record.contentKeys.toSpliced(1, 0, ...keys),

@@ -38,7 +38,10 @@ import { recipientsOf, revocationPlan } from "./revocation-plan.ts";
 /** An owner's removal of a member, or change of their role. */
 export type MemberChange = Extract<MembershipOperation, { kind: "remove" | "role" }>;
 
-/** Reads all key rotations from the log. */
+/**
+ * Reads all key rotations from the log. Each starts an epoch, with grants: its keys encrypted to
+ * each recipient.
+ */
 export async function readEpochs({ device, tag, documents }: SpaceCore): Promise<Epochs> {
   const epochs = new Epochs(device.suite);
   for (const operation of await device.models.operations(tag, documents.membership)) {
@@ -89,7 +92,7 @@ export const changeMember = (
       return true;
     }
     const before = { certificate: newest, admin: seeds.admin };
-    // A denied device may hold the admin key without the log saying so.
+    // A device that is now denied keys may hold the owners' admin key without the log saying so.
     const takesAdminKey = isOwners || plan.needsRotation;
     const keys = await newKeys(suite, env.random, before, takesAdminKey);
     const epochs = await epochsFor(
@@ -169,7 +172,8 @@ export async function handBack(
 }
 
 /**
- * Links survive a key rotation, and a removed member may have kept the one that they joined with.
+ * Returns operations that revoke invite links. Links survive a key rotation, and a removed member
+ * may have kept the one that they joined with.
  */
 function revocationsFor(
   membership: Membership,
@@ -183,14 +187,18 @@ function revocationsFor(
     ),
   );
   const open = invites.filter(({ revoked }) => !revoked);
-  // Older devices would otherwise renew these with the new keys.
+  // Also revoke the links that a revoked device knows. Older app versions would renew them with the
+  // new keys.
   const exposed = open.filter((each) => isKnownToRevoked(membership, each)).slice(0, exposedMax);
   return open
     .filter((each) => theirs.has(each.invite) || exposed.includes(each))
     .map(({ invite }) => encodeMembershipOperation({ kind: "revoke", publicKey: fromHex(invite) }));
 }
 
-/** This many revocations fit into an entry beside the keys. A `close` follows for all of them. */
+/**
+ * This many revocations fit into an entry beside the keys. A later `close` operation covers all
+ * such links (leader-keys.ts).
+ */
 const exposedMax = 64;
 
 /** Builds the epoch operations that carry the grants, each small enough for one entry. */

@@ -1,4 +1,8 @@
-/** Sends rotated keys to the relay, and holds back own entries until it has them. */
+/**
+ * Sends a space's rotated keys to the relay. If the rotation takes someone's owner keys away, this
+ * device's log entries are held back until the relay has it. In the space's record, `ahead` counts
+ * the certificates that the relay lacks, and `undelivered` those that this device must send.
+ */
 import type { Epochs } from "@skein/shared/space/epochs.ts";
 import { contentKeyOf, sealGrants, sealRotation } from "@skein/shared/space/rotation.ts";
 import { hashOf, withDelivered } from "../core/key-record.ts";

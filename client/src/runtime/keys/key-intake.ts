@@ -1,4 +1,8 @@
-/** Accepts new keys from the log or a relay, and chooses the key to write with. */
+/**
+ * Accepts a space's new keys from the log or a relay, and chooses the key to write with. Each key
+ * rotation starts an epoch. It has a signed certificate, and grants: the keys encrypted to each
+ * device.
+ */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { numberOfRole } from "@skein/shared/crypto/access-keys.ts";
@@ -109,7 +113,10 @@ export class KeyIntake {
     });
   }
 
-  /** Chooses the write key, and derives the combined keys that others may have written with. */
+  /**
+   * Chooses the write key. After concurrent rotations, devices write with a key combined from
+   * theirs, so this also derives the combinations that others may have used.
+   */
   async choose(epochs: Epochs, isAtRelay: boolean): Promise<void> {
     const core = this.#core;
     const { suite } = core.device;
@@ -139,7 +146,10 @@ export class KeyIntake {
     );
   }
 
-  /** Older devices could not read what is written under a key combined with its descendant. */
+  /**
+   * Whether every device supports combining a key with one that was rotated from it. Older app
+   * versions could not read what is written under such a key.
+   */
   get #allJoinAncestors(): boolean {
     const core = this.#core;
     const { members } = core.membership.get();
@@ -185,8 +195,9 @@ export class KeyIntake {
     if (recovery) grant = await openGrants(suite, core.tag, recovery, last, handed.grants);
     if (typeof grant === "string") {
       if (!isRevoked && !handed.gone.includes(core.me)) return;
-      // The author of these keys may not have seen this device's removal or demotion of them. A
-      // refused key request has no grants at all.
+      // Do not accept being removed yet: the author of these keys may not have seen this device's
+      // unsent removal or demotion of them. A refused key request has no grants at all, and is
+      // final.
       if (handed.grants.length > 0 && (await unsentRulings(core)).length > 0) return;
       await core.changeRecord((each) => ({ ...each, removed: each.removed ?? { by: undefined } }));
       return;

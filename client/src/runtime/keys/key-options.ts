@@ -1,4 +1,7 @@
-/** Options and timings shared by the parts of the key service (leader-keys.ts). */
+/**
+ * Options and timings shared by the parts of the service that rotates, delivers and requests a
+ * space's keys (leader-keys.ts).
+ */
 import type { Suite } from "@skein/shared/crypto/suite.ts";
 import type { Answer, RelayRequest } from "@skein/shared/device/link.ts";
 import type { MemberId } from "@skein/shared/id/id.ts";
@@ -9,7 +12,10 @@ import type { RevocationDelivery } from "./revocation-delivery.ts";
 export interface LeaderKeysOptions extends LackingKeysOptions {
   /** For a conversation, the space that it belongs to. */
   readonly parent: SpaceCore | undefined;
-  /** The access keys have changed, or there is a key request to send. */
+  /**
+   * Called when the keys for authenticating to the relay have changed, or there is a key request to
+   * send.
+   */
   readonly onAccess: () => void;
   /** Retries entries that could not be decrypted before. */
   readonly reconsider: () => void;
@@ -27,13 +33,16 @@ export interface LeaderKeysOptions extends LackingKeysOptions {
   readonly hasRelay?: () => boolean;
   /** The space's relay state has changed. */
   readonly onChanged: () => void;
-  /** `wakeAtMs` may be earlier. */
+  /** Called when the service's next `tick` may be due earlier. */
   readonly onDue: () => void;
   /** Schedules a callback shortly, for environments with simulated time. */
   readonly soon?: (run: () => void) => void;
   /** Ticked and closed with the key service. */
   readonly revocations?: RevocationDelivery;
-  /** Seals recovery grants. Default: the device's suite. The simulator gives it its own random stream. */
+  /**
+   * Encrypts the copies of keys that recovery words can open. Default: the device's suite. The
+   * simulator gives it its own random stream.
+   */
   readonly recoverySuite?: Suite;
 }
 

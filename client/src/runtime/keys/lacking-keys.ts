@@ -24,7 +24,10 @@ import { revocationPlan } from "./revocation-plan.ts";
 
 export interface LackingKeysOptions {
   readonly core: SpaceCore;
-  /** Logs whose next entry this device cannot decrypt, each with that entry's epoch. */
+  /**
+   * Logs whose next entry this device cannot decrypt, each with the id of the missing key (its
+   * epoch).
+   */
   readonly locked: () => ReadonlyMap<ReplicaId, EpochId>;
   /** Whether this device is in sync, and has read every entry whose key and dependencies it has. */
   readonly isLevel: () => boolean;
@@ -176,7 +179,10 @@ export class LackingKeys {
     );
   }
 
-  /** The writer may have seen other removals than this device, and so combined other keys. */
+  /**
+   * The keys to try. Concurrent rotations are combined into one key, and the writer may have seen
+   * other removals than this device, and so combined others.
+   */
   #derivable(epochs: Epochs): readonly Uint8Array[] {
     const { device, record } = this.#options.core;
     const joined = allJoinedKeys(device.suite, epochs.all, record.get().contentKeys);

@@ -247,8 +247,9 @@ export class LeaderKeys {
   }
 
   /**
-   * Whether the log is not expected to explain the newest keys any more. They may come from a
-   * device whose entries are ignored and that would hold them forever, or from `handBack`.
+   * Whether the log is no longer expected to record who made the relay's newest keys. They may come
+   * from a device whose entries are ignored and that would hold them forever, or from a former
+   * owner (`handBack`).
    */
   get #areKeysOrphaned(): boolean {
     return this.#now >= this.#unexplainedSinceMs + explainedWithinMs;
@@ -275,7 +276,8 @@ export class LeaderKeys {
   }
 
   /**
-   * Whether the relay accepts the newest keys, and this device knows everyone whom they exclude.
+   * Whether the relay accepts the newest keys (none are `ahead` of it), and this device knows
+   * everyone whom they exclude.
    */
   #knowsWhy(epochs: Epochs): boolean {
     const isShown = this.#isAtRelay && this.#options.core.record.get().ahead === undefined;
@@ -351,7 +353,10 @@ export class LeaderKeys {
     await core.changeRecord((record) => ({ ...record, removed: by && { by } }));
   }
 
-  /** Records how many certificates the relay accepted this device with, and therefore knows. */
+  /**
+   * Records in `entered` how many certificates the relay accepted this device with, and therefore
+   * knows.
+   */
   async #noteEntrance(): Promise<void> {
     const { core } = this.#options;
     const record = core.record.get();
@@ -362,7 +367,10 @@ export class LeaderKeys {
 
   // Owner duties
 
-  /** Runs in a session with the new keys, because delivering them ended the previous session. */
+  /**
+   * Deletes exposed invites at the relay (`isToWithdraw`), and renews the others with the new keys.
+   * It waits for a session with those keys, because delivering them ended the previous one.
+   */
   async #maintainInvites(epochs: Epochs): Promise<void> {
     const { core, request } = this.#options;
     const { ahead, isToWithdraw } = core.record.get();
@@ -384,8 +392,8 @@ export class LeaderKeys {
 
   async #rotateIfNeeded(epochs: Epochs): Promise<void> {
     const { core } = this.#options;
-    // A personal space's devices hold editor keys on purpose, and only the seed rotates it
-    // (personal-keys.ts).
+    // The personal space, with the user's settings, is rotated only with their recovery seed
+    // (personal-keys.ts). Its devices hold editor keys on purpose.
     if (core.record.get().kind === "personal") return;
     const { certificates, seeds, removed: isOver, left, ahead } = core.record.get();
     const epoch = epochs.get(hashOf(core.device.suite, certificates.at(-1)));
@@ -449,9 +457,10 @@ export class LeaderKeys {
   }
 
   /**
-   * How long a former owner waits before `handBack` when no current owner has owner keys. That
-   * happens if their holders were removed or demoted concurrently with their last rotation.
-   * Infinite if an owner has the keys, or none is online.
+   * How long a former owner waits before rotating the keys for the others (`handBack`) when no
+   * current owner has owner keys. That happens if their holders were removed or demoted
+   * concurrently with their last rotation. Infinite if an owner has the keys, if none is online, or
+   * until this device has read all entries.
    */
   #waitsForOwnersMs(lacking: readonly Recipient[]): number {
     const { core, ownersHere } = this.#options;

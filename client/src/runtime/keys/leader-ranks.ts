@@ -1,6 +1,8 @@
 /**
- * Version 0.2.0 knows no ranks and obeys any owner. When a ruling is void here, for example a removal
- * that raced a promotion, the primary owner states the member's role again so that both versions agree.
+ * Keeps members' roles the same on devices that still run app version 0.2.0. That version obeys any
+ * owner, whereas this one ranks a primary owner above the others. When a removal or role change is
+ * invalid here, for example because it raced a promotion, the primary owner's device writes the
+ * member's role again.
  */
 import type { MemberId } from "@skein/shared/id/id.ts";
 import { addWorkSource, namesWhere } from "../core/pending-work.ts";

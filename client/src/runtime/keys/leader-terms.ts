@@ -1,4 +1,8 @@
-/** Stores each change of primary owner, so that its signers cannot replace it with a backdated one. */
+/**
+ * Stores each change of a space's primary owner on this device, so that its signers cannot replace
+ * it with a backdated one. A charter is the signed operation that names a primary owner, and a term
+ * is the period that it starts.
+ */
 import { entriesWithin } from "@skein/shared/clock/version-vector.ts";
 import { MembershipGate } from "@skein/shared/space/membership-gate.ts";
 import { termsToKeep } from "@skein/shared/space/membership-terms.ts";
@@ -15,7 +19,10 @@ export class LeaderTerms {
   #timer: ReturnType<typeof setTimeout> | undefined;
   #storing = 0;
 
-  /** @param isInSync with a relay. Part of the history can make a removed owner's charter look valid. */
+  /**
+   * @param isInSync whether this device is in sync with a relay. With only part of the history, a
+   * removed owner's charter can look valid.
+   */
   constructor(core: SpaceCore, isInSync: () => boolean) {
     this.#core = core;
     this.#isInSync = isInSync;
@@ -57,8 +64,9 @@ export class LeaderTerms {
   async #store(): Promise<void> {
     const { device, tag, record, membership, vector, documents } = this.#core;
     const synced = membership.get();
-    // The tab's membership also has the claims of refused snapshots, so the applied operations must
-    // show the same first term. Hand-overs need only their signatures.
+    // The tab's membership also includes operations from snapshots that were refused, so the
+    // applied operations alone must show the same first term. Later terms need only their
+    // signatures.
     const gate = new MembershipGate({
       suite: device.suite,
       space: tag,

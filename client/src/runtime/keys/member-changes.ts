@@ -31,7 +31,7 @@ export async function setRole(core: SpaceCore, member: MemberId, role: Role): Pr
 export async function admit(core: SpaceCore, members: readonly MemberId[]): Promise<void> {
   await core.ready;
   for (const member of members) {
-    // Devices that still hold the conversation need the keys that were made without them.
+    // A returning member needs the keys that were made since they left, which `setRole` grants.
     const isReturning = core.membership.get().members.get(member)?.hasLeft === true;
     await (isReturning
       ? setRole(core, member, "owner")

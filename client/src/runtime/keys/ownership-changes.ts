@@ -1,4 +1,7 @@
-/** Names a primary owner, and restricts inviting. */
+/**
+ * Owners' actions on a space: naming its primary owner, who alone can appoint or remove owners, and
+ * allowing only owners to invite.
+ */
 import type { MemberId } from "@skein/shared/id/id.ts";
 import { charterFor, signCharter } from "@skein/shared/space/membership-charter.ts";
 import { closingOfOwnerLinks } from "@skein/shared/space/membership-closing.ts";
@@ -43,7 +46,10 @@ export async function namePrimary(
   await appendAndApply(core, await signCharter(device.suite, signer, tag, charter));
 }
 
-/** For a primary owner who leaves without choosing. Does nothing on a device without the member key. */
+/**
+ * Names a successor for a primary owner who leaves without choosing one. Does nothing on a device
+ * without the user's member key, which must sign the change.
+ */
 export async function handOverToSenior(core: SpaceCore): Promise<void> {
   const { seed, member } = core.identity();
   if (core.hasLeft || core.record.get().seeds.role !== "owner" || (seed ?? member) === undefined)

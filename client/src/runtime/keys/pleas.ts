@@ -48,7 +48,10 @@ import { revocationPlan } from "./revocation-plan.ts";
 const inviteGraceMs = 24 * 60 * 60_000;
 /** Room for about fifty operations, which is half of an ephemeral message. */
 const unsentBytesMax = 8_192;
-/** An excluded device cannot publish its `features` register, so its request says that it has updated. */
+/**
+ * A device that was denied keys for running an old version cannot publish its supported features,
+ * so its request says that it has updated.
+ */
 const supportsRevocation: RawOperation = { kind: 0x03, payload: new Uint8Array() };
 
 export async function encryptKeyRequest(core: SpaceCore): Promise<Uint8Array> {
@@ -71,8 +74,8 @@ export async function encryptKeyRequest(core: SpaceCore): Promise<Uint8Array> {
 }
 
 /**
- * This device's removals and role changes that nobody else has yet, newest first. Those that do not
- * fit never matter.
+ * This device's rulings (removals and role changes) that nobody else has yet, newest first. Those
+ * that do not fit never matter.
  */
 export async function unsentRulings(core: SpaceCore): Promise<readonly RawOperation[]> {
   const { device, tag, documents, log } = core;
@@ -160,7 +163,7 @@ export async function answerKeyRequest(
   const recipients: Recipient[] = role ? [{ device: introduced.deviceId, agreement, role }] : [];
   const isGone = !role && core.membership.get().members.get(memberId)?.hasLeft === true;
   if (!role && !isGone) return false;
-  // Share only keys that the log explains. Others may be meant to exclude someone.
+  // Share only keys whose rotation is recorded in the log. Others may be meant to exclude someone.
   const older = epochs.all.flatMap(({ n, certificate }) =>
     n === 0 ? [] : (contentKeyOf(suite, certificate, contentKeys) ?? []),
   );

@@ -1,4 +1,8 @@
-/** Regains access after a relay refuses this device's keys, by newer keys or a key request. */
+/**
+ * Regains access after a relay refuses this device's keys. It presents newer keys if it has any,
+ * and otherwise prepares a key request (`plea`) for an owner's device. `pleas` counts those
+ * requests.
+ */
 import { codes } from "@skein/shared/protocol/codes.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 import { isDeletedLocally } from "@skein/shared/space/parting.ts";
@@ -10,7 +14,10 @@ import { type LeaderKeysOptions, keyRequestMsMax, never } from "./key-options.ts
 
 const firstKeyRequestMs = 1_000;
 const removedKeyRequestsMax = 3;
-/** Rotations of the personal space that a device follows before a relay first admits it. */
+/**
+ * The most rotations of the user's personal space that a recovering device derives before a relay
+ * first admits it.
+ */
 const recoveryStepsMax = 1_000;
 const showRefusalAfterMs = 5_000;
 
@@ -48,8 +55,8 @@ export class RelayReentry {
     if (network.kind === "connected") this.#outSinceMs = never;
     else if (this.#isLockedOut) this.#outSinceMs = Math.min(this.#outSinceMs, this.#now);
     this.#isRefusalHidden = this.#isLockedOut && this.#now < this.#showRefusalAtMs;
-    // This also hides the refusal during a departure, which would discard unsent entries on seeing
-    // it (leaving.ts).
+    // This also hides the refusal while the user leaves the space, since leaving.ts would discard
+    // unsent entries on seeing it.
     const { removed } = this.#options.core.record.get();
     const isComing = removed === undefined && this.#now < this.#showRefusalAtMs;
     return isLockedOut && isComing ? { kind: "connecting", relay: network.relay } : network;
@@ -100,16 +107,19 @@ export class RelayReentry {
       this.#options.onChanged();
       return;
     }
-    // Present the newer keys from the log, unless there are so many that the relay would recognize
-    // none in the hello.
+    // Present the newer keys from the log (`ahead`), unless so many certificates were added since
+    // the relay last accepted this device (`entered`) that it would recognize none in the
+    // handshake.
     const { ahead, certificates, entered = 1 } = core.record.get();
     if (ahead !== undefined && certificates.length - entered < limits.certificatesMax) {
       await core.changeRecord((record) => ({ ...record, ahead: undefined }));
       return;
     }
-    // Presenting a derived certificate too early would rotate the relay, so wait for a second refusal.
+    // The personal space's next keys can be derived. Presenting them too early would rotate the
+    // keys at the relay, so wait for a second refusal.
     const isCertain = this.#isOutdated && this.#outdated === this.shown;
-    // A relay that lies must not lead a working device so far ahead that its hello shows no known certificate.
+    // A relay that lies must not lead a working device so far ahead that its handshake shows no
+    // known certificate.
     const stepsMax =
       core.record.get().entered === undefined ? recoveryStepsMax : limits.certificatesMax - 1;
     if (isCertain && certificates.length - entered < stepsMax && (await deriveNextKeys(core))) {

@@ -1,7 +1,8 @@
 /**
- * The exception to core/keys-aside.ts. Keys from unapplied entries are withheld from a member whom those entries
- * remove, because the removal may still take effect. But membership is computed from every entry that a device can
- * decrypt, applied or not, so a member who stays needs each key that leads to a membership entry.
+ * Decides which withheld content keys a member gets anyway. Keys from unapplied log entries are
+ * withheld from a member whom those entries remove, because the removal may still take effect
+ * (core/keys-aside.ts). But membership is computed from every entry that a device can decrypt,
+ * applied or not, so a member who stays needs each key that is required to read a membership entry.
  */
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { epochIdOf } from "@skein/shared/crypto/keyring.ts";

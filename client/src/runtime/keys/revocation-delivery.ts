@@ -1,7 +1,8 @@
 /**
- * Publishes device revocations in one space: the user's own from the personal space, and on an owner's
- * device those from the parent space and from readers' registers. The work is derived from stored state,
- * so it survives restarts.
+ * Publishes revocations of lost or stolen devices in one space. The user's own come from their
+ * personal settings. An owner's device also copies those of the enclosing space, and those of
+ * read-only members, who have no log. The work is derived from stored state, so it survives
+ * restarts.
  */
 import type { OwnRegisterStore } from "@skein/shared/device/register-desk.ts";
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
@@ -42,7 +43,10 @@ const catchUpMs = 10 * 60_000;
 const stepMsMax = 60_000;
 
 export class RevocationDelivery {
-  /** Changes when an older device updates or joins, in a space with revocations. */
+  /**
+   * Changes when a device whose app version lacks revocation updates or joins, in a space with
+   * revocations.
+   */
   readonly outdated: Observable<unknown>;
   readonly #options: DeliveryOptions;
   readonly #undo: (() => void)[];
@@ -86,7 +90,8 @@ export class RevocationDelivery {
     else if (isAtRelay) this.#waitedMs += Math.min(nowMs - this.#dueAtMs + soonMs, stepMsMax);
     this.#dueAtMs = next === undefined ? never : nowMs + soonMs;
     if (next === undefined || this.#isWriting) return;
-    // A revocation voids the device's invites and grants that its publisher has not applied.
+    // Catch up first: a revocation invalidates those of the device's invites and role grants that
+    // its publisher has not applied.
     if (this.#waitedMs < catchUpMs && !(this.#isInSync && hasReadAll())) return;
     this.#isWriting = true;
     const report = (error?: unknown): void => {
@@ -110,7 +115,8 @@ export class RevocationDelivery {
 
   #check(): void {
     const { core, desk, onDue } = this.#options;
-    // The participants of a conversation may no longer share its space.
+    // Announce support for revocation here too, because the participants of a conversation may no
+    // longer share its enclosing space.
     if (
       revokedDevices(core.membership.get()).length > 0 &&
       advertiseFeatures(desk, core.device.platform.traits)

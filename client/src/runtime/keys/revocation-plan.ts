@@ -1,4 +1,8 @@
-/** Decides when revoked devices require new keys, and who is denied them. */
+/**
+ * Decides when revoked (lost or stolen) devices require a key rotation, and which devices are
+ * denied the new keys. An "older" device runs an app version without revocation, and may pass keys
+ * on to a revoked one.
+ */
 import type { DeviceId, MemberId } from "@skein/shared/id/id.ts";
 import { denialsIn, devicesToDeny, protectionFrom } from "@skein/shared/space/denials.ts";
 import type { Denial } from "@skein/shared/space/epoch-operation.ts";
@@ -11,7 +15,7 @@ import type { SpaceCore } from "../core/space-core.ts";
 
 interface RevocationPlan {
   readonly needsRotation: boolean;
-  /** For the next rotation. */
+  /** The devices that the next rotation records as deliberately left out. */
   readonly denials: readonly Denial[];
   /** Members with an older device that still gets keys. */
   readonly outdated: readonly MemberId[];
@@ -27,7 +31,7 @@ const noPlan: RevocationPlan = {
 };
 
 /**
- * @param epoch the epoch of the newest certificate.
+ * @param epoch the newest key rotation.
  * @param excludes members whose older devices are excluded from now on.
  */
 export function revocationPlan(
@@ -37,7 +41,7 @@ export function revocationPlan(
   excludes: readonly MemberId[] = [],
 ): RevocationPlan {
   const revoked = devicesToDeny(membership);
-  // Only the seed rotates a personal space.
+  // The user's personal space is rotated only with their recovery seed.
   if (revoked.length === 0 || core.record.get().kind === "personal") return noPlan;
   const before = denialsIn(membership, epoch);
   const wasExcluded = (device: DeviceId): boolean =>

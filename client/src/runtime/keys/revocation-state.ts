@@ -1,4 +1,7 @@
-/** Tracks the progress of device revocations in one space. */
+/**
+ * Tracks, for display, whether one space has rotated its keys to exclude each revoked device, and
+ * whom that waits for.
+ */
 import type { DeviceId, MemberId } from "@skein/shared/id/id.ts";
 import { devicesToDeny, protectionFrom } from "@skein/shared/space/denials.ts";
 import type { Epoch, Epochs } from "@skein/shared/space/epochs.ts";
@@ -17,10 +20,10 @@ const watches = new WeakMap<SpaceCore, RevocationWatch>();
 export class RevocationWatch {
   readonly changed: Observable<unknown>;
   readonly #core: SpaceCore;
-  /** Read only once the space has a revocation. */
+  /** The key rotations in the log. Read only once the space has a revocation. */
   readonly #epochs = new Cell<Epochs | undefined>(undefined);
 
-  /** It lives as long as the core. */
+  /** Returns the space's single watch, which lives as long as `core`. */
   static of(core: SpaceCore): RevocationWatch {
     const watch = watches.get(core) ?? new RevocationWatch(core);
     watches.set(core, watch);
@@ -106,7 +109,7 @@ export class RevocationWatch {
     const membership = core.membership.get();
     const first = this.#epochs.get()?.all.find(({ n }) => n === 0);
     if (protectionFrom(membership, first, revoked) !== "final") return true;
-    // An older device can hand a conversation's keys to a revoked one.
+    // A device whose app version lacks revocation can hand a conversation's keys to a revoked one.
     return kindOf(core) !== "guest copy" && olderDevices(core, membership).length > 0;
   }
 

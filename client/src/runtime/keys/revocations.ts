@@ -1,4 +1,8 @@
-/** Implements `Revocations` of api/revocation.ts. Loaded on demand. */
+/**
+ * Backs the screens for revoking a lost device, across all spaces: reviewing what it did, showing
+ * the progress of key rotations, and excluding devices that are too old to honour a revocation.
+ * Loaded on demand.
+ */
 import type { DeviceId, MemberId, SpaceTag } from "@skein/shared/id/id.ts";
 import { derived, each, nested, type Observable, sameValue } from "../../platform/observable.ts";
 import type { SpacePutAway } from "../api/app.ts";
@@ -22,7 +26,7 @@ interface Directory extends SpaceDirectory {
 export class LiveRevocations implements Revocations {
   readonly #held: Directory;
   readonly #own: OwnRevocations;
-  /** Spaces and conversations, including idle ones. */
+  /** Spaces and conversations, including idle conversations, which were not loaded until now. */
   readonly #cores: Observable<readonly SpaceCore[]>;
 
   static async open(held: Directory): Promise<Revocations> {

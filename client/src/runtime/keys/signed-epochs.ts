@@ -1,6 +1,6 @@
 /**
- * Determines which key rotations in the log are authentic. Any writer can announce one. It is
- * authentic if a chain of signatures leads to its certificate from one that this device has.
+ * Determines which key rotations (epochs) in the log are authentic. Any writer can announce one. It
+ * is authentic if a chain of signatures leads to its certificate from one that this device has.
  */
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";

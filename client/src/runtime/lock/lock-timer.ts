@@ -1,6 +1,8 @@
 /**
- * Decides when an unlocked tab must lock. A suspended tab runs no timers and gets its messages late, so tabs also
- * share the time of the last activity, or "locked", in `localStorage`, which a returning tab reads before it paints.
+ * Decides when a tab locks again behind the device's passphrase: after inactivity, or because
+ * another tab locked. A suspended tab runs no timers and gets its messages late, so tabs also share
+ * the time of the last activity, or "locked", in `localStorage`, which a returning tab reads before
+ * it paints.
  */
 import type { Platform } from "../core/device.ts";
 

@@ -1,4 +1,7 @@
-/** Keeps a returning page blank until it knows that no other tab has erased the device meanwhile. */
+/**
+ * Detects that another tab has signed this device out and erased its data. A page that becomes
+ * visible again stays blank until that is ruled out.
+ */
 import type { Kv } from "@skein/shared/device/kv.ts";
 import { DeviceSettingsRecord } from "../core/device-settings.ts";
 import { holdsReplicas } from "../core/database-watch.ts";
@@ -13,7 +16,10 @@ interface Services {
   readonly storage: StorageWatch;
 }
 
-/** For a reopened database. A sign-out must not pass for an eviction, which leaves the content on screen. */
+/**
+ * Whether a reopened database still holds this device's data. A sign-out clears the screen, unlike
+ * an eviction by the browser.
+ */
 export async function checkReopened(
   { held }: Services,
   lock: DeviceLock,

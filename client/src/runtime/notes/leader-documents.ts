@@ -1,4 +1,8 @@
-/** Stores the catalog's read model and compacts notes while this tab is the leader. */
+/**
+ * While this tab is the leader (the one that syncs), stores the row from which all tabs render the
+ * list of notes and channels, and compacts long update histories. A write is "fenced" if another
+ * tab has taken over.
+ */
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { SpaceCatalog } from "../catalog/catalog.ts";

@@ -146,7 +146,8 @@ export class LiveNote {
         if (entries.some((entry) => entry.document === document)) this.#pull();
       }),
       core.onMissed.on(() => this.#pull()),
-      // If the space restarted from a snapshot while the note was open, its parts arrive later.
+      // If this device reloaded the space from a snapshot while the note was open, the note's parts
+      // arrive later.
       core.onFilled.on((filled) => {
         if (filled === document) this.#pull();
       }),

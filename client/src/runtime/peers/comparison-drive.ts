@@ -1,6 +1,6 @@
 /**
- * Polls a state comparison from the tab that displays it. The leader's part (state-comparison.ts)
- * sends no requests on its own.
+ * Polls the check that all online devices have the same data, from the tab that displays it. The
+ * leader tab's part (state-comparison.ts) sends no requests on its own.
  */
 import type { Comparison } from "../api/sync.ts";
 import type { Observable } from "../../platform/observable.ts";

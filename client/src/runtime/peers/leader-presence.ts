@@ -168,7 +168,8 @@ export class LeaderPresence {
 
   hear(source: Session, publicKey: Uint8Array, bytes: Uint8Array): void {
     this.#unanswered.delete(source);
-    // Copies of this device are ignored, so their signatures need no check.
+    // Messages from another process that runs with this device's key are ignored, so their
+    // signatures need no check.
     if (equalBytes(publicKey, this.#options.core.sealer.publicKey)) return;
     // Copy the bytes, because the transport owns the frame's buffer.
     const received = { source, publicKey: publicKey.slice(), bytes: bytes.slice() };

@@ -1,4 +1,7 @@
-/** Lets any tab inspect the connections that the leader holds for a space. */
+/**
+ * Lets any tab inspect a space's connections to relays and other devices, which only the leader tab
+ * holds.
+ */
 import { derived, type Observable, sameValue } from "../../platform/observable.ts";
 import type { Comparison, DeviceConnections } from "../api/sync.ts";
 import type { LeaderLink } from "../core/leader-link.ts";

@@ -103,8 +103,8 @@ export class ChannelReceipts {
     const { core, changes } = this.#options;
     return changes(message).some(({ replica: author, seq }) => {
       if (isCutOff(core, { replica: author, seq })) return true;
-      // Bypass the ledger's cache: this uses the message's audience, and earlier entries may have a
-      // larger one.
+      // Bypass the cache of `core.ledger`, the record of deliveries: this uses the message's
+      // recipients, and earlier entries may have more.
       const inquiry = { ...this.#inquiry(message), author, seq };
       return deriveReceipt(core.ledger, core.roster, inquiry).level === "waiting";
     });

@@ -6,9 +6,9 @@ import type { ReplicaId } from "@skein/shared/id/id.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
 /**
- * Whether one of the user's entries lies beyond the cut, so that others store it but do not apply
- * it. Depends on the space's `record`, `membership` and `registersVersion`. A removed member
- * receives nothing more, and cannot know.
+ * Whether one of the user's entries lies beyond the cut (the last log position that the demotion
+ * accepts), so that others store it but do not apply it. Depends on the space's `record`,
+ * `membership` and `registersVersion`. A removed member receives nothing more, and cannot know.
  */
 export function isCutOff(
   core: Pick<SpaceCore, "mayOnlyRead" | "membership" | "ledger">,

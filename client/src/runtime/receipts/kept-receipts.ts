@@ -1,4 +1,7 @@
-/** Persists a space's receipt row (receipt-rows.ts) as the leader tab learns of deliveries. */
+/**
+ * Stores how far a space's messages have been delivered and read (receipt-rows.ts) as the leader
+ * tab learns of it, so that receipts survive a reload.
+ */
 import { Soon } from "../../platform/observable.ts";
 import { putReceiptRow } from "../core/receipt-rows.ts";
 import type { SpaceCore } from "../core/space-core.ts";

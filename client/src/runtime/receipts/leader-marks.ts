@@ -19,7 +19,10 @@ import type { SpaceCore } from "../core/space-core.ts";
 export interface LeaderMarksOptions {
   readonly core: SpaceCore;
   readonly desk: OwnRegisterStore;
-  /** Loads this device's stored register, so that the next write supersedes it. */
+  /**
+   * Loads this device's stored register (the signed value in which a mark is published), so that
+   * the next write supersedes it.
+   */
   readonly readBack: (topic: RegisterTopic) => Promise<void>;
   /** Stops sending the register's current value. */
   readonly withhold: (topic: RegisterTopic) => Promise<void>;

@@ -1,8 +1,9 @@
 /**
- * In the leader tab, exchanges a large space's receipts as ephemeral messages, ahead of the
- * registers. It sends this device's clock and read marks (shared/device/receipt-post.ts), receives
- * those of others, and asks for a resend after a loss. An empty receipt message is that request. It
- * sends nothing in small spaces, or between members who both have an inbox.
+ * In the leader tab, exchanges a large space's receipts as ephemeral (unstored) messages, because
+ * the stored registers that also carry them are published less often there. It sends how far this
+ * device has received and read each log (shared/device/receipt-post.ts), receives the same from
+ * others, and asks for a resend after a loss. An empty receipt message is that request. It sends
+ * nothing in small spaces, or between members who both get receipts through an inbox at the relay.
  */
 import { type Addressee, ReceiptSender } from "@skein/shared/device/receipt-post.ts";
 import type { OwnRegisterStore } from "@skein/shared/device/register-desk.ts";
@@ -30,7 +31,7 @@ export class LeaderReceipts {
   readonly #registers: OwnRegisterStore;
   readonly #presence: LeaderReceiptsOptions["presence"];
   readonly #post: ReceiptSender;
-  /** This device's head when this tab became the leader. */
+  /** The length of this device's log when this tab became the leader. */
   readonly #headBefore: number;
   readonly #cleanups: readonly (() => void)[];
   #missedAfterMs = missedAfterMs;
@@ -132,7 +133,7 @@ export class LeaderReceipts {
     return this.#withoutInbox().map(({ replica }) => replica);
   }
 
-  /** The present devices that addressed registers may not reach. */
+  /** The online devices that may not get receipts through an inbox. */
   #withoutInbox(): readonly Addressee[] {
     const { routes } = this.#registers;
     if (routes?.isAddressing !== true) return this.#presence.here();

@@ -1,4 +1,7 @@
-/** Stores a read mark in the personal space, where only the user's own devices see it. */
+/**
+ * Stores a read mark (how far the user has read a document) in their personal space, where only
+ * their own devices see it. Resolves once it is on disk.
+ */
 import { dominates, type VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { until } from "../../platform/observable.ts";

@@ -1,4 +1,8 @@
-/** Decides which members get receipts through their inbox at the relay, and which need a broadcast. */
+/**
+ * Decides which members get delivery and read receipts through their inbox, where the relay stores
+ * those addressed to one member. The others need a broadcast, because a device of theirs runs an
+ * older version or has no such relay.
+ */
 import { hasInboxes } from "@skein/shared/device/inbox-sync.ts";
 import type { OwnRegisterStore } from "@skein/shared/device/register-desk.ts";
 import { registerPace } from "@skein/shared/device/register-pace.ts";
@@ -24,7 +28,7 @@ interface LedSpace {
 export class ReceiptRouting implements LeaderService {
   readonly #space: LedSpace;
   readonly #undo: readonly (() => void)[];
-  /** From when each device without the feature counts as an older version. */
+  /** From when each device that has not advertised inbox support counts as an older version. */
   #outdatedAtMs = new Map<ReplicaId, number>();
   #withoutInbox: ReadonlySet<MemberId> = new Set();
   #reviewAtMs = Infinity;
@@ -41,7 +45,8 @@ export class ReceiptRouting implements LeaderService {
       onDue();
     };
     this.#undo = [core.membership.subscribe(review), core.registersVersion.subscribe(review)];
-    // A large space would not broadcast the first clock before this time anyway.
+    // Delay the first receipts until their routes are known. A large space would not broadcast them
+    // before this time anyway.
     const untilMs = this.#nowMs + registerPace.renewMs;
     space.desk.awaitRoutes(() => this.#nowMs < untilMs && this.#looksLarge());
     this.#reviewDevices(0);
@@ -62,7 +67,8 @@ export class ReceiptRouting implements LeaderService {
     if (this.#switchAtMs() <= this.#nowMs) {
       advertiseInbox(desk, [...replica.exchange.sessions].some(hasInboxes));
     }
-    // In a small space, older versions show how far behind each device is, from its whole clock.
+    // In a small space, older versions show how far behind each device is. That needs its full,
+    // broadcast receipts.
     const isWatched =
       !desk.isInLargeSpace && presence.here().some(({ replica }) => this.#isOutdated(replica));
     const isAddressing = isUsed && !isWatched && !lacksInbox(desk.features);

@@ -5,8 +5,9 @@ import { ChannelIndexer } from "./channel-words.ts";
 import { openIndex } from "./index-thread.ts";
 
 /**
- * Builds the batches that a channel's cache lacks, without loading them into an index.
- * False if `mayContinue` stopped it, or if a change to the channel may have discarded batches.
+ * Fills a channel's on-disk search cache with the batches of messages that it lacks, without
+ * keeping them in an index. False if `mayContinue` stopped it, or if a change to the channel may
+ * have discarded batches.
  */
 export async function cacheChannel(
   core: SpaceCore,

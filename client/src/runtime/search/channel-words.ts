@@ -161,8 +161,8 @@ export class ChannelIndexer {
   }
 
   /**
-   * Takes the lease that permits writing to the cache. Undefined if the channel is too short to
-   * cache.
+   * Takes the lease, a random token that later writes to the channel's cache must present.
+   * Undefined if the channel is too short to cache.
    */
   async #lease(): Promise<string | undefined> {
     const { device, tag } = this.#core;

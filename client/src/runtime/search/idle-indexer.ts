@@ -6,7 +6,10 @@ import type { SpaceCore } from "../core/space-core.ts";
 export interface IdleIndexerOptions {
   /** Awaited before each step. */
   readonly untilIdle: () => Promise<void>;
-  /** A search fills the cache itself, and the two would end each other's leases. */
+  /**
+   * A search fills the cache itself, and each would invalidate the other's permission to write to
+   * it.
+   */
   readonly isSearching: () => boolean;
   /**
    * A channel is indexed when it has grown by this many messages. A search reads fewer without a

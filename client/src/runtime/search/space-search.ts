@@ -34,7 +34,7 @@ const notesPerStep = 32;
  * is complete.
  */
 const waitMsMax = 200;
-/** The limit on linked mentions, and on unlinked ones. */
+/** The limit on notes that link to a given note, and on those that only contain its title. */
 const mentionsMax = 100;
 
 export class SpaceSearch {

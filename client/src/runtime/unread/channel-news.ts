@@ -15,7 +15,10 @@ import type { UnreadQuery } from "./unread-messages.ts";
 export interface UnreadSummary {
   /** Undefined if nothing is unread. */
   readonly news: ChannelNews | undefined;
-  /** See `News`. */
+  /**
+   * Entries that were found not to be new. Merging this into the read mark saves checking them
+   * again.
+   */
   readonly before: VersionVector;
 }
 

@@ -211,7 +211,8 @@ export class ReadMarks {
   async #read(): Promise<void> {
     const core = this.#core;
     await core.device.shown;
-    // A preview has no read marks, so everything would count as unread.
+    // While a large space shows messages before it has loaded, it has no read marks, so everything
+    // would count as unread.
     if (core.preview?.outline) await core.ready;
     const { channelNews } = await import("./channel-news.ts");
     const isWhole = this.#isStale;

@@ -1,4 +1,7 @@
-/** Reports what this tab has read to the leader, and again after a change of leader. */
+/**
+ * Reports how far the user has read in this tab to the leader tab, which stores and syncs it. After
+ * a change of leader, it repeats what is not stored yet.
+ */
 import type { DocumentId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { LeaderLink } from "../core/leader-link.ts";
 import type { ReadMarks } from "./read-marks.ts";
