@@ -324,6 +324,7 @@ test("a narrowed note names its original, and stays private through export and i
     await page.getByRole("menuitem", { name: "New note for these members" }).click();
     const audience = page.getByRole("button", { name: "Who can see it: Private" });
     await expect(audience).toBeVisible();
+    await createEditLink(ben.tab);
     const address = page.url();
     await page
       .getByRole("complementary")
@@ -334,8 +335,30 @@ test("a narrowed note names its original, and stays private through export and i
     await page.goBack();
     await expect(page.getByRole("main")).toContainText("still visible to you and Ana");
     await expect(ben.tab.editor).toHaveCount(0);
+    await expect(page.getByRole("main")).toContainText("Anyone with a guest link below");
+    await expect(page.getByRole("complementary").getByText(/owner/i)).toHaveCount(0);
+    await page.getByRole("main").getByRole("button", { name: "Revoke" }).click();
+    await expect(page.getByRole("main")).not.toContainText("guest link");
     await page.getByRole("main").getByRole("button", { name: "Unblock Ana" }).click();
     await audience.click();
     await expect(dialog).toContainText("Visible to you and Ana.");
+  });
+
+  await test.step("a phone, the trash and a deletion all name a note's guests", async () => {
+    await dialog.getByRole("button", { name: "Create read link" }).click();
+    await expect(dialog.getByLabel("Link to read")).toBeVisible();
+    await dialog.getByRole("button", { name: "Close" }).click();
+    await page.getByRole("button", { name: /^Members \(/ }).click();
+    const wide = page.viewportSize()!;
+    await page.setViewportSize({ width: 360, height: 700 });
+    await expect(page.getByRole("button", { name: /^Who can see/ })).toHaveText("Private + guests");
+    await page.setViewportSize(wide);
+    await page.getByRole("button", { name: "Note options" }).click();
+    await page.getByRole("menuitem", { name: "Move to trash" }).click();
+    await expect(page.getByText(/guest links end unless you restore it/).first()).toBeVisible();
+    const shared = page.getByRole("region", { name: "Notes for Ana" });
+    await shared.getByRole("link", { name: "Trash" }).click();
+    await page.getByRole("button", { name: "Empty trash" }).click();
+    await expect(dialog).toContainText("Guests keep what they received");
   });
 });

@@ -236,17 +236,17 @@ it("lists private tasks for their audience, and flags notes with more readers th
   await shows(["Dig", "Audit", "Resign @Ben"]);
   await shows(["Audit", "Resign @Ben"], "mine");
   await (await view(ben.space)).shows(["Dig"]);
-  expect(taskTargets(app, board).map(({ label, isWider }) => [label, isWider])).toEqual([
+  expect((await taskTargets(app, board)).map(({ label, isWider }) => [label, isWider])).toEqual([
     ["New note “To do” · This conversation", false],
     ["New note “To do” · Only me", false],
     ["Plan", true],
     ["Plan · board", false],
     ["Plan · Only me", false],
   ]);
-  expect(taskTargets(app, ana.space).some(({ isWider }) => isWider)).toBe(false);
+  expect((await taskTargets(app, ana.space)).some(({ isWider }) => isWider)).toBe(false);
   const warning = "Ben cannot read that note, and will not see the task.";
   expect(
-    taskTargets(app, ana.space).map((each) => [
+    (await taskTargets(app, ana.space)).map((each) => [
       each.label,
       assigneeWarning("Ladder @Ana @Ben", each, rosterOf(ana.space)),
     ]),
@@ -257,11 +257,11 @@ it("lists private tasks for their audience, and flags notes with more readers th
     ["Plan · board", warning],
     ["Plan · Only me", warning],
   ]);
-  const target = taskTargets(app, board).find(({ note }) => note === audit)!;
-  expect(await hasOutsideReaders(app, target)).toBe(false);
+  const target = (await taskTargets(app, board)).find(({ note }) => note === audit)!;
+  expect(await hasOutsideReaders(target)).toBe(false);
   await untilIdle(ana.browser);
   const sharing = await app.openSharing(board.tag, audit);
   await sharing.createLink("reader");
   sharing.close();
-  await expect.poll(() => hasOutsideReaders(app, target), eventually).toBe(true);
+  await expect.poll(() => hasOutsideReaders(target), eventually).toBe(true);
 });

@@ -25,7 +25,9 @@ export function faultOf(error: unknown): string | undefined {
 /** Returns undefined if the backup is complete. */
 export function backupDamageText({ damaged }: Pick<Backup, "damaged">): string | undefined {
   if (damaged.length === 0) return undefined;
-  const names = new Set(damaged.map(({ kind, name }) => unnamedSpaceLabels[kind] ?? `“${name}”`));
+  const names = new Set(
+    damaged.map(({ kind, name, title }) => title ?? unnamedSpaceLabels[kind] ?? `“${name}”`),
+  );
   return `This backup is incomplete. Part of the history of ${formatNames([...names])} is damaged on this device and has not been recovered yet. Keep your earlier backups, and back up again when a device with that history is online.`;
 }
 

@@ -16,6 +16,7 @@ import { useApp } from "../common/app-context.ts";
 import { BarLine } from "../common/bar-line.tsx";
 import { revocationStatusText } from "./revocation-text.ts";
 import { useRevocations } from "./use-revocations.ts";
+import { thisSpace } from "../../runtime/api/space-text.ts";
 
 export function RevocationLine({ space }: { readonly space: Space }): ReactNode {
   const revocations = useRevocations();
@@ -64,6 +65,7 @@ interface ExcludeProps {
 
 function ExcludeDialog({ space, members, onClose }: ExcludeProps): ReactNode {
   const app = useApp();
+  const kind = useObservable(space.kind);
   const { busy, failed, run } = useAction(async () => {
     const revocations = await app.revocations();
     await revocations.excludeOutdated(
@@ -88,9 +90,9 @@ function ExcludeDialog({ space, members, onClose }: ExcludeProps): ReactNode {
         </p>
         <p>
           Those devices stop syncing{" "}
-          {space.within === undefined
+          {kind === "workspace"
             ? "this space, and your conversations here that have a pending revocation"
-            : "this conversation"}
+            : thisSpace(kind)}
           . They lose nothing, and catch up once they are updated and an owner is online. They
           cannot show the reason, so ask these people to update first.
         </p>

@@ -22,6 +22,7 @@ import {
   type ExportTarget,
 } from "../../runtime/api/transfer.ts";
 import { FormError } from "../../ui/form.tsx";
+import { thisSpace } from "../../runtime/api/space-text.ts";
 
 type State =
   | { readonly kind: "asking"; readonly problem?: string }
@@ -40,12 +41,11 @@ export function ExportDialog({ conversation, afterwards, onClose }: ExportDialog
   const app = useApp();
   const shown = useSpace();
   const [space] = useState(() => (conversation && app.space(conversation)) ?? shown);
-  const { name } = useObservable(space.description);
+  const { name, kind } = useObservable(space.description);
   const inner = useObservable(space.innerSpaces);
-  const isConversation = space.within !== undefined;
   const [withPrivate, setWithPrivate] = useState(false);
   const write = (to: ExportTarget, options: ExportOptions): Promise<ExportedWithPrivate> => {
-    if (isConversation) return exportParts(app, space, to, options);
+    if (space.within !== undefined) return exportParts(app, space, to, options);
     return withPrivate ? exportWithPrivate(app, space, to, options) : space.exportTo(to, options);
   };
   const [state, setState] = useState<State>({ kind: "asking" });
@@ -91,13 +91,13 @@ export function ExportDialog({ conversation, afterwards, onClose }: ExportDialog
         ) : (
           <p>
             Download{" "}
-            {isConversation ? "this conversation" : "the notes and channels that all members see"}{" "}
+            {kind === "workspace" ? "the notes and channels that all members see" : thisSpace(kind)}{" "}
             as Markdown, with attachments, and as JSON for other programs. The archive is not
             encrypted.
           </p>
         )}
         {state.kind === "done" && afterwards}
-        {state.kind === "asking" && !isConversation && (
+        {state.kind === "asking" && kind === "workspace" && (
           <Switch isOn={withPrivate} onChange={setWithPrivate}>
             Include my private channels, direct conversations and private notes
           </Switch>
@@ -105,7 +105,7 @@ export function ExportDialog({ conversation, afterwards, onClose }: ExportDialog
         {state.kind === "asking" && withPrivate && inner.some(({ isBlocked }) => isBlocked) && (
           <p className="field-hint">Conversations hidden by blocking are included.</p>
         )}
-        {state.kind === "asking" && inner.some(({ kind }) => kind === "guest copy") && (
+        {state.kind === "asking" && inner.some((one) => one.kind === "guest copy") && (
           <p className="field-hint">Guests’ comments are not included until their link ends.</p>
         )}
         {state.kind === "writing" && (

@@ -1,11 +1,13 @@
 import type { ListedFile } from "../../runtime/api/files.ts";
 import type { Space } from "../../runtime/api/space.ts";
+import { spaceTitle } from "../../runtime/api/space-text.ts";
 
 /** The name of the note, channel or conversation that contains the file. */
 export function placeOfFile(space: Space, { channel, message }: ListedFile): string {
   if (message === "") {
-    return space.notes.get().find(({ id }) => id === channel)?.title || "Untitled";
+    const title = space.notes.get().find(({ id }) => id === channel)?.title || "Untitled";
+    return space.kind.get() === "guest copy" ? `${title} (guest copy)` : title;
   }
-  if (space.within !== undefined) return space.description.get().name;
+  if (space.kind.get() !== "workspace") return spaceTitle(space.description.get());
   return `#${space.channels.get().find(({ id }) => id === channel)?.name ?? "channel"}`;
 }

@@ -18,12 +18,15 @@ import { useSpaceFiles } from "./use-space-files.ts";
 import type { SpaceFiles, FilePage, ListedFile } from "../../runtime/api/files.ts";
 import { PanelHead } from "../common/panel-head.tsx";
 import { useParts } from "../common/use-parts.ts";
+import { useBlocked } from "../common/moderating.tsx";
 import "./files-panel.css";
 
 export function FilesPanel({ channel }: { readonly channel: DocumentId }) {
   const space = useSpace();
   const parts = useParts(channel);
   const mayWrite = useMayWrite();
+  const blocked = useBlocked(space);
+  const hasBlocked = space.authors().some(({ id }) => blocked.has(id));
   const { show } = useAppNavigation();
   const [isEmpty, setEmpty] = useState<Readonly<Record<DocumentId, boolean>>>({});
   const onListed = useCallback(
@@ -42,6 +45,9 @@ export function FilesPanel({ channel }: { readonly channel: DocumentId }) {
             No files yet.
             {mayWrite && " Paste or drop one into the channel, or press the paper clip."}
           </p>
+        )}
+        {hasBlocked && (
+          <p className="panel-quiet">Files from members you blocked are not listed.</p>
         )}
         {parts.map((part) => (
           <SpaceContext key={part.id} value={part.space}>

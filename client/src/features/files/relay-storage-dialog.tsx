@@ -22,6 +22,7 @@ import { messageJumpRequest } from "../common/sought-message.ts";
 import { placeOfFile } from "./file-place.ts";
 import { useRelayUsage } from "./use-relay-usage.ts";
 import { useSpaceFiles } from "./use-space-files.ts";
+import { thisSpace } from "../../runtime/api/space-text.ts";
 import "./relay-storage-dialog.css";
 
 const listedMax = 20;
@@ -47,6 +48,7 @@ export function RelayStorageDialog({
 
 function Usage({ space }: { readonly space: Space }): ReactNode {
   const usage = useRelayUsage(space);
+  const spaceKind = useObservable(space.kind);
   if (usage === undefined) return <p>Asking the relay…</p>;
   if (usage === "unreachable")
     return <p>The relay cannot be reached, so its usage and limits are unknown.</p>;
@@ -76,9 +78,9 @@ function Usage({ space }: { readonly space: Space }): ReactNode {
         </div>
       ))}
       <p className="quota-hint">
-        {space.within === undefined
-          ? "Each private channel and direct conversation has its own quotas."
-          : "These quotas are for this conversation alone."}{" "}
+        {spaceKind === "workspace"
+          ? "Private notes, and each private channel, direct conversation and guest link, have their own quotas."
+          : `These quotas are for ${thisSpace(spaceKind)} alone.`}{" "}
         The relay’s operator can raise them. Deleting a message frees its files after about 30 days.
         Files in notes stay with the note’s history.
       </p>

@@ -45,6 +45,8 @@ import { noteLabel } from "../../model/note/note-labels.ts";
 import { audienceWith, everyNote, noteAudiences } from "../../runtime/api/audiences.ts";
 import { useIsGuestSpace } from "../common/is-guest-space.ts";
 import { newNoteFor } from "../common/fresh-note.ts";
+import { each } from "../../platform/observable.ts";
+import { audienceSuffix, outsidersOf } from "../notes/sharing/audience-text.ts";
 import "./find-dialog.css";
 
 interface Row {
@@ -250,6 +252,7 @@ function useEntries(): Entry[] {
   const space = useSpace();
   const audiences = useObservable(noteAudiences(space));
   useObservable(useMemo(() => everyNote(space), [space]));
+  useObservable(useMemo(() => each(noteAudiences(space), (one) => one.space.guestLinks), [space]));
   const channels = useObservable(space.channels);
   const conversations = useObservable(space.conversations);
   const members = useObservable(space.members);
@@ -275,17 +278,17 @@ function useEntries(): Entry[] {
     run: typeof action === "function" ? action : () => show(action),
   });
   return [
-    ...audiences.flatMap(({ kind, name, space: holder }) =>
-      holder.notes
+    ...audiences.flatMap((audience) =>
+      audience.space.notes
         .get()
         .filter(({ trashed }) => !trashed)
         .map(({ id, tags }): Entry => ({
           id,
           tags,
-          label: noteLabel(holder.tree.get(), id),
-          kind: kind === "space" ? "Note" : `Note · ${name}`,
+          label: noteLabel(audience.space.tree.get(), id),
+          kind: `Note${audienceSuffix(audience, outsidersOf(audience.space, id))}`,
           icon: <FileText aria-hidden />,
-          run: () => go({ kind: "note", space: holder.tag, note: id }),
+          run: () => go({ kind: "note", space: audience.space.tag, note: id }),
         })),
     ),
     ...channels.map(({ id, name, topic = "", archived }): Entry => ({

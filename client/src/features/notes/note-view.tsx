@@ -32,7 +32,6 @@ import { useMayWrite } from "../common/may-write.ts";
 import { useMembers } from "../common/members.ts";
 import { usePhone } from "../../ui/media.ts";
 import { formatNames } from "../../model/text/list-words.ts";
-import { showNotice } from "../../ui/notices.tsx";
 import { useLate, useObservable } from "../../ui/observable.ts";
 import { Menu } from "../../ui/menu.tsx";
 import { later, Meanwhile } from "../../ui/later.tsx";
@@ -45,6 +44,7 @@ import { publishingStatus, trashedMessage } from "./publish-words.ts";
 import { authorsShownIn, inReadingView, setReadingView } from "./reading.ts";
 import { Title, unsavedTitle } from "./note-title.tsx";
 import { useIsGuestSpace } from "../common/is-guest-space.ts";
+import { setTrashed, trashWithUndo } from "./trash-note.ts";
 import "./note-view.css";
 import "./print.css";
 
@@ -133,8 +133,6 @@ function SyncingNotice() {
   );
 }
 
-const trashFailed = "The note could not be moved. Please try again.";
-
 function close(note: OpenNote): void {
   const tasks = tasksIn(note);
   const isIdle = (): boolean => tasks.get() === 0;
@@ -201,12 +199,8 @@ function NoteBar({ id, row, note }: NoteBarProps) {
         icon: <Trash2 aria-hidden />,
         isDangerous: true,
         onAction: () => {
-          attempt(space.trashNote(id, true), trashFailed);
+          void trashWithUndo(space, id, name);
           go({ kind: "space", space: space.within ?? space.tag, list: "notes" });
-          showNotice(trashedMessage(`“${name}”`, row?.published), {
-            label: "Undo",
-            run: () => attempt(space.trashNote(id, false), trashFailed),
-          });
         },
       },
     ],
@@ -359,13 +353,20 @@ function SyncStatusLine({
   readonly mayWrite: boolean;
 }) {
   const members = useMembers();
+  const phone = usePhone();
   const textLevel = useObservable(useMemo(() => heldSteady(note.level, noteStatusRules), [note]));
   const isTitleUnsaved = useObservable(unsavedTitle)?.note === note.id;
   const isAdding = useObservable(tasksIn(note)) > 0;
   const level: NoteLevel =
     isTitleUnsaved || isAdding ? { ...textLevel, level: "saving" } : textLevel;
   if (!mayWrite && level.level !== "does not count") {
-    return <p className="note-level">You have read-only access to this note.</p>;
+    return (
+      <p className="note-level">
+        <span className="truncated">
+          {phone ? "Read-only" : "You have read-only access to this note."}
+        </span>
+      </p>
+    );
   }
   const shown = noteStatusLabel(level, (member) => members.find(({ id }) => id === member)?.name);
   return (
@@ -417,10 +418,7 @@ function Opened({ note, row, me }: OpenedProps) {
         <div className="note-news">
           <span>{trashedMessage("This note", row?.published)}</span>
           {mayWrite && (
-            <Button
-              size="small"
-              onPress={() => attempt(space.trashNote(note.id, false), trashFailed)}
-            >
+            <Button size="small" onPress={() => setTrashed(space, note.id, false)}>
               Restore
             </Button>
           )}

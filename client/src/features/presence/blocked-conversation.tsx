@@ -5,16 +5,21 @@ import { Button } from "../../ui/button.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { BlockedMembers } from "./blocking.tsx";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import { LinkList } from "../notes/sharing/guest-links.tsx";
+import { useSharing } from "../notes/sharing/use-sharing.ts";
 import "./blocked-conversation.css";
 import "./members-panel.css";
 
 export function BlockedConversation(): ReactNode {
-  const { description, within, tag } = useSpace();
+  const { description, guestLinks, within, tag } = useSpace();
   const { go, side, setSide } = useAppNavigation();
   useEffect(() => {
     if (side !== undefined && ("note" in side || "channel" in side)) setSide(undefined);
   }, [side, setSide]);
   const conversation = useObservable(description);
+  const links = useObservable(guestLinks);
+  const shared = new Set(links?.flatMap(({ note, state }) => (state === "ended" ? [] : note)));
   return (
     <>
       <header className="bar">
@@ -31,11 +36,34 @@ export function BlockedConversation(): ReactNode {
       </header>
       <div className="blocked-conversation">
         <p>
-          This conversation is hidden because you blocked a member. Its messages and notes are still
-          visible to <bdi>{readersInWords(conversation)}</bdi>. Unblock the member to open them.
+          This conversation is hidden because you blocked a member.{" "}
+          {links && (
+            <>
+              Its messages and notes are still visible to <bdi>{readersInWords(conversation)}</bdi>
+              .{" "}
+            </>
+          )}
+          {shared.size > 0 && "Anyone with a guest link below can also still open its note. "}
+          Unblock the member to open the conversation.
         </p>
         <BlockedMembers />
+        {Array.from(shared, (note) => (
+          <SharedNote key={note} note={note} />
+        ))}
       </div>
     </>
+  );
+}
+
+function SharedNote({ note }: { readonly note: DocumentId }): ReactNode {
+  const title = useObservable(useSpace().tree).get(note)?.title.trim() || "Untitled";
+  const sharing = useSharing(note);
+  return (
+    <section className="stack-loose">
+      <h3 className="panel-heading">
+        Guest links to “<bdi>{title}</bdi>”
+      </h3>
+      {sharing && <LinkList sharing={sharing} mayRenew={false} isCreating={false} />}
+    </section>
   );
 }

@@ -22,6 +22,7 @@ import { BlockedMembers } from "./blocking.tsx";
 import { ExcludedDevices } from "./excluded-devices.tsx";
 import { useBlocked } from "../common/moderating.tsx";
 import { useIsGuestSpace } from "../common/is-guest-space.ts";
+import { hasGuests } from "../../runtime/api/audiences.ts";
 import "./members-panel.css";
 
 const JoinRequests = later(async () => (await import("./askers.tsx")).JoinRequests);
@@ -36,14 +37,16 @@ export function MembersPanel() {
   const conversation = useObservable(space.conversation);
   const { primary } = useObservable(space.ownership);
   const askers = useObservable(space.askers);
-  const isGuest = useIsGuestSpace();
+  const kind = useObservable(space.kind);
+  const showsRoles = kind === "workspace" || kind === "guest copy";
   const nowMs = useNow(15_000);
   const locationText = ({ where, isMe, presence }: MemberRow): string | undefined => {
     if (where === undefined || isMe || presence === "offline") return undefined;
     const note = notes.find(({ id }) => id === where);
     if (note !== undefined) return note.title.trim() || "Untitled";
     const channel = channels.find(({ id }) => id === where);
-    return channel === undefined ? undefined : `#${channel.name}`;
+    if (channel === undefined) return undefined;
+    return kind === "conversation" ? "this conversation" : `#${channel.name}`;
   };
   const programs = members.filter(({ isProgram }) => isProgram);
   const row = (member: MemberRow) => {
@@ -57,7 +60,7 @@ export function MembersPanel() {
             {member.isVerified && (
               <ShieldCheck className="member-verified" aria-label="Safety number verified" />
             )}
-            {member.role !== "editor" && conversation === undefined && (
+            {member.role !== "editor" && showsRoles && (
               <span className="member-role">
                 {member.id === primary ? "Primary owner" : roleWords(member.role)}
               </span>
@@ -98,8 +101,8 @@ export function MembersPanel() {
             <ul className="stack">{programs.map(row)}</ul>
           </section>
         )}
-        {space.within === undefined && !isGuest && <PrimaryOwner />}
-        {role === "owner" && conversation === undefined && <RemovedMembers />}
+        {kind === "workspace" && <PrimaryOwner />}
+        {role === "owner" && showsRoles && <RemovedMembers />}
         <ExcludedDevices />
         <BlockedMembers />
         {role === "owner" && members.length > 1 && (
@@ -137,9 +140,19 @@ function Namesake({ member }: { readonly member: MemberRow }) {
 function OnlyThese({ row }: { readonly row: ConversationRow }) {
   const { show } = useAppNavigation();
   const mayWrite = useMayWrite();
+  const space = useSpace();
+  const links = useObservable(space.guestLinks);
+  const isAnyShared = useObservable(space.notes).some(
+    ({ id, published }) => published !== undefined || hasGuests(links, id),
+  );
   return (
     <>
-      <p className="panel-quiet">Only these members can read this.</p>
+      {links && (
+        <p className="panel-quiet">
+          Only these members can read this
+          {isAnyShared && ", except for notes that have guest links or are published"}.
+        </p>
+      )}
       {row.kind === "private" && mayWrite && (
         <Button onPress={() => show({ kind: "converse", conversation: row.space })}>
           Add members

@@ -8,6 +8,7 @@ import { attempt } from "../../ui/attempt.ts";
 import { Button } from "../../ui/button.tsx";
 import { SpaceContext, useApp } from "../common/app-context.ts";
 import { ExportDialog } from "../export/export-dialog.tsx";
+import { thisSpace } from "../../runtime/api/space-text.ts";
 
 export function StrandedActions({ tag }: { readonly tag: SpaceTag }): ReactNode {
   const app = useApp();
@@ -26,7 +27,7 @@ export function StrandedActions({ tag }: { readonly tag: SpaceTag }): ReactNode 
         Deleting removes them from this device.{" "}
         {space.within === undefined
           ? "Then reopen the space from the list of spaces"
-          : "Then wait for the conversation to return"}{" "}
+          : `Then wait for ${thisSpace(space.kind.get())} to return`}{" "}
         and add them again.
       </p>
       <Button look="danger" onPress={deleteCopy}>

@@ -1,5 +1,5 @@
 /** Creates a task from a message. Copying it to a wider audience needs a separate confirmation. */
-import { type ReactNode, useMemo, useRef, useState } from "react";
+import { type ReactNode, useCallback, useMemo, useRef, useState } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { messagePlainText } from "../../model/chat/markdown.ts";
 import { editableText } from "../../model/chat/member-mentions.ts";
@@ -24,18 +24,36 @@ import {
   hasOutsideReaders,
   newNoteTitle,
   taskLine,
+  type TaskTarget,
   taskTargets,
 } from "./message-task.ts";
+import { useOpen } from "../../ui/use-open.ts";
 import "../chat/share-dialog.css";
 
 export function MessageTaskDialog(props: MessageDialogProps): ReactNode {
-  return <MessageDialog {...props} title="Create task" form={TaskForm} />;
+  return <MessageDialog {...props} title="Create task" form={LoadedTaskForm} />;
 }
 
-function TaskForm({ place, from, message, onClose }: MessageFormProps): ReactNode {
+const leaveOpen = (): void => {};
+
+function LoadedTaskForm(props: MessageFormProps): ReactNode {
+  const [{ app }, { from }] = [useAppNavigation(), props];
+  const opening = useOpen(
+    useCallback(() => taskTargets(app, from), [app, from]),
+    leaveOpen,
+  );
+  if (opening.kind === "failed") throw opening.error;
+  return opening.kind === "open" && <TaskForm {...props} offered={opening.value} />;
+}
+
+interface TaskFormProps extends MessageFormProps {
+  readonly offered: readonly TaskTarget[];
+}
+
+function TaskForm({ place, from, message, onClose, offered }: TaskFormProps): ReactNode {
   const { app, go } = useAppNavigation();
   const roster = useMemo(() => rosterOf(from), [from]);
-  const [targets, setTargets] = useState(() => taskTargets(app, from));
+  const [targets, setTargets] = useState(offered);
   const [chosen, setChosen] = useState(targets[0]?.value ?? "");
   const [text, setText] = useState(() =>
     (messagePlainText(editableText(message, roster)) || textOrFileNames(message)).replaceAll(
@@ -64,7 +82,7 @@ function TaskForm({ place, from, message, onClose }: MessageFormProps): ReactNod
 
   const create = async (): Promise<void> => {
     if (!isReady) return;
-    if (!target.isWider && (await hasOutsideReaders(app, target))) {
+    if (!target.isWider && (await hasOutsideReaders(target))) {
       setConfirmed(false);
       return setTargets(targets.with(targets.indexOf(target), { ...target, isWider: true }));
     }

@@ -11,8 +11,9 @@ import { dueText } from "../../model/tasks/due-date.ts";
 import { assigneesOf } from "../../model/tasks/task.ts";
 import { formatNames } from "../../model/text/list-words.ts";
 import type { App } from "../../runtime/api/app.ts";
-import { noteAudiences } from "../../runtime/api/audiences.ts";
+import { hasGuests, noteAudiences } from "../../runtime/api/audiences.ts";
 import type { Space } from "../../runtime/api/space.ts";
+import { audienceSuffix, outsidersOf } from "../notes/sharing/audience-text.ts";
 
 export const newNoteTitle = "To do";
 
@@ -31,29 +32,30 @@ export interface TaskTarget {
  * Lists the possible target notes. The first is the default, and is either private or has the
  * message's own audience.
  */
-export function taskTargets(app: App, from: Space): TaskTarget[] {
+export async function taskTargets(app: App, from: Space): Promise<TaskTarget[]> {
   const outer = (from.within && app.space(from.within)) ?? from;
   const isWritable = (space: Space): boolean => space.myRole.get() !== "reader";
-  const notes = noteAudiences(outer)
-    .get()
-    .flatMap(({ kind, name, space }) => {
-      const tree = space.tree.get();
-      const isInside =
-        kind === "me" ||
-        space.tag === from.tag ||
-        (outer === from && (kind === "private" || kind === "direct"));
-      return (isWritable(space) ? space.notes.get() : [])
-        .filter(({ id }) => tree.isListed(id) && !tree.get(id)?.template)
-        .map(({ id, title, published }) => ({
-          value: id,
-          label: noteLabel(tree, id) + (kind === "space" ? "" : ` · ${name}`),
-          space,
-          note: id,
-          isWider: !isInside || published !== undefined,
-          kind,
-          title,
-        }));
-    });
+  const audiences = noteAudiences(outer).get();
+  await Promise.all(audiences.map(({ space }) => space.readGuestLinks()));
+  const notes = audiences.flatMap((audience) => {
+    const { kind, space } = audience;
+    const tree = space.tree.get();
+    const isInside =
+      kind === "me" ||
+      space.tag === from.tag ||
+      (outer === from && (kind === "private" || kind === "direct"));
+    return (isWritable(space) ? space.notes.get() : [])
+      .filter(({ id }) => tree.isListed(id) && !tree.get(id)?.template)
+      .map(({ id, title, published }) => ({
+        value: id,
+        label: noteLabel(tree, id) + audienceSuffix(audience, outsidersOf(space, id)),
+        space,
+        note: id,
+        isWider: !isInside || published !== undefined || hasGuests(space.guestLinks.get(), id),
+        kind,
+        title,
+      }));
+  });
   const lists = notes.filter(({ title, isWider }) => title === newNoteTitle && !isWider);
   const fresh = (space: Space | undefined, readers: string): TaskTarget => ({
     value: readers,
@@ -71,12 +73,12 @@ export function taskTargets(app: App, from: Space): TaskTarget[] {
 }
 
 /** Whether the note has a guest link or is published. Either can change while a dialog is open. */
-export async function hasOutsideReaders(app: App, { space, note }: TaskTarget): Promise<boolean> {
+export async function hasOutsideReaders({ space, note }: TaskTarget): Promise<boolean> {
   if (space === undefined || note === undefined) return false;
-  const sharing = await app.openSharing?.(space.tag, note);
-  const hasGuests = Boolean(sharing?.links.get().length);
-  sharing?.close();
-  return hasGuests || space.tree.get().get(note)?.published !== undefined;
+  return (
+    hasGuests(await space.readGuestLinks(), note) ||
+    space.tree.get().get(note)?.published !== undefined
+  );
 }
 
 /**

@@ -9,6 +9,8 @@ import { BareButton } from "../../ui/bare-button.tsx";
 import { useObservable } from "../../ui/observable.ts";
 import { wantedAnchor } from "../notes/source/anchors.ts";
 import type { TaskRow } from "./task-rows.ts";
+import { audienceSuffix } from "../notes/sharing/audience-text.ts";
+import { useOutsiders } from "../notes/sharing/use-sharing.ts";
 
 interface TaskItemProps {
   readonly row: TaskRow;
@@ -23,6 +25,7 @@ const dayFormat = new Intl.DateTimeFormat(undefined, { dateStyle: "medium", time
 export function TaskItem({ row, roster, isDone, onTick, onDate }: TaskItemProps): ReactNode {
   const { audience, note, task } = row;
   const { space } = audience;
+  const outsiders = useOutsiders(space, note);
   const textId = useId();
   const isReader = useObservable(space.myRole) === "reader";
   const [saving, setSaving] = useState<boolean>();
@@ -62,12 +65,7 @@ export function TaskItem({ row, roster, isDone, onTick, onDate }: TaskItemProps)
           onClick={() => wantedAnchor.set({ note, anchor: "", task: task.position })}
         >
           <bdi>{noteLabel(space.tree.get(), note)}</bdi>
-          {audience.kind !== "space" && (
-            <>
-              {" "}
-              · <bdi>{audience.name}</bdi>
-            </>
-          )}
+          <bdi>{audienceSuffix(audience, outsiders)}</bdi>
         </a>
       </div>
       {isReader || isDone ? (

@@ -6,6 +6,7 @@ import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import { NoteTree } from "@skein/shared/space/note-tree.ts";
 import { lineageOf } from "../../model/note/derived-ids.ts";
 import type { NoteRow } from "./notes.ts";
+import type { NoteGuestLink } from "./note-sharing.ts";
 
 export interface NoteAudience {
   /** The whole space, only this user, a private channel, or a direct conversation. */
@@ -63,6 +64,10 @@ export function linkTarget(
   const exact = found.find(({ row }) => row.id === id);
   return exact?.row.trashed === false ? exact : (found.find(({ row }) => !row.trashed) ?? exact);
 }
+
+/** Whether a guest link to the note can still be opened. */
+export const hasGuests = (links: readonly NoteGuestLink[] | undefined, note: DocumentId): boolean =>
+  links?.some((link) => link.note === note && link.state !== "ended") === true;
 
 /** Notifies when the notes of any audience change. */
 export const everyNote = (space: Space): Observable<unknown> =>

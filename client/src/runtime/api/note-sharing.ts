@@ -12,6 +12,12 @@ export interface GuestLink {
   readonly creator: string;
 }
 
+export interface NoteGuestLink extends GuestLink {
+  readonly note: DocumentId;
+  /** A closing link is revoked, but opens until a device of its creator has confirmed that. */
+  readonly state: "open" | "closing" | "ended";
+}
+
 export interface NotePlace {
   readonly space: SpaceTag;
   readonly note: DocumentId;
@@ -29,6 +35,8 @@ export interface DeletionPlan {
   readonly originals: readonly PlannedOriginal[];
   /** False if an original may remain in an audience that this device does not have. */
   readonly isComplete: boolean;
+  /** One of the notes or of their originals has or had a guest link. */
+  readonly hadGuests: boolean;
   /**
    * Deletes the notes as `Space.deleteNotes` does, and also the originals whose `fate` is
    * "deleted".

@@ -1,6 +1,6 @@
 /** User-facing text that names a space and its readers. */
 import { formatNames } from "../../model/text/list-words.ts";
-import type { SpaceDescription } from "./space-kind.ts";
+import type { KindOfSpace, SpaceDescription } from "./space-kind.ts";
 
 const readersMax = 20;
 
@@ -17,6 +17,22 @@ export function spaceTitle({ kind, name, isDirect }: SpaceDescription): string {
       return `Guest link to ${name}`;
     case "personal":
       return "Your settings";
+  }
+}
+
+/** Refers to the open space in a sentence. */
+export function thisSpace(kind: KindOfSpace): string {
+  switch (kind) {
+    case "workspace":
+      return "this space";
+    case "conversation":
+      return "this conversation";
+    case "private notes":
+      return "your private notes";
+    case "guest copy":
+      return "this guest copy";
+    case "personal":
+      return "your settings";
   }
 }
 

@@ -43,6 +43,7 @@ import type { Moderation } from "./moderation.ts";
 import type { ConversationRequests } from "./conversations.ts";
 import type { KindOfSpace, SpaceDescription } from "./space-kind.ts";
 import type { NoteAudience } from "./audiences.ts";
+import type { NoteGuestLink } from "./note-sharing.ts";
 
 export interface SpaceEnding {
   readonly by: string;
@@ -70,6 +71,13 @@ export interface Space {
   readonly kind: Observable<KindOfSpace>;
   /** The source of every label that names its readers. */
   readonly description: Observable<SpaceDescription>;
+  /**
+   * The guest links of all its notes, including ended ones. Undefined until the first subscriber or
+   * `readGuestLinks` has loaded them. Until then, no label may name a note's readers.
+   */
+  readonly guestLinks: Observable<readonly NoteGuestLink[] | undefined>;
+  /** Brings `guestLinks` up to date, and resolves with its value. */
+  readGuestLinks(): Promise<readonly NoteGuestLink[]>;
   /**
    * The user's conversations, private notes and guest copies in this workspace, including those that a block hides.
    * Complete once `App.isWhole`.

@@ -14,7 +14,12 @@ export interface Backup {
    * Spaces and conversations with corrupted entries that could not be repaired in time. The backup
    * has the same gaps.
    */
-  readonly damaged: readonly { readonly kind: SpaceKind; readonly name: string }[];
+  readonly damaged: readonly {
+    readonly kind: SpaceKind;
+    readonly name: string;
+    /** Replaces `name` in text for users, where the stored name alone would mislead. */
+    readonly title?: string | undefined;
+  }[];
 }
 
 export interface BackupOptions {

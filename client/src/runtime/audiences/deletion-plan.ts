@@ -35,7 +35,14 @@ export async function planDeletion(
     (one) => one.space !== space || !notes.includes(one.note),
   );
   const due = originals.filter((one) => fateOf(one) === "deleted");
+  const affected = [...notes.map((note) => ({ space, note })), ...originals];
+  let hadGuests = false;
+  for (const [audience, refs] of Map.groupBy(affected, (one) => one.space)) {
+    const shared = new Set((await audience.readGuestLinks()).map(({ note }) => note));
+    hadGuests ||= refs.some(({ note }) => shared.has(note));
+  }
   return {
+    hadGuests,
     originals: originals.map((one) => ({
       title: one.space.tree.get().get(one.note)?.title ?? "",
       audience: one.space.description.get(),

@@ -7,11 +7,17 @@ import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { guestNoteId } from "../../model/note/derived-ids.ts";
 import { until } from "../../platform/observable.ts";
 import { type GuestLink, type GuestRole, SharingRefused } from "../api/note-sharing.ts";
-import type { NoteRow } from "../api/notes.ts";
+import type { CatalogNote } from "@skein/shared/space/catalog-view.ts";
 import { hostsGuests } from "../core/space-kind.ts";
 import { awaitRevocations, revocationPending } from "../devices/await-revocations.ts";
 import { changeMember } from "../keys/key-change.ts";
-import { type NoteRef, type NoteSpace, type NoteSpaces, parentOf } from "./note-ref.ts";
+import {
+  type NoteRef,
+  type NoteSpace,
+  type NoteSpaces,
+  parentOf,
+  requireNote,
+} from "./note-ref.ts";
 import {
   type LinkRecord,
   readCloser,
@@ -43,6 +49,7 @@ export async function createGuestLink(
 ): Promise<string> {
   const parent = parentOf(held, source.space);
   const { core } = source.space;
+  await source.space.catalog.catchUp();
   const row = checkShareable(parent, source);
   // The new space's first keys exclude the devices that are revoked in its parent, so pending
   // revocations must finish first.
@@ -85,9 +92,8 @@ export async function renewGuestLink(
   return inviteGuests(guests, role);
 }
 
-function checkShareable(parent: NoteSpace, { space, note }: NoteRef): NoteRow {
-  const row = space.notes.get().find(({ id, trashed }) => id === note && !trashed);
-  if (row === undefined) throw new SharingRefused("This note has been moved or deleted.");
+function checkShareable(parent: NoteSpace, { space, note }: NoteRef): CatalogNote {
+  const row = requireNote({ space, note });
   const mayInvite = parent.core.mayWrite && parent.ownership.get().invitableRole !== undefined;
   if (!space.core.mayWrite || !mayInvite)
     throw new SharingRefused("Only members who can invite to this space can create guest links.");

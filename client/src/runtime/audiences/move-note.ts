@@ -20,6 +20,7 @@ import {
   type NoteSpace,
   type NoteSpaces,
   parentOf,
+  requireNote,
   siblingsOf,
 } from "./note-ref.ts";
 import { recordMove, untilReadable } from "./records.ts";
@@ -33,7 +34,7 @@ export async function moveNote(
   from: NoteRef,
   space: NoteSpace,
 ): Promise<DocumentId> {
-  const { core, tree } = from.space;
+  const { core } = from.space;
   await space.core.ready;
   if (!core.mayWrite || !space.core.mayWrite || !siblingsOf(held, from.space).includes(space))
     throw new SharingRefused("You need to be able to edit in both places.");
@@ -43,9 +44,7 @@ export async function moveNote(
   // Read before the text: an edit that arrives in between then counts as late, and is not missed.
   const copied = await editsOf(from);
   await withPair(from, to, async (original, copy) => {
-    const row = tree.get().get(from.note);
-    if (row?.kind !== "page" || tree.get().is("trashed", from.note))
-      throw new SharingRefused("This note has been moved or deleted.");
+    const row = requireNote(from);
     if (row.published !== undefined) throw new SharingRefused("Stop publishing this note first.");
     const [{ content }, labels] = [original.text, labelsOf(from)];
     if (!(await copyFiles(from, to, content))) throw new SharingRefused(fileMissing);

@@ -8,6 +8,8 @@ import { hostsGuests } from "../core/space-kind.ts";
 import type { OpenSpace } from "../core/open-space.ts";
 import type { SpaceDirectory } from "../core/space-directory.ts";
 import type { OpenNotes } from "../notes/open-notes.ts";
+import { SharingRefused } from "../api/note-sharing.ts";
+import type { CatalogNote } from "@skein/shared/space/catalog-view.ts";
 
 export interface NoteSpace extends OpenSpace {
   readonly catalog: SpaceCatalog;
@@ -52,7 +54,19 @@ export const isUnambiguous = (held: NoteSpaces, { space, note }: NoteRef): boole
     ({ tree, deletedNotes }) => tree.get().get(note) ?? deletedNotes.get().has(note),
   );
 
-export function canEdit({ core }: NoteSpace, member: MemberId | undefined): boolean {
+/** Throws unless the note is listed. A device that was just linked may not have listed it yet. */
+export function requireNote({ space, note }: NoteRef): CatalogNote {
+  const tree = space.tree.get();
+  const row = tree.get(note);
+  if (row?.kind === "page" && !tree.is("trashed", note)) return row;
+  throw new SharingRefused(
+    row !== undefined || space.deletedNotes.get().has(note)
+      ? "This note has been moved or deleted."
+      : "This note is still syncing to this device. Try again in a moment.",
+  );
+}
+
+export function canEdit({ core }: Pick<NoteSpace, "core">, member: MemberId | undefined): boolean {
   const known = member && core.membership.get().members.get(member);
   return known !== undefined && !known.hasLeft && known.role !== "reader";
 }

@@ -14,13 +14,14 @@ import {
 import {
   type GuestLink,
   type GuestRole,
+  type NoteGuestLink,
   type NotePlace,
   type NoteSharing,
   SharingRefused,
 } from "../api/note-sharing.ts";
 import { outdatedDevices } from "../core/features.ts";
 import { trackTask } from "../core/pending-work.ts";
-import { canEdit, type NoteRef, type NoteSpaces, parentOf } from "./note-ref.ts";
+import { type NoteRef, type NoteSpaces, parentOf } from "./note-ref.ts";
 import {
   type LinkRecord,
   type MoveRecord,
@@ -45,7 +46,6 @@ export class LiveNoteSharing implements NoteSharing {
   readonly editedOriginal: Observable<NotePlace | undefined>;
   readonly #held: NoteSpaces;
   readonly #ref: NoteRef;
-  readonly #links = new Cell<readonly LinkRecord[]>([]);
   readonly #edited = new Cell<{ readonly from: NoteRef; readonly move: DocumentId } | undefined>(
     undefined,
   );
@@ -65,26 +65,17 @@ export class LiveNoteSharing implements NoteSharing {
     const { core } = ref.space;
     this.#held = held;
     this.#ref = ref;
-    this.links = derived(
-      [this.#links, core.membership],
-      (links) =>
-        links.flatMap(({ space, by, grant }) =>
-          grant?.note === ref.note && canEdit(ref.space, by)
-            ? [{ space, role: grant.role, creator: core.nameOf(by) }]
-            : [],
-        ),
-      sameValue,
-    );
-    this.closingLinks = derived(
-      [this.#links, core.membership],
-      (links) =>
-        links.flatMap(({ space, grant, created, isClosed }) =>
-          !grant && !isClosed && created?.note === ref.note && canEdit(ref.space, created.host)
-            ? [{ space, role: created.role, creator: core.nameOf(created.host) }]
-            : [],
-        ),
-      sameValue,
-    );
+    const linksThatAre = (wanted: NoteGuestLink["state"]): Observable<readonly GuestLink[]> =>
+      derived(
+        [ref.space.guestLinks],
+        (links = []) =>
+          links.flatMap(({ note, state, ...link }) =>
+            note === ref.note && state === wanted ? [link] : [],
+          ),
+        sameValue,
+      );
+    this.links = linksThatAre("open");
+    this.closingLinks = linksThatAre("closing");
     this.editedOriginal = derived(
       [this.#edited],
       (edited) => edited && { space: edited.from.space.tag, note: edited.from.note },
@@ -159,9 +150,11 @@ export class LiveNoteSharing implements NoteSharing {
     const { core } = this.#ref.space;
     if (this.#isClosed) return;
     try {
-      const { links, moves } = await readRecords(core);
-      this.#links.set(links);
-      await this.#confirmClosed();
+      const [{ links, moves }] = await Promise.all([
+        readRecords(core),
+        this.#ref.space.readGuestLinks(),
+      ]);
+      await this.#confirmClosed(links);
       await this.#findEdited(moves);
       core.device.troubles.storage("note sharing", undefined);
     } catch (error) {
@@ -171,9 +164,9 @@ export class LiveNoteSharing implements NoteSharing {
   }
 
   /** Records the closing of the user's links that ended while the user was removed or read-only. */
-  async #confirmClosed(): Promise<void> {
+  async #confirmClosed(links: readonly LinkRecord[]): Promise<void> {
     const { core } = this.#ref.space;
-    for (const { space, created, isClosed } of this.#links.get()) {
+    for (const { space, created, isClosed } of links) {
       if (isClosed || created?.host !== core.me || this.#held.core(space)) continue;
       const record = (await this.#held.records()).find(({ key }) => key === space);
       if (record?.value.left === "gone") await recordClosed(core, space);

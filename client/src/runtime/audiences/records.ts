@@ -6,8 +6,9 @@ import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import { compareStamps } from "@skein/shared/crdt/crdt.ts";
 import type { DocumentId, MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import { encodeSetting, understandSetting } from "@skein/shared/space/setting.ts";
-import type { GuestRole } from "../api/note-sharing.ts";
+import type { GuestRole, NoteGuestLink } from "../api/note-sharing.ts";
 import type { SpaceCore } from "../core/space-core.ts";
+import { canEdit } from "./note-ref.ts";
 
 export interface MoveRecord {
   readonly note: DocumentId;
@@ -73,6 +74,15 @@ export async function readRecords(core: SpaceCore): Promise<Records> {
     }
   }
   return { moves: [...moves.values()], links: [...links.values()] };
+}
+
+export async function readGuestLinks(core: SpaceCore): Promise<NoteGuestLink[]> {
+  return (await readRecords(core)).links.flatMap(({ space, by, grant, created, isClosed }) => {
+    if (created === undefined) return [];
+    const { note, role, host } = grant ? { ...grant, host: by } : created;
+    const state = isClosed || !canEdit({ core }, host) ? "ended" : grant ? "open" : "closing";
+    return { space, note, role, creator: core.nameOf(host), state };
+  });
 }
 
 export function recordMove(

@@ -25,6 +25,7 @@ import { CannotOpen, openSealedFile, SealingFile } from "../../model/backup/seal
 import { readValue, writeValue } from "@skein/shared/device/value-bytes.ts";
 import type { Backup, BackupOptions } from "../api/transfer.ts";
 import { shownKeys } from "../core/key-record.ts";
+import { onlyMeName } from "../core/space-kind.ts";
 
 /** @public */
 export type { Backup, BackupOptions } from "../api/transfer.ts";
@@ -72,6 +73,19 @@ interface Head {
   readonly spaces: readonly SpaceHead[];
 }
 
+/** Undefined where the stored name will do. It uses only the record, which is all that a restore has. */
+function titleOf({ kind, name, within }: SpaceRecord | SpaceHead): string | undefined {
+  switch (kind) {
+    case "direct":
+      return name === onlyMeName ? "your private notes" : "a direct conversation";
+    case "shared":
+      return within === undefined ? undefined : `the guest link to “${name}”`;
+    case "private":
+    case "personal":
+      return undefined;
+  }
+}
+
 export async function makeBackup(
   device: Device,
   { name, seed }: OwnIdentity,
@@ -100,9 +114,9 @@ export async function makeBackup(
   await file.add(bytesOf([head]));
   const damaged: Backup["damaged"][number][] = [];
   for (const { key: tag, value } of kept) {
-    if (value.kind !== "personal") onSpace(value.name);
+    if (value.kind !== "personal") onSpace(titleOf(value) ?? value.name);
     const isWhole = await isIntactOrRepaired(device.store, tag, repairer);
-    if (!isWhole) damaged.push({ kind: value.kind, name: value.name });
+    if (!isWhole) damaged.push({ kind: value.kind, name: value.name, title: titleOf(value) });
     const pieces = await rowsOf(kv, tag);
     // The restored device will send the unsent entries, so they count as handed over. Errors are
     // ignored, so that a backup still succeeds when the disk is full.
@@ -203,7 +217,8 @@ export async function restoreBackup(
     if (head === undefined) {
       head = values.shift() as Head;
       if (head.database > databaseVersion) throw new CannotOpen("newer version");
-      for (const { tag, name, kind } of head.spaces) if (kind !== "personal") names.set(tag, name);
+      for (const space of head.spaces)
+        if (space.kind !== "personal") names.set(space.tag, titleOf(space) ?? space.name);
       await clear(kv);
     }
     const rows = (values as Row[]).filter(([store]) => spaceStores.includes(store));

@@ -78,6 +78,8 @@ import { kindOf } from "../core/space-kind.ts";
 import type { NoteAudience } from "../api/audiences.ts";
 import type { OpenNotes } from "../notes/open-notes.ts";
 import { audiencesOf, guestNoteOf } from "../conversations/note-audiences.ts";
+import type { NoteGuestLink } from "../api/note-sharing.ts";
+import { SpaceGuestLinks } from "../audiences/space-guest-links.ts";
 
 export class LiveSpace implements Space {
   readonly tag: SpaceTag;
@@ -98,6 +100,7 @@ export class LiveSpace implements Space {
   readonly merged: Cell<Partial<ConversationRow> | undefined>;
   readonly kind: Observable<KindOfSpace>;
   readonly description: Observable<SpaceDescription>;
+  readonly guestLinks: SpaceGuestLinks;
   readonly innerSpaces: Observable<readonly SpaceDescription[]>;
   readonly within: SpaceTag | undefined;
   readonly inner: Conversations;
@@ -184,6 +187,7 @@ export class LiveSpace implements Space {
       [descriptionOf(core, settingsByKey), this.numberedName],
       (description, name) => (name === undefined ? description : { ...description, name }),
     );
+    this.guestLinks = new SpaceGuestLinks(core);
     this.innerSpaces = innerSpacesOf(this, this.inner.all);
     this.allAudiences = audiencesOf(this, this.inner.all);
     this.audiences = derived([this.allAudiences], (all) => all.filter((one) => !one.isBlocked));
@@ -222,7 +226,12 @@ export class LiveSpace implements Space {
   }
 
   close(): void {
+    this.guestLinks.close();
     this.#services.close();
+  }
+
+  readGuestLinks(): Promise<readonly NoteGuestLink[]> {
+    return this.guestLinks.read();
   }
 
   // Notes

@@ -17,8 +17,6 @@ import { problemOf } from "./use-sharing.ts";
 const verbs = { reader: "read", editor: "edit" } as const;
 
 export function GuestLinks({ sharing }: { readonly sharing: NoteSharing }): ReactNode {
-  const links = useObservable(sharing.links);
-  const closing = useObservable(sharing.closingLinks);
   const { invitableRole } = useObservable(spaceOfNotes(useApp(), useSpace()).ownership);
   const mayCreate = useMayWrite() && invitableRole !== undefined;
   const [busy, setBusy] = useState<GuestRole>();
@@ -39,21 +37,7 @@ export function GuestLinks({ sharing }: { readonly sharing: NoteSharing }): Reac
           ? "Anyone with a link sees your name and this note’s title, text and files, now and as they change. They see no earlier history, comments, other notes, member list or chat. Changes sync while one of your devices is online. Their comments are added to this note when the link ends. Links end once the note has been in the trash for a minute."
           : "Only members who can invite to this space can create guest links."}
       </p>
-      {links.map((link) => (
-        <LinkRow
-          key={link.space}
-          link={link}
-          sharing={sharing}
-          mayRenew={mayCreate}
-          isCreating={busy !== undefined}
-        />
-      ))}
-      {closing.map(({ space, role, creator }) => (
-        <p key={space}>
-          Revocation pending. The link to {verbs[role]} still opens the guests’ copy until{" "}
-          <bdi>{creator}</bdi> is online and has received the revocation.
-        </p>
-      ))}
+      <LinkList sharing={sharing} mayRenew={mayCreate} isCreating={busy !== undefined} />
       <FormError>{problem}</FormError>
       {mayCreate && (
         <div className="button-row">
@@ -73,12 +57,33 @@ export function GuestLinks({ sharing }: { readonly sharing: NoteSharing }): Reac
   );
 }
 
-interface LinkRowProps {
-  readonly link: GuestLink;
+interface LinkListProps {
   readonly sharing: NoteSharing;
   readonly mayRenew: boolean;
   /** A link is listed before it has an invite. */
   readonly isCreating: boolean;
+}
+
+export function LinkList(props: LinkListProps): ReactNode {
+  const links = useObservable(props.sharing.links);
+  const closing = useObservable(props.sharing.closingLinks);
+  return (
+    <>
+      {links.map((link) => (
+        <LinkRow key={link.space} link={link} {...props} />
+      ))}
+      {closing.map(({ space, role, creator }) => (
+        <p key={space}>
+          Revocation pending. The link to {verbs[role]} still opens the guests’ copy until{" "}
+          <bdi>{creator}</bdi> is online and has received the revocation.
+        </p>
+      ))}
+    </>
+  );
+}
+
+interface LinkRowProps extends LinkListProps {
+  readonly link: GuestLink;
 }
 
 function LinkRow({ link, sharing, mayRenew, isCreating }: LinkRowProps): ReactNode {

@@ -12,7 +12,7 @@ import { FormError } from "../../../ui/form.tsx";
 import { useMaybeObservable, useObservable } from "../../../ui/observable.ts";
 import { useSpace, useAppNavigation } from "../../common/app-context.ts";
 import { useMayWrite } from "../../common/may-write.ts";
-import { visibleTo } from "./audience-text.ts";
+import { visibleTo, withOutsiders } from "./audience-text.ts";
 import { GuestLinks } from "./guest-links.tsx";
 import { problemOf, useOutsiders, useSharing } from "./use-sharing.ts";
 
@@ -39,7 +39,7 @@ export function ShareNoteDialog({ note, onClose }: ShareNoteProps): ReactNode {
   const description = useObservable(space.description);
   const audiences = useAudiences(description);
   const current = audienceOf(description);
-  const outsiders = useOutsiders(note, sharing);
+  const outsiders = useOutsiders(space, note);
   const originals = useMaybeObservable(sharing?.originals) ?? [];
   const earlier = [...new Set(originals.map((original) => original.space))]
     .flatMap((tag) => app.space(tag)?.description.get() ?? [])
@@ -49,6 +49,11 @@ export function ShareNoteDialog({ note, onClose }: ShareNoteProps): ReactNode {
   const [isBusy, setBusy] = useState(false);
   const [problem, setProblem] = useState<string>();
   const chosen = audiences.find(({ value }) => value === choice && value !== space.tag) ?? current;
+  const options = audiences.map((one) =>
+    outsiders && one.value === current.value
+      ? { ...one, label: withOutsiders(one.label, outsiders) }
+      : one,
+  );
   const outdated = chosen.value === "me" ? [] : (sharing?.outdatedIn(chosen.value) ?? []);
   const move = async (): Promise<void> => {
     setBusy(true);
@@ -68,11 +73,15 @@ export function ShareNoteDialog({ note, onClose }: ShareNoteProps): ReactNode {
   return (
     <Dialog title={`Who can see “${title}”`} onClose={onClose}>
       <div className="dialog-content">
-        {mayWrite && (
-          <Choice label="Audience" value={chosen.value} options={audiences} onChange={setChoice} />
+        {mayWrite && outsiders && (
+          <Choice label="Audience" value={chosen.value} options={options} onChange={setChoice} />
         )}
         {chosen === current ? (
-          <p>Visible to {visibleTo(description, outsiders)}.</p>
+          <p>
+            {outsiders
+              ? `Visible to ${visibleTo(description, outsiders)}.`
+              : "Checking who can see it…"}
+          </p>
         ) : (
           <>
             <p>

@@ -21,9 +21,9 @@ export function AudienceButton({ note }: NoteProps): ReactNode {
   const { show } = useAppNavigation();
   const phone = usePhone();
   const kind = useObservable(space.kind);
-  const outsiders = useOutsiders(note, useSharing(note));
+  const outsiders = useOutsiders(space, note);
+  if (kind === "guest copy" || outsiders === undefined) return null;
   const { hasGuests, isPublished } = outsiders;
-  if (kind === "guest copy") return null;
   const text = audienceLabel(kind, outsiders);
   const isLocked = kind !== "workspace" && !hasGuests && !isPublished;
   const icon = isLocked ? <Lock aria-hidden /> : <Share2 aria-hidden />;
@@ -34,7 +34,7 @@ export function AudienceButton({ note }: NoteProps): ReactNode {
   if (phone && !hasGuests) return <IconButton {...props}>{icon}</IconButton>;
   return (
     <Button size="small" look="quiet" icon={icon} {...props}>
-      {phone ? "Guests" : text}
+      {phone ? audienceLabel(kind, { hasGuests, isPublished: false }) : text}
     </Button>
   );
 }

@@ -1,10 +1,12 @@
-import { useCallback } from "react";
+import { useCallback, useMemo } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { type NoteSharing, SharingRefused } from "../../../runtime/api/note-sharing.ts";
-import { useMaybeObservable, useShown } from "../../../ui/observable.ts";
+import { useObservable } from "../../../ui/observable.ts";
 import { useOpen } from "../../../ui/use-open.ts";
 import { useApp, useSpace } from "../../common/app-context.ts";
-import type { Outsiders } from "./audience-text.ts";
+import { type Outsiders, outsidersOf } from "./audience-text.ts";
+import { derived, sameValue } from "../../../platform/observable.ts";
+import type { Space } from "../../../runtime/api/space.ts";
 
 const close = (sharing: NoteSharing | undefined): void => sharing?.close();
 
@@ -18,11 +20,13 @@ export function useSharing(note: DocumentId): NoteSharing | undefined {
   return opening.kind === "open" ? opening.value : undefined;
 }
 
-export function useOutsiders(note: DocumentId, sharing: NoteSharing | undefined): Outsiders {
-  const links = useMaybeObservable(sharing?.links) ?? [];
-  const closing = useMaybeObservable(sharing?.closingLinks) ?? [];
-  const isPublished = useShown(useSpace().tree, (tree) => tree.get(note)?.published !== undefined);
-  return { hasGuests: links.length + closing.length > 0, isPublished };
+/** Undefined while the note's readers are unknown. */
+export function useOutsiders(space: Space, note: DocumentId): Outsiders | undefined {
+  const source = useMemo(
+    () => derived([space.guestLinks, space.tree], () => outsidersOf(space, note), sameValue),
+    [space, note],
+  );
+  return useObservable(source);
 }
 
 export const problemOf = (error: unknown): string =>

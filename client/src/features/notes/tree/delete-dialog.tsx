@@ -55,9 +55,15 @@ export function DeleteDialog({
       <div className="dialog-content">
         <p>
           {count > 0 &&
-            `This erases the text, history, comments and files of ${counted(count, "note")} ${kind === "private notes" ? "from all your devices, as they" : "for everyone, as their devices"} sync. `}
+            `This erases the text, history, comments and files of ${counted(count, "note")} ${kind === "private notes" ? "from all your devices, as they" : "for all members, as their devices"} sync. `}
           You cannot undo this.
         </p>
+        {plan?.hadGuests && (
+          <p>
+            Guests keep what they received through a guest link. It cannot be erased from their
+            devices.
+          </p>
+        )}
         {plan && describeOriginals(plan).map((words) => <p key={words}>{words}</p>)}
         {hasMoved && <p>A note that was moved to another audience stays there.</p>}
         {isDelayed && (

@@ -17,7 +17,7 @@ import {
   Trash2,
 } from "lucide-react";
 import type { CatalogNote } from "@skein/shared/space/catalog-view.ts";
-import { trashedMessage } from "../publish-words.ts";
+import { trashWithUndo } from "../trash-note.ts";
 import { useSpace, useAppNavigation } from "../../common/app-context.ts";
 import { attempt } from "../../../ui/attempt.ts";
 import { BareButton } from "../../../ui/bare-button.tsx";
@@ -39,12 +39,11 @@ export interface NoteActions {
   readonly trash: () => void;
 }
 
-export function useNoteActions({ id, title, kind }: CatalogNote): NoteActions {
+export function useNoteActions({ id, title }: CatalogNote): NoteActions {
   const space = useSpace();
   const { go } = useAppNavigation();
   const name = title.trim() || "Untitled";
   const failed = "The note could not be moved. Please try again.";
-  const put = (trashed: boolean) => attempt(space.trashNote(id, trashed), failed);
   const archive = (archived: boolean) => attempt(space.archiveNote(id, archived), failed);
   return {
     name,
@@ -63,24 +62,20 @@ export function useNoteActions({ id, title, kind }: CatalogNote): NoteActions {
     },
     archive() {
       archive(true);
-      showNotice(`“${name}” was archived${space.within ? "" : " for everyone"}.`, {
-        label: "Undo",
-        run: () => archive(false),
-      });
+      showNotice(
+        `“${name}” was archived${space.kind.get() === "workspace" ? " for everyone" : ""}.`,
+        {
+          label: "Undo",
+          run: () => archive(false),
+        },
+      );
     },
     trash() {
       const read = documentOf(placeOf(location.hash.slice(1)));
       if (read !== undefined && space.tree.get().isWithin(read, id)) {
         go({ kind: "space", space: space.within ?? space.tag, list: "notes" });
       }
-      put(true);
-      const published = space.notes.get().find((note) => note.id === id)?.published;
-      showNotice(
-        kind === "folder"
-          ? `“${name}” and its contents are in the trash.`
-          : trashedMessage(`“${name}”`, published),
-        { label: "Undo", run: () => put(false) },
-      );
+      void trashWithUndo(space, id, name);
     },
   };
 }

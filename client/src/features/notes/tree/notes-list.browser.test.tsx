@@ -43,6 +43,7 @@ function spaceWith(notes: readonly CatalogNote[]): Space {
     tree.set(new NoteTree(tree.get().notes.map((at) => (at.id === id ? { ...at, title } : at))));
   return {
     ...{ tag: "garden" as SpaceTag, tree, notes: new Cell([]), favourites: new Cell([]) },
+    guestLinks: new Cell([]),
     ...{ noteSort: new Cell("hand"), myRole: new Cell("editor"), moveNote, renameNote },
   } as unknown as Space;
 }

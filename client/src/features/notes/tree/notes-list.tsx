@@ -11,6 +11,7 @@ import {
   Lock,
   Plus,
   Trash2,
+  Share2,
 } from "lucide-react";
 import { isEmoji } from "@skein/shared/chat/amendment.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
@@ -22,7 +23,7 @@ import { BareButton } from "../../../ui/bare-button.tsx";
 import { IconButton } from "../../../ui/button.tsx";
 import { focusWhenFree } from "../../../ui/focus-when-free.ts";
 import { useMayWrite } from "../../common/may-write.ts";
-import { useObservable } from "../../../ui/observable.ts";
+import { useObservable, useShown } from "../../../ui/observable.ts";
 import { useNewNote } from "./new-note.ts";
 import { NoteMenu, RenameInput, useNoteActions } from "./note-menu.tsx";
 import { type NoteSort, sorted } from "../../../model/note/note-sort.ts";
@@ -31,7 +32,7 @@ import { openFolders, setOpen } from "./open-folders.ts";
 import { pathOf, type Place } from "../../../model/places/place.ts";
 import type { ListProps } from "../../common/list-props.ts";
 import { labelSuffix } from "../../../model/note/note-labels.ts";
-import { noteAudiences } from "../../../runtime/api/audiences.ts";
+import { hasGuests, noteAudiences } from "../../../runtime/api/audiences.ts";
 import { newNoteFor } from "../../common/fresh-note.ts";
 
 /** @public */
@@ -292,6 +293,7 @@ const NoteRow = memo(function NoteRow({ note, suffix, isCurrent, isExpanded }: N
   const actions = useNoteActions(note);
   const { id, title, kind } = note;
   const row = useRef<HTMLDivElement>(null);
+  const isShared = useShown(space.guestLinks, (links) => hasGuests(links, id));
   if (renames) {
     return (
       <div className="row" ref={row}>
@@ -338,10 +340,12 @@ const NoteRow = memo(function NoteRow({ note, suffix, isCurrent, isExpanded }: N
           className="row-link"
           href={`#${pathOf({ kind: "note", space: space.tag, note: id })}`}
           {...(isCurrent && { "aria-current": "page" as const })}
+          title={isShared ? "Shared with guests" : undefined}
           onKeyDown={onKeyDown}
         >
           {icon || <FileText aria-hidden />}
           {label}
+          {isShared && <Share2 aria-hidden />}
         </a>
       )}
       <NoteMenu note={note} gestures={actions} onRename={() => setRenames(true)} />

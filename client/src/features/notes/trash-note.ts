@@ -1,0 +1,29 @@
+/** Moves a note or folder to the trash, says what that means for outside readers, and offers to undo it. */
+import type { DocumentId } from "@skein/shared/id/id.ts";
+import type { Space } from "../../runtime/api/space.ts";
+import { attempt } from "../../ui/attempt.ts";
+import { showNotice } from "../../ui/notices.tsx";
+import { trashedMessage } from "./publish-words.ts";
+
+export const setTrashed = (space: Space, id: DocumentId, isTrashed: boolean): void =>
+  attempt(space.trashNote(id, isTrashed), "The note could not be moved. Please try again.");
+
+export async function trashWithUndo(space: Space, id: DocumentId, name: string): Promise<void> {
+  const tree = space.tree.get();
+  const row = tree.get(id);
+  setTrashed(space, id, true);
+  // The space reports a failed read. Undo is offered either way.
+  const links = space.guestLinks.get() ?? (await space.readGuestLinks().catch(() => []));
+  const words =
+    row?.kind === "folder"
+      ? `“${name}” and its contents are in the trash.`
+      : trashedMessage(`“${name}”`, space.notes.get().find((note) => note.id === id)?.published);
+  const endsLinks = links.some(({ note, state }) => state === "open" && tree.isWithin(note, id));
+  showNotice(
+    endsLinks ? `${words} Its guest links end unless you restore it within a minute.` : words,
+    {
+      label: "Undo",
+      run: () => setTrashed(space, id, false),
+    },
+  );
+}

@@ -1,0 +1,64 @@
+/** Implements `Space.guestLinks`. The records are read on first use, and followed from then on. */
+import { Cell, derived, type Observable, sameValue, Soon } from "../../platform/observable.ts";
+import type { NoteGuestLink } from "../api/note-sharing.ts";
+import { trackTask } from "../core/pending-work.ts";
+import type { SpaceCore } from "../core/space-core.ts";
+
+const refreshAfterMs = 50;
+
+export class SpaceGuestLinks implements Observable<readonly NoteGuestLink[] | undefined> {
+  readonly #core: SpaceCore;
+  readonly #read = new Cell<readonly NoteGuestLink[] | undefined>(undefined);
+  readonly #links = derived([this.#read], (links) => links, sameValue);
+  readonly #soon = Soon.serial(refreshAfterMs, () => this.#refresh());
+  #reading: Promise<unknown> = Promise.resolve();
+  #stops: (() => void)[] | undefined;
+  #isClosed = false;
+
+  constructor(core: SpaceCore) {
+    this.#core = core;
+    trackTask(core.device, "guest links", this.#soon);
+  }
+
+  get(): readonly NoteGuestLink[] | undefined {
+    return this.#links.get();
+  }
+
+  subscribe(listener: () => void): () => void {
+    if (this.get() === undefined) this.#soon.ask();
+    return this.#links.subscribe(listener);
+  }
+
+  /** Reads take turns, so that a slow one cannot overwrite a newer result. */
+  read(): Promise<readonly NoteGuestLink[]> {
+    const reading = this.#reading.then(async () => {
+      const { readGuestLinks, watchDocument } = await import("./records.ts");
+      const core = this.#core;
+      const ask = (): void => this.#soon.ask();
+      if (!this.#isClosed) {
+        this.#stops ??= [
+          watchDocument(core, core.documents.settings, ask),
+          core.membership.subscribe(ask),
+        ];
+      }
+      const links = await readGuestLinks(core);
+      this.#read.set(links);
+      return links;
+    });
+    this.#reading = reading.catch(() => {});
+    return reading;
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    for (const stop of this.#stops ?? []) stop();
+  }
+
+  async #refresh(): Promise<void> {
+    if (this.#isClosed) return;
+    const report = (error?: unknown): void => {
+      if (!this.#isClosed) this.#core.device.troubles.storage("note sharing", error);
+    };
+    await this.read().then(() => report(), report);
+  }
+}
