@@ -160,10 +160,7 @@ async function expiryJobs(config: Config, registry: Registry, log: Log): Promise
   return [idleExpiry({ days, address, registry, clock: systemEnv.clock, log })];
 }
 
-/**
- * Opens the bus and rate limits, on Redis if configured. Startup does not wait for Redis to
- * connect.
- */
+/** Opens the bus and rate limits, on Redis if configured, without waiting for it to connect. */
 async function openBus(
   { redisUrl, isRedisCluster }: Config,
   log: Log,

@@ -345,10 +345,7 @@ function explain(error: unknown, log: Log): ReturnType<RelayOptions["explain"]> 
   return { code: codes.unavailable, retryAfterMs, detail: "the relay's store is unavailable" };
 }
 
-/**
- * The number of spaces with an ephemeral message rate limiter. Evicting an inactive one loses
- * nothing.
- */
+/** The number of spaces with a limiter for ephemeral messages. Evicting an idle one is free. */
 const ephemeralBucketsMax = 10_000;
 
 function ephemeralRateLimit(

@@ -1,6 +1,6 @@
 /**
- * Makes copies of one device folder take turns writing to a space, since they share a log. It runs
- * the turn queue over the relay connection, with ephemeral messages.
+ * Makes copies of one device folder take turns writing to a space. They share a log, which forks
+ * into branches if two write at once. They queue with ephemeral messages through the relay.
  */
 import { equalBytes, toHex } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
@@ -20,10 +20,7 @@ import type { Session } from "@skein/shared/sync/session.ts";
 import type { CopyCoordinator } from "../runtime/core/copy-coordinator.ts";
 import type { SpaceCore } from "../runtime/core/space-core.ts";
 
-/**
- * How long to listen for a copy that is already writing, by the strength of the evidence that one
- * exists.
- */
+/** How long to listen for a copy that is already writing, by the evidence that one exists. */
 const listenMs = { none: 0, possible: 250, connected: 2_000 } as const;
 /** A turn ends without the relay's acknowledgement after this long. */
 const unconfirmedMsMax = 10_000;
@@ -74,9 +71,7 @@ export class CopyTurns implements CopyCoordinator {
     return this.#relay !== undefined;
   }
 
-  /**
-   * Whether the relay rejects this branch because it has too many branches of this device's log.
-   */
+  /** Whether the relay rejects this copy because the log already has too many branches. */
   get isOverBranchLimit(): boolean {
     const relay = this.#relay;
     if (relay === undefined) return false;

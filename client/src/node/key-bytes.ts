@@ -32,7 +32,6 @@ export function bytesOfKey(key: Key): Uint8Array<ArrayBuffer> {
   return Uint8Array.from(bytes);
 }
 
-/** The inverse of `bytesOfKey`. */
 export function keyOfBytes(bytes: Uint8Array): Key {
   let at = 0;
   const next = (): number => {

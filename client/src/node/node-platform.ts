@@ -1,7 +1,4 @@
-/**
- * Implements the runtime's platform (runtime/compose/platform.ts) in Node. It behaves like a single
- * hidden tab.
- */
+/** Implements the runtime's access to storage and the network in Node, as a single hidden tab. */
 import { readFile } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { initializeWasm } from "@automerge/automerge/slim";
@@ -18,9 +15,7 @@ export interface NodePlatformOptions {
   readonly kv: Kv;
   readonly relay: RelayOrigin;
   readonly newPeerSocket: NewPeerSocket | undefined;
-  /**
-   * Read-only mode. It neither writes nor connects, so it can share the folder with a running peer.
-   */
+  /** A reader neither writes nor connects, so it can share the folder with a running peer. */
   readonly isReader: boolean;
 }
 
@@ -92,9 +87,7 @@ export function loadAutomerge(): Promise<void> {
   return automerge;
 }
 
-/**
- * A lock manager that never grants a lock, so that a reader never becomes the leader, which writes.
- */
+/** Never grants a lock, so that a reader never becomes the leader, which writes. */
 const lockedOut = {
   request: () => new Promise<never>(() => {}),
   query: async () => ({ held: [], pending: [] }),

@@ -20,7 +20,6 @@ export class FolderInUse extends FolderRefused {}
 
 export interface PeerFolder {
   readonly kv: Kv;
-  /** Whether writes are refused. */
   readonly isReader: boolean;
   /** Waits for all queued transactions, then closes. */
   close(): Promise<void>;
@@ -69,9 +68,7 @@ export function openFolder(folder: string): PeerFolder {
   }
 }
 
-/**
- * Opens the folder read-only, even while a peer runs in it. Writes fail as on a closed database.
- */
+/** Opens the folder read-only, even while a peer runs. Writes fail as on a closed database. */
 export function readFolder(folder: string): PeerFolder {
   if (!existsSync(databaseIn(folder))) {
     throw new FolderRefused(
@@ -81,7 +78,7 @@ export function readFolder(folder: string): PeerFolder {
   return withFolderErrors(folder, () => {
     const database = new DatabaseSync(databaseIn(folder), { readOnly: true, timeout: 10_000 });
     assertKnown(database, folder);
-    // A reader cannot add tables or apply the entries that were parked for this version.
+    // A reader cannot add tables, or apply the entries that the older version did not understand.
     if (Number(pragma(database, "user_version")) < readableVersionMin) {
       database.close();
       throw new FolderRefused(
@@ -99,10 +96,7 @@ export function readFolder(folder: string): PeerFolder {
   });
 }
 
-/**
- * The lock is an open transaction on a separate file. The system releases it however the process
- * ends.
- */
+/** The lock is an open transaction on its own file, so it is released however the process ends. */
 function lockFolder(folder: string): DatabaseSync {
   const lock = new DatabaseSync(join(folder, "peer.lock"), { timeout: 0 });
   try {

@@ -23,9 +23,7 @@ export class SqliteDisk {
   #last: Promise<unknown> = Promise.resolve();
   #durability: Durability | undefined;
 
-  /**
-   * @param database must be open, in WAL mode, and have a table for each store (`createTables`).
-   */
+  /** @param database must be open, in WAL mode, and prepared by `createTables`. */
   constructor(database: DatabaseSync, stores: readonly string[]) {
     // On macOS, plain fsync leaves the data in the drive's cache.
     database.exec("PRAGMA fullfsync = ON");

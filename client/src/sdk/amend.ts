@@ -1,4 +1,4 @@
-/** Editing, deleting and reacting to messages. */
+/** Implements the SDK's methods that edit, delete and react to messages. */
 import type { Message as Row } from "../runtime/api/chat.ts";
 import type { LiveChannel } from "../runtime/chat/channel.ts";
 import type { LiveApp } from "../runtime/compose/app.ts";
@@ -52,7 +52,7 @@ export function amendFacade(app: LiveApp, space: LiveSpace, life: Lifetime): Ame
             "refused",
             "Only its author, or an owner in a public channel, can delete a message.",
           );
-        // Unlike `remove`, this has no undo period.
+        // `removeLeft` deletes at once, whereas `remove` has an undo period.
         return open.removeLeft(messageOf(open, row).id);
       }),
     react: (message, emoji) => amend(message, (open, { key }) => open.react(key, emoji, true)),

@@ -1,4 +1,7 @@
-/** Finds the unhandled messages of one space or conversation, once no earlier ones can still appear. */
+/**
+ * Finds the messages of one space or conversation that a subscription has not handled yet. It holds
+ * them back while earlier ones can still appear, as when a snapshot is downloading.
+ */
 import { postKind } from "@skein/shared/chat/post.ts";
 import { seqOf } from "@skein/shared/clock/version-vector.ts";
 import { compareStamps } from "@skein/shared/crdt/crdt.ts";
@@ -26,7 +29,10 @@ export class Backlog {
   isStale = true;
   readonly close: () => void;
   readonly #home: LiveSpace;
-  /** Undefined once the last snapshot's disappearing messages are known to be as complete as they get. */
+  /**
+   * When a snapshot was last installed. Undefined once the disappearing messages that snapshots
+   * omit have been fetched (the backfill), or cannot be.
+   */
   #snapshotAtMs: number | undefined = performance.now();
 
   constructor(home: LiveSpace, onStale: () => void) {

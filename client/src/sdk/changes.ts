@@ -1,4 +1,4 @@
-/** The stream of changes to messages, notes and members. */
+/** Implements `space.changes()`, the SDK's stream of changes to messages, notes and members. */
 import { amendmentOf } from "@skein/shared/chat/amendment.ts";
 import { isVote } from "@skein/shared/chat/poll.ts";
 import {
@@ -30,7 +30,7 @@ import { messageById } from "./stored-messages.ts";
 import { Stream } from "./stream.ts";
 import type { Change, Member, WaitOptions } from "./types.ts";
 
-/** Reads a change when the consumer asks for it. Undefined if it had no effect; a list for a snapshot. */
+/** Reads a change on demand. Undefined if it had no effect, and a list for a snapshot's changes. */
 type Pending = () => Promise<Change | Pending[] | undefined>;
 
 const queuedMax = 100_000;
@@ -76,14 +76,11 @@ export function changes(
   }
 
   function watch(core: SpaceCore): void {
-    // Resolving a fork applies the whole history again.
+    // Entries can be applied twice: the history is replayed after a conflict in a log (a fork).
     let seen = core.vector.get();
-    /**
-     * The log positions covered by scans of snapshots. It can be ahead of the entries reported so
-     * far.
-     */
+    /** The log positions covered by scans of snapshots. It can be ahead of `seen`. */
     let searched = seen;
-    /** A gap is announced after the entries that follow it. */
+    /** The last batch. `onMissed` announces skipped entries only after those that follow them. */
     let latest: { before: VersionVector; entries: readonly ReadyEntry[] } = {
       before: seen,
       entries: [],

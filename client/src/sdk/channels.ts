@@ -16,7 +16,7 @@ import { pick } from "./names.ts";
 
 export interface LiveChannelRow extends Channel {
   readonly id: DocumentId;
-  /** A private or direct conversation is a space of its own. */
+  /** The space that stores the channel. A private or direct conversation is a space of its own. */
   readonly home: LiveSpace;
 }
 
@@ -54,7 +54,7 @@ export function listedChannels(app: LiveApp, space: LiveSpace): LiveChannelRow[]
 
 function conversationsOf(app: LiveApp, space: LiveSpace): LiveChannelRow[] {
   return space.conversations.get().flatMap(({ space: tag, channel, name: shared, kind, parts }) => {
-    // Programs address each part of a merged conversation by its own id or name.
+    // Duplicate conversations, which the app shows as one, each get their own name here.
     const index = parts?.findIndex((part) => part.space === tag) ?? 0;
     const name = index === 0 ? shared : `${shared} (${index + 1})`;
     const home = app.space(tag);
@@ -70,7 +70,10 @@ export async function withChannel<Result>(
   return task(open).finally(() => open.close());
 }
 
-/** The id that a message has now. Unsent messages move in an old copy of a folder, and when a newcomer first connects. */
+/**
+ * A message's current id. Ids contain a log position, which changes if an unsent message is written
+ * again: in an outdated copy of a folder, or when a new member first connects.
+ */
 export function currentId(core: SpaceCore, id: string): string {
   const [stamp, moves] = [stampOfName(id), lastRebase(core)?.moves ?? copiedPosts(core)];
   return stamp && moves ? nameOfStamp(movedStamp(stamp, core.replica, moves)) : id;

@@ -1,4 +1,4 @@
-/** Sending and reading messages, their receipts and their attachments. */
+/** Implements the SDK's methods that send and read messages, receipts and attachments. */
 import {
   type AttachedFile,
   fileBytesMax,

@@ -1,4 +1,4 @@
-/** Creating channels and conversations. */
+/** Implements the SDK's methods that create channels and direct conversations. */
 import { foldedName } from "../model/chat/channel-names.ts";
 import type { LiveApp } from "../runtime/compose/app.ts";
 import type { LiveSpace } from "../runtime/compose/space.ts";

@@ -1,6 +1,6 @@
 /**
- * A credential is a device folder without the content of its spaces, as one line of text. A folder made from
- * it is a copy of the device that downloads everything, including its own logs.
+ * Exports and imports a credential: a device's keys and list of spaces, as one line of text. A data
+ * folder made from it is a copy of the device that downloads all content, even its own logs.
  */
 import { gunzipSync, gzipSync } from "node:zlib";
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
@@ -22,7 +22,7 @@ interface Credential {
   readonly identity: StoredIdentity;
   readonly relayOnly: boolean;
   readonly spaces: readonly (readonly [SpaceTag, SpaceRecord])[];
-  /** The rows of the personal space, which is written to without waiting for a relay. */
+  /** The rows of the personal space (the user's settings), which is written before any sync. */
   readonly rows: readonly Row[];
 }
 

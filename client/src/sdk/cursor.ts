@@ -24,7 +24,7 @@ type Position = Arrival | number;
 
 export interface Cursor {
   readonly positions: Map<ReplicaId, Position>;
-  /** The branches of forked logs that the positions take into account. */
+  /** The branches accounted for. A log forks into branches if copies of a device both append. */
   readonly branches: Set<ReplicaId>;
 }
 
@@ -42,10 +42,7 @@ function isHandled({ id }: Stamp, position: Position = 0): boolean {
     : id.index <= position.id.index;
 }
 
-/**
- * Returns the messages after the given positions, oldest first. It reads back only as far as
- * needed.
- */
+/** Returns the messages after these positions, oldest first, reading back only as far as needed. */
 export async function messagesAfter(
   tx: Reading,
   space: SpaceTag,
@@ -82,10 +79,7 @@ export async function messagesAfter(
   return newestFirst.reverse();
 }
 
-/**
- * Reads the message. Returns undefined if it is gone, or if a fork has put another message in its
- * place.
- */
+/** Reads the message. Undefined if it is gone, or a fork has put another one in its place. */
 export async function readArrival(
   { device, tag }: SpaceCore,
   channel: DocumentId,

@@ -20,7 +20,7 @@ import { tokenRefusal } from "./tokens.ts";
 /** Time for sockets to close cleanly, so that others see at once that this device is gone. */
 const goodbyeMs = 200;
 const retryMs = 200;
-/** How long closing waits for the relay to take the pushes of the last messages. */
+/** How long closing waits for the relay to accept the last messages' push notifications. */
 const pushesWithinMs = 3_000;
 const idleWithinMs = 3_000;
 const pollMs = 20;
@@ -34,7 +34,7 @@ export class NodeDevice {
   #starting: Promise<LiveApp> | undefined;
   #isClosed = false;
 
-  /** @param isBrief see `openDevice`. */
+  /** @param isBrief true for a command that exits at once, and so does not listen. */
   constructor(folder: PeerFolder, options: SkeinOptions, isBrief = false) {
     this.#isBrief = isBrief;
     this.#folder = folder;
@@ -111,7 +111,7 @@ export class NodeDevice {
   }
 }
 
-/** Whether peers may still lack data that is not in a log: this device's traits, or keys. */
+/** Whether peers may still lack data outside the logs: this device's feature flags, or keys. */
 const hasNews = ({ core, inner }: LiveSpace): boolean =>
   !core.board.features.has(core.replica) ||
   (core.record.get().undelivered ?? 0) > 0 ||

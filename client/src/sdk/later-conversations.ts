@@ -1,8 +1,8 @@
 /**
- * Handles conversations that were started after a credential was exported. A "job" is one run from
- * a fresh folder with that credential. A device receives a conversation's keys only once. So the
- * job that receives them stores them in the personal space, with its log's signing key, for later
- * jobs.
+ * Handles conversations that were started after a credential (a device's keys as text) was
+ * exported. A "job" is one run from a fresh folder with that credential. A device receives a
+ * conversation's keys only once, so the job that does stores them for later jobs in the personal
+ * space (the user's synced settings), with its log's signing key.
  */
 import { setTimeout as pause } from "node:timers/promises";
 import { CopyTurns } from "../node/copy-turns.ts";
@@ -80,7 +80,7 @@ export const staleCopy: NonNullable<Platform["staleCopy"]> = {
   mayIntroduce,
   shareReplica(personal, tag, record) {
     const { device, identity } = personal.core;
-    // An offer and the list of spaces can lead here at the same time.
+    // A member's offer of keys and the user's list of spaces can both lead here at once.
     return device.platform.locks.request(`${device.name}/replica/${tag}`, async () => {
       await until(() => isCurrent(personal.core));
       const key = `device/${identity().deviceId}/replica/${tag}`;
@@ -95,7 +95,7 @@ export const staleCopy: NonNullable<Platform["staleCopy"]> = {
   },
 };
 
-/** Members stop offering the keys once they see this device's first entry. */
+/** Whether this device may write its first entry, after which members stop offering the keys. */
 function mayIntroduce(core: SpaceCore): boolean {
   const { within, admission, left } = core.record.get();
   if (core.isIntroduced || !within || admission.kind !== "named" || left !== undefined) return true;

@@ -1,4 +1,4 @@
-/** Listing and managing members, and leaving. */
+/** Implements the SDK's methods that list and manage members, and leave a space. */
 import { setTimeout as pause } from "node:timers/promises";
 import type { MemberId } from "@skein/shared/id/id.ts";
 import { outranks } from "@skein/shared/space/membership.ts";

@@ -1,4 +1,4 @@
-/** Finds the changes to messages that came in a snapshot, and so were never applied one by one. */
+/** Finds the edits, deletions and reactions that came in a snapshot, and so raised no event. */
 import { setTimeout as pause } from "node:timers/promises";
 import { compareStamps, type Delivered } from "@skein/shared/crdt/crdt.ts";
 import type { Amendment } from "@skein/shared/crdt/op/amendment.ts";

@@ -1,4 +1,4 @@
-/** A note as editable Markdown with front matter. Shared by `updateNote` and `skein sync`. */
+/** Converts a note to and from Markdown, and applies edits of that text to the note. */
 import { applyEdit } from "../model/content/apply-edit.ts";
 import {
   type Content,
@@ -115,7 +115,7 @@ export function asRead(content: Content, text: Content, { print, roundTrip }: Ma
     );
     return (byPrint.size > 0 && byPrint.get(print([block]))) || withoutEmptyEnd(roundTrip([block]));
   });
-  // The versions of a merge must not share pieces.
+  // Copy the blocks, because the three versions in a merge must not share objects.
   return mapElements(blocks, ({ attributes }) => attributes);
 }
 

@@ -1,4 +1,4 @@
-/** Where notes are: their titles, folders and the trash. */
+/** Implements the SDK's methods that rename, move, trash and restore notes. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { NoteTree } from "@skein/shared/space/note-tree.ts";
 import { foldedName } from "../model/chat/channel-names.ts";

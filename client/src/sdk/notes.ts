@@ -1,4 +1,4 @@
-/** Notes as Markdown. */
+/** Implements the SDK's methods that list, create, read and update notes as Markdown. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { markInitialText } from "@skein/shared/note/initial-text.ts";
 import type { Doc } from "yjs";

@@ -17,7 +17,10 @@ import { exportCredential, importCredential } from "./credential.ts";
 import { admitWith, rememberToken } from "./tokens.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 
-/** @param isBrief for a command that exits at once. It is send-only unless the folder also serves a listener. */
+/**
+ * @param isBrief true for a command that exits at once. It only sends, unless the folder was last
+ * opened by a program that listens.
+ */
 export async function openDevice(unchecked: SkeinOptions, isBrief = false): Promise<SkeinDevice> {
   const options = checkOptions(unchecked);
   const { name } = options;

@@ -1,4 +1,4 @@
-/** The cursors of one subscription. With a name, they are stored in the device folder. */
+/** Tracks how far one subscription has read each channel. A named one stores that on disk. */
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import { Records } from "@skein/shared/device/records.ts";
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";

@@ -1,4 +1,4 @@
-/** Waits for a message's receipt. */
+/** Implements `waitFor`: waits until one of this device's messages is sent, delivered or read. */
 import { derived } from "../platform/observable.ts";
 import { type OpenChannel, stampOfName } from "../runtime/api/chat.ts";
 import type { SpaceCore } from "../runtime/core/space-core.ts";
@@ -7,7 +7,7 @@ import { SkeinError } from "./errors.ts";
 import { when } from "./lifetime.ts";
 
 const levels: readonly string[] = ["sent", "delivered", "read"];
-/** Limits the wait, because corrupted own entries are never applied. Their receipt reports that. */
+/** A corrupted entry is never applied, so the wait ends here and the receipt then says "failed". */
 const rebuildMsMax = 30_000;
 
 export async function untilReceipt(
@@ -24,7 +24,7 @@ export async function untilReceipt(
     const isRebased = (): boolean => currentId(core, givenId) !== id;
     const place = stampOfName(id)?.id;
     const ownSeq = place?.replica === core.replica && place.seq <= core.head.get() ? place.seq : 0;
-    // Resolving a fork empties the channel and applies its messages again.
+    // If copies of this folder wrote conflicting entries, the channel is emptied and refilled.
     await core.untilApplied(ownSeq, rebuildMsMax);
     const applied = core.vector.get();
     const row = await requireRow(open, id).catch(async (error: unknown) => {
@@ -40,7 +40,7 @@ export async function untilReceipt(
         `waitFor takes an own message and one of: ${levels.join(", ")}.`,
       );
     }
-    // Copies that wrote offline can give two messages one id. Neither may stand in for the other.
+    // Two offline copies of this folder can give two messages one id, so wait for both.
     const receipts = open.messages
       .get()
       .filter(({ key }) => key === row.key || open.nameOf(key) === id)
@@ -50,7 +50,7 @@ export async function untilReceipt(
       const all = receipts.map((receipt) => receipt.get());
       const failed = all.find((each) => each.level === "failed");
       if (failed !== undefined) return failed;
-      // A message that has left the window reads as "saving" until it is reached again.
+      // A message that was unloaded from memory reads as "saving", so the loop loads it again.
       if (all.length === 0 || all.some((each) => each.level === "saving")) return "moved";
       const isStored = core.ledger.storedTo(core.log) >= ownSeq;
       return isStored && all.every((each) => reached.includes(each.level)) ? "reached" : "pending";

@@ -1,4 +1,4 @@
-/** Restores the mention bindings that a note loses when it is edited as Markdown. */
+/** Restores the links from each `@Name` to its member, which editing as Markdown loses. */
 import { namesAfterAt } from "../model/chat/inlines.ts";
 import {
   type Content,
@@ -14,7 +14,7 @@ import { wordsOf } from "../model/content/words.ts";
 import { linklessBlocks, linklessMarks } from "../model/mentions/linkless.ts";
 import { mentionOf } from "../model/note/mention-address.ts";
 
-/** An `@Name`, bound or not. */
+/** An `@Name`. It is "bound" if it has a `link` to a member. */
 interface Occurrence {
   readonly piece: Text;
   readonly from: number;

@@ -14,7 +14,7 @@ import type { Message } from "./types.ts";
 
 interface Intent {
   readonly key: string;
-  /** The length of the own log before the message. */
+  /** The length of this device's log before the message. */
   readonly head: number;
   /** Tells the message from those that another copy of the folder has added since. */
   readonly textHash: string;

@@ -1,4 +1,4 @@
-/** One space of the SDK: invites and sync here, the rest in their own files. */
+/** Builds the SDK's object for one space, and implements its invites and `sync`. */
 import { derived } from "../platform/observable.ts";
 import type { SyncState } from "../runtime/api/sync.ts";
 import type { LiveApp } from "../runtime/compose/app.ts";
@@ -78,7 +78,7 @@ export function spaceFacade(app: LiveApp, space: LiveSpace, life: Lifetime): Mem
       life.run(async (ended) => {
         const expiresMs = expiresAt?.getTime() ?? Date.now() + inviteLifeMs;
         await untilState(({ network }) => network.kind === "connected", ended);
-        // A folder made from a credential must not write before it has its own log.
+        // A folder made from a credential (exported keys) must download its log before it writes.
         if ("isDone" in core.record.get().admission) await facade.sync({ signal });
         const link = await space.createInvite({ role, uses, expiresMs });
         if (link.kind === "failed") throw new SkeinError("refused", link.detail);

@@ -12,10 +12,7 @@ import type { Message } from "./types.ts";
 
 export const pageSize = 200;
 
-/**
- * Omits deleted, expired and refused messages. @param stored Consecutive messages of the channel,
- * oldest first.
- */
+/** Omits deleted, expired and refused messages. `stored` must be consecutive, oldest first. */
 export async function visibleMessages(
   { core, removals }: LiveSpace,
   channel: DocumentId,

@@ -64,7 +64,7 @@ export function subscribe(
         const { home, channel, arrival } = next;
         const stored = await stream.run(() => readArrival(home.core, channel, arrival));
         if (stored === undefined) {
-          // A snapshot or fork may be rebuilding the channel, so nothing after it can count as handled.
+          // The channel may be being rebuilt, so no later message can count as handled yet.
           for (const backlog of backlogs.values()) backlog.isStale = true;
           break;
         }

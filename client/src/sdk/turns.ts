@@ -1,4 +1,7 @@
-/** Delays a write until it continues the log that the relay has, in case this folder is a copy. */
+/**
+ * Makes copies of one device folder take turns writing. They share one append-only log, which would
+ * fork if a copy wrote before it had the others' entries.
+ */
 import { setTimeout as pause } from "node:timers/promises";
 import { CopyTurns } from "../node/copy-turns.ts";
 import { isReachable } from "../node/relay-sockets.ts";
@@ -26,7 +29,7 @@ export async function inTurn<Result>(
     const hasTurn = await untilTurn(space, life);
     const { mayWrite, isIntroduced, record } = space.core;
     const { admission } = record.get();
-    // The job that entered a conversation may have died before the relay had its first entry.
+    // An earlier run may have joined the conversation and died before sending its first entry.
     const mayBegin = hasTurn && admission.kind === "named";
     if (mayWrite && !isIntroduced && "isDone" in admission && !mayBegin)
       throw new SkeinError(
@@ -67,7 +70,7 @@ async function untilTurn(space: LiveSpace, { signal, catchUpMs }: Lifetime): Pro
       return true;
     }
     const { network } = space.sync.get();
-    // Parallel jobs can overload a machine until handshakes time out, and would then all fork.
+    // Parallel runs can overload a machine until handshakes time out, and would then all fork.
     const isConnecting =
       network.kind === "waiting"
         ? core.record.get().relays.some(isReachable)

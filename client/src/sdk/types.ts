@@ -14,7 +14,7 @@ export interface SkeinOptions {
    * wait while the relay is unreachable. Default: 10,000.
    */
   readonly catchUpMs?: number | undefined;
-  /** For a program that posts and exits. Other members' ticks do not wait for it. */
+  /** For a program that posts and exits. Others' delivery receipts do not wait for it. */
   readonly sendOnly?: boolean | undefined;
   /** The token of a private `relay`, to create spaces or refill it. Stored in the folder. */
   readonly token?: string | undefined;
@@ -63,7 +63,7 @@ export interface SkeinSpace {
   onPresence(listener: (members: readonly Member[]) => void): () => void;
   /** Includes the private channels and direct conversations that this device is in. */
   channels(): Promise<readonly Channel[]>;
-  /** The ids of members whose new conversations exceed what a device joins unasked. */
+  /** The ids of members whose new conversations exceed the number that is joined automatically. */
   requests?(): Promise<readonly string[]>;
   /** Joins the conversations that this member is offering. They appear in `channels` once synced. */
   acceptRequests?(member: string): Promise<void>;
@@ -194,7 +194,7 @@ export interface Member {
   readonly role: Role;
   readonly isMe: boolean;
   readonly presence: "online" | "away" | "offline";
-  /** A bot, command or peer, by its own account. */
+  /** Whether the member declares itself a bot, command or headless peer. */
   readonly isProgram?: boolean;
 }
 

@@ -1,4 +1,7 @@
-/** Ends waits for changes that the relay will never take from this copy of a folder. */
+/**
+ * Ends waits for changes that the relay will never accept, because this folder is a copy whose log
+ * has diverged (forked) from the original too long ago or too often.
+ */
 import { limits } from "@skein/shared/protocol/limits.ts";
 import { CopyTurns } from "../node/copy-turns.ts";
 import type { LiveApp } from "../runtime/compose/app.ts";

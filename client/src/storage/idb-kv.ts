@@ -43,10 +43,7 @@ export interface OpeningOptions {
   readonly name: string;
   /** Called at most once. All transactions fail as `closed` from then on. */
   readonly onEnd: (end: DatabaseEnd) => void;
-  /**
-   * Called when a frozen or outdated tab keeps an older version open. Opening continues when that
-   * tab closes.
-   */
+  /** Called when another tab keeps an older version open. Opening continues once it closes. */
   readonly onBlocked: () => void;
   /** For a database that reopens (reopening-kv.ts): transactions wait until `reopened` resolves. */
   readonly onLost?: (reopened: Promise<void>) => void;
@@ -102,8 +99,7 @@ async function migrate(
 ): Promise<void> {
   for (const step of steps) {
     const waiting = step.version > oldVersion ? step.migrate(database, transaction) : undefined;
-    // Await only when necessary. The upgrade could commit during any await, with half of its
-    // stores.
+    // Await only when necessary: during any await, the upgrade could commit half done.
     if (waiting !== undefined) await waiting;
   }
 }
@@ -123,10 +119,7 @@ function openingFailure(error: unknown): Opening {
 type Transaction = IDBPTransaction<unknown, string[], "readonly" | "readwrite">;
 type Objects = ReturnType<Transaction["objectStore"]>;
 
-/**
- * IndexedDB 3, which not all browsers have, reads keys and values in one request, in either
- * direction.
- */
+/** IndexedDB 3, which some browsers lack, reads keys and values at once, in either direction. */
 interface NewerObjects {
   getAllRecords?(options: {
     readonly query: IDBKeyRange;
@@ -288,10 +281,7 @@ class Access implements Writing {
     }
   }
 
-  /**
-   * Issues a write without awaiting it. An invalid store, key or value is a bug and throws
-   * synchronously.
-   */
+  /** Issues a write without awaiting it. An invalid store, key or value throws synchronously. */
   #request(store: string, issue: (objects: Objects) => Promise<unknown> | undefined): void {
     const request = issue(this.#transaction.objectStore(store));
     if (request !== undefined) void this.#recordFailure(request).catch(() => undefined);

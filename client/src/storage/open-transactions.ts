@@ -1,4 +1,4 @@
-/** The unfinished transactions of a page. While the page is suspended, they would block every other tab. */
+/** Tracks IndexedDB transactions, to abort them before a suspended page blocks other tabs. */
 
 interface Transaction {
   readonly mode: IDBTransactionMode;
@@ -15,7 +15,7 @@ export class OpenTransactions {
     transaction.done.then(forget, forget);
   }
 
-  /** "repeatable" spares those that precede a committing write: run again, they would come after it. */
+  /** "repeatable" spares those before a write that is committing: a retry would reorder them. */
   abort(which: "all" | "repeatable"): void {
     for (const transaction of [...this.#open].reverse()) {
       try {

@@ -36,7 +36,7 @@ export const migrations: readonly Migration[] = [
     },
   },
   {
-    // Snapshots. Heads gain a `base`, which is absent for logs that start at 1.
+    // Snapshots. A log's head gains a `base`, which is absent unless its start was pruned.
     version: 2,
     migrate(database) {
       for (const store of ["blobs", "checkpoints", "pending"]) database.createObjectStore(store);
@@ -55,7 +55,7 @@ export const migrations: readonly Migration[] = [
     },
   },
   {
-    // Edits, reactions and pins. Any that were parked are applied, as after every upgrade.
+    // Edits, reactions and pins. Those stored earlier are applied now, as after every upgrade.
     version: 5,
     migrate(database) {
       for (const store of ["amendments", "pins"]) database.createObjectStore(store);

@@ -48,10 +48,7 @@ export function socketAddress(origin: RelayOrigin, shared: readonly SpaceTag[]):
  */
 export const failoverAddress = (origin: RelayOrigin): string => `ws${origin.slice(4)}/sync?beside`;
 
-/**
- * The base URL of the relay's rooms for plain Yjs editors. Over HTTP it reports whether they are
- * offered.
- */
+/** The base URL of the relay's rooms for plain Yjs editors. */
 export const roomServer = (origin: RelayOrigin): string => `ws${origin.slice(4)}/yjs`;
 export const roomOfferAddress = (origin: RelayOrigin): string => `${origin}/yjs`;
 
@@ -63,7 +60,6 @@ export const stunAddress = (origin: RelayOrigin): string => `${origin}/stun`;
 
 export const spacesAddress = (origin: RelayOrigin): string => `${origin}/spaces`;
 
-/** The display name: the origin without its scheme. */
 export const relayName = (origin: RelayOrigin): string => origin.replace(/^https?:\/\//, "");
 
 /** @public Former names, for programs written against earlier releases. */

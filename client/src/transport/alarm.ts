@@ -9,18 +9,12 @@
 import type { Clock } from "@skein/shared/env.ts";
 
 export interface Sleeper {
-  /**
-   * The next deadline by the clock, or `Infinity` for none. A past deadline means as soon as
-   * possible.
-   */
+  /** The next deadline, or `Infinity` for none. A past one means as soon as possible. */
   wakeAtMs(): number;
   tick(): void;
 }
 
-/**
- * The minimum interval between rounds run by `look`, so that an always-due sleeper cannot starve
- * the page.
- */
+/** Throttles `look`, so that a sleeper that is always due cannot starve the page. */
 const minRoundIntervalMs = 200;
 /** The longest timer, so that a clock jump cannot delay a tick for years. */
 const sleepMsMax = 30_000;

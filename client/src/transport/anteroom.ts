@@ -1,7 +1,7 @@
 /**
- * A client of an anteroom: a register-only space in which join requests wait
- * (shared/space/asking.ts). The leader tab holds it in memory while it is needed, and the relay
- * stores it for parties that connect later.
+ * A client of an anteroom: a space in which join requests wait. It has no logs, only registers:
+ * signed values of which the newest version is kept. The leader tab holds it in memory while it is
+ * needed, and the relay stores it for devices that connect later.
  */
 import { Keyring } from "@skein/shared/crypto/keyring.ts";
 import type { EntrySealer } from "@skein/shared/crypto/seal.ts";
@@ -38,9 +38,7 @@ export class Anteroom {
   readonly #effects: Effects;
   readonly #exchange: Exchange;
   #isRead = false;
-  /**
-   * The register versions that a relay has listed. `#isListed` says whether the list is complete.
-   */
+  /** The register versions that a relay has listed. `#isListed` says if that is all of them. */
   readonly #listed = new Map<string, VersionRow>();
   #isListed = false;
   /** The newest version of each register, including this party's, by replica and name. */

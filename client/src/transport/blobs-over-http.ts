@@ -163,9 +163,7 @@ export class Passes {
     return this.#pass;
   }
 
-  /**
-   * Adopts the relay's time from a refusal. Returns true if the clock skew changed enough to retry.
-   */
+  /** Adopts the relay's time from a refusal. True if the skew changed enough to retry. */
   correct(response: Response): boolean {
     const relayNowMs = Date.parse(response.headers.get("date") ?? "");
     const aheadMs = relayNowMs - this.#options.env.clock.now();

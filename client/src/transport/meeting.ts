@@ -102,9 +102,7 @@ export class Meeting {
     return this.#transport.stateOf(this.#options.space.tag);
   }
 
-  /**
-   * Sends a message to everyone present. It is lost if nobody is there or the connection is down.
-   */
+  /** Sends a message to everyone present. It is lost if nobody is, or the connection is down. */
   say(plain: Uint8Array): void {
     const session = this.#transport.session(this.#options.space.tag);
     if (session === undefined) return;

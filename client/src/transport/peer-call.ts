@@ -58,9 +58,7 @@ export interface PeerCallOptions {
   readonly host: PeerCallHost;
 }
 
-/**
- * The timeouts from the first signal until both sides are authenticated, and until the first reply.
- */
+/** Timeouts from the first signal: until both sides are authenticated, and until a reply. */
 const setUpWithinMs = 20_000;
 const answerWithinMs = 8_000;
 const manualSetUpWithinMs = 15 * 60_000;
@@ -74,9 +72,7 @@ const retryPathMs = 2_000;
 const offerTimeoutMs = 3_000;
 /** The data channel's buffer is filled up to this size. */
 const highWaterBytes = 262_144;
-/**
- * More than all of a session's flow control windows together, so only a stalled peer reaches it.
- */
+/** More than all flow control windows together, so only a stalled peer reaches it. */
 const waitingBytesMax = 8 * 1024 * 1024;
 
 export class PeerCall {
@@ -133,10 +129,7 @@ export class PeerCall {
     return this.#link?.session;
   }
 
-  /**
-   * Whether write access has changed, so that this link would not carry entries that are now
-   * accepted.
-   */
+  /** Whether write access has changed, so that this link would omit entries that now count. */
   isOutdated({ mode, certificates, replica }: SpaceAccess): boolean {
     const { session } = this;
     if (session === undefined) return false;
@@ -226,10 +219,7 @@ export class PeerCall {
     return sinceMs === undefined ? this.#lostAtMs + waitWithinMs : sinceMs + findWithinMs;
   }
 
-  /**
-   * Runs periodically while the path is lost. It retries the old path, and renegotiates if signals
-   * can reach the peer.
-   */
+  /** While the path is lost, retries it and renegotiates if signals can reach the peer. */
   #retryPath(): void {
     const { env, host } = this.#options;
     const now = env.clock.now();

@@ -28,14 +28,10 @@ import type { Session } from "@skein/shared/sync/session.ts";
 import { PeerCall } from "./peer-call.ts";
 import type { NewPeerSocket } from "./peer-socket.ts";
 
-/** The mesh's view of a space. */
 export interface PeerSpace {
   access: SpaceAccess;
   readonly standing?: Standing;
-  /**
-   * Whether that device may connect. An unknown device may, since it could be a new member's. A
-   * removed one may not.
-   */
+  /** Whether that device may connect. A removed one may not, but an unknown one could be new. */
   isWelcome?(replica: ReplicaId): boolean;
   /** The device's member. A device whose member is unknown counts as a separate member. */
   memberOf?(replica: ReplicaId): MemberId | undefined;
@@ -75,27 +71,18 @@ const fullMeshMax = 7;
 const neighboursWanted = 5;
 /** Further connection requests are refused. */
 const neighboursMax = 12;
-/**
- * At most this many of one member's devices count as neighbours, so that nobody can isolate a peer
- * with many devices.
- */
+/** Only so many of one member's devices count as neighbours, so that nobody can isolate a peer. */
 const countedPerMember = 2;
 /** The remaining slots are reserved for neighbours that count. */
 const uncountedMax = neighboursMax - (neighboursWanted - countedPerMember);
-/**
- * Wait this long for the smaller id's offer. It sends none if it does not know of this device or
- * has enough peers.
- */
+/** The wait for the smaller id's offer. A peer that is full or unaware of us sends none. */
 const callAfterMs = 1_000;
 const offeredWithinMs = 8_000;
 /** The minimum interval between connection attempts with one peer, since each is costly. */
 const betweenOffersMs = 500;
 /** The first delay between attempts to replace an outdated link. It doubles each time. */
 const betweenRenewalsMs = 2_000;
-/**
- * Limits the ICE candidates accepted per peer, because packets are sent to any address that it
- * names.
- */
+/** Limits ICE candidates per peer, because packets are sent to any address that it names. */
 const addresses = { atOnce: 64, perSecond: 1 };
 const droppedMax = 16;
 /** A neighbour that has been silent for longer may be unreachable too. */
@@ -148,7 +135,6 @@ export class PeerMesh {
     return this.#dropped;
   }
 
-  /** Yields each directly connected peer with its session. */
   *links(): Generator<readonly [ReplicaId, Session]> {
     for (const [replica, { link }] of this.#neighbours) {
       if (link?.session !== undefined) yield [replica, link.session];
@@ -255,10 +241,7 @@ export class PeerMesh {
     this.look();
   }
 
-  /**
-   * Re-evaluates the neighbours and connects to more if needed. Call it when presence may have
-   * changed.
-   */
+  /** Re-evaluates the neighbours and connects to more. Call it when presence may have changed. */
   look(): void {
     if (this.#closed) return;
     const present = this.#options.space.present().filter((replica) => replica !== this.#self);
@@ -277,8 +260,7 @@ export class PeerMesh {
       neighbour.wantedAtMs = undefined;
       neighbour.calledAtMs = undefined;
       const isIdle = neighbour.call === undefined && neighbour.link === undefined;
-      // Keep peers with a retry state, so that a permanent refusal lasts until this device
-      // restarts.
+      // Keep peers with a retry state, so that a permanent refusal lasts until a restart.
       if (isIdle && neighbour.retry.state.kind === "ready") this.#neighbours.delete(replica);
     }
     for (const replica of wanted) this.#want(this.#neighbour(replica), now);
@@ -295,10 +277,7 @@ export class PeerMesh {
     this.#neighbours.clear();
   }
 
-  /**
-   * Picks the neighbours for a partial mesh: the current and pending ones, plus random
-   * replacements.
-   */
+  /** Picks neighbours for a partial mesh: the current and pending ones, plus random others. */
   #pickNeighbours(present: readonly ReplicaId[]): ReplicaId[] {
     const { random } = this.#options.env;
     const wanted = present.filter((replica) => {
@@ -324,10 +303,7 @@ export class PeerMesh {
     return wanted;
   }
 
-  /**
-   * Whether `replica` counts as a neighbour, given how many devices in `chosen` have the same
-   * member.
-   */
+  /** Whether `replica` counts as a neighbour, given its member's other devices in `chosen`. */
   #counts(replica: ReplicaId, chosen: readonly ReplicaId[]): boolean {
     const { space } = this.#options;
     const member = space.memberOf?.(replica);
@@ -376,10 +352,7 @@ export class PeerMesh {
     return this.#options.env.random.bytes(attemptBytes);
   }
 
-  /**
-   * Handles an offer. The newest one wins, because a peer that offers again has abandoned the
-   * previous attempt.
-   */
+  /** Handles an offer. The newest wins, because a peer that offers again has given up the last. */
   #answer(neighbour: Neighbour, offer: Extract<Signal, { round: number }>): void {
     const { replica } = neighbour;
     if (!this.#hasRoomFor(neighbour)) {

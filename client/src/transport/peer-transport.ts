@@ -1,6 +1,4 @@
-/**
- * A device's direct connections to other devices: one mesh per space, switched on and off together.
- */
+/** A device's direct WebRTC connections: one mesh per space, switched on and off together. */
 import type { Suite } from "@skein/shared/crypto/suite.ts";
 import type { SpaceAccess } from "@skein/shared/device/link.ts";
 import type { Env } from "@skein/shared/env.ts";
@@ -12,10 +10,7 @@ import type { Sleeper } from "./alarm.ts";
 import { PeerMesh, type PeerSpace } from "./peer-mesh.ts";
 import type { NewPeerSocket } from "./peer-socket.ts";
 
-/**
- * The connection limit for spaces that others added this device to. A browser allows about 500 in
- * total.
- */
+/** The connection limit in spaces that others added this device to. Browsers allow about 500. */
 export const unaskedMax = 100;
 
 export interface PeerTransportOptions {
@@ -50,10 +45,7 @@ export class PeerTransport implements Sleeper {
     this.#open(space);
   }
 
-  /**
-   * Sets the access keys for future connections. Existing ones are replaced if the role has
-   * changed.
-   */
+  /** Sets the access keys for new connections. Existing ones are replaced if the role changed. */
   renewAccess(access: SpaceAccess): void {
     const space = this.#spaces.get(access.tag);
     if (space === undefined) return;

@@ -13,9 +13,7 @@ import type { Env } from "@skein/shared/env.ts";
 import { layouts } from "@skein/shared/protocol/frames.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
 
-/**
- * Shorter than the relay's heartbeat period, because the last entry may have spent time in transit.
- */
+/** Shorter than the time for which the relay sends heartbeats, to allow for transit. */
 const listenForMs = limits.beatsForMs - 300;
 /** The minimum tolerance. Any process can pause this long without users noticing. */
 const lateMsMin = 30;
@@ -24,16 +22,10 @@ const lateMsMin = 30;
  * recur, and each false alarm lengthens the backoff, during which a real failure goes unnoticed.
  */
 const learnedToleranceMsMax = 250;
-/**
- * A tick later than this means that this device was busy or asleep. It then reads pending frames
- * first.
- */
+/** A later tick means that this device was busy or asleep, so it reads pending frames first. */
 const ownLateMsMax = 15;
 const rereadMs = 5;
-/**
- * Random jitter. All clients notice a relay's pause at once, and many need not probe if it recovers
- * within this time.
- */
+/** All clients notice a relay's pause at once. With jitter, many need not probe if it recovers. */
 const jitterMs = 26;
 /**
  * Probes per round, because the balancer may pick the same relay or another stalled one. Browsers
@@ -50,10 +42,7 @@ const backoffMsMin = 3_100;
 const backoffMsMax = 300_000;
 /** The backoff resets after this long without a probe. */
 const backoffResetMs = 2 * backoffMsMax;
-/**
- * More than this many bytes in either direction can silence a slow connection, so detection is
- * suspended.
- */
+/** More bytes in either direction can silence a slow connection, so detection is suspended. */
 const largeTransferBytes = 16_384;
 
 type State =

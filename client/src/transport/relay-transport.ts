@@ -98,10 +98,7 @@ const failoverLingerMs = 2_000;
 /** How long `check` waits without any frame. The time that connecting took is added. */
 const checkMs = 3_000;
 
-/**
- * Sockets per relay, with 512 spaces each. The limit stops a relay from making a device open
- * sockets endlessly.
- */
+/** Sockets per relay, with 512 spaces each. It stops a relay from causing endless sockets. */
 const socketsMax = 16;
 
 interface Relay {
@@ -346,8 +343,7 @@ export class RelayTransport implements Sleeper {
   }
 
   #openFailover(relay: Relay, { link, beside }: Extract<Phase, { kind: "linked" }>): void {
-    // Ping the current relay too. If its heartbeats merely ended early, it replies before another
-    // relay can.
+    // Ping the current relay too. If its heartbeats merely ended early, it replies first.
     if (beside.length === 0) link.connection.whenRead(() => {});
     beside.push(this.#dial(relay, failoverAddress(relay.origin), () => {}));
   }
@@ -391,8 +387,7 @@ export class RelayTransport implements Sleeper {
   }
 
   #onFrame(relay: Relay, frame: Uint8Array): void {
-    // Extend the deadline: the reply may be queued behind this frame, but the frame may also
-    // predate the cut.
+    // Extend the deadline: the reply may be behind this frame, which may also predate an outage.
     if (relay.check) relay.check.untilMs = this.#options.env.clock.now() + checkMs;
     relay.pulse.heard(frame);
     cancelFailovers(relay);

@@ -13,9 +13,7 @@ import {
 const typeOf = { host: "host", srflx: "reflexive", relay: "relayed" } as const;
 const sdpTypeOf = { host: "host", reflexive: "srflx", relayed: "relay" } as const;
 
-/**
- * Parses a local description. Throws unless it has ICE credentials and a SHA-256 DTLS fingerprint.
- */
+/** Parses a local description. Throws without ICE credentials and a SHA-256 DTLS fingerprint. */
 export function readDescription(sdp: string): Description {
   const lines = sdp.split(/\r?\n/);
   const valueOf = (name: string): string => {

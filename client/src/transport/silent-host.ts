@@ -1,7 +1,4 @@
-/**
- * No-op exchange callbacks and storage for spaces without logs. Callers override the callbacks that
- * they need.
- */
+/** No-op sync callbacks and storage, for temporary spaces that have no logs. */
 import type { ExchangeHost, SpaceStore } from "@skein/shared/sync/exchange.ts";
 
 const ignore = (): void => {};
@@ -26,10 +23,7 @@ export const silentHost: ExchangeHost = {
   onWhisper: ignore,
 };
 
-/**
- * A store that stores nothing. @param keepsRegisters accept registers, which the exchange then
- * holds in memory.
- */
+/** Stores nothing. With `keepsRegisters` it accepts signed values, which then stay in memory. */
 export const nullStore = (keepsRegisters: boolean): SpaceStore => ({
   append: async (runs) => runs.map(() => ({ kind: "gap", to: 0 })),
   read: async () => undefined,

@@ -26,10 +26,7 @@ export interface Report {
   readonly json: unknown;
 }
 
-/**
- * A bucket's first owner has a random id, and each later one that id with a random suffix. The
- * shared part shows that a database once owned the bucket.
- */
+/** The id prefix that all databases that ever owned a bucket share. Later owners add a suffix. */
 export const firstOwner = (id: string | undefined): string | undefined => id?.split("/")[0];
 
 /** Opens the source of a restore or migration, which may have handed its bucket over already. */
@@ -66,7 +63,7 @@ async function checkUsable(
   bucket: Bucket | undefined,
   allowFormerOwner: boolean,
 ): Promise<void> {
-  // The released schema, which added `rotations`, can be read as it is: a backup precedes an upgrade.
+  // The previous schema (with `rotations`) stays readable, so that a backup can precede an upgrade.
   if (!store.hasTable(access === "read" ? "rotations" : "blocked_spaces")) {
     throw new AdminError(
       `${store.location} has an older schema. Start this version of the relay on it once.`,

@@ -1,4 +1,4 @@
-/** The `skein doctor` command. */
+/** The `skein doctor` command, which checks a relay's public address and prints what to fix. */
 import { readFileSync } from "node:fs";
 import { parseArgs } from "node:util";
 import { diagnose, type Finding } from "./doctor-checks.ts";

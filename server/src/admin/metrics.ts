@@ -1,7 +1,4 @@
-/**
- * The relay's Prometheus metrics. Values are read at scrape time, from `Meter` and from the
- * components.
- */
+/** The relay's Prometheus metrics. Values are read from `Meter` and components at scrape time. */
 import { collectDefaultMetrics, Counter, Gauge, type Metric, Registry } from "prom-client";
 import type { Bus } from "../bus/bus.ts";
 import type { ClusterBalancer } from "../http/fleet.ts";

@@ -1,4 +1,4 @@
-/** `AdminStore` on PostgreSQL. It also works through a transaction pooler. */
+/** Reads and writes whole PostgreSQL tables for `skein admin`, even through a pooler. */
 import { bytesOfId, type SpaceTag, spaceTag } from "@skein/shared/id/id.ts";
 import { systemEnv } from "../base/system-env.ts";
 import type { CopyName } from "../blobs/blob-bytes.ts";

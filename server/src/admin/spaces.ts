@@ -1,4 +1,4 @@
-/** `skein admin spaces`, `delete` and `unblock`. */
+/** The `skein admin` commands that list a relay's spaces, delete and block one, and unblock it. */
 import { type SpaceTag, spaceTag } from "@skein/shared/id/id.ts";
 import { AdminError, type AdminStore, type SpaceSize } from "./admin-store.ts";
 import { type Context, openStore, plural, type Report, withStore } from "./context.ts";

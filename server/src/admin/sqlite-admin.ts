@@ -1,4 +1,4 @@
-/** `AdminStore` on a data folder. A backup is such a folder too. */
+/** Reads and writes whole SQLite tables for `skein admin`, in a data folder or a backup. */
 import { join } from "node:path";
 import type { DatabaseSync } from "node:sqlite";
 import { setTimeout as delay } from "node:timers/promises";

@@ -1,4 +1,4 @@
-/** `skein admin backup`, `restore` and `migrate`. */
+/** The `skein admin` commands that back up, restore and migrate (SQLite to PostgreSQL) a relay. */
 import {
   chmodSync,
   existsSync,

@@ -45,16 +45,13 @@ export interface Config {
   readonly retentionMs: number;
   /** Without it, idle spaces are never deleted. */
   readonly idleSpaceDays?: number | undefined;
-  /**
-   * At shutdown, the time between reporting "not ready" and disconnecting clients, so that a load
-   * balancer notices.
-   */
+  /** The wait between reporting "not ready" and disconnecting, so that a load balancer notices. */
   readonly drainNoticeMs: number;
   /** Turns off rate limits, for benchmarks. */
   readonly isUnlimited: boolean;
   /** The token required to create spaces. Without it, anyone can. */
   readonly spaceToken: string | undefined;
-  /** How many spaces the members of one admitted space may create without the token. */
+  /** How many spaces may be created without the token by members of one space created with it. */
   readonly memberSpacesMax?: number | undefined;
   /** Who may use the generic Yjs rooms. */
   readonly yjs: YjsAccess;
@@ -192,7 +189,6 @@ function tokenWarnings(environment: Environment, { yjs }: Config): string[] {
   return warnings;
 }
 
-/** What `--help` prints. */
 export function help(): string {
   const rows = allSettings.map(({ name, standard, what, secret }) => [
     name,

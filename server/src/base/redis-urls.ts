@@ -1,6 +1,6 @@
 import { parseRedisUrl, InvalidSetting } from "./setting-values.ts";
 
-/** Splits only before a scheme, because a password may contain a comma. */
+/** Splits SKEIN_REDIS_URL into URLs, only before a scheme, as a password may contain a comma. */
 export const splitRedisUrls = (text: string): string[] => text.split(/\s*,\s*(?=rediss?:\/\/)/i);
 
 /** One URL, or several for the nodes of a Redis Cluster. */

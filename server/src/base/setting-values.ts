@@ -1,7 +1,4 @@
-/**
- * Parsers for setting values. Each returns the value, or a reason that completes the sentence
- * "SKEIN_X=… ".
- */
+/** Parsers for settings. Each returns the value, or a reason that completes "SKEIN_X=… ". */
 import { readFileSync } from "node:fs";
 import { BlockList, isIP } from "node:net";
 import { homedir } from "node:os";

@@ -28,9 +28,7 @@ export interface Setting<T> {
   readonly what: string;
   readonly example: string;
   readonly unset: T;
-  /**
-   * The value never appears in messages. It can also be read from the file named by `<name>_FILE`.
-   */
+  /** The value never appears in messages, and can be read from the file named by `<name>_FILE`. */
   readonly secret?: true;
   /** Returns the value, or a reason that completes the sentence "SKEIN_X=… ". */
   readonly parse: (text: string) => T | InvalidSetting;

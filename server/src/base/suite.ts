@@ -12,10 +12,7 @@ import { labelled, type VerifyingSuite } from "@skein/shared/log/suite.ts";
 /** The size of the public key cache. A key takes 1 kB, and 60 microseconds to import. */
 const keysMax = 8_192;
 
-/**
- * Inputs up to this size, the usual case, are copied behind their label and hashed in one call. For
- * larger ones the copy costs more than further calls.
- */
+/** Inputs up to this size are copied behind their label and hashed in one call, which is faster. */
 const shortBytes = 4_096;
 
 /** Node returns a short digest faster as a string than as a buffer. */

@@ -10,10 +10,7 @@ export interface Job {
   readonly firstMs?: number;
   /** The maximum number of items per slice. */
   readonly countMax: number;
-  /**
-   * Runs one slice and returns the number of items handled. Fewer than `countMax` means that none
-   * are left.
-   */
+  /** Runs one slice and returns the number of items. Fewer than `countMax` means none are left. */
   readonly slice: (countMax: number) => Promise<number>;
 }
 
@@ -23,10 +20,7 @@ export type Wake = (afterMs: number, run: () => void) => () => void;
 export interface SweeperOptions {
   readonly jobs: readonly Job[];
   readonly wake: Wake;
-  /**
-   * The delay before each job's first slice. It is short because a relay may restart before a full
-   * interval has passed.
-   */
+  /** The delay before each job's first slice. It is short, since a relay may restart often. */
   readonly firstMs: number;
   /** The pause between two slices of a job. */
   readonly pauseMs: number;

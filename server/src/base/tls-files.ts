@@ -1,7 +1,4 @@
-/**
- * Checks that the configured TLS certificate and key match, and that the certificate is currently
- * valid.
- */
+/** Checks that the configured TLS certificate and key match, and are currently valid. */
 import { X509Certificate, createPrivateKey } from "node:crypto";
 
 export interface Tls {

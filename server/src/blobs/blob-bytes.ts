@@ -20,10 +20,7 @@ export interface BlobBytes {
   /** Ignores names that do not exist. */
   delete(names: readonly CopyName[]): Promise<void>;
 
-  /**
-   * Lists names in ascending order, starting after `after`. Returns fewer than `countMax` only at
-   * the end.
-   */
+  /** Lists names after `after`, ascending. Returns fewer than `countMax` only at the end. */
   list(countMax: number, after?: CopyName): Promise<readonly CopyName[]>;
 }
 

@@ -59,8 +59,7 @@ export class BlobFiles implements BlobBytes {
 
   delete(names: readonly CopyName[]): Promise<void> {
     return attempt(this.#writes, async () => {
-      // Deletions are not flushed. `LeasedBlobs.takeStock` removes files that reappear after a
-      // power cut.
+      // Not flushed: a daily job removes unreferenced files that reappear after a power cut.
       for (const name of names) await ignoringCodes(["ENOENT"], unlink(this.#path(name)));
     });
   }

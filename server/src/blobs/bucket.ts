@@ -1,4 +1,4 @@
-/** Blob storage outside the relay's own folder or database, and the move into it. */
+/** The interface of an S3 bucket for file chunks (blobs), and their gradual move into it. */
 import type { Job } from "../base/sweeper.ts";
 import type { BlobBytes } from "./blob-bytes.ts";
 import { MovingBytes } from "./moving-bytes.ts";

@@ -1,7 +1,7 @@
 /**
- * Combines a table of blob leases with separate storage for the contents. Contents are written
- * before their row and deleted after it, so an interruption leaves orphaned contents, never a
- * dangling row. `takeStock` finds orphans and lost contents.
+ * Stores blobs (encrypted file chunks), each with a lease: an expiry time that devices renew.
+ * Leases are in a table, and each content ("copy") is stored separately. It is written before its
+ * row and deleted after it, so an interruption leaves an orphaned copy, never a dangling row.
  */
 import type { Env } from "@skein/shared/env.ts";
 import type { BlobId, SpaceTag } from "@skein/shared/id/id.ts";
@@ -17,31 +17,27 @@ import {
 } from "./blob-bytes.ts";
 import { QuotaExceeded, StoreUnavailable } from "../base/store-errors.ts";
 
-/**
- * The blobs of one space, or those that owners have "released": records of dropped blobs, and the
- * blobs of spaces whose final order, which has a snapshot digest of zeros, was carried out.
- */
+/** One space's blobs, or "released": records of deleted blobs, and blobs of deleted spaces. */
 export type ReclaimScope = SpaceTag | "released";
 
 /** The table of leases, usage counters and quotas. Each method is one transaction. */
 export interface BlobTable {
-  /** As `RelayStore.keepBlobs`. */
+  /** Extends leases, and returns the ids that are not stored. */
   keep(space: SpaceTag, ids: readonly BlobId[], untilMs: number): Promise<readonly BlobId[]>;
   /**
-   * Records a copy of the blob and counts its size. If a copy is already recorded, renews its lease
-   * instead.
+   * Records a copy and counts its size. If the blob has a copy already, renews its lease instead.
    */
   name(space: SpaceTag, id: BlobId, copy: Copy, untilMs: number): Promise<Naming>;
   copyOf(space: SpaceTag, id: BlobId): Promise<CopyName | undefined>;
-  /** As `RelayStore.dropBlobs`. Returns the copies that are no longer referenced. */
+  /** Deletes blobs and bars their upload until `untilMs`. Returns the unreferenced copies. */
   drop(space: SpaceTag, ids: readonly BlobId[], untilMs: number): Promise<readonly CopyName[]>;
-  /** As `RelayStore.sweepBlobs`. Also returns the copies that are no longer referenced. */
+  /** Deletes rows whose lease has ended. Also returns the copies that are no longer referenced. */
   sweep(nowMs: number, countMax: number): Promise<SweptBlobs>;
   /** As `sweep`, within a scope. */
   reclaim?(scope: ReclaimScope, endedByMs: number, countMax: number): Promise<SweptBlobs>;
   /** Deletes the rows of blobs whose contents are lost, and returns how many there were. */
   lose(copies: readonly CopyName[]): Promise<number>;
-  /** Ascending, as `BlobBytes.list`. */
+  /** Lists names after `after`, ascending. Returns fewer than `countMax` only at the end. */
   copies(countMax: number, after?: CopyName): Promise<readonly CopyName[]>;
 }
 
@@ -68,10 +64,7 @@ export interface LeasedBlobsOptions {
   readonly bytes: BlobBytes;
   readonly env: Env;
   readonly suite: Pick<VerifyingSuite, "hash">;
-  /**
-   * Called with the number of corrupted or missing blobs. Devices that hold them will be told to
-   * upload them again.
-   */
+  /** Called with the number of corrupted or missing blobs, which devices will upload again. */
   readonly onLost?: (count: number) => void;
   /** The limit on bytes waiting to be written. Above it, `put` rejects as "busy". */
   readonly waitingBytesMax?: number;

@@ -1,4 +1,4 @@
-/** Blob bytes in S3-compatible storage, one object per copy. */
+/** Stores the contents of blobs (encrypted file chunks) as objects in an S3-compatible bucket. */
 import { createHash } from "node:crypto";
 import {
   DeleteObjectCommand,
@@ -103,7 +103,8 @@ export class S3Bucket implements Bucket {
       for (const { Key = "" } of page.Contents ?? []) {
         const name = copyName(Key.slice(this.#prefix.length));
         if (name === undefined) continue;
-        // Stocktaking compares ranges of names, and would delete a live blob listed out of range.
+        // The cleanup job compares ranges of names, and would delete a live blob listed out of
+        // range.
         if (name <= (names.at(-1) ?? after ?? "")) {
           const message = `${this.location} does not list objects in order, so orphans stay in it`;
           throw new StoreUnavailable("failed", message);

@@ -38,10 +38,7 @@ export interface Bus {
 }
 
 export interface Subscription {
-  /**
-   * Always resolves quickly. Any change missing from a later read of the store is either received
-   * or signalled by `lost`.
-   */
+  /** Resolves quickly. A change that a later store read misses is then received, or `lost` runs. */
   readonly ready: Promise<void>;
   /** Idempotent; nothing is received afterwards. */
   end(): void;

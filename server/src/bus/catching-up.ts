@@ -1,8 +1,8 @@
 /**
- * Brings a room up to date with changes that other relays stored but the bus did not deliver. The
- * room polls the store periodically, and whenever the bus reports a loss. A few new runs are read
- * once and sent to all sessions. If there are many, or a log was pruned, each session reads the
- * store at its own pace.
+ * Updates a room (a space's state on this relay) with changes that other relays stored but the
+ * message bus lost. It polls the store periodically, and whenever the bus reports a loss. A few new
+ * runs (batches of log entries) are read once and sent to all sessions. If there are many, or a log
+ * was pruned, each session reads the store at its own pace.
  */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import type { ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
@@ -87,10 +87,7 @@ export class StorePoller {
     if (this.#isAskedAgain) this.look();
   }
 
-  /**
-   * Applies the store's heads and registers to the room. Returns false if a concurrent change left
-   * it incomplete.
-   */
+  /** Updates the room from the store. False if a concurrent change left that incomplete. */
   async #readStore(): Promise<boolean> {
     const { exchange, store, tag } = this.#options;
     const before = new Map(exchange.holdings.logs);

@@ -10,10 +10,7 @@ import { Writer } from "@skein/shared/bytes/writer.ts";
 
 /** A batch of messages that one relay publishes in one space. */
 export interface Packet {
-  /**
-   * The sender's id: a random number below 2^48, chosen again whenever it restarts its count in a
-   * space.
-   */
+  /** The sender's id: a random number below 2^48, new whenever it restarts its count. */
   readonly relay: number;
   /** How many non-empty packets the sender has published before under this id. */
   readonly before: number;
@@ -130,8 +127,7 @@ export class GapDetector {
     if (before === 0) return false;
     const subscribedForMs = nowMs - this.#sinceMs;
     if (isAfterLoss) return beforeMs < subscribedForMs + toleranceMs;
-    // For an unknown sender, report a gap only if its previous packet was certainly sent after
-    // `begin`.
+    // For an unknown sender, report a gap only if its last packet was surely sent after `begin`.
     if (expected === undefined) return beforeMs + toleranceMs < subscribedForMs;
     return before !== expected;
   }

@@ -33,17 +33,11 @@ export type Publication =
     }
   /** One of this signer's logs was split at a fork. The result is in the store. */
   | { readonly kind: "split"; readonly signer: ReplicaId }
-  /**
-   * All logs that one signed command pruned, in one message so that receivers compare heads only
-   * once.
-   */
+  /** All logs that one command pruned, together so that receivers compare heads only once. */
   | { readonly kind: "began"; readonly heads: readonly LogHead[] }
   /** The space's keys have changed: the store has the newest certificate. */
   | { readonly kind: "rekeyed" }
-  /**
-   * A relay has loaded the space from the store. Other relays compare these digests to see if they
-   * missed anything.
-   */
+  /** A relay has loaded the space. Others compare these digests to see if they missed anything. */
   | { readonly kind: "opened"; readonly logs: Uint8Array; readonly registers: Uint8Array };
 
 const version = 1;

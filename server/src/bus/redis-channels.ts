@@ -41,9 +41,7 @@ interface ShardHost {
 
 export interface Listener {
   receive(message: Uint8Array): void;
-  /**
-   * Called when the subscription becomes active after a gap in which messages may have been missed.
-   */
+  /** Called when the subscription is active again after messages may have been missed. */
   missed(): void;
 }
 
@@ -79,10 +77,7 @@ export class RedisChannels implements ScriptRunner {
     return this.#health;
   }
 
-  /**
-   * Returns whether Redis acknowledged the message. Never rejects. Returns false at once if too
-   * many bytes are pending.
-   */
+  /** Whether Redis acknowledged it. Never rejects, and is false at once if too much is pending. */
   async publish(name: string, message: Uint8Array): Promise<boolean> {
     const { length } = message;
     const client = this.#client;
@@ -108,10 +103,7 @@ export class RedisChannels implements ScriptRunner {
     return this.#client?.isReady ?? false;
   }
 
-  /**
-   * Runs a Lua script on the current connection, for components that store short-lived data in
-   * Redis.
-   */
+  /** Runs a Lua script on this connection, for components with short-lived data in Redis. */
   async eval(script: string, options: { keys: string[]; arguments: string[] }): Promise<unknown> {
     if (this.#client === undefined) throw new Error("Redis is unreachable");
     return this.#client.eval(script, options);
@@ -354,10 +346,7 @@ class Channel {
     this.#resolve = resolve;
   }
 
-  /**
-   * A message can arrive in the same read as a resubscription's confirmation. It is dropped, and
-   * `missed` covers it.
-   */
+  /** Drops a message that arrives with a resubscription's confirmation. `missed` covers it. */
   receive(message: Uint8Array): void {
     if (this.#state !== "deaf") this.#listener.receive(message);
   }
@@ -369,10 +358,7 @@ class Channel {
     if (isLate) this.#listener.missed();
   }
 
-  /**
-   * Resolves `ready` without confirmation. The listener gets `missed` once the subscription is
-   * active.
-   */
+  /** Resolves `ready` unconfirmed. The listener gets `missed` once the subscription is active. */
   waitNoLonger(): void {
     if (this.#state === "asked") this.deafen();
   }
@@ -409,10 +395,7 @@ function newClient({ url, limits, shard }: ChannelsOptions) {
 const isMoved = (error: unknown): boolean =>
   error instanceof ErrorReply && /^(MOVED |CLUSTERDOWN Hash slot)/.test(error.message);
 
-/**
- * Formats an expected error without its stack. A host with several addresses yields one error for
- * each.
- */
+/** Formats an error without its stack. A host with several addresses yields one for each. */
 function describeError(error: unknown): string {
   return error instanceof AggregateError ? error.errors.map(String).join(", ") : String(error);
 }

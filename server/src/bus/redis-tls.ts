@@ -1,4 +1,4 @@
-/** The names that a Redis server's certificate may be for. */
+/** Builds the TLS options for Redis, including the names that its certificate may be for. */
 import { isIP } from "node:net";
 import { checkServerIdentity, type ConnectionOptions } from "node:tls";
 

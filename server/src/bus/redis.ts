@@ -151,7 +151,7 @@ export class RedisBus implements Bus {
   }
 
   #unsettle(space: Space): void {
-    // Past the limit, stop tracking. Other relays will find the changes when they poll the store.
+    // Past the limit, stop tracking. Other relays find the changes when they poll the store.
     const isTooMuch = this.#unsettled.size >= this.#limits.busOwedSpacesMax;
     if (isTooMuch && space.receivers.size === 0) this.#forgetIfIdle(space);
     else this.#unsettled.add(space);
@@ -195,10 +195,7 @@ class Space {
   readonly receivers = new Set<Receiver>();
   subscription: Subscription | undefined;
   readonly hearing = new GapDetector(performance.now());
-  /**
-   * A new sender id for each count, so that a restarted count is not confused with the previous
-   * one.
-   */
+  /** A new sender id for each count, so that a restarted count is not taken for the last one. */
   readonly relay = randomInt(2 ** 48 - 1);
   readonly telling = new PacketCounter(this.relay);
   waiting: Uint8Array[] = [];
@@ -221,10 +218,7 @@ class Space {
   }
 }
 
-/**
- * Channels are shared by all databases of a Redis server, so the database number is added to keep
- * clusters apart.
- */
+/** All databases of a Redis server share channels, so the prefix includes the database number. */
 function channelPrefix(url: string): string {
   const database = new URL(url).pathname.slice(1);
   return `skein:${database === "" ? "0" : database}:`;

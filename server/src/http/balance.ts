@@ -29,10 +29,7 @@ const nearShare = 0.05;
 const firstShare = 0.01;
 const firstCount = 5;
 const shareMax = 0.05;
-/**
- * The first pause is short, since a rush of new clients looks like returning ones. The longest is
- * about ten minutes.
- */
+/** The first pause is short, as new clients look like returning ones. The longest is ~10 min. */
 const restRoundsMin = 4;
 const restRoundsMax = 128;
 

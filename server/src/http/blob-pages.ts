@@ -105,7 +105,7 @@ export class BlobRoutes {
       return refuseWithRetry(response, 429, "Too many requests at a time.", 1_000);
     const slow = setTimeout(() => request.socket.destroy(), limits.blobWithinMs);
     response.once("close", () => clearTimeout(slow));
-    // For `skein doctor`: the body is read and discarded, so it needs no pass.
+    // For `skein doctor`: the body is read and discarded, so it needs no access token.
     if (target.kind === "probe") await this.#serve(target, request, response);
     else await this.#admit(target, request, response);
     if (request.method === "GET" && response.statusCode !== 200) this.#requests.charge(address);

@@ -73,9 +73,7 @@ export class ClusterBalancer {
     return count;
   }
 
-  /**
-   * Announces a shutdown, so that other relays stop counting this one before its clients arrive.
-   */
+  /** Announces a shutdown, so that others stop counting this relay before its clients arrive. */
   leave(): void {
     if (this.#hasLeft) return;
     this.#hasLeft = true;

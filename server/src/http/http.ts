@@ -81,10 +81,7 @@ export function createServer(tls: Tls | undefined, limits: RelayLimits): Server 
   return server;
 }
 
-/**
- * Handles the server's `clientError` event. It responds to a malformed request as Node would, and
- * counts it.
- */
+/** Handles `clientError`: responds to a malformed request as Node would, and counts it. */
 export function brokenRequestHandler(meter: Meter): (error: Error, socket: Duplex) => void {
   return (error, socket) => {
     // The client has already disconnected.
@@ -356,10 +353,7 @@ const diagramPolicy = [
   "frame-ancestors 'self'",
 ].join("; ");
 
-/**
- * `relays` are origins. Their WebSocket URLs are listed too, since `'self'` covers those only in
- * some browsers.
- */
+/** Lists the origins' WebSocket URLs too, since `'self'` covers those only in some browsers. */
 function contentSecurityPolicy(relays: readonly string[]): string {
   const sockets = relays.map((origin) => origin.replace(/^http/, "ws"));
   return [

@@ -1,6 +1,6 @@
 /**
- * `POST /spaces`: a private relay takes a new space from whoever shows the operator's token or proves
- * membership of an admitted space. From then on, everyone who holds its keys enters as on any relay.
+ * `POST /spaces`: a private relay accepts a new space from a client that shows the operator's
+ * token, or proves membership of a space created with it. Anyone with its keys can then sync it.
  */
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { buffer } from "node:stream/consumers";
@@ -53,7 +53,7 @@ export class NewSpaces {
     if (request.method !== "POST") return refuseMethod(response, "POST, OPTIONS");
     const count = Number(request.headers["content-length"]) / accessCertificateBytes;
     const isChain = Number.isInteger(count) && count >= 1 && count <= admittedChainMax;
-    // An open relay still takes a chain, which may be too long for a hello.
+    // A public relay still accepts a certificate chain, which may be too long for a hello frame.
     if (token === undefined && (!isChain || count === 1)) {
       return answerText(response, 404, "This relay does not require a token for new spaces.");
     }

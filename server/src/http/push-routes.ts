@@ -1,4 +1,4 @@
-/** `/push`: devices register their subscriptions and ask the relay to wake other devices of a space. */
+/** `/push`: devices register for Web Push, and ask the relay to notify other devices of a space. */
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { setTimeout as delay } from "node:timers/promises";
 import { toHex } from "@skein/shared/bytes/bytes.ts";

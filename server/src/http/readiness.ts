@@ -21,10 +21,7 @@ export interface ReadinessOptions {
 
 export interface Verdict {
   readonly isReady: boolean;
-  /**
-   * The response body. The first line is `ready` or the reason why not, and each further line is a
-   * warning.
-   */
+  /** The response body: `ready` or the reason why not, then one line for each warning. */
   readonly words: string;
 }
 

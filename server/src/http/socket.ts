@@ -182,9 +182,7 @@ export class Sockets {
     this.#ids.delete(connection);
   }
 
-  /**
-   * Disconnects `count` clients, oldest first, and tells each when to reconnect (0 is immediately).
-   */
+  /** Disconnects `count` clients, oldest first, and tells each when to reconnect (0 is now). */
   sendAway(count: number, retryAfterMs: () => number): void {
     let disconnected = 0;
     for (const line of this.#open) {
@@ -220,8 +218,7 @@ export class Sockets {
         words: "There is no WebSocket endpoint at this path.",
       };
     }
-    // Yjs rooms accept any origin. Access depends on a token, which browsers never attach
-    // automatically.
+    // Yjs rooms accept any origin. They need a token, which browsers never send automatically.
     const sync = isYjs ? undefined : this.#admitToSync(request, visitor);
     if (sync !== undefined && "reason" in sync) return sync;
     const laterMs = limits.fullRetryMs * (1 + env.random.fraction());
@@ -319,8 +316,7 @@ export class Sockets {
 
   #tick(): void {
     const now = this.#options.env.clock.now();
-    // There may be ten thousand idle connections, so only a fraction of them is checked on each
-    // tick.
+    // There may be ten thousand idle connections, so each tick checks only a fraction.
     this.#round++;
     let index = 0;
     for (const line of this.#open) {

@@ -1,6 +1,7 @@
 /**
- * Decides whether a relay accepts a new space. A space created by a member cannot sponsor further
- * spaces, because that member keeps its keys after being removed from the sponsor.
+ * Decides whether a relay accepts a new space. A space created with the operator's token can
+ * sponsor others: its members may create them without the token. Those cannot sponsor in turn,
+ * because their creator keeps their keys after being removed from the sponsor.
  */
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";

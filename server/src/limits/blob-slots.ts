@@ -1,9 +1,9 @@
-/** Bounds the blob requests in progress. Those beyond an address's share wait for its earlier ones. */
+/** Limits concurrent HTTP transfers of file chunks. Those beyond an address's share are queued. */
 import { type RelayLimits, relayLimits } from "./limits.ts";
 
 /** The slots that an address may always hold, as long as any are free. */
 const shareMin = 2;
-/** An address may hold a quarter as many slots as are free, so that a few slow addresses cannot take them all. */
+/** An address may hold a quarter of the free slots, so that slow ones cannot take them all. */
 const freePerShare = 4;
 /** A browser makes up to twelve requests at a time. */
 const waitingPerAddressMax = 1_200;

@@ -5,9 +5,7 @@
 export const relayLimits = {
   // Opening a connection
 
-  /**
-   * Per address. Enough for a whole school to reconnect three times, but not for a reconnect loop.
-   */
+  /** Per address. Enough for a school to reconnect three times, but not for a reconnect loop. */
   upgradesPerMinute: 3_000,
   /** Enough for a school behind one address. */
   connectionsPerAddressMax: 1_000,
@@ -19,10 +17,7 @@ export const relayLimits = {
   /** Frames per connection: far more than typing needs, and enough for the initial sync. */
   messagesPerSecond: 500,
   messagesBurst: 5_000,
-  /**
-   * Signatures in one connection's hello frames. The burst covers 64 spaces and refills in a
-   * minute.
-   */
+  /** Signatures in one connection's hellos. The burst covers 64 spaces and refills in a minute. */
   helloSignaturesPerSecond: 20,
   helloSignaturesBurst: 1_200,
   /** A client this far ahead of the frame rate is disconnected instead of paused. */
@@ -41,10 +36,7 @@ export const relayLimits = {
   /** Ephemeral messages per space, counted once per recipient. The excess is dropped. */
   whispersPerSecond: 100_000,
   whispersBurst: 200_000,
-  /**
-   * A room holds its space's registers in memory. This fits a thousand clocks of a thousand
-   * replicas each.
-   */
+  /** Held in memory. This fits a thousand version vectors of a thousand devices each. */
   spaceRegisterBytesMax: 67_108_864,
 
   // Blobs over HTTP
@@ -64,10 +56,7 @@ export const relayLimits = {
 
   // Retention
 
-  /**
-   * How long pruned entries are retained, for devices that were offline and owners who made a
-   * mistake.
-   */
+  /** How long pruned entries are retained, for offline devices and owners who made a mistake. */
   retentionMs: 30 * 86_400_000,
   /** A blob's lease. Devices that hold the blob renew it daily. */
   leaseMs: 30 * 86_400_000,
@@ -94,10 +83,7 @@ export const relayLimits = {
   /** A client with this many unread bytes is disconnected if it reads nothing for `outStallMs`. */
   outStallBytes: 1_048_576,
   outStallMs: 10_000,
-  /**
-   * Unread bytes per client, plus one long message. Eight flow-control windows, for a space with
-   * many registers.
-   */
+  /** Unread bytes per client, plus one long message. This is eight flow-control windows. */
   outBytesMax: 8_388_608,
   /** Unread bytes of all clients. Above it, the slowest are disconnected. */
   outTotalBytesMax: 268_435_456,
@@ -178,9 +164,7 @@ export const relayLimits = {
   busSilentTicksMax: 3,
   /** How often a space's packet count is repeated after its last message. */
   busRepeatsMax: 3,
-  /**
-   * How long a loading room waits for its subscription. If that comes later, the room polls again.
-   */
+  /** How long a loading room waits for its subscription. A later one causes another poll. */
   busPatienceMs: 500,
   /** The initial reconnection delay. It doubles with each failure, with jitter. */
   busRetryMs: 100,
@@ -251,10 +235,7 @@ export const relayLimits = {
   yjsSilenceMs: 15_000,
   yjsPingAfterMs: 25_000,
   yjsDeadAfterMs: 60_000,
-  /**
-   * The delay before disconnecting an unauthorized client, since many client versions reconnect
-   * immediately.
-   */
+  /** The delay before closing on an unauthorized client, since many reconnect immediately. */
   yjsDeniedMs: 1_000,
   /** A Hocuspocus client sends its token after connecting, and may have to fetch it first. */
   yjsTokenWithinMs: 10_000,
@@ -270,10 +251,7 @@ export const relayLimits = {
 
   /** Reconnections are spread over this time. */
   drainSpreadMs: 4_000,
-  /**
-   * The process exits after this time even if something hangs. A cluster allows longer
-   * (`http/drain.ts`).
-   */
+  /** The process exits after this time even if something hangs. A cluster allows longer. */
   drainWithinMs: 4_500,
 } as const;
 

@@ -21,10 +21,7 @@ const heartbeatFrame = encodeFrame({ type: "pong", token: 0 });
 export interface HeartbeatTarget {
   /** 1 while the connection gets heartbeats, otherwise 0. Only `HeartbeatSender` writes it. */
   roundsLeft: number;
-  /**
-   * `performance.now()` of the last write. Without it, `wasSpokenTo` is polled, which costs more
-   * heartbeats.
-   */
+  /** `performance.now()` of the last write. Without it, `wasSpokenTo` costs more heartbeats. */
   readonly spokenAtMs?: number;
   /** Whether anything was written to the connection since the last call. */
   wasSpokenTo(): boolean;

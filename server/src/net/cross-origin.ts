@@ -10,9 +10,7 @@ export interface CrossOriginOptions {
   readonly methods: string;
 }
 
-/**
- * Returns true if it has responded, either to refuse the origin or to answer a preflight request.
- */
+/** Returns true if it has responded, by refusing the origin or answering a preflight request. */
 export function answeredCrossOrigin(
   request: IncomingMessage,
   response: ServerResponse,

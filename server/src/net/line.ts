@@ -22,10 +22,7 @@ export interface ProtocolHandler {
   onTooFast(waitMs: number, reason: string): void;
   /** The client is not reading fast enough. Disconnect it. It may reconnect immediately. */
   onTooSlow(): void;
-  /**
-   * The relay is stopping or shedding load. Disconnect the client and tell it to wait
-   * `retryAfterMs`.
-   */
+  /** The relay is stopping or shedding load. Disconnect, and have the client wait this long. */
   onRestart(retryAfterMs: number): void;
   onTick(): void;
   /** The reply to `LimitedSocket.ping`. */
@@ -55,10 +52,7 @@ export interface LimitedSocketOptions {
   readonly env: Env;
   readonly limits: RelayLimits;
   readonly rates: SocketRates;
-  /**
-   * The limit on unread bytes. Long messages raise it, up to `limits.outBytesMax` plus the longest
-   * one.
-   */
+  /** The unread limit. Long messages raise it, up to `limits.outBytesMax` plus the longest. */
   readonly outBytesMax: number;
   readonly meter: Meter;
   readonly log: Log;
@@ -144,8 +138,7 @@ export class LimitedSocket {
   }
 
   /**
-   * Sends a binary message, which must not be modified afterwards. A lossy message is dropped if
-   * the client is behind.
+   * Sends a message, which must not change afterwards. A lossy one is dropped for a slow client.
    */
   send(message: Uint8Array, pace: Pace = paces.answer): void {
     if (this.#isSlow) return;
@@ -160,10 +153,7 @@ export class LimitedSocket {
     this.#outlet.send(message, pace);
   }
 
-  /**
-   * Whether anything was written to the socket since the last call. Batched messages do not count
-   * yet.
-   */
+  /** Whether the socket was written to since the last call. Batched messages do not count yet. */
   hasSpoken(): boolean {
     const { hasWritten } = this.#outlet;
     this.#outlet.hasWritten = false;
@@ -219,8 +209,7 @@ export class LimitedSocket {
     }
     this.isBusy = waiting > 0;
     const taken = this.#sentBytes - waiting;
-    // `waiting` includes overhead and frames from `ws`, so `taken` can fall. Only a new maximum is
-    // progress.
+    // `waiting` includes overhead, so `taken` can fall. Only a new maximum is progress.
     if (taken > this.#takenBytes || waiting === 0) {
       this.#takenBytes = taken;
       this.#takenSinceMs = nowMs;
@@ -230,8 +219,7 @@ export class LimitedSocket {
   }
 
   /**
-   * Raises the limit for a long message, so that it and the messages behind it do not look like a
-   * slow client.
+   * Raises the limit, so that a long message and those behind it do not look like a slow client.
    */
   #allow(bytes: number): void {
     this.#longestBytes = Math.max(this.#longestBytes, bytes);
@@ -298,10 +286,7 @@ export class LimitedSocket {
   }
 }
 
-/**
- * Returns a plain `Uint8Array` view. The sync code expects `slice` to copy, which it does not on a
- * `Buffer`.
- */
+/** Returns a plain view, because the sync code expects `slice` to copy, unlike a `Buffer`'s. */
 function bytesOf(data: RawData): Uint8Array {
   if (data instanceof ArrayBuffer) return new Uint8Array(data);
   const buffer = Array.isArray(data) ? Buffer.concat(data) : data;

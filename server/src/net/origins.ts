@@ -40,10 +40,7 @@ export class Origins {
     return found.find((origin) => origin.startsWith(scheme)) ?? found[0];
   }
 
-  /**
-   * Whether pages of this origin may connect. A request without `Origin` is not from a page and is
-   * allowed.
-   */
+  /** Whether pages of this origin may connect. A request without one is no page's, and may. */
   admits(origin: string | undefined, nowMs: number): boolean {
     return origin === undefined || this.all(nowMs).includes(origin);
   }

@@ -8,10 +8,7 @@ import type { Duplex } from "node:stream";
 import type { WebSocket } from "ws";
 import { BatchDelay } from "./batch-delay.ts";
 
-/**
- * Priorities that set how long a message may wait on a busy relay. An urgent message flushes those
- * before it.
- */
+/** How long a message may wait on a busy relay. An urgent one flushes those before it. */
 export const paces = {
   /** A reply that the client is waiting for. */
   answer: 0,
@@ -22,10 +19,7 @@ export const paces = {
 } as const;
 export type Pace = (typeof paces)[keyof typeof paces];
 
-/**
- * Longer messages are written without copying, since the copy would cost more than another write
- * chunk.
- */
+/** Longer messages are not copied, since that would cost more than another write chunk. */
 const copiedBytesMax = 16_384;
 
 /** The memory overhead of a queued write, about thirty times the size of a keystroke's message. */
@@ -50,10 +44,7 @@ export class Outgoing {
     ];
   }
 
-  /**
-   * @param socket the socket underneath `ws`, which also writes its own complete pong and close
-   * frames to it.
-   */
+  /** @param socket underlies `ws`, which also writes whole pong and close frames to it. */
   outlet(ws: WebSocket, socket: Duplex): Outlet {
     return new Outlet(this, ws, socket);
   }
@@ -76,10 +67,7 @@ export class Outgoing {
   }
 }
 
-/**
- * Flushes a group of outlets together, at the end of the turn or after a delay since the last
- * round.
- */
+/** Flushes a group of outlets together, at the end of the turn or a delay after the last round. */
 class Rounds {
   readonly #delayMs: () => number;
   readonly #write: (outlets: readonly Outlet[]) => void;
@@ -118,10 +106,7 @@ export class Outlet {
   #batch: Batch | undefined;
   /** The most urgent priority in the batch. */
   #pace: Pace = paces.answer;
-  /**
-   * The bytes still queued after the last write. Cached because asking the socket costs as much as
-   * a send.
-   */
+  /** The bytes queued after the last write. Asking the socket would cost as much as a send. */
   #leftBytes = 0;
   /** Writes queued behind another write. */
   #waitingWrites = 0;

@@ -101,8 +101,5 @@ function first(header: string | string[] | undefined): string | undefined {
   return text === "" ? undefined : text;
 }
 
-/**
- * Flattens the string. Node concatenates a UUID from twenty parts, which each connection would keep
- * alive.
- */
+/** Flattens the string. Node joins a UUID from twenty parts, which would all stay in memory. */
 const newId = (): string => Buffer.from(randomUUID()).toString();

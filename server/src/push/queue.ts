@@ -1,4 +1,7 @@
-/** Sends pushes in the background (RFC 8030, 8291). The queue is in memory: a push is a hint, the message is stored. */
+/**
+ * Sends Web Push notifications (RFC 8030, 8291) from a queue in memory. Losing one is acceptable,
+ * because the message itself is stored.
+ */
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { RecentMap } from "@skein/shared/bytes/recent-map.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";

@@ -1,4 +1,7 @@
-/** Recognizes the stored order that deletes a space for everyone: its snapshot digest is all zeros. */
+/**
+ * Recognizes an owner's command ("order") to delete a space. It is stored like a command to prune
+ * logs up to a snapshot, but with a snapshot digest of all zeros.
+ */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 
 /** After the version, suite, space tag and number. */

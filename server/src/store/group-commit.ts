@@ -10,9 +10,7 @@ export interface GroupCommitOptions<Call, Answer> {
    * result fails only that call.
    */
   readonly commit: (calls: readonly Call[]) => Promise<readonly (Answer | Error)[]>;
-  /**
-   * Whether one of the calls may have caused the error. If not, all queued calls fail with it too.
-   */
+  /** Whether one of the calls may have caused the error. If not, all queued calls fail too. */
   readonly isCallAtFault: (error: unknown) => boolean;
   /** The minimum interval between the starts of transactions, since many small ones cost more. */
   readonly paceMs: number;

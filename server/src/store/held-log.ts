@@ -1,5 +1,5 @@
 /**
- * The rules for appending a run to a stored log and for pruning it, shared by the SQL stores.
+ * The SQL stores' rules for pruning a log and appending a run (a batch of consecutive entries).
  * Entries are hash-chained, so comparing the last entry in common compares all of them.
  */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
@@ -57,10 +57,7 @@ function continues<Log extends HeldLog>(log: Log, run: RunRow, hashAt: HashAt<Lo
 
 const emptyLog: HeldLog = { from: 1, to: 0, hash: zeroHash, base: zeroHash };
 
-/**
- * Returns the log after pruning it up to `seq`, "held" if it is already pruned that far, or "fork"
- * if the hash differs.
- */
+/** The log pruned up to `seq`, "held" if it already is, or "fork" if the hash differs. */
 export function judgeBase<Log extends HeldLog>(
   log: Log | undefined,
   { seq, hash }: { readonly seq: number; readonly hash: Uint8Array },

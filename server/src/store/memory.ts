@@ -1,7 +1,4 @@
-/**
- * An in-memory `RelayStore` for tests and the simulator. It adds certificates, usage counters,
- * blobs and invites to `MemoryLogStore`.
- */
+/** An in-memory implementation of all of a relay's storage, for tests and the simulator. */
 import { compareBytes, equalBytes, toHex } from "@skein/shared/bytes/bytes.ts";
 import type { BlobId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import { beginsAfter } from "@skein/shared/log/branch.ts";

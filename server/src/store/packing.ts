@@ -1,7 +1,7 @@
 /**
- * Converts runs to and from database rows. Entries use the wire format's `list(item)` encoding with
- * every epoch explicit, and hashes are concatenated. The SQLite worker stores most of these bytes
- * without decoding them.
+ * Converts runs (signed batches of log entries) to and from database rows. Entries use the wire
+ * format's `list(item)` encoding with every key epoch explicit, and hashes are concatenated. The
+ * SQLite worker stores most of these bytes without decoding them.
  */
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { decode } from "@skein/shared/bytes/reader.ts";
@@ -17,7 +17,6 @@ import {
   writeEntries,
 } from "@skein/shared/protocol/items.ts";
 
-/** A verified run, packed. */
 export interface RunRow {
   readonly replica: Uint8Array;
   readonly publicKey: Uint8Array;
@@ -73,9 +72,7 @@ export const branchRowOf = (branch: Branch): BranchRow => ({
   hash: branch.hash.slice(),
 });
 
-/**
- * Copies every field, because posting a view to a worker would copy its whole underlying buffer.
- */
+/** Copies every field, because posting a view to a worker would copy its whole buffer. */
 export function packRun(run: VerifiedRun): RunRow {
   const row = viewRun(run);
   return {

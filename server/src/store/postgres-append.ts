@@ -1,7 +1,7 @@
 /**
- * The general path for appending runs to many logs in one transaction. It handles new logs,
- * duplicates, overlaps and forks. It locks and reads the logs, checks each run in call order
- * (`held-log.ts`), and then writes the new entries together.
+ * The general path for appending runs (batches of entries) to many logs in one transaction. It
+ * handles new logs, duplicates, overlaps and conflicts (forks). It locks and reads the logs, checks
+ * each run in call order, and then writes the new entries together.
  */
 import { bytesOfId, type ReplicaId, type SpaceTag } from "@skein/shared/id/id.ts";
 import type { Appended } from "@skein/shared/log/store.ts";

@@ -1,7 +1,4 @@
-/**
- * Stores blob contents in a PostgreSQL table, so that all relays can read them and database backups
- * include them.
- */
+/** Stores file chunks (blobs) in PostgreSQL, so that all relays and database backups have them. */
 import type { BlobBytes, CopyName } from "../blobs/blob-bytes.ts";
 import { type Database, statement } from "./postgres-database.ts";
 import { texts } from "./postgres-values.ts";

@@ -1,6 +1,6 @@
 /**
- * The `BlobTable` in PostgreSQL: each blob's space, lease, size and the name of its stored copy
- * (`blobs/leased-blobs.ts`). A row without a copy marks a blob that an owner deleted.
+ * Tracks file chunks (blobs) in PostgreSQL: each one's space, expiry time (lease), size and the
+ * name of its stored copy. A row without a copy marks a blob that an owner deleted.
  */
 import { type BlobId, blobId, bytesOfId, type SpaceTag } from "@skein/shared/id/id.ts";
 import type { CopyName } from "../blobs/blob-bytes.ts";
@@ -93,8 +93,7 @@ async function name(
   untilMs: number,
 ): Promise<Naming> {
   const ids = [bytesOfId(space), bytesOfId(id)] as const;
-  // Select first. If another relay inserts the blob meanwhile, our insert fails and the transaction
-  // is retried.
+  // Select first. If another relay inserts it meanwhile, our insert fails and all is retried.
   const [held] = await session.query(select, ...ids);
   if (held !== undefined) {
     const renewed = await session.query(renew, ids[0], byteas([ids[1]]), untilMs);

@@ -1,4 +1,4 @@
-/** Stores each space's newest access certificate in PostgreSQL. */
+/** Stores each space's newest access certificate (the keys that may sync it) in PostgreSQL. */
 import { bytesOfId, type SpaceTag } from "@skein/shared/id/id.ts";
 import { type Database, statement } from "./postgres-database.ts";
 import type { StoredCertificate } from "./store.ts";

@@ -1,7 +1,7 @@
 /**
- * The fast path for appends, where a run starts exactly at the end of its log. The statement checks
- * that condition itself, so the whole transaction is sent at once and a crashed or frozen relay
- * holds no locks. `postgres-append.ts` handles all other runs.
+ * The fast path for appends, where a run (a batch of entries) starts exactly at the end of its log.
+ * The statement checks that itself, so the whole transaction is sent at once and a crashed or
+ * frozen relay holds no locks. `postgres-append.ts` handles all other runs.
  */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import type { ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
@@ -12,7 +12,6 @@ import { type Session, statement } from "./postgres-database.ts";
 import { bigints, byteas, hexUuids, uuids } from "./postgres-values.ts";
 import { wavesOf } from "./waves.ts";
 
-/** A run to be appended. */
 export interface GivenRun {
   readonly space: SpaceTag;
   readonly replica: ReplicaId;

@@ -19,7 +19,6 @@ import type { DroppedBody } from "./store.ts";
 /** The most runs deleted in one transaction, during which appends to the log wait. */
 const droppedRunsMax = 5_000;
 
-/** A log and its space. */
 interface Place {
   readonly space: Uint8Array;
   readonly log: HeadRow;
@@ -69,10 +68,7 @@ const updateLog = statement(`
 
 const deleteLog = statement(`DELETE FROM logs WHERE space = $1::uuid AND replica = $2::uuid`);
 
-/**
- * Prunes a log up to `base`. A long log is pruned in steps, each of which leaves it consistent for
- * readers.
- */
+/** Prunes a log up to `base`. A long log takes several steps, each consistent for readers. */
 export async function begin(database: Database, space: SpaceTag, base: LogBase): Promise<Begun> {
   for (;;) {
     const begun = await database.transact((session) => pruneStep(session, space, base));
@@ -120,10 +116,7 @@ async function pruneStep(
   return { kind: "begun", head: headOf(begun), news: true };
 }
 
-/**
- * Deletes the entries before `begun.from`. A run that spans that point is trimmed and keeps its
- * signature.
- */
+/** Deletes entries before `begun.from`. A batch across it is trimmed and keeps its signature. */
 async function pruneTo(session: Session, place: Place, begun: HeadRow): Promise<void> {
   const { space, log } = place;
   const ids = [space, log.replica] as const;

@@ -355,10 +355,7 @@ const codeOf = (error: unknown): string | undefined =>
 const isConflict = (error: unknown): boolean =>
   ["23505", "40001", "40P01"].includes(codeOf(error) ?? "");
 
-/**
- * SQLSTATE classes that blame the statement instead of the server: data, constraints, transaction
- * state, conflicts and syntax.
- */
+/** SQLSTATE classes that blame the statement: data, constraints, state, conflicts and syntax. */
 const aboutStatements = ["22", "23", "25", "40", "42"];
 
 /** Whether the error means that the database is unavailable, as opposed to a bad statement. */

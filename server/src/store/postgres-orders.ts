@@ -1,7 +1,4 @@
-/**
- * Stores each space's newest order (an owner's signed command to prune logs) in PostgreSQL, and
- * whether it has been executed.
- */
+/** Stores in PostgreSQL each space's newest order (an owner's command to prune) and its status. */
 import { bytesOfId, type SpaceTag, spaceTag } from "@skein/shared/id/id.ts";
 import { type Database, statement } from "./postgres-database.ts";
 import type { DueOrder, OrderPlace, StoredOrder } from "./store.ts";

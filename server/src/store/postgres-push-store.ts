@@ -1,4 +1,4 @@
-/** The `PushStore` in PostgreSQL. */
+/** Stores the relay's Web Push key pair and the devices' subscriptions in PostgreSQL. */
 import { bytesOfId } from "@skein/shared/id/id.ts";
 import { type Database, statement } from "./postgres-database.ts";
 import { type PushStore, subscriptionsPerSpaceMax } from "./push-store.ts";

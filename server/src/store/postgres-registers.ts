@@ -1,6 +1,7 @@
 /**
- * Stores the newest value of each register in PostgreSQL. If all writes fit the quota, `keepNewer`
- * upserts them without reading. Otherwise `RegisterWriteBatch` reads the stored sizes first.
+ * Stores registers in PostgreSQL: a device's signed values, of which only the newest is kept. If
+ * all writes fit the quota, `keepNewer` upserts them without reading. Otherwise
+ * `RegisterWriteBatch` reads the stored sizes first.
  */
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import {
@@ -41,7 +42,7 @@ const selectAddressed = statement<RegisterColumns>(`
   WHERE space = $1::uuid AND replica = ANY ($3::uuid[]) AND name <> $2::uuid AND ${isAddressedSql}
   LIMIT ${inboxLimits.registersMax}`);
 
-/** The addressed registers that match `filter`, or without one all that are not addressed. */
+/** The registers addressed to a member that match `filter`, or without one all the others. */
 export async function registers(
   database: Database,
   space: SpaceTag,
@@ -85,7 +86,6 @@ const put = statement<readonly [space: Uint8Array, replica: Uint8Array, name: Ui
   WHERE (registers.number, registers.body_hash) < (excluded.number, excluded.body_hash)
   RETURNING space, replica, name`);
 
-/** A register to be stored. */
 export interface GivenRegister {
   readonly space: SpaceTag;
   readonly register: StoredRegister;
@@ -188,10 +188,7 @@ export class RegisterWriteBatch {
     if (newest.length > 0) session.send(put, ...columnsOf(newest));
   }
 
-  /**
-   * Returns whether the register is newer than the stored one, or undefined if it would exceed the
-   * quota.
-   */
+  /** Whether it is newer than the stored register. Undefined if it would exceed the quota. */
   #put(pending: PendingRegister, register: StoredRegister): boolean | undefined {
     if (!newerRegister(register, pending.held)) return false;
     const cost = registerCost(register.bytes.length);

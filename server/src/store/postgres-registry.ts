@@ -1,4 +1,4 @@
-/** `Registry` in PostgreSQL. */
+/** Stores blocked spaces, their last activity and the store's own state in PostgreSQL. */
 import { bytesOfId, spaceTag } from "@skein/shared/id/id.ts";
 import { type Database, statement } from "./postgres-database.ts";
 import { uuids } from "./postgres-values.ts";

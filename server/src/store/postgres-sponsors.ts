@@ -1,4 +1,4 @@
-/** Records in PostgreSQL each space's sponsor: the admitted space whose member created it. */
+/** Records in PostgreSQL a space's sponsor: the space whose member created it without a token. */
 import { bytesOfId, type SpaceTag } from "@skein/shared/id/id.ts";
 import { type Database, type Session, statement } from "./postgres-database.ts";
 import type { Sponsoring } from "./store.ts";

@@ -1,7 +1,7 @@
 /**
- * Commits a batch of runs and registers from many spaces. Nearly all runs continue their log and
- * fit the quota, and take one round trip (`postgres-continue.ts`). The rest go into a second
- * transaction that reads before it writes.
+ * Commits runs (batches of log entries) and registers (signed values) of many spaces together.
+ * Nearly all runs continue their log and fit the quota, and take one round trip. The rest go into a
+ * second transaction that reads before it writes.
  */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { Appended, StoredRegister, VerifiedRun } from "@skein/shared/log/store.ts";
@@ -51,10 +51,7 @@ export async function writeAll(
   });
 }
 
-/**
- * The fast path: writes registers, and runs that continue their log, for spaces where everything
- * fits the quota.
- */
+/** Writes registers, and runs that continue their log, for spaces where all fit the quota. */
 async function writeFastPath(
   database: Database,
   calls: readonly Call[],
@@ -100,10 +97,7 @@ async function writeFastPath(
   }
 }
 
-/**
- * The general path, in two round trips: it locks and reads the stored rows, then writes the
- * changes.
- */
+/** The general path, in two round trips: locks and reads the rows, then writes the changes. */
 async function writeGeneralPath(
   database: Database,
   calls: readonly Call[],

@@ -1,4 +1,4 @@
-/** Yjs rooms in the PostgreSQL database that a fleet shares: two statements, however many rooms write. */
+/** Stores Yjs rooms in a cluster's PostgreSQL, with two statements however many rooms write. */
 import { compareBytes } from "@skein/shared/bytes/bytes.ts";
 import { bytesOfId, spaceTag } from "@skein/shared/id/id.ts";
 import { type Database, type Session, statement } from "./postgres-database.ts";

@@ -76,10 +76,7 @@ export interface PostgresOptions extends DatabaseOptions {
   /** Stores the bytes of blobs in S3 instead. */
   readonly bucket?: Bucket | undefined;
   readonly bounds?: SpaceBounds;
-  /**
-   * Called with the number of missing or corrupted blobs. Devices that hold them will upload them
-   * again.
-   */
+  /** Called with the number of missing or corrupted blobs, which devices will upload again. */
   readonly onBlobsLost?: (count: number) => void;
   /** Limits on pending calls and their bytes. Above them, calls reject as "busy". */
   readonly waitingCallsMax?: number;
@@ -368,9 +365,7 @@ export class PostgresStore implements RelayStore {
     await this.#database.close();
   }
 
-  /**
-   * Every call passes through here. Rejects if the store is closed or too many calls are pending.
-   */
+  /** Every call passes through here. Rejects if the store is closed or too many are pending. */
   #admit<T>(bytes: number, work: () => Promise<T>): Promise<T> {
     if (this.#closed !== undefined) {
       return Promise.reject(new StoreUnavailable("closed", "the store is closed"));

@@ -1,6 +1,6 @@
 /**
- * The SQL behind `BlobTable` in SQLite: each blob's space, lease, size and the name of its stored
- * copy (`blobs/leased-blobs.ts`). A row without a copy marks a blob that an owner deleted.
+ * Tracks file chunks (blobs) in SQLite: each one's space, expiry time (lease), size and the name of
+ * its stored copy. A row without a copy marks a blob that an owner deleted.
  */
 import type { CopyName } from "../blobs/blob-bytes.ts";
 import type { Copy, Naming, SweptBlobs } from "../blobs/leased-blobs.ts";

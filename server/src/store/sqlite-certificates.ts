@@ -1,4 +1,4 @@
-/** Stores each space's newest access certificate in SQLite. */
+/** Stores each space's newest access certificate (the keys that may sync it) in SQLite. */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import { putRotation } from "./sqlite-rotations.ts";
 import { blob, integer, type Rows } from "./sqlite-rows.ts";

@@ -68,9 +68,7 @@ function beginLog(rows: Rows, space: Uint8Array, base: BaseRow): BegunRow {
   return { kind: "begun", head: begun, news: true };
 }
 
-/**
- * Splits a forked log by moving whole runs to the branch. The moved runs' quota cost is unchanged.
- */
+/** Splits a forked log by moving whole batches to the branch, at an unchanged quota cost. */
 export function splitLog(
   rows: Rows,
   bounds: SpaceBounds,
@@ -165,9 +163,7 @@ function dropFrom(rows: Rows, log: Log, first: number): void {
   count(rows, log.space, { bytes, entries: -entries });
 }
 
-/**
- * Deletes the entries up to `seq`. A run that spans that point is trimmed and keeps its signature.
- */
+/** Deletes the entries up to `seq`. A batch across it is trimmed and keeps its signature. */
 function dropUpTo(rows: Rows, log: Log, seq: number): void {
   const row = rows.get(
     `SELECT coalesce(sum(last - first + 1), 0) AS entries,

@@ -18,7 +18,6 @@ import { StoreRefused } from "./store.ts";
 import type { StoreThread } from "./sqlite-thread.ts";
 
 export interface SqliteBlobsOptions {
-  /** The data folder. */
   readonly folder: string;
   readonly bucket?: Bucket | undefined;
   readonly env: Env;

@@ -1,7 +1,4 @@
-/**
- * Stores each space's newest order (an owner's signed command to prune logs) in SQLite, and whether
- * it has been executed.
- */
+/** Stores in SQLite each space's newest order (an owner's command to prune logs) and its status. */
 import { blob, integer, type Row, type Rows } from "./sqlite-rows.ts";
 import { makeSpace } from "./sqlite-spaces.ts";
 import type { StoredOrder } from "./store.ts";

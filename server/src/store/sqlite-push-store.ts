@@ -1,4 +1,4 @@
-/** The `PushStore` in SQLite. It forwards each call to the worker thread. */
+/** Stores Web Push keys and subscriptions, by forwarding each call to the SQLite worker thread. */
 import type { PushStore } from "./push-store.ts";
 import type { PushChange } from "./sqlite-push-tables.ts";
 import type { StoreThread } from "./sqlite-thread.ts";

@@ -1,4 +1,4 @@
-/** The statements behind `PushStore`, run in the SQLite thread. */
+/** The SQL for the relay's Web Push keys and subscriptions, run in the SQLite thread. */
 import { bytesOfId, type SpaceTag } from "@skein/shared/id/id.ts";
 import { subscriptionsPerSpaceMax } from "./push-store.ts";
 import type { Rows } from "./sqlite-rows.ts";

@@ -1,4 +1,4 @@
-/** Stores the newest value of each register in SQLite. */
+/** Stores registers in SQLite: a device's signed values, of which only the newest is kept. */
 import { newerRegister } from "@skein/shared/log/register.ts";
 import { blob, integer, type Rows } from "./sqlite-rows.ts";
 import { count, makeSpace, usageOf, overQuota, type OverQuota } from "./sqlite-spaces.ts";
@@ -46,7 +46,7 @@ function readAddressed(
   return found;
 }
 
-/** The addressed registers that match `filter`, or without one all that are not addressed. */
+/** The registers addressed to a member that match `filter`, or without one all the others. */
 export function readRegisters(rows: Rows, space: Uint8Array, filter?: InboxFilter): RegisterRow[] {
   const found = filter
     ? readAddressed(rows, space, filter)

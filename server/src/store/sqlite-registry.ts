@@ -1,4 +1,4 @@
-/** The SQL behind `Registry` in SQLite. */
+/** Stores blocked spaces, last activity and the store's own state in SQLite, for the operator. */
 import type { StateKey } from "./registry.ts";
 import { blob, type Rows } from "./sqlite-rows.ts";
 

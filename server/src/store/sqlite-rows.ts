@@ -1,6 +1,4 @@
-/**
- * Runs the SQLite store's SQL with cached prepared statements, and reads columns with type checks.
- */
+/** Runs SQLite statements, which it prepares and caches, and reads columns with type checks. */
 import type { DatabaseSync, SQLInputValue, SQLOutputValue, StatementSync } from "node:sqlite";
 
 export type Row = Record<string, SQLOutputValue>;

@@ -1,4 +1,4 @@
-/** Records in SQLite each space's sponsor: the admitted space whose member created it. */
+/** Records in SQLite each space's sponsor: the space whose member created it without a token. */
 import { integer, type Rows } from "./sqlite-rows.ts";
 import type { Sponsoring } from "./store.ts";
 

@@ -12,10 +12,7 @@ import { noBounds, type SpaceBounds, StoreUnavailable } from "./store.ts";
 export interface ThreadOptions {
   readonly folder: string;
   readonly bounds?: SpaceBounds;
-  /**
-   * Called if the worker crashes from a bug or lack of memory. The store is then unusable, so end
-   * the process.
-   */
+  /** Called if the worker crashes. The store is then unusable, so end the process. */
   readonly onDied: (error: Error) => void;
   /** Limits on pending calls and their bytes. Above them, calls reject as "busy". */
   readonly waitingCallsMax?: number;
@@ -28,10 +25,7 @@ export interface ThreadOptions {
 const waitingCallsMax = 8_192;
 const waitingBytesMax = 33_554_432;
 
-/**
- * Calls that may be delayed to share a commit. Other calls, and the first write after a pause, are
- * not delayed.
- */
+/** Calls that may wait to share a commit, except for the first write after a pause. */
 const pacedVerbs: ReadonlySet<Call["verb"]> = new Set(["append", "putRegisters"]);
 
 interface Waiting {
@@ -46,7 +40,7 @@ export class StoreThread {
   readonly #bytesMax: number;
   readonly #paceMs: number;
   readonly #waiting = new Map<number, Waiting>();
-  /** Calls not yet posted. They are batched because each message to the worker has a fixed cost. */
+  /** Calls not yet posted. They are batched, as each message to the worker has a fixed cost. */
   #calls: Call[] = [];
   #isPosting = false;
   #pausing: NodeJS.Timeout | undefined;

@@ -1,7 +1,4 @@
-/**
- * The SQLite worker thread. It opens the file, runs queued calls in batches, and closes the file on
- * request.
- */
+/** The SQLite worker thread. It opens the file, runs calls in batches, and closes it on request. */
 import { parentPort, receiveMessageOnPort, workerData } from "node:worker_threads";
 import { type Answer, Batches, type Call } from "./sqlite-batches.ts";
 import { openFile, type OpenedFile } from "./sqlite-file.ts";
@@ -12,10 +9,7 @@ export interface WorkerData {
   readonly bounds: SpaceBounds;
 }
 
-/**
- * Messages to the main thread: first the result of opening, then call results. `words` is an error
- * message.
- */
+/** To the main thread: the result of opening, then call results. `words` is an error message. */
 export type Message =
   | { readonly kind: "opened" }
   | { readonly kind: "refused"; readonly words: string }

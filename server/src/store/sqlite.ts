@@ -63,10 +63,7 @@ export interface SqliteOptions extends ThreadOptions {
   readonly env?: Env;
   /** Stores the bytes of blobs in S3 instead. */
   readonly bucket?: Bucket | undefined;
-  /**
-   * Called with the number of missing or corrupted blobs. Devices that hold them will upload them
-   * again.
-   */
+  /** Called with the number of missing or corrupted blobs, which devices will upload again. */
   readonly onBlobsLost?: (count: number) => void;
 }
 

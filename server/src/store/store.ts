@@ -21,18 +21,13 @@ export interface StoredCertificate {
   readonly n: number;
   /** 214 bytes, signature included. */
   readonly bytes: Uint8Array;
-  /**
-   * `H("skein/access-certificate", …)`. Between two certificates with the same n, the smaller hash
-   * wins.
-   */
+  /** `H("skein/access-certificate", …)`. Of two with the same n, the smaller hash wins. */
   readonly hash: Uint8Array;
 }
 
 /** A key rotation, already verified (docs/protocol/keys.md). */
 export interface StoredRotation {
-  /**
-   * The hashes of the certificate before the rotation, and of the first certificate that it adds.
-   */
+  /** The hashes of the certificate before the rotation, and of the first one that it adds. */
   readonly previous: Uint8Array;
   readonly next: Uint8Array;
   readonly bytes: Uint8Array;
@@ -44,10 +39,7 @@ export interface KeyChange extends StoredRotation {
   readonly certificate: StoredCertificate;
 }
 
-/**
- * An order: a command to prune a space's logs, signed by an owner. The store treats `bytes` as
- * opaque.
- */
+/** An order: an owner's signed command to prune a space's logs. `bytes` is opaque to the store. */
 export interface StoredOrder {
   /** A greater number supersedes a smaller one. */
   readonly number: number;
@@ -72,9 +64,7 @@ export interface Usage {
   /** The sum of `entryCost` and `registerCost`. */
   readonly bytes: number;
   readonly entries: number;
-  /**
-   * The registers' share of `bytes`. It has its own limit because rooms hold registers in memory.
-   */
+  /** The registers' share of `bytes`, limited separately because they are held in memory. */
   readonly registerBytes: number;
   /** The sum of `blobCost`. Not included in `bytes`. */
   readonly blobBytes: number;
@@ -191,10 +181,7 @@ export interface RelayStore extends LogStore {
 
   usage(space: SpaceTag): Promise<Usage>;
 
-  /**
-   * Extends the leases of stored blobs to at least `untilMs`. Returns the ids that are not stored,
-   * in order.
-   */
+  /** Extends leases (expiry times) to at least `untilMs`. Returns the missing ids, in order. */
   keepBlobs(space: SpaceTag, ids: readonly BlobId[], untilMs: number): Promise<readonly BlobId[]>;
 
   /**
@@ -242,10 +229,7 @@ export interface RelayStore extends LogStore {
    */
   dueOrders(nowMs: number, countMax: number, after?: OrderPlace): Promise<readonly DueOrder[]>;
 
-  /**
-   * Erases the bodies of these entries where they are stored, and frees their quota. `bodies` must
-   * be sorted by seq.
-   */
+  /** Erases these entries' bodies where stored, and frees their quota. Sort `bodies` by seq. */
   dropBodies(space: SpaceTag, log: ReplicaId, bodies: readonly DroppedBody[]): Promise<void>;
 
   /** Marks the order as executed, unless a newer one has replaced it. */
@@ -254,9 +238,7 @@ export interface RelayStore extends LogStore {
   /** Also deletes the space's invites that expired at least `inviteMemoryMs` ago. */
   putInvite(space: SpaceTag, invite: Invite, nowMs: number): Promise<PutInvite>;
 
-  /**
-   * Erases the invite's encrypted parts immediately. Returns false if the space has no such invite.
-   */
+  /** Erases the invite's encrypted parts at once. False if the space has no such invite. */
   revokeInvite(space: SpaceTag, codeHash: Uint8Array): Promise<boolean>;
 
   /** Returns the preview without counting a use. */

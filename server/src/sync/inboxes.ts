@@ -1,6 +1,7 @@
 /**
- * Stores a room's addressed registers and forwards each to the sessions that asked for it. There can be
- * one for every pair of device and member, so they are read per session and not held in memory.
+ * Stores addressed registers (a device's signed values for one member, such as receipts) and
+ * forwards each to the sessions that asked for it. There can be one for every device and member, so
+ * they are not held in memory. A session sends a list of the hashes it has, and gets the rest.
  */
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import type { Env } from "@skein/shared/env.ts";

@@ -1,7 +1,7 @@
 /**
- * The relay's sync core: it tracks connections, authorizes each hello, and opens one room per
- * active space. Sockets, storage and time are injected, so the simulator runs it unchanged. It
- * verifies signatures but cannot decrypt anything.
+ * The relay's sync core. It tracks connections, authorizes each hello (a request to sync a space),
+ * and opens a room, which holds the sessions, for each active space. Sockets, storage and time are
+ * injected, so the simulator runs it unchanged. It verifies signatures but cannot decrypt.
  */
 import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";

@@ -80,7 +80,7 @@ export interface RoomOptions {
   readonly retentionMs: number;
   /** How long an upload or renewal protects a blob. */
   readonly leaseMs: number;
-  /** Resolves when the next signature check that can wait may run. Undefined means immediately. */
+  /** Resolves when the next deferrable signature check may run. Undefined means now. */
   readonly turnToCheck: () => Promise<void> | undefined;
   readonly onEmpty: (room: Room) => void;
 }
@@ -103,10 +103,7 @@ export class Room implements ExchangeHost {
   readonly #inboxes: Inboxes;
   readonly #poller: StorePoller;
   readonly #subscription: Subscription;
-  /**
-   * Sessions with a command to erase bodies in progress. These are costly, so each may run only
-   * one.
-   */
+  /** Sessions that are running a command to erase bodies. It is costly, so each may run one. */
   readonly #dropping = new WeakSet<Session>();
   readonly #certificates = new WeakMap<Session, CertificateId>();
   /** Nearly all sessions join with the same certificate, so they share one object. */
@@ -221,10 +218,7 @@ export class Room implements ExchangeHost {
     this.#deliverWhisper(undefined, to, publicKey, whisper);
   }
 
-  /**
-   * Polls the store if the interval has passed, which is shorter after a failure. Returns whether
-   * it did.
-   */
+  /** Polls the store if it is due, which is sooner after a failure. Returns whether it did. */
   lookIfDue(nowMs: number): boolean {
     const isBehind = this.#poller.isBehind || this.#storeFailed;
     const afterMs = nextPollMs(relayLimits, this.#options.bus, isBehind, this.#options.tag);
@@ -400,8 +394,7 @@ export class Room implements ExchangeHost {
   onStoreFailed(error: unknown): void {
     this.#storeFailed = true;
     const { code, retryAfterMs, detail } = this.#options.explain(error);
-    // End the sessions whose entries were not stored, so that they reconnect and resend. Others
-    // stay.
+    // End the sessions whose entries were not stored, so that they reconnect and resend.
     for (const session of [...this.#exchange.sessions]) {
       if (session.receiving) session.leave(code, retryAfterMs, detail);
     }
@@ -432,9 +425,7 @@ export class Room implements ExchangeHost {
     if (bus.isAlone !== true) bus.publish(tag, encodePublication(publication));
   }
 
-  /**
-   * Handles a bus message from another relay, which has already verified it and stored any data.
-   */
+  /** Handles a bus message from another relay, which has verified it and stored any data. */
   #onPublication(message: Uint8Array): void {
     const publication = decodePublication(this.#options.tag, message);
     // A later poll of the store finds whatever an unreadable message announced.
@@ -518,17 +509,11 @@ export class Room implements ExchangeHost {
 
 const keysHaveChanged = "keys have changed";
 
-/**
- * Whether `newest` supersedes the certificate. A different certificate with the same number counts
- * as older.
- */
+/** Whether `newest` supersedes the certificate, as it does a different one with the same number. */
 const isOlder = (certificate: CertificateId, newest: CertificateId): boolean =>
   certificate.n <= newest.n && !equalBytes(certificate.hash, newest.hash);
 
-/**
- * Adapts the relay's store to the blob interface of the sync protocol, renewing leases on upload
- * and on `keep`.
- */
+/** Adapts the store to the sync protocol's blob interface. Uploads and `keep` renew leases. */
 function blobStoreOf({ store, suite, tag, env, leaseMs }: RoomOptions): BlobShelf {
   const untilMs = () => env.clock.now() + leaseMs;
   return {

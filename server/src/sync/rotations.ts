@@ -44,17 +44,11 @@ export async function takeRotation(
 }
 
 export interface Earlier extends EarlierHello {
-  /**
-   * The rotations from the device's certificates to ones that it has not presented, starting from
-   * its newest.
-   */
+  /** The rotations that lead from the device's certificates to others, starting from its newest. */
   readonly rotations: readonly Uint8Array[];
 }
 
-/**
- * Finds the rotations that a device with outdated keys has missed. Undefined if its keys were never
- * valid.
- */
+/** Finds the rotations that a device has missed. Undefined if its keys were never valid. */
 export async function readEarlier(
   { store, suite }: OrderContext,
   context: HelloContext,

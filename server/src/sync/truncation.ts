@@ -47,10 +47,7 @@ export async function takeOrder(
   return equalBytes(kept.bytes, bytes) ? order.bases : [];
 }
 
-/**
- * Whether this is the final order, which deletes the space for everyone and names no snapshot
- * (docs/protocol/lifecycle.md).
- */
+/** Whether this is the final order, which deletes the space for everyone and names no snapshot. */
 function isFinal(order: Uint8Array): boolean {
   const parsed = parseTruncation(order);
   return !isMalformed(parsed) && parsed.snapshot.every((byte) => byte === 0);
@@ -154,8 +151,7 @@ export class OrderSweep {
   async #execute({ space, order }: DueOrder): Promise<void> {
     const { store, suite, began } = this.#options;
     const parsed = parseTruncation(order.bytes);
-    // Orders are validated before they are stored. One in a format that is no longer supported has
-    // no effect.
+    // Orders are validated before they are stored. One in an unsupported format has no effect.
     const rows = isMalformed(parsed) ? [] : parsed.rows;
     const bases = rows.map((row) => baseOfRow(suite, row));
     began(space, await begin(store, space, bases));

@@ -1,7 +1,4 @@
-/**
- * The clients of a Yjs room on this relay, with methods to broadcast to them and to disconnect
- * them.
- */
+/** The clients of a Yjs room on this relay, with methods to broadcast to and disconnect them. */
 import type { Meter, YjsRefusal } from "../base/meter.ts";
 import { paces } from "../net/outgoing.ts";
 import type { YjsClient } from "./client.ts";
@@ -40,9 +37,7 @@ export class Audience {
     for (const client of this.#clients) if (client !== except) client.send(message, paces.news);
   }
 
-  /**
-   * Broadcasts awareness, which clients renew regularly, so it may be dropped for a slow client.
-   */
+  /** Broadcasts awareness. Clients renew it regularly, so it may be dropped for a slow one. */
   tellLossy(message: Uint8Array, except?: YjsClient): void {
     for (const client of this.#clients) if (client !== except) client.send(message, paces.lossy);
   }

@@ -1,7 +1,4 @@
-/**
- * A memory budget shared by the caches of all Yjs rooms. The least recently used cache is evicted
- * first.
- */
+/** A memory budget shared by all Yjs rooms' caches, which evicts the least recently used first. */
 export interface CacheHolder {
   /** Drops everything that can be read again from the store. */
   forget(): void;
@@ -33,7 +30,6 @@ export class CacheBudget {
     }
   }
 
-  /** Removes the holder from the budget. */
   release(holder: CacheHolder): void {
     this.#bytes -= this.#bytesByHolder.get(holder) ?? 0;
     this.#bytesByHolder.delete(holder);

@@ -15,10 +15,7 @@ export interface CompactionInput {
   readonly snapshot: Uint8Array | undefined;
   /** The updates after the snapshot. */
   readonly updates: readonly Uint8Array[];
-  /**
-   * Whether to apply the updates with Yjs, which crafted input can keep busy for hours. If false,
-   * they are only merged.
-   */
+  /** If false, updates are merged without Yjs, which crafted input can keep busy for hours. */
   readonly throughDocument: boolean;
 }
 

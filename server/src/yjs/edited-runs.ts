@@ -66,10 +66,7 @@ export function halves(run: StructRun): readonly StructRun[] {
   ];
 }
 
-/**
- * Replaces the content with deleted placeholders, so that structs that refer to it keep their
- * position.
- */
+/** Replaces the content with deleted placeholders, so that references keep their position. */
 export function emptied(run: StructRun): StructRun {
   const from = new Reader(run.bytes);
   const to = new Writer(run.bytes.length);

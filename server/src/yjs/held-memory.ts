@@ -36,7 +36,6 @@ export class HeldMemory {
     while (this.#bytes > this.#bytesMax) this.#giveUpLargest();
   }
 
-  /** Removes the holder from the total. */
   release(holder: MemoryHolder): void {
     this.#bytes -= this.#bytesByHolder.get(holder) ?? 0;
     this.#bytesByHolder.delete(holder);

@@ -86,10 +86,7 @@ export function encodeAsOne(
   return encode(byClient, deletions);
 }
 
-/**
- * Sorts runs and drops those that others cover. Each remaining run overlaps at most its two
- * neighbours.
- */
+/** Sorts runs and drops those that others cover, so that each overlaps only its neighbours. */
 function withoutRedundant(runs: readonly StructRun[]): StructRun[] {
   const needed: StructRun[] = [];
   const fronts = new Map<number, Front>();

@@ -35,10 +35,7 @@ const permissionDenied = 0;
 
 const nestingMax = 64;
 
-/**
- * Clients per message, each of which allocates an object. It must cover everyone who ever edited a
- * document.
- */
+/** Clients per message, each of which costs an object. It must cover a document's every editor. */
 const clientsMax = 65_536;
 
 /** One client's cursor, name and app data, which often includes an avatar as a data URL. */
@@ -127,9 +124,7 @@ export const silence = encodeAwareness([]);
 export const encodeDenied = (reason: string): Uint8Array<ArrayBuffer> =>
   new Writer().varint(kinds.auth).varint(permissionDenied).text(reason).finish();
 
-/**
- * From version 3.1 on, y-websocket does not reconnect after a 44xx code, but does after any other.
- */
+/** From version 3.1 on, y-websocket reconnects after any code except 44xx. */
 export const closeCodes = {
   /** The relay is restarting. */
   restart: 1012,

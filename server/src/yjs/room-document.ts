@@ -43,10 +43,7 @@ export class RoomDocument implements CacheHolder {
   #snapshot: Snapshot | undefined;
   #loading: Promise<Snapshot | undefined> | undefined;
   #step1: Uint8Array | undefined;
-  /**
-   * Cached replies by state vector, cleared on each change. After a restart, all clients send the
-   * same vector.
-   */
+  /** Replies by state vector, cleared on change. After a restart, all clients send the same one. */
   readonly #answers = new Map<string, Answer>();
   #answersBytes = 0;
 
@@ -212,8 +209,7 @@ export class RoomDocument implements CacheHolder {
   }
 
   /**
-   * Clients can request any number of different parts, so the cache is limited to about the
-   * document's size.
+   * Clients can request endless different parts, so the cache is limited to the document's size.
    */
   #remember(vector: string, answer: Answer): void {
     const bytes = answer.length + vector.length + answerBytes;

@@ -1,4 +1,4 @@
-/** Which names a Yjs room can have. */
+/** Validates the names of Yjs rooms. */
 const lengthMax = 200;
 
 export const roomNameRule = `A room's name has 1 to ${lengthMax} visible characters`;

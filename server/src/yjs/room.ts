@@ -295,8 +295,7 @@ export class YjsRoom implements ClientHost, SavesUpdates, MemoryHolder {
   }
 
   /**
-   * Checks the quotas before the update is broadcast, and disconnects the client if it does not
-   * fit.
+   * Checks the quotas before the broadcast, and disconnects the client if the update is too big.
    */
   #hasRoomFor(client: YjsClient, { structs }: Update, bytes: number): boolean {
     const { limits, stored } = this.#options;
@@ -470,10 +469,7 @@ export class YjsRoom implements ClientHost, SavesUpdates, MemoryHolder {
 const codeOf = ({ fault }: Malformed): CloseCode =>
   fault === "size" ? closeCodes.tooLarge : closeCodes.malformed;
 
-/**
- * Relabels a step 2 message as an update. Other clients would mistake it for the reply to their own
- * step 1.
- */
+/** Relabels a step 2 as an update, or others would take it for the reply to their own step 1. */
 function asUpdate(message: Uint8Array): Uint8Array {
   const update = message.slice();
   update[1] = 2;

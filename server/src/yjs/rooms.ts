@@ -48,10 +48,7 @@ export interface YjsRoomsOptions {
 /** Creates the protocol handler for a new connection. */
 export type YjsHandlerFactory = (line: YjsSocket) => ProtocolHandler;
 
-/**
- * Why a room cannot be opened now: the store has failed, or open rooms have reached the memory
- * limit.
- */
+/** Why a room cannot be opened now: the store has failed, or rooms are at the memory limit. */
 export type YjsUnavailableReason = "no_store" | "yjs_full";
 
 export class YjsRooms {

@@ -25,10 +25,7 @@ export interface StructRun {
   readonly marks: readonly Mark[];
 }
 
-/**
- * The struct that begins at `clock` is at byte offset `at` in its run, after `before` other
- * structs.
- */
+/** The struct at `clock` is at byte offset `at` in its run, after `before` other structs. */
 export interface Mark {
   readonly clock: number;
   readonly at: number;
@@ -47,9 +44,7 @@ export interface Update {
   readonly deletions: readonly DeletedRanges[];
 }
 
-/**
- * The distance between marks, and so the most that is resent to a client that has part of a run.
- */
+/** The distance between marks, and so the most that is resent to a client with part of a run. */
 export const markEveryBytes = 8_192;
 
 /** The nesting limit within one value, which Yjs reads and writes recursively. */
@@ -270,9 +265,7 @@ export function readContent(from: Reader, kind: number): number {
 
 const skipText = (from: Reader): number => utf16Length(from.raw(from.varint()));
 
-/**
- * Accepts only the options that Yjs writes. Others would overwrite properties of the subdocument.
- */
+/** Accepts only the options that Yjs writes. Others would overwrite the subdocument's fields. */
 function skipDocumentOptions(from: Reader): void {
   if (from.u8() !== 118) throw new Malformed("options that are no object");
   const count = from.varint();
@@ -287,9 +280,7 @@ function skipDocumentOptions(from: Reader): void {
   }
 }
 
-/**
- * Ranges must be sorted and disjoint, so that applying them takes linear time instead of quadratic.
- */
+/** Ranges must be sorted and disjoint, so that applying them takes linear time. */
 export function readDeletions(from: Reader, { runsMax, rangesMax } = noLimits): DeletedRanges[] {
   // Fast path: most updates only insert text.
   if (from.peek() === 0) {

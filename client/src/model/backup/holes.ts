@@ -20,15 +20,9 @@ export interface LogRepairer {
 
 const readBytes = 1_048_576;
 const pollMs = 250;
-/**
- * How long to wait without progress. An unresponsive peer gets ten seconds before another is asked
- * (sync/questions.ts).
- */
+/** How long to wait without progress. A silent peer gets ten seconds before another is asked. */
 const waitMsMax = 15_000;
-/**
- * The limit when no peer is connected. Only the spare copies of this device's own entries can help
- * then.
- */
+/** The wait when no peer is connected, so that only this device's spare copies can help. */
 const waitAloneMsMax = 2_000;
 
 /** Whether all logs of the space are readable. Waits for repairs as long as they make progress. */
@@ -52,8 +46,7 @@ export async function isIntactOrRepaired(
 }
 
 /**
- * Returns the unreadable ranges. Adjacent ones are merged, because a log is repaired from the front
- * and each range is requested repeatedly.
+ * Returns the unreadable ranges, merging adjacent ones because a log is repaired from the front.
  */
 async function holesIn(logs: Logs, space: SpaceTag, ranges: readonly SeqRange[]) {
   const holes: SeqRange[] = [];
@@ -75,7 +68,7 @@ async function holesIn(logs: Logs, space: SpaceTag, ranges: readonly SeqRange[])
   return holes;
 }
 
-/** Reads one run. Resolves with the next seq to read, or infinity at the end of the log. */
+/** Reads one batch. Resolves with the next position to read, or infinity at the end of the log. */
 async function readOn(logs: Logs, space: SpaceTag, replica: ReplicaId, seq: number) {
   const run = await logs.read(space, replica, seq, readBytes);
   if (run !== undefined) return lastSeq(run) + 1;

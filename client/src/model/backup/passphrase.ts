@@ -1,7 +1,4 @@
-/**
- * The keys of a device's database, encrypted with its passphrase. Key derivation costs the same as
- * for a backup.
- */
+/** Encrypts the keys of a device's database with its passphrase, at the same cost as a backup. */
 import { Reader } from "@skein/shared/bytes/reader.ts";
 import { Writer } from "@skein/shared/bytes/writer.ts";
 import { RowSeal } from "@skein/shared/device/sealed-kv.ts";

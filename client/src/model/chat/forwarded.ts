@@ -1,6 +1,5 @@
 /**
- * A forwarded message is a new post with a header line, so that every client version shows it as
- * forwarded.
+ * Marks a message as forwarded with a header line in its text, which every client version shows.
  */
 
 /** Mentions in a forwarded message notify nobody. */

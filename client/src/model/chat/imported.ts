@@ -1,6 +1,6 @@
 /**
- * An imported message is signed by the importer. A header line names the original author, so that
- * every client version shows it.
+ * Builds the header line that names the original author of an imported or guest message, which is
+ * signed by someone else. It is plain text, so that every client version shows it.
  */
 
 export type ChatSource = "Slack" | "Telegram" | "WhatsApp";

@@ -138,8 +138,7 @@ class InlineReader {
   }
 
   /**
-   * Whether the delimiter is part of a term such as `src/*.ts` or `(a+b)*c`. A slash between two
-   * emphasized words does not count.
+   * Whether it is part of a term such as `src/*.ts` or `(a+b)*c`. A slash after emphasis is not.
    */
   #isInTerm(marks: string, at: number): boolean {
     const before = this.#text.charAt(at - 1);
@@ -240,7 +239,7 @@ function readLink(text: string, at: number, behind: number | undefined): Read | 
   return { inline: { kind: "link", href, text: touches ? withHost(words, href) : words }, end };
 }
 
-/** Stands in for the name of a mention that is bound to a member (member-mentions.ts). */
+/** Stands in for the name in a mention that has a member id, so that no name reads as markup. */
 export const slotName = (index: number): string => `\uFDD0${index}m`;
 
 const slot = /\uFDD0\d{1,5}m/uy;
@@ -292,10 +291,7 @@ function readMention(text: string, at: number, names: readonly string[]): Read |
   return read;
 }
 
-/**
- * A trie of names, since a message may contain thousands of `@` in a space with thousands of
- * members.
- */
+/** A trie of names, since a message may have thousands of `@` and a space thousands of members. */
 interface NameTrie {
   readonly next: Map<string, NameTrie>;
   /** The name that ends at this node. */

@@ -1,4 +1,7 @@
-/** Converts mentions between the typed, the stored and the displayed text of a message. */
+/**
+ * Converts mentions between the typed, stored and displayed text of a message. The stored text ends
+ * in a trailer of bindings, each of which ties an `@Name` to a member id.
+ */
 import {
   type MentionBinding,
   splitTrailer,

@@ -12,7 +12,6 @@ export interface Completion {
   readonly names: readonly string[];
 }
 
-/** The most suggestions shown. */
 const shownMax = 6;
 /** Matches `@` and a partial name up to the caret. */
 const begun = /@([^@\n]{0,60})$/u;

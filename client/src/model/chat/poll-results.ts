@@ -1,4 +1,4 @@
-/** Separates the votes on a poll from its other reactions. */
+/** Separates a poll's votes, which are reactions with an option's emoji, from other reactions. */
 import { isVote, type Poll } from "@skein/shared/chat/poll.ts";
 import { bareEmoji } from "@skein/shared/crdt/op/amendment.ts";
 import { counted } from "../text/list-words.ts";

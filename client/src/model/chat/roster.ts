@@ -51,10 +51,7 @@ export class Roster {
     return this.#byId.get(id);
   }
 
-  /**
-   * Looks up members by name or label. A name without a number matches every current member who has
-   * it.
-   */
+  /** Looks up a name or label. A name without a number matches every current member with it. */
   called(name: string): readonly LabelledMember[] {
     return this.#byName.get(name.toLowerCase()) ?? [];
   }

@@ -20,10 +20,7 @@ export function applyEdit(original: Content, copy: Content, edited: Content): Co
   return editBlocks(...withOriginals(original, copy, edited));
 }
 
-/**
- * Restores the original's blocks where the copy represents them differently and they were not
- * edited.
- */
+/** Restores the original's unedited blocks where the copy represents them differently. */
 function withOriginals(
   original: Content,
   copy: Content,

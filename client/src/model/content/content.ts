@@ -152,10 +152,7 @@ export const isEqual = (a: unknown, b: unknown): boolean =>
 /** Far deeper than editors nest attributes, and far below the stack limit. */
 const depthMax = 32;
 
-/**
- * Serializes to JSON with sorted keys. Untrusted input may contain values that JSON cannot
- * represent.
- */
+/** Serializes to JSON with sorted keys. Untrusted input may hold values that JSON lacks. */
 function canonical(value: unknown, depth = 0): string {
   if (depth > depthMax) return '"…"';
   if (Array.isArray(value)) {

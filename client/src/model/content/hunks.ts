@@ -11,10 +11,7 @@ export interface Hunk {
 
 interface Comparable {
   readonly key: string;
-  /**
-   * Blank items, such as empty lines and spaces, can match by chance, so they do not anchor the
-   * diff.
-   */
+  /** Blank items, such as empty lines, can match by chance, so they do not anchor the diff. */
   readonly isBlank: boolean;
 }
 

@@ -1,10 +1,8 @@
-/** Where both sides of a merge put a list in the same place, the two become one. */
+/** Joins two lists into one where both sides of a merge inserted a list in the same place. */
 import { type Content, Element, isLine, type Piece } from "./content.ts";
 import { hunksOf } from "./hunks.ts";
 
-/**
- * @param sides The versions that were merged. Lists that are adjacent in one of them stay separate.
- */
+/** @param sides The merged versions. Lists that are adjacent in one of them stay separate. */
 export function withJoinedLists(merged: Content, sides: readonly Content[]): Content {
   const apart = new Set(sides.flatMap(seamsIn));
   const join = (content: Content): Content => {
@@ -33,10 +31,7 @@ function combined({ name, attributes, children }: Element, added: Content): Elem
   return new Element(name, attributes, items);
 }
 
-/**
- * Identifies the boundary between two lists of one kind by the item on each side. Empty if there is
- * no such boundary before `at`.
- */
+/** Names the boundary between two lists of one kind before `at`, if any, by its adjacent items. */
 function seamsAt(content: Content, at: number): string[] {
   const [a, b] = [content[at - 1], content[at]];
   const isSeam =

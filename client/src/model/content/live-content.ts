@@ -1,6 +1,6 @@
 /**
- * Reads a Yjs fragment as `Content`, with caching, and updates it to match new content
- * (`write-content.ts`). It works for any schema.
+ * Reads a Yjs fragment of any schema as `Content`, a cached immutable tree of "pieces" (elements
+ * and texts), and updates the fragment to match new content.
  */
 import * as Y from "yjs";
 import { isCell } from "@skein/shared/note/elements.ts";
@@ -49,10 +49,7 @@ export class LiveContent {
     return this.#content;
   }
 
-  /**
-   * Updates the fragment to `content`. Must not be called in a transaction that has already changed
-   * it.
-   */
+  /** Updates the fragment to `content`. Not for a transaction that has already changed it. */
   put(content: Content, origin: unknown, options?: WriteOptions): void {
     if (options?.movesLines)
       this.put(rewordedInPlace(this.content, content), origin, { ...options, movesLines: false });

@@ -77,9 +77,7 @@ const space: Word = { key: " ", isBlank: true, runs: [{ text: " ", marks: {} }] 
 const isWord = (word: Word | undefined): boolean =>
   word !== undefined && word.element === undefined && /^[\p{L}\p{N}]/u.test(word.key);
 
-/**
- * Combines two insertions at the same place. If one contains the other, only the longer is kept.
- */
+/** Combines two insertions at one place. If one contains the other, only the longer is kept. */
 export function together<T extends { readonly key: string }>(
   mine: readonly T[],
   theirs: readonly T[],
@@ -176,10 +174,7 @@ const isChanged = (start: LineStart, now: Element | undefined): boolean =>
 
 // ── characters ─────────────────────────────────────────────────────────────────────────────────
 
-/**
- * Merges words into which both sides inserted characters. Returns undefined if either deleted or
- * replaced any.
- */
+/** Merges words into which both sides inserted characters. Undefined if either removed any. */
 function mergeChars(
   base: readonly Word[],
   mine: readonly Word[],

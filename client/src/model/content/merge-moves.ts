@@ -1,4 +1,4 @@
-/** A merge in which an edit follows a block that the other side moved, instead of staying behind in a copy. */
+/** A three-way merge of note content in which an edit follows a block that the other side moved. */
 import { type Content, Element, isLine, isSame, type Piece } from "./content.ts";
 import { mergeAttributes } from "./merge-line.ts";
 import { merge } from "./merge.ts";
@@ -6,7 +6,7 @@ import { likeness, lookupsMax, placesOf, wordsIn } from "./places.ts";
 
 const likenessMin = 0.6;
 
-/** The three versions must not share pieces. */
+/** The three versions must not share objects, because blocks are tracked by identity. */
 export function mergeWithMoves(base: Content, mine: Content, theirs: Content): Content {
   if (isSame(base, mine) || isSame(mine, theirs)) return theirs;
   if (isSame(base, theirs)) return mine;

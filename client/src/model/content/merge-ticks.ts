@@ -1,4 +1,4 @@
-/** Merges ticks before the blocks are compared, so that a tick follows a task that the other side moved. */
+/** Merges checkboxes before a three-way merge, so that a tick follows a task that was moved. */
 import { type Content, Element, type Piece } from "./content.ts";
 
 type Versions = readonly [base: Content, mine: Content, theirs: Content];

@@ -122,8 +122,7 @@ class Version {
   }
 
   /**
-   * Returns the new pieces before this piece of the base. Past the last index, it returns those at
-   * the end.
+   * Returns the new pieces before this one of the base, or past the last index those at the end.
    */
   addedBefore(index: number): Content {
     const place = index < this.#places.length ? this.#places[index] : this.#side.length;

@@ -1,6 +1,7 @@
 /**
- * Gives a converted or moved text block a `line` reference instead of a copy, so that concurrent edits
- * follow it. A block is recognised by its text, if no other block outside tables has the same.
+ * When an edit moves or converts a text block, this makes the new Yjs block refer to the old text
+ * instead of copying it, so that concurrent edits follow. A block is recognised by its text, if no
+ * other block outside tables has the same.
  */
 import * as Y from "yjs";
 import { isTextBlock, setAttribute } from "@skein/shared/note/elements.ts";

@@ -27,9 +27,7 @@ const paragraph = schema.nodes["paragraph"] as NodeType;
 /** Looks up the pieces that the note already contains, at any depth. */
 interface Known {
   has(piece: Piece): boolean;
-  /**
-   * Whether the piece is in the note, but the other editor has wrapped it in an unknown element.
-   */
+  /** Whether the note has the piece, but the other editor wrapped it in an unknown element. */
   isHidden(piece: Piece): boolean;
 }
 
@@ -69,8 +67,7 @@ export class NoteSchemaFilter {
   }
 
   /**
-   * Returns the children that fit the parent's content rule, in order. Undefined if required
-   * content is missing.
+   * Returns the children that the parent allows, in order. Undefined if required ones are missing.
    */
   #children(parent: NodeType, children: Content, note: Known): Content | undefined {
     let match = parent.contentMatch;

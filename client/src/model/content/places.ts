@@ -1,7 +1,4 @@
-/**
- * Matches the pieces of two versions of content, even if they were edited. It is used for merging
- * and for minimal updates.
- */
+/** Matches the pieces (elements and texts) of two versions of a note, even if they were edited. */
 import { type Content, Element, isLine, type Piece, plainText } from "./content.ts";
 import { hunksOf } from "./hunks.ts";
 
@@ -14,9 +11,7 @@ const mayBecome: IsOneKind = (a, b) =>
   (a.name === b.name || (isLine(a.children) && isLine(b.children)));
 
 /**
- * Returns the index in `side` of each piece of `base`, ascending. Undefined if the piece was
- * deleted.
- *
+ * Returns the index in `side` of each piece of `base`, ascending, or undefined if it was deleted.
  * @param isOneKind Whether two pieces can match, regardless of their text.
  */
 export function placesOf(

@@ -1,4 +1,4 @@
-/** Removes what a note's content reveals about other notes and members, before it goes to another audience. */
+/** Hides what a note reveals about other notes and members, before it goes to new readers. */
 import { isMentionAddress } from "../note/mention-address.ts";
 import { type Content, Element, type Run, Text } from "./content.ts";
 import { toHex } from "@skein/shared/bytes/bytes.ts";

@@ -1,4 +1,4 @@
-/** Finds the lines that an edit rewords, wherever it puts them, so that moved-lines.ts can recognise them. */
+/** Pairs reworded lines with their originals, so that a line that also moved is recognised. */
 import { type Content, Element, type Piece } from "./content.ts";
 import { holdsBlocks, leavesOf, lineOf } from "./moved-lines.ts";
 import { likeness, lookupsMax, wordsIn } from "./places.ts";

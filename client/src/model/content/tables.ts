@@ -1,4 +1,4 @@
-/** Tables as plain content: which rows and columns of one version are those of another. */
+/** Matches the rows and columns of two versions of a table, and merges tables three-way by cell. */
 import type { Origins, Shape } from "@skein/shared/note/reshape-table.ts";
 import { placeCells, type Placed } from "@skein/shared/note/table-areas.ts";
 import { type Content, Element, type Piece } from "./content.ts";
@@ -18,7 +18,7 @@ function place(rows: Content): Placed<Element> | undefined {
   return placeCells(cells, ({ attributes }, name) => attributes[name]);
 }
 
-/** Compares the rows of two tables by their words. Undefined if either is malformed. */
+/** Finds the old index of each new row and column by its words. Undefined for a malformed table. */
 export function shapeOf(before: Content, after: Content): Shape<Element> | undefined {
   const [old, now] = [place(before), place(after)];
   if (old === undefined || now === undefined) return undefined;
@@ -115,9 +115,7 @@ function isAddedByBoth(mine: Piece | undefined, theirs: Piece | undefined): bool
   return hunksOf(filled(mine), filled(theirs)).every(({ from, to }) => from === to);
 }
 
-/**
- * Returns the rows or columns of both sides, in order. An identical addition by both counts once.
- */
+/** Returns the rows or columns of both sides, in order. An addition by both counts once. */
 function united(
   own: Origins,
   others: Origins,

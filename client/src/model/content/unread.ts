@@ -24,8 +24,7 @@ export class UnseenTextRescue {
       const isNew = clock >= (transaction.beforeState.get(client) ?? 0);
       if (struct instanceof Y.Item && !isNew) gone.push(struct);
     });
-    // Text typed into a line already deleted here. Its author's editor may have moved it from
-    // another line.
+    // Text typed into a line already deleted here, perhaps moved there by its author's editor.
     for (const struct of structs) {
       if (struct instanceof Y.Item && isGone(this.#doc, struct.id)) gone.push(struct);
     }
@@ -43,10 +42,7 @@ export class UnseenTextRescue {
     this.#update = Y.decodeUpdate(update);
   }
 
-  /**
-   * Returns `now` with the text that was lost unseen since the last call. `before` must still
-   * contain that text.
-   */
+  /** Returns `now` with the text lost unseen since the last call, which `before` must contain. */
   restored(before: Content, now: Content): Content {
     const words = this.#words;
     if (words.length === 0) return now;

@@ -46,10 +46,7 @@ export function markedWordsOf(runs: readonly Run[]): readonly (Word & { readonly
   });
 }
 
-/**
- * Returns the lengths of the common prefix and the remaining common suffix, without splitting a
- * surrogate pair.
- */
+/** Returns the lengths of the common prefix and remaining suffix, never splitting surrogates. */
 export function inCommon(a: string, b: string): { readonly start: number; readonly end: number } {
   const length = Math.min(a.length, b.length);
   let start = 0;

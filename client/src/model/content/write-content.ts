@@ -31,10 +31,7 @@ interface Writer {
   readonly wholeWords: boolean;
 }
 
-/**
- * @param partsOf Returns the current children of a type, in order. Children that it omits are not
- * changed.
- */
+/** @param partsOf Returns a type's current children, in order. Any that it omits stay unchanged. */
 export function writeContent(
   parent: Y.XmlFragment,
   content: Content,

@@ -15,7 +15,7 @@ export function writeText(
   wholeWords = false,
 ): void {
   const old = textOfRuns(before.runs);
-  // The padding below must outlast a second pass.
+  // Keep the trailing space that an earlier call added (see `isPadded`).
   if (wholeWords && old === `${textOfRuns(now.runs)} ` && now.runs.length > 0 && endsLine(types))
     return writeText(types, before, new Text([...now.runs, space]), wholeWords);
   const edits = (wholeWords ? wordEdits : editsOf)(old, textOfRuns(now.runs));

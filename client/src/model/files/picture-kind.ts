@@ -14,15 +14,10 @@ export interface PictureKind {
 export const headBytes = 1_000_000;
 /** A quarter of a gigabyte when decoded. Phone cameras take up to 50 million pixels. */
 const shownPixelsMax = 64_000_000;
-/**
- * The limit for thumbnails, many of which are shown automatically. It is twice what any version of
- * the app creates.
- */
+/** The limit for thumbnails, which are shown automatically. It is twice what the app creates. */
 export const previewPixelsMax = 1_000_000;
 
-/**
- * Returns undefined if the file is not a supported image, is truncated, or is too large to show.
- */
+/** Returns undefined for an unsupported, truncated or oversized image. */
 export function pictureKind(head: Uint8Array, pixelsMax = shownPixelsMax): PictureKind | undefined {
   const view = new DataView(head.buffer, head.byteOffset, head.byteLength);
   let kind: PictureKind | undefined;

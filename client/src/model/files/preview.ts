@@ -1,6 +1,4 @@
-/**
- * A thumbnail, created by the sending device. It is all that other devices download automatically.
- */
+/** Creates an image's thumbnail on the sending device. Others download only this automatically. */
 import { objectChunkBytes } from "@skein/shared/crypto/sealed-object.ts";
 import { headBytes, pictureKind } from "./picture-kind.ts";
 import { drawSvg } from "./svg.ts";

@@ -1,4 +1,4 @@
-/** SVG is only ever decoded as an image, where it can neither run scripts nor load anything, and shown as pixels. */
+/** Rasterises SVG files. They are only decoded as images, which cannot run scripts or load data. */
 
 const bytesMax = 5_000_000;
 const sideMax = 2_048;

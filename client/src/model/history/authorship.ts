@@ -18,15 +18,12 @@ interface TextSpan {
   readonly text: string;
 }
 
-/**
- * The shortest insertion that counts as restored text. Nobody types this many characters at once,
- * and pasting exactly the deleted text is rare.
- */
+/** The shortest insertion that counts as restored text. Nobody types this much at once. */
 const restoredCharsMin = 8;
 /** How many recently deleted ranges are remembered. */
 const goneMax = 200;
 
-/** Deeper than any real nesting. `model/content/live-content.ts` has the same limit. */
+/** Deeper than any real nesting, and the same as in `live-content.ts`. */
 const depthMax = 60;
 
 export class Authorship {
@@ -104,10 +101,7 @@ export class Authorship {
     if (long.length > 0) this.#gone = [...long, ...this.#gone].slice(0, goneMax);
   }
 
-  /**
-   * Transfers authorship if one text contains the other. A line may have been moved in part, or
-   * extended in the same change.
-   */
+  /** Transfers authorship if one text contains the other, as when part of a line was moved. */
   #match({ client, clock, text }: TextSpan, line: readonly TextSpan[]): boolean {
     const gone = textOf(line);
     const isPart = text.length > 1 || text === gone;
@@ -178,10 +172,7 @@ function insertedBy({ beforeState, afterState, doc }: Y.Transaction): readonly T
   return put;
 }
 
-/**
- * Returns the text that a transaction deleted, in contiguous groups. Yjs discards its content right
- * after this event.
- */
+/** The deleted text, in contiguous groups. Yjs discards its content right after this event. */
 function deletedBy(transaction: Y.Transaction): readonly (readonly TextSpan[])[] {
   const gone = new Set<Y.Item>();
   Y.iterateDeletedStructs(transaction, transaction.deleteSet, (struct) => {

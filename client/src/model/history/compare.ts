@@ -4,10 +4,7 @@ import { hunksOf } from "../content/hunks.ts";
 import { placesOf } from "../content/places.ts";
 import { markedWordsOf } from "../content/words.ts";
 
-/**
- * `turned` means that an element changed its type or attributes, such as a paragraph that became a
- * heading, or a ticked task.
- */
+/** `turned`: an element changed its type or attributes, such as a task that was ticked. */
 export type Change = "same" | "added" | "gone" | "turned";
 
 export type Shown<Author = never> =

@@ -1,4 +1,4 @@
-/** The start of a file, which tells its format where the name does not. */
+/** Reads the start of a file as text, to detect its format where the name does not tell. */
 import { lenientTextOf } from "./text-of-file.ts";
 import type { VaultFile } from "./vault-file.ts";
 

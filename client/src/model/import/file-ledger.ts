@@ -1,11 +1,8 @@
-/** Ensures that no reader drops a file silently: whatever it neither uses nor explains is reported. */
+/** Tracks the files of an import, so that any that is neither used nor explained is reported. */
 import type { LeftOut, VaultFile } from "./vault-file.ts";
 
 export class FileLedger {
-  /**
-   * Keyed by `open`, which identifies a file even after a rename or when two files have the same
-   * path.
-   */
+  /** Keyed by `open`, which identifies a file even if it is renamed or shares its path. */
   readonly #unused: Map<VaultFile["open"], string>;
   readonly #reasons = new Map<VaultFile["open"], string>();
 

@@ -37,9 +37,7 @@ const plainText = (body: string): ReturnType<typeof parseFrontMatter> => ({
   body,
 });
 
-/**
- * Parses the body. Returns undefined if it is nested too deeply or is otherwise invalid for a note.
- */
+/** Parses the body. Returns undefined if it is nested too deeply or otherwise invalid. */
 export function readForeign(
   path: string,
   text: string,

@@ -8,9 +8,7 @@ import { carriedStyle } from "../note/normalize-html.ts";
 const depthMax = 200;
 const skipped = /^(?:title|script|style|link|meta|base|template)$/u;
 const embedded = /^(?:i?frame|embed|object|video|audio|source)$/u;
-/**
- * Attributes to drop: event handlers, and those that could reference a note or file of this space.
- */
+/** Attributes to drop: event handlers, and any that could refer to this space's notes or files. */
 const refused = /^(?:on|data-(?:note|file|source|md-))|^(?![a-z][\w-]*$)/u;
 
 /** Undefined if it is nested too deeply. Embedded pages and media become links. */

@@ -1,4 +1,4 @@
-/** An entry of the import report, about something that could not be imported unchanged. */
+/** Builds the import report: notes that list what could not be imported unchanged ("remarks"). */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { SavedNode } from "../export/space-file.ts";
 import { nameOf } from "./vault-map.ts";
@@ -43,10 +43,7 @@ const shownMax = 20;
 /** With more links than this, a note is slow to open. */
 const filesPerPage = 500;
 
-/**
- * Splits the remarks into pages, one for each note of the report. Every affected file is on one
- * page.
- */
+/** Splits the remarks into pages, one per note of the report. A file's remarks stay together. */
 export function reportPages(remarks: readonly Remark[]): Remark[][] {
   const byFile = Map.groupBy(remarks, ({ of }) => of).values();
   const pages = Map.groupBy(byFile, (_, at) => Math.floor(at / filesPerPage));

@@ -3,15 +3,10 @@ import { readSpaceFile, spaceFileName } from "../export/space-file.ts";
 import { FileLedger } from "./file-ledger.ts";
 import type { CommentedNote, Vault, VaultFile } from "./vault-file.ts";
 
-/**
- * The limit for `space.json`, which also contains every channel message and is read as one string.
- */
+/** The limit for `space.json`, which also holds every message and is read as one string. */
 const spaceFileBytesMax = 200_000_000;
 
-/**
- * Reduces an export of a whole space to its notes. Channel messages are left out, and comments stay
- * with their notes.
- */
+/** Reduces an export of a whole space to its notes and their comments, without channels. */
 export async function notesOfSpace(vault: Vault): Promise<Vault> {
   const space = vault.files.find(({ path }) => path === spaceFileName);
   if (space === undefined || !vault.files.some(({ path }) => path.startsWith("notes/"))) {
@@ -35,9 +30,7 @@ export async function notesOfSpace(vault: Vault): Promise<Vault> {
   return { ...vault, files, leftOut: [...vault.leftOut, ...lost], ...(notes && { notes }) };
 }
 
-/**
- * Returns undefined if the file is corrupted, too large, or too old to record the paths of notes.
- */
+/** Returns undefined if the file is corrupted, too large, or too old to record notes' paths. */
 async function commentedNotes({
   size,
   open,

@@ -66,10 +66,7 @@ function utf16Of(bytes: Uint8Array): string | undefined {
   });
 }
 
-/**
- * Returns the encoding that HTML or XML declares. A declaration that is readable as ASCII is not
- * UTF-16, whatever it says.
- */
+/** The encoding that HTML or XML declares. A declaration readable as ASCII cannot be UTF-16. */
 function declaredEncoding(bytes: Uint8Array): string | undefined {
   const head = new TextDecoder().decode(bytes.subarray(0, 2_048));
   const name = /<(?:meta|\?xml)[^>]*(?:charset|encoding)=["']?(?!utf)([\w-]+)/iu.exec(head)?.[1];

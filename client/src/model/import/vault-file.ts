@@ -6,7 +6,6 @@ export interface VaultFile {
   /** Relative to the root, with forward slashes. No segment is empty, `.` or `..`. */
   readonly path: string;
   readonly size: number;
-  /** The modification time, if known. */
   readonly modifiedMs: number | undefined;
   /** Rejects with `Unreadable`, whose message describes the problem. */
   readonly open: (signal: AbortSignal) => Promise<Blob>;
@@ -32,7 +31,7 @@ export interface Vault {
   readonly leftOut: readonly LeftOut[];
   /** Present if the vault is an exported space. */
   readonly notes?: readonly CommentedNote[];
-  /** The private audiences of a Skein export that have notes, each laid out like an exported space. */
+  /** The private conversations and notes in a Skein export, each laid out like a space's. */
   readonly privateParts?: readonly Vault[];
 }
 

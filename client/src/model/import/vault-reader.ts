@@ -1,4 +1,4 @@
-/** Reads a vault as notes, attachments and remarks. It stores nothing. */
+/** Reads imported files (a "vault") as notes, attachments and remarks for the import report. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { clipped, tagsMax } from "@skein/shared/space/catalog-view.ts";
 import { splitName } from "../export/file-names.ts";
@@ -57,10 +57,7 @@ export class VaultReader {
   #charsLeft = charsHeldMax;
   #maps: ReadonlyMap<string | undefined, VaultMap<Item>> | undefined;
 
-  /**
-   * @param newId Creates a note's id from a string that is the same each time that note is
-   * imported.
-   */
+  /** @param newId Creates a note's id from a string that is the same in every import of it. */
   constructor(newId: (source: string) => DocumentId, signal: AbortSignal) {
     this.#newId = newId;
     this.#signal = signal;

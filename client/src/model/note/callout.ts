@@ -55,9 +55,7 @@ export const Callout = Node.create({
     };
   },
 
-  /**
-   * Typing `[!tip]` at the start of a paragraph, with or without `>` before it, creates a callout.
-   */
+  /** Typing `[!tip]` or `> [!tip]` at the start of a paragraph creates a callout. */
   addInputRules() {
     return [
       new InputRule({

@@ -40,8 +40,7 @@ const Underline = Mark.create({
   parseHTML: () => [
     { tag: "u" },
     {
-      // Word processors underline with a style. Links are ignored, since they are underlined by
-      // default.
+      // Word processors underline with a style. Links are ignored, as they always have one.
       tag: "span",
       consuming: false,
       getAttrs: (element) => {

@@ -1,7 +1,7 @@
-/** Note ids that follow from other ids (docs/protocol/audiences.md). */
+/** Derives the ids of a note's copies: one moved to other readers, or one shared with guests. */
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 
-/** The part of its id that a note keeps when it moves to another audience, so that links still find it. */
+/** The id prefix that a note keeps when it moves to other readers, so that links still find it. */
 export const lineageOf = (note: string): string => note.slice(0, 12);
 
 export const guestNoteId = (guestSpace: SpaceTag): DocumentId =>

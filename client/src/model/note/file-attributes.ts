@@ -1,7 +1,7 @@
 import { type AttachedFile, nameOfObject } from "@skein/shared/chat/file.ts";
 import type { FileAttributes } from "./note-file.ts";
 
-/** How a note's text refers to an attached file. */
+/** Builds the attributes of the node by which a note's text refers to an attached file. */
 export const attributesOf = ({ name, object, preview }: AttachedFile): Partial<FileAttributes> => ({
   file: nameOfObject(object),
   name,

@@ -43,8 +43,7 @@ export const islandView =
         return true;
       },
       ignoreMutation: () => true,
-      // Controls inside the node handle their own events, except dragging, which the editor
-      // handles.
+      // Controls inside the node handle their own events, except dragging.
       stopEvent: ({ type, target }) =>
         !/^(?:drag|drop)/u.test(type) &&
         target instanceof Element &&

@@ -6,7 +6,7 @@ import { mergeAttributes, Node } from "@tiptap/core";
 import { islandView } from "./islands.ts";
 
 export interface FileAttributes {
-  /** The `nameOfObject` of the stored file. */
+  /** The id of the encrypted file, from `nameOfObject`. */
   readonly file: string;
   readonly name: string;
   /** The description for screen readers. */

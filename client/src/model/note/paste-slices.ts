@@ -11,9 +11,7 @@ export const pasteCharsMax = 3_000_000;
 /** Longer HTML is pasted as plain text, because parsing it would freeze the page. */
 export const pasteHtmlCharsMax = 300_000;
 
-/**
- * A table with more cells is pasted as lines of text, because every edit lays out all its cells.
- */
+/** A larger table is pasted as lines of text, because every edit lays out all its cells. */
 export const pasteCellsMax = 2_000;
 
 /** The encoded size of a slice. It leaves room for overhead within an entry's 64 KiB body. */
@@ -24,10 +22,7 @@ const paragraphCharsMax = 8_000;
 
 const encoder = new TextEncoder();
 
-/**
- * Returns slices of paragraphs that together make up the text. Overlong lines are broken, at a
- * space if possible.
- */
+/** Splits the text into slices of paragraphs. Overlong lines are broken, at a space if possible. */
 export function pasteSlices(text: string): string[][] {
   const slices: string[][] = [];
   let slice: string[] = [];

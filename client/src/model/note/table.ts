@@ -17,7 +17,7 @@ const columnPxMin = 64;
 const isMine = (transaction: Transaction): boolean =>
   transaction.docChanged && transaction.getMeta(ySyncPluginKey) === undefined;
 
-/** Applies `gapsOf` to the table rows among these nodes. */
+/** Counts the grid positions that have no cell of their own in the table rows among these nodes. */
 export const gapsAmong = (nodes: readonly Node[]): number =>
   gapsOf(
     nodes.flatMap(({ type, children }) =>
@@ -25,10 +25,7 @@ export const gapsAmong = (nodes: readonly Node[]): number =>
     ),
   );
 
-/**
- * Adds a paragraph after the current table if nothing follows it, so that the user can continue
- * typing.
- */
+/** Adds a paragraph after the current table if nothing follows, so that typing can continue. */
 export function addLineAfterTable(tr: Transaction): boolean {
   const { $from } = tr.selection;
   for (let depth = $from.depth; depth > 0; depth--) {
@@ -86,8 +83,7 @@ export const NoteTable = Table.extend({
             // It repairs the tables that differ between the two states, so equal states disable it.
             return repair?.(transactions, transactions.some(isMine) ? before : now, now);
           } catch (error) {
-            // Thrown when a row that is shorter than the others is selected. Leave the selection
-            // unchanged.
+            // Thrown when a row shorter than the others is selected. Keep the selection.
             if (error instanceof RangeError) return null;
             throw error;
           }

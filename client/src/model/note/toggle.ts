@@ -8,8 +8,7 @@ const Toggle = Details.configure({
   renderToggleButton: ({ element, isOpen }) => {
     element.setAttribute("aria-label", "Show or hide content");
     element.setAttribute("aria-expanded", String(isOpen));
-    // Focus immediately. Tiptap does it slightly later, and would take the focus from wherever the
-    // user has moved.
+    // Focus now. Tiptap does it later, which takes the focus from wherever the user has moved.
     element.onclick = () =>
       element
         .closest<HTMLElement>(".ProseMirror[contenteditable=true]")

@@ -28,10 +28,7 @@ export type Place =
       readonly kind: "channel";
       readonly space: SpaceTag;
       readonly channel: DocumentId;
-      /**
-       * The message to open the channel at, as `OpenChannel.reach` takes it. It is removed from the
-       * URL immediately.
-       */
+      /** The message to open the channel at. It is removed from the URL immediately. */
       readonly message?: string;
     };
 

@@ -19,18 +19,13 @@ export interface IndexedMessage extends Stamp {
   readonly files: string | undefined;
 }
 
-/**
- * The search data of a batch, newest message first. It is stored on disk, so a format change needs
- * a new `termsFormatVersion`.
- */
+/** A batch's search data, newest first. It is stored, so a change needs a new format version. */
 export interface MessageTerms {
   readonly form: number;
   readonly authors: readonly ReplicaId[];
   /** For each message: the index into `authors`, seq, index, Lamport time, `atMs`. */
   readonly numbers: readonly number[];
-  /**
-   * One newline-terminated line per message: its terms, tags and markers, each preceded by a space.
-   */
+  /** One line per message, ending in a newline: its terms, tags and markers, each after a space. */
   readonly lines: string;
 }
 
@@ -134,9 +129,7 @@ export class MessageScan {
   }
 }
 
-/**
- * Returns the substrings that a line must contain, longest first because it is the most selective.
- */
+/** Returns the substrings that a line must contain, longest (most selective) first. */
 const soughtBy = (
   { words, tags = [], hasLink, hasFile }: TextQuery,
   isInside: boolean,

@@ -1,7 +1,4 @@
-/**
- * The full-text index of a space's notes and messages. It runs in a worker
- * (worker/search-worker.ts).
- */
+/** The full-text index of a space's notes and messages. It runs in a worker. */
 import MiniSearch, { type Query } from "minisearch";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import {
@@ -79,8 +76,7 @@ export class TextIndex {
   }
 
   /**
-   * Tokenizes a batch of messages, which is the slow part. The result is for `putStretch` and for
-   * storing.
+   * Tokenizes a batch of messages, which is slow. The result is stored and given to `putStretch`.
    */
   wordsOf(messages: readonly IndexedMessage[]): MessageTerms {
     return wordsOf(messages);
@@ -94,10 +90,7 @@ export class TextIndex {
     this.#messages.drop(channel, to);
   }
 
-  /**
-   * Returns the ids of matching notes, then messages in the form of `MessageScan.find`. An empty
-   * query finds nothing.
-   */
+  /** Returns note ids, then messages as `MessageScan.find` does. An empty query finds nothing. */
   find(query: TextQuery): string[] {
     const { words, without: _, ...filters } = query;
     const hasWords = termsOf(words).length > 0;
@@ -126,9 +119,7 @@ export class TextIndex {
   }
 }
 
-/**
- * Whether the note passes the query's filters. Author, time and file filters match only messages.
- */
+/** Whether the note passes the filters. Author, time and file filters match only messages. */
 function passesFilters({ id, text, addresses = "" }: IndexedNote, query: TextQuery): boolean {
   if (query.from !== undefined || query.beforeMs !== undefined || query.hasFile) return false;
   if (!isInSearchScope(id, query)) return false;

@@ -1,4 +1,4 @@
-/** A parsed search query: words and filters. */
+/** Parses a search query into words and filters, and tests text against those filters. */
 import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
 import { tagOf } from "@skein/shared/space/catalog-view.ts";
 import { writtenTags } from "../text/written-tags.ts";
@@ -53,10 +53,7 @@ export function textQuery(typed: string, { members, documents }: Names): TextQue
   let beforeMs: number | undefined;
   let [hasLink, hasFile] = [false, false];
   let tags: readonly SoughtTag[] | undefined;
-  /**
-   * Applies a filter. Returns false if the value is invalid. @param mustName Accept only an exact
-   * name.
-   */
+  /** Applies a filter, or returns false for an invalid value. `mustName` needs an exact name. */
   const narrow = (kind: string, value: string, mustName: boolean): boolean => {
     switch (kind) {
       case "from": {
@@ -124,9 +121,7 @@ export const containsLink = (text: string): boolean =>
 export const isInSearchScope = (document: DocumentId, query: TextQuery): boolean =>
   query.in?.includes(document) !== false && query.without?.has(document) !== true;
 
-/**
- * Returns the exact name matches, or else the names that contain `typed` at the start of a word.
- */
+/** Returns the exact name matches, or else the names with a word that starts with `typed`. */
 function called<Id>(all: readonly Named<Id>[], typed: string, isWhole: boolean): Id[] {
   const sought = termsOf(typed).join(" ");
   if (sought === "") return [];

@@ -1,4 +1,7 @@
-/** The personal settings that block members. */
+/**
+ * Encodes the settings that block members. A value lists the conversations that the user was in
+ * before the block, which stay visible.
+ */
 import type { MemberId, SpaceTag } from "@skein/shared/id/id.ts";
 
 const keyPrefix = "blocked/";

@@ -5,7 +5,7 @@ export interface MessagePlace {
   /** The space or conversation that has the message. */
   readonly space: SpaceTag;
   readonly channel: DocumentId;
-  /** As `OpenChannel.nameOf` returns it. */
+  /** The message's name: the reference that is the same on every device. */
   readonly message: string;
 }
 

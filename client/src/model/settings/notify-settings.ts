@@ -4,10 +4,7 @@
  */
 import type { DeviceId, DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 
-/**
- * The level of one channel. `none` mutes it and makes its unread count less prominent. `left` also
- * hides it from the user's list.
- */
+/** `none` mutes a channel and dims its unread count. `left` also hides it from the user's list. */
 export type NotifyLevel = "all" | "mentions" | "none" | "left";
 
 export const levelKey = (space: SpaceTag, channel: DocumentId): string =>
@@ -21,10 +18,7 @@ export function levelOf(value: string | undefined): NotifyLevel {
 
 export const levelValue = (level: NotifyLevel): string => (level === "all" ? "" : `1 ${level}`);
 
-/**
- * Whether a device shows notifications, and whether they include message text that bystanders could
- * read.
- */
+/** Whether a device shows notifications, and whether they include the message text. */
 export type DeviceNotifies = "off" | "names" | "text";
 
 export const deviceKey = (device: DeviceId): string => `notify/device/${device}`;

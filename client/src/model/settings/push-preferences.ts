@@ -1,4 +1,7 @@
-/** The `push` register: where a device receives pushes, and which messages its user wants. Senders apply it. */
+/**
+ * Encodes the signed value (register) in which a device tells other members where it receives push
+ * notifications, and which messages its user wants. The senders apply it.
+ */
 import type { DeviceId } from "@skein/shared/id/id.ts";
 import type { PushDetail } from "../../platform/push-port.ts";
 import { isQuietAt, quietHoursOf } from "./notify-settings.ts";
@@ -23,7 +26,7 @@ export interface PushPreferences {
   /** The value of the quiet hours setting. */
   readonly quiet: string;
   readonly signedOut: readonly string[];
-  /** See block-filter.ts. */
+  /** Keyed hashes of the blocked members, which senders copy into their pushes. */
   readonly filter?: string | undefined;
   readonly target?: PushTarget | undefined;
 }

@@ -1,4 +1,4 @@
-/** A due date is part of a task's text, so every app version and every export keeps it. */
+/** Reads and edits a task's due date, which is part of its text so that every export keeps it. */
 
 export interface TaskDate {
   /** The range of the date with its marker, brackets, time and repeater. */

@@ -1,10 +1,10 @@
-/** A task as lists show it. */
+/** A note's to-do item as task lists show it, and the members that it is assigned to. */
 import { namesAfterAt } from "../chat/inlines.ts";
 import type { Roster } from "../chat/roster.ts";
 
 export interface TaskPart {
   readonly text: string;
-  /** The member, if this is a bound mention. */
+  /** The member's id, if this is a mention that links to one. */
   readonly member?: string;
   readonly href?: string;
   /** Code or a link, in which `@Name` mentions nobody. */

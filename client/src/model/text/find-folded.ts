@@ -1,6 +1,6 @@
 import { folded } from "./fold.ts";
 
-/** Ranges of `text` that equal `typed` after folding. None splits a character, so each can be replaced. */
+/** Finds `typed` in `text`, ignoring case and accents. No range splits a character. */
 export function* findFolded(text: string, typed: string): Generator<[from: number, to: number]> {
   const sought = folded(typed);
   if (sought === "" || !folded(text).includes(sought)) return;

@@ -18,10 +18,7 @@ const headMax = 400;
 const protocols: ReadonlySet<string> = new Set(["http:", "https:", "mailto:"]);
 const brackets: Readonly<Record<string, string>> = { ")": "(", "]": "[", "}": "{" };
 
-/**
- * Returns the normalized URL of a web or mail address. Returns undefined for other schemes, such as
- * scripts and data.
- */
+/** Normalizes a web or mail address. Undefined for other schemes, such as scripts and data. */
 export function safeAddress(address: string): string | undefined {
   const url = parseUrl(/^www\./iu.test(address) ? `https://${address}` : address);
   if (url === null || !protocols.has(url.protocol)) return undefined;
@@ -67,10 +64,7 @@ export function linkAt(
   return { text: address, href };
 }
 
-/**
- * A cheap first check. A text can have thousands of false starts, and each would otherwise be read
- * to its end.
- */
+/** A cheap first check, so that thousands of false starts are not each read to their end. */
 function hasHost(head: string): boolean {
   candidate.lastIndex = 0;
   const [begun = ""] = candidate.exec(head) ?? [];
@@ -134,10 +128,7 @@ function withoutSentence(address: string): string {
   return found?.[1] !== undefined || endsHost ? before : address;
 }
 
-/**
- * Strips trailing sentence punctuation. A closing bracket stays if it was opened inside the
- * address.
- */
+/** Strips trailing punctuation. A closing bracket stays if it was opened inside the address. */
 function withoutTail(address: string, isUnderscored: boolean): string {
   /** For each closing bracket, how many of them are unmatched. */
   const unopened = new Map<string, number>();

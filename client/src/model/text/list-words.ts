@@ -23,10 +23,7 @@ export function formatBytes(bytes: number): string {
   return `${(bytes / 1e9).toFixed(1)} GB`;
 }
 
-/**
- * Formats a size that exceeds a limit. Rounding could make it equal the limit, so it then says
- * "just over".
- */
+/** Formats a size above a limit, as "just over" if rounding would make it equal the limit. */
 export function formatBytesOverLimit(bytes: number, bytesMax: number): string {
   const words = formatBytes(bytes);
   return words === formatBytes(bytesMax) ? `just over ${words}` : words;

@@ -1,7 +1,4 @@
-/**
- * Tests whether a position is inside a word, where delimiters are not markup and `@` is not a
- * mention.
- */
+/** Tests whether a position is inside a word, where delimiters and `@` have no special meaning. */
 
 /**
  * A character class body for scripts without spaces, in which a word may end after any character.

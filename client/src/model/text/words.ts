@@ -39,10 +39,7 @@ export function termsOf(text: string): string[] {
   return (text.toLowerCase().match(plainWord) ?? []).map((term) => term.slice(0, termUnitsMax));
 }
 
-/**
- * Matches a hyphen or apostrophe in a word, or a separator in a number. People search for "wifi",
- * "dont" and "1000".
- */
+/** Matches a joiner in a word or number, because people search for "wifi", "dont" and "1000". */
 const joint = /[\p{L}\p{M}\p{N}][-‐‑'’\u00AD\u200C][\p{L}\p{N}]|\d[,.]\d/uy;
 const mayHaveJoint = /\S[-‐‑'’\u00AD\u200C]\S|\d[,.]\d/u;
 
@@ -141,9 +138,7 @@ export function marked(text: string, typed: string): Piece[] {
   return pieces;
 }
 
-/**
- * Returns the matches in text order. A compound counts only for terms that none of its parts match.
- */
+/** Returns the matches in text order. A compound counts only for terms that no part matches. */
 function matchesIn(text: string, sought: readonly string[]): Word[] {
   const beginningWith = (some: readonly string[]) => (each: Word) =>
     some.some((begun) => hasTerm(each.term, begun));

@@ -1,6 +1,4 @@
-/**
- * Finds tags written in text: `#garden`, `#garden/beds`. For a note's tag metadata, see `tagNote`.
- */
+/** Finds tags written in text, such as `#garden/beds`, as opposed to those in a note's metadata. */
 import { tagOf } from "@skein/shared/space/catalog-view.ts";
 
 export interface WrittenTag {

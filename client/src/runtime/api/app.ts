@@ -33,10 +33,7 @@ export interface App {
   readonly me: Observable<Me | undefined>;
   readonly spaces: Observable<readonly SpaceSummary[]>;
   readonly network: Observable<Network>;
-  /**
-   * Whether this device connects only through relays, which hides its IP address from other
-   * members.
-   */
+  /** Whether this device uses only relays, which hides its IP address from other members. */
   readonly relayOnly: Observable<boolean>;
   readonly storage: Observable<StorageState>;
   /** Problems that affect the whole tab, newest last. */
@@ -52,10 +49,7 @@ export interface App {
   unsavedText(): string;
   /** Returns the same object on every call. */
   workJournal(): Promise<WorkJournal>;
-  /**
-   * After "storage evicted": stores this tab's keys again. Content syncs back once the app is
-   * reopened.
-   */
+  /** After "storage evicted", stores this tab's keys again. Content syncs back on reopening. */
   restoreErased(): Promise<void>;
 
   introduce(name: string): Promise<void>;
@@ -79,18 +73,12 @@ export interface App {
   /** Whether the relay refuses to store the list of spaces that recovery depends on. */
   isRecoveryRefused(): boolean;
   /**
-   * Exports all of this device's data, encrypted with a passphrase. Requires an identity with
-   * recovery words.
+   * Exports all of this device's data under a passphrase. Needs an identity with recovery words.
    */
   backUp(options: BackupOptions, secret?: string): Promise<Backup>;
-  /**
-   * Restores a backup on an unused device. Rejects with `CannotOpen` if the file or the passphrase
-   * is wrong.
-   */
+  /** Restores a backup on an unused device. A wrong file or passphrase throws `CannotOpen`. */
   restore(file: Blob, options: BackupOptions): Promise<void>;
-  /**
-   * On a newly linked device, the progress of finding the user's spaces before the first one opens.
-   */
+  /** On a newly linked device, the progress of finding the user's spaces. */
   arrival(): Promise<Observable<Arrival>>;
   /** A new space with the notes and open channels of `source`. Rejects with `ExportRefused` while that is syncing. */
   copySpace?(source: Space, name: string): Promise<CopiedSpace>;
@@ -107,9 +95,9 @@ export interface App {
   converse(within: SpaceTag, conversation: NewConversation): Promise<SpaceTag>;
   /** The hidden space for this user's private notes in a space. Created on first use, also offline. */
   onlyMe?(within: SpaceTag): Promise<SpaceTag>;
-  /** @param space the audience that holds the note. */
+  /** @param space the space that stores the note, which may be a conversation. */
   openSharing?(space: SpaceTag, note: DocumentId): Promise<NoteSharing>;
-  /** @param notes are in the trash of that audience. Notes inside a folder must be listed too. */
+  /** @param notes are in that space's trash. Notes inside a folder must be listed too. */
   planDeletion(space: SpaceTag, notes: readonly DocumentId[]): Promise<DeletionPlan>;
   /**
    * Attaches files of one note to a note in another audience or space. Call it before the text names them.
@@ -127,28 +115,20 @@ export interface App {
   readonly away: Observable<readonly SpacePutAway[]>;
   /** Undoes `putAway`. False if the user has left the space on another device. */
   bringBack(space: SpaceTag): Promise<boolean>;
-  /**
-   * Previews an invite without using it up. Accepts links of any host, or the bare `code.secret`.
-   */
+  /** Previews an invite without using it. Accepts a link of any host, or a bare `code.secret`. */
   readInvite(link: string): Promise<InvitePreview | InviteRefusal>;
   join(link: string): Promise<SpaceTag | InviteRefusal>;
   /** Sends a join request, for a link that needs approval. An owner answers when next online. */
   ask(link: string): Promise<"asked" | InviteRefusal>;
-  /**
-   * Join requests from any of the user's devices. Each is listed until it is accepted or deleted.
-   */
+  /** Join requests from the user's devices, each listed until it is accepted or deleted. */
   readonly asked: Observable<readonly AskedRow[]>;
   /** Cancels a pending join request, or deletes a finished one. */
   forgetAsked(id: string): Promise<void>;
-  /**
-   * Returns the same object for a tag for the tab's lifetime. Undefined if the user does not have
-   * that space.
-   */
+  /** Always the same object for a tag. Undefined if the user does not have that space. */
   space(tag: SpaceTag): Space | undefined;
 
   /** Sets the "Work offline" switch of this device. The setting is stored. */
   setOffline(offline: boolean): Promise<void>;
-  /** Sets and stores `relayOnly`. */
   setRelayOnly(relayOnly: boolean): Promise<void>;
   /** Retries connections and stalled file transfers immediately. */
   connectNow(): void;
@@ -157,7 +137,6 @@ export interface App {
    * stored and reused for this device's later spaces.
    */
   enterToken(space: SpaceTag, token: string): Promise<TokenAnswer>;
-  /** Manages this device's optional passphrase. */
   readonly lock: Lock;
   /** Asks the browser for persistent storage. Resolves with whether it was granted. */
   askToPersist(): Promise<boolean>;
@@ -167,10 +146,7 @@ export interface App {
   readonly bookmarks?: Observable<readonly MessagePlace[]>;
   /** Includes the space's conversations. */
   openSaved?(space: SpaceTag): Promise<SavedList>;
-  /**
-   * The permission to show system notifications. With `asks`, the browser may prompt the user,
-   * which requires a user gesture.
-   */
+  /** With `asks`, the browser may prompt for notifications, which requires a user gesture. */
   notifyPermission(asks: boolean): Promise<NotifyPermission>;
   /** The number of open tabs on this device, including this one. */
   countTabs(): Promise<number>;
@@ -213,10 +189,7 @@ export interface SpacePutAway {
 export interface SpaceSummary {
   readonly tag: SpaceTag;
   readonly name: string;
-  /**
-   * The unread count, filtered by the user's notification levels. Comments count only if they
-   * mention the user.
-   */
+  /** Filtered by the user's notification levels. Comments count only if they mention the user. */
   readonly unread: number;
 }
 
@@ -262,10 +235,7 @@ export type Trouble =
       readonly why?: "removed" | "new keys" | "revoked";
       readonly by?: string;
     }
-  /**
-   * `token needed`: the relay does not know the space, and accepts new spaces only with its
-   * operator's token.
-   */
+  /** `token needed`: the relay accepts this new space only with its operator's token. */
   | {
       /**
        * `relay moved`: an owner has moved the space to `relay`, which this device cannot reach.
@@ -282,7 +252,7 @@ export type Trouble =
       readonly atMs: number;
       readonly space: SpaceTag;
       readonly replica: ReplicaId;
-      /** Undefined if the fork is in this device's own log. */
+      /** A fork: copies of a device wrote conflicting entries. Undefined if it is this device. */
       readonly author: string | undefined;
       /** This device stores both branches, and both sync to everyone. */
       readonly healed: boolean;

@@ -1,4 +1,4 @@
-/** Who can read a note. Each audience is a space with its own keys, catalog and search index. */
+/** Finds notes across audiences. An audience is a note's set of readers, and has its own space. */
 import { Cell, derived, each, type Observable } from "../../platform/observable.ts";
 import type { App } from "./app.ts";
 import type { Space } from "./space.ts";

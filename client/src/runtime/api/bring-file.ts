@@ -1,7 +1,4 @@
-/**
- * Downloads files that are not on this device, one at a time, for a caller that is about to read
- * them.
- */
+/** Downloads missing attachments one at a time, for a caller that is about to read them. */
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
 import type { SpaceFiles } from "./files.ts";
 

@@ -1,4 +1,7 @@
-/** The views' interface to channels, conversations, messages and delivery receipts. */
+/**
+ * The views' interface to channels, conversations, messages and delivery receipts. A message has a
+ * key, which identifies its row in this tab, and once stored a name, the same on every device.
+ */
 import type { Poll } from "@skein/shared/chat/poll.ts";
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import type { Version } from "@skein/shared/crdt/op/amendment.ts";
@@ -74,9 +77,7 @@ export interface ConversationRow {
   /** A direct conversation is named after its other members. */
   readonly name: string;
   readonly topic: string | undefined;
-  /**
-   * `called` is the display name, disambiguated if another member of the space has the same name.
-   */
+  /** `called` is the display name, disambiguated if another member has the same name. */
   readonly others: readonly {
     readonly id: MemberId;
     readonly name: string;
@@ -100,9 +101,9 @@ export interface ConversationRow {
   readonly isDeserted?: boolean;
   /** Equal for direct conversations with the same current and former members. */
   readonly audience?: string;
-  /** All with that audience, if there are several. Counts, placement and `stays` then describe them together. */
+  /** Set if several have that `audience`. Counts, placement and `stays` then cover them all. */
   readonly parts?: readonly Pick<ConversationRow, "space" | "channel">[];
-  /** Lists show only the first of the `parts`. */
+  /** It is one of the `parts` other than the first, so lists omit it. */
   readonly isDuplicate?: boolean;
 }
 
@@ -123,10 +124,7 @@ export interface OpenChannel {
   loadNewer(): Promise<void>;
   /** Moves the window to the end of the channel. */
   toNewest(): Promise<void>;
-  /**
-   * The newest 500 pinned messages, newest first, without deleted ones. They load after the channel
-   * opens.
-   */
+  /** The newest 500 pins, newest first, without deleted messages. They load after opening. */
   readonly pinned: Observable<readonly Message[]>;
   /**
    * Posts a message. It is refused with a reason if it is empty, too long or not valid text; the
@@ -149,10 +147,7 @@ export interface OpenChannel {
   /** Adds or removes a reaction. A vote in a poll replaces the previous vote. */
   react(message: string, emoji: string, given: boolean): Promise<void>;
   pin(message: string, pinned: boolean): Promise<void>;
-  /**
-   * Moves the window to a message, given by key or name. Resolves with its key, or undefined if it
-   * is not on this device.
-   */
+  /** Moves the window to a key or name. Resolves with the key, or undefined if not stored here. */
   reach(message: string): Promise<string | undefined>;
   /** Returns a loaded message's name: the reference that quotes, links and `reach` use. */
   nameOf(message: string): string | undefined;
@@ -169,10 +164,7 @@ export interface OpenChannel {
    * read.
    */
   readonly firstUnread: Observable<string | undefined>;
-  /**
-   * Marks this message and all later ones as unread, for this user only, until the channel is next
-   * opened.
-   */
+  /** Marks this and all later messages unread for this user, until the channel is next opened. */
   markUnread(message: string): Promise<void>;
   /** Marks all received messages as read, which also updates their authors' receipts. */
   markAllRead(): Promise<void>;
@@ -237,10 +229,7 @@ export interface Message {
   readonly earlier: readonly Version[];
   readonly reactions: readonly Reaction[];
   readonly answers: Quote | undefined;
-  /**
-   * The number of replies on this device, loaded or not. A modified app can add replies that no
-   * thread shows.
-   */
+  /** The number of replies on this device. A modified app can add some that no thread shows. */
   readonly answered: number;
   readonly isPinned: boolean;
   readonly files: readonly AttachedFile[];
@@ -263,10 +252,7 @@ export interface SavedList {
 export interface OpenThread {
   /** In channel order. Starts with the root message unless `isCut`. */
   readonly messages: Observable<readonly Message[]>;
-  /**
-   * Messages may be missing anywhere in the list. The one that the thread was opened with is always
-   * included.
-   */
+  /** Messages may be missing anywhere, except the one that the thread was opened with. */
   readonly isCut: Observable<boolean>;
   /** Returns the name of one of these messages, for `reach` and `post`. */
   nameOf(key: string): string | undefined;

@@ -1,14 +1,14 @@
-/** Comment threads on a note, and their drafts. */
+/**
+ * The views' interface to a note's comment threads and drafts. A comment is a chat message: its key
+ * identifies it in this tab, and once stored it has a name, the same on every device.
+ */
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import type { CommentMark, CommentPlace } from "@skein/shared/note/comment-places.ts";
 import type { Observable } from "../../platform/observable.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { Message, OpenChannel, PostResult } from "./chat.ts";
 
-/**
- * Identifies one comment input: on the whole note, on a text range (`words`), a reply (`answer`) or
- * an edit.
- */
+/** Identifies an input: on the note, on a text range (`words`), a reply (`answer`) or an edit. */
 export type DraftName = "note" | `${"words" | "answer" | "edit"} ${string}`;
 
 export const draftName = {
@@ -30,10 +30,7 @@ export interface CommentDrafts {
 }
 
 export interface CommentThread {
-  /**
-   * The reference that other messages use for the thread. It is the key until the first comment is
-   * committed.
-   */
+  /** The name of the first comment, or its key until it is stored. */
   readonly name: string;
   readonly mark: CommentMark;
   /** Oldest first. A thread with no readable message is omitted. */

@@ -1,4 +1,4 @@
-/** Conversation requests, and conversations that consist of several spaces. */
+/** Accepts requests for conversations, and opens duplicate conversations ("parts") as one. */
 import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
 import type { Observable } from "../../platform/observable.ts";
 import type { App } from "./app.ts";

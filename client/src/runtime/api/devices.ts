@@ -1,4 +1,4 @@
-/** Linking, listing and unlocking a person's devices. */
+/** The views' interface to linking, listing, revoking and unlocking a user's devices. */
 import type { LinkingState } from "@skein/shared/space/linking.ts";
 import type { Carried } from "@skein/shared/space/linking-secret.ts";
 import type { Observable } from "../../platform/observable.ts";
@@ -30,7 +30,7 @@ export interface Linking {
 }
 
 export interface LinkOptions {
-  /** The recovery words or their passphrase, as for `DeviceManager`. */
+  /** The recovery words (the user's master secret), or the passphrase that protects them. */
   readonly secret?: string | undefined;
   /**
    * Withholds the recovery words, so that the new device can be fully revoked. Otherwise it gets
@@ -43,7 +43,7 @@ export type LinkingRefusal =
   | Extract<Carried, { kind: "refusal" }>
   /** Recovery words were entered on a device that already has a user. */
   | { readonly kind: "refusal"; readonly reason: "not here" }
-  /** This needs a managing device or the recovery words. */
+  /** This needs the recovery words, or a device that stores them. */
   | { readonly kind: "refusal"; readonly reason: "not from here" };
 
 export const deviceNameKey = (device: DeviceId): string => `device/${device}/name`;

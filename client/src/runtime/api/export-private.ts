@@ -17,7 +17,7 @@ const isExported: Readonly<Record<KindOfSpace, boolean>> = {
   workspace: true,
   conversation: true,
   "private notes": true,
-  // The note itself is exported from its own audience.
+  // A guest copy duplicates a note that is exported from its own space.
   "guest copy": false,
   personal: false,
 };
@@ -44,7 +44,7 @@ export async function exportWithPrivate(
   };
 }
 
-/** One conversation. If it is a merged one, each part gets a folder. */
+/** Exports one conversation. Duplicates that the app shows as one each get a folder. */
 export async function exportParts(
   app: App,
   conversation: Space,

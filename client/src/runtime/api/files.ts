@@ -73,20 +73,11 @@ export interface SpaceFiles {
   sendOut(): void;
   /** Observes whether a file is on this device. This does not start a download. */
   place(object: ObjectRef): Observable<FilePlace>;
-  /**
-   * The upload's progress, or undefined if there is none. It includes the preview, which the
-   * message also waits for.
-   */
+  /** The upload's progress, if any. It includes the preview, which the message waits for too. */
   sending(file: AttachedFile): Observable<Transfer | undefined>;
-  /**
-   * Reports the names of files whose upload is stalled for the given reason. Returns an unsubscribe
-   * function.
-   */
+  /** Reports the files whose upload is stalled for this reason. Returns an unsubscribe function. */
   watchStanding(stands: StallReason, onNames: (names: readonly string[]) => void): () => void;
-  /**
-   * Has the leader tab download a file. Call the returned function when the file is no longer
-   * needed.
-   */
+  /** Starts downloading a file. Call the returned function when it is no longer needed. */
   fetch(object: ObjectRef): () => void;
   /** Cancels a download. The chunks received so far are kept. */
   leave(object: ObjectRef): void;
@@ -96,10 +87,7 @@ export interface SpaceFiles {
   read(object: ObjectRef): AsyncGenerator<Uint8Array, "whole" | "lacking" | "something else">;
   /** A page of a channel's files. Query again when `changes` fires. */
   list(channel: DocumentId, before?: OrderKey): Promise<FilePage>;
-  /**
-   * The message attachments that are fully stored on this device. Previews are small and are always
-   * kept.
-   */
+  /** The message attachments that are complete on this device. Small previews are always kept. */
   here(): Promise<readonly ListedFile[]>;
   /** The attachments that are missing or incomplete on this device. */
   missing(): Promise<readonly ListedFile[]>;
@@ -115,14 +103,9 @@ export interface SpaceFiles {
 }
 
 export interface NoteFiles {
-  /**
-   * Attaches files to the note. Call it after `SpaceFiles.say`, and before the text refers to them.
-   */
+  /** Call it after queueing the upload (`SpaceFiles.say`), and before the text refers to them. */
   attach(files: readonly AttachedFile[]): Promise<void>;
-  /**
-   * Undefined if the space has no such file. A file pasted from another note resolves to that
-   * note's attachment.
-   */
+  /** Undefined if the space has no such file. A pasted file resolves to its original note's. */
   find(name: string): Promise<AttachedFile | undefined>;
 }
 

@@ -1,4 +1,4 @@
-/** A note's versions and authors. */
+/** The views' interface to a note's earlier versions and the authors of its text. */
 import type { MemberId } from "@skein/shared/id/id.ts";
 import type { Content } from "../../model/content/content.ts";
 import type { Events, Cell } from "../../platform/observable.ts";
@@ -12,10 +12,7 @@ export interface Author {
 export interface NoteVersion {
   /** Stable while further edits extend the version. */
   readonly key: string;
-  /**
-   * The authors of the changes since the previous version. For a named version, the member who
-   * named it.
-   */
+  /** The authors since the previous version. For a named version, the member who named it. */
   readonly people: readonly Author[];
   /** Undefined for the note's state when this device first received it. */
   readonly fromMs: number | undefined;
@@ -24,19 +21,13 @@ export interface NoteVersion {
   readonly name: string | undefined;
   /** Someone else contributed to it since the user last viewed the note. */
   readonly isNew: boolean;
-  /**
-   * Set if the version was recorded by another device: its member, or `own` for one of the user's
-   * devices.
-   */
+  /** Set if another device recorded the version: its member, or `own` if that is the user. */
   readonly toldBy: Author | "own" | undefined;
 }
 
 export interface VersionContent {
   readonly content: Content;
-  /**
-   * Runs of characters with their authors, in document order. Undefined for named versions, which
-   * store no authorship.
-   */
+  /** Runs of characters with their authors, in order. Named versions store no authorship. */
   readonly written: readonly (readonly [count: number, author: Author | undefined])[] | undefined;
 }
 
@@ -59,10 +50,7 @@ export interface NoteHistory {
    * others are kept. Rejects if the version cannot be read.
    */
   restore(key: string): Promise<Restored>;
-  /**
-   * Names a version for all members. It is retained while it has a name. False if the note is too
-   * long.
-   */
+  /** Names a version for all members, which retains it. False if the note is too long. */
   name(key: string, name: string): Promise<boolean>;
   /** Removes the name for all members. Resolves with an undo function. */
   unname(key: string): Promise<() => Promise<void>>;

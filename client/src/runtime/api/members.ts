@@ -4,7 +4,7 @@ import type { DocumentId, MemberId, ReplicaId } from "@skein/shared/id/id.ts";
 export type Role = "owner" | "editor" | "reader";
 
 export interface Ownership {
-  /** Undefined where all owners are equal. They may have left. */
+  /** The owner whom nobody can remove, and who may have left. Undefined if all are equal. */
   readonly primary: MemberId | undefined;
   /** This user can appoint and remove owners. */
   readonly managesOwners: boolean;
@@ -15,7 +15,7 @@ export interface Ownership {
     readonly primary: MemberId;
     readonly awaited: readonly MemberId[];
   }[];
-  /** Owners with a device that does not support ranks. */
+  /** Owners with a device that is too old to support a primary owner. */
   readonly outdated: readonly MemberId[];
   /** Members who could undo their removal by this user, with a modified app. */
   readonly reversible: readonly MemberId[];
@@ -52,10 +52,7 @@ export interface MemberTrace {
   readonly devices: readonly {
     readonly replica: ReplicaId;
     readonly sinceMs: number | undefined;
-    /**
-     * The number of valid entries in its log. `ignored` counts those past a removal's or demotion's
-     * cut.
-     */
+    /** Its valid log entries. `ignored` counts those that a removal or demotion excludes. */
     readonly changes: number;
     readonly ignored: number;
   }[];
@@ -80,7 +77,6 @@ export interface PlaceTrace {
 export interface RemovedMember {
   readonly id: MemberId;
   readonly name: string;
-  /** Who removed them. */
   readonly by: string;
 }
 
@@ -103,7 +99,7 @@ export interface MemberRow {
    * member, else `gone`.
    */
   readonly namesake: "here" | "gone" | undefined;
-  /** A bot, command or headless peer, by its own account. */
+  /** Whether the member declares itself a bot, command or headless peer. */
   readonly isProgram?: boolean;
 }
 
@@ -128,17 +124,11 @@ export interface DeviceRow {
 
 export interface Behind {
   readonly count: number;
-  /**
-   * Whose entries are counted. In large spaces it is only this device's, because devices there
-   * rarely report on other logs.
-   */
+  /** Whose entries count. In large spaces, devices rarely report on the logs of others. */
   readonly of: "everybody" | "this device";
 }
 
-/**
- * A member's display name, marked if an earlier member has the same name and this one is
- * unverified.
- */
+/** A member's display name, marked if they are unverified and an earlier member has that name. */
 export function disambiguatedName(
   member: Pick<MemberRow, "name" | "namesake" | "isVerified">,
 ): string {

@@ -1,4 +1,7 @@
-/** Presents duplicate direct conversations as one channel. Whatever refers to a message goes to the part that stores it. */
+/**
+ * Presents duplicate direct conversations ("parts") as one channel. A reply, edit or reaction goes
+ * to the part that stores its message.
+ */
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { derived, type Observable, sameValue } from "../../platform/observable.ts";

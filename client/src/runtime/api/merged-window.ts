@@ -5,7 +5,7 @@ import type { Message, OpenChannel } from "./chat.ts";
 export class MergedWindow {
   readonly messages: Observable<readonly Message[]>;
   readonly #parts: readonly OpenChannel[];
-  /** Shown while the parts move one after another. */
+  /** The last list, shown unchanged while the channels (`#parts`) jump one after another. */
   readonly #frozen = new Cell<readonly Message[] | undefined>(undefined);
 
   constructor(parts: readonly OpenChannel[]) {

@@ -1,4 +1,4 @@
-/** Moderation of a space. Everything here works offline. */
+/** The views' interface to restricting channels, bulk deletion and blocking. All work offline. */
 import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
 import type { ChannelField } from "@skein/shared/space/channel-fields.ts";
 

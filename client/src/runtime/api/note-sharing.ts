@@ -1,4 +1,4 @@
-/** Moving a note to another audience, and sharing it with guests. */
+/** The views' interface to guest links, and to moving a note to another audience (its readers). */
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { Observable } from "../../platform/observable.ts";
 import type { SpaceDescription } from "./space-kind.ts";

@@ -52,10 +52,7 @@ export interface PublishedNote {
   readonly by: ReplicaId | undefined;
 }
 
-/**
- * The sync state between a published note and its public room, on the carrier (the device that
- * syncs them).
- */
+/** The state of syncing a published note with its public room, on the device that does it. */
 export type CarrierState =
   | { readonly kind: "connecting" }
   | { readonly kind: "carrying" }
@@ -75,10 +72,7 @@ export type CarrierState =
       readonly reason: "token" | "relay" | "too large" | "newer version" | "bug";
     };
 
-/**
- * How to resolve content that is missing from a room: restore it there, or delete it from the note
- * too.
- */
+/** What to do about content missing from a room: restore it there, or delete it from the note. */
 export type Loss = "put back" | "take out";
 
 /** Whether the relay offers rooms for external editors, and whether they need a token. */
@@ -94,10 +88,7 @@ export interface Publishing {
   takeOver(note: DocumentId): Promise<void>;
   /** Stops publishing. The copy remains on the relay. */
   stop(note: DocumentId): Promise<void>;
-  /**
-   * Empties the relay's copy of a note that is no longer published. False if the relay is
-   * unreachable.
-   */
+  /** Empties the relay's copy of an unpublished note. False if the relay is unreachable. */
   empty(address: RoomAddress): Promise<boolean>;
   /** Resolves the `asking` state. */
   settle(note: DocumentId, loss: Loss): void;
@@ -118,12 +109,8 @@ export interface OpenNote {
   readonly readOnly: Observable<boolean>;
   /** Set when changes could not be stored (storage full). They stay in memory and are retried. */
   readonly trouble: Observable<Trouble | undefined>;
-  /** The note's attachments. */
   readonly files: NoteFiles;
-  /**
-   * The members who changed the note since the user last viewed it. Empty if the user never viewed
-   * it.
-   */
+  /** The members who changed the note since the user last viewed it, if the user ever did. */
   readonly changedBy: readonly MemberId[];
   /** Marks this view as obscured. Nothing counts as seen until the returned function is called. */
   cover(): () => void;
@@ -135,10 +122,7 @@ export interface OpenNote {
 
 /** The delivery state of the user's newest change to this note. */
 export interface NoteLevel {
-  /**
-   * "does not count": an owner who had not seen the change made the user a reader, so others ignore
-   * it.
-   */
+  /** "does not count": an owner concurrently made the user a reader, so others ignore it. */
   readonly level: "none" | "saving" | "waiting" | "sent" | "delivered" | "read" | "does not count";
   readonly otherDevices: number;
   readonly seenBy: readonly MemberId[];

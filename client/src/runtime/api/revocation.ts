@@ -1,4 +1,4 @@
-/** What views know of device revocations in spaces and conversations. */
+/** The views' interface to revoking a lost device: what it did, and how far its lockout has got. */
 import type { DeviceId, MemberId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { Observable } from "../../platform/observable.ts";
 import type { Role } from "./members.ts";

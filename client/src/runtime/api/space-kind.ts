@@ -1,7 +1,7 @@
 /** What a space is used for and who can read it (docs/design/audiences.md). */
 import type { MemberId, SpaceTag } from "@skein/shared/id/id.ts";
 
-/** The kind in a space's genesis does not tell these apart. */
+/** Finer than the kind that a space records when it is created. */
 export type KindOfSpace =
   | "workspace"
   /** A private channel or direct conversation. */

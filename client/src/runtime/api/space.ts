@@ -54,7 +54,6 @@ export interface Space {
   readonly tag: SpaceTag;
   readonly name: Observable<string>;
   readonly notes: Observable<readonly NoteRow[]>;
-  /** The user's sort order for notes. */
   readonly noteSort: Observable<NoteSort>;
   /** Each note's last edit time, in epoch milliseconds. Loaded only while it has a subscriber. */
   readonly noteTimes: Observable<ReadonlyMap<DocumentId, number>>;
@@ -83,7 +82,7 @@ export interface Space {
    * Complete once `App.isWhole`.
    */
   readonly innerSpaces: Observable<readonly SpaceDescription[]>;
-  /** See `noteAudiences`. */
+  /** This space, then each smaller group of readers in it that has notes and includes the user. */
   readonly audiences?: Observable<readonly NoteAudience[]>;
   /** The same, with those that a block hides. */
   readonly allAudiences?: Observable<readonly NoteAudience[]>;
@@ -109,7 +108,6 @@ export interface Space {
   readonly removers: Observable<readonly string[] | undefined>;
   /** Members who added a device since the last `knowDevices` call, or since this device joined. */
   readonly furtherDevices: Observable<readonly FurtherDevice[]>;
-  /** `App.revocations` has the details. */
   readonly hasRevokedDevices?: Observable<boolean>;
   knowDevices(): Promise<void>;
   readonly myRole: Observable<Role>;
@@ -126,21 +124,13 @@ export interface Space {
   readonly waitingForFirst: Observable<boolean>;
   readonly sync: Observable<SyncState>;
   readonly outbox: Observable<readonly OutboxItem[]>;
-  /**
-   * The connections of this device, then of a few other online devices. Empty unless
-   * `watchConnections` is active.
-   */
+  /** The connections of this and a few other devices. Empty unless `watchConnections` runs. */
   readonly connections: Observable<readonly DeviceConnections[]>;
-  /**
-   * Whether other devices have the same state as this one. Undefined until `compareStates` is
-   * called.
-   */
+  /** Whether other devices have the same state. Undefined until `compareStates` is called. */
   readonly comparison: Observable<Comparison | undefined>;
   readonly invites: Observable<readonly InviteRow[]>;
   readonly publishing: Publishing;
-  /**
-   * Whether read receipts are on in this space. The setting covers both sending and seeing them.
-   */
+  /** Whether read receipts are on in this space, for both sending and seeing them. */
   readonly sharesReads: Observable<boolean>;
 
   /** `parent` is a folder. Without it, the note is created at the top level. */
@@ -160,16 +150,11 @@ export interface Space {
   /** Undoes a change to the note tree. False if later changes have overwritten all of it. */
   takeBackActivity(hash: string): Promise<boolean>;
   sortNotes(sort: NoteSort): Promise<void>;
-  /**
-   * Creates a copy after the note. Undefined if a newer version of the app wrote parts that the
-   * copy would lose.
-   */
+  /** Adds a copy after the note. Undefined if it would lose parts that a newer app wrote. */
   duplicateNote(note: DocumentId, title: string): Promise<DocumentId | undefined>;
   /** Moves a note, or a folder with its contents. A folder is never moved into itself. */
   moveNote(note: DocumentId, parent: DocumentId | undefined, place: Place): Promise<void>;
-  /**
-   * Archives or unarchives for all members. It behaves like the trash, but the note stays editable.
-   */
+  /** Applies to all members. It behaves like the trash, but the note stays editable. */
   archiveNote(note: DocumentId, archived: boolean): Promise<void>;
   /**
    * Trashes or restores a note, or a folder with its contents. A note restored from a folder that
@@ -195,10 +180,7 @@ export interface Space {
     channel: DocumentId,
     description: { readonly name?: string; readonly topic?: string },
   ): Promise<void>;
-  /**
-   * Archives or unarchives for all members, or only for this user in a conversation. The first
-   * channel cannot be archived.
-   */
+  /** Applies to all members, but in a conversation only to this user. Not for the first channel. */
   archiveChannel(channel: DocumentId, archived: boolean): Promise<void>;
   /** Pins a channel to the top of the list, with the same scope as `archiveChannel`. */
   pinChannel(channel: DocumentId, pinned: boolean): Promise<void>;
@@ -210,7 +192,6 @@ export interface Space {
   /** Adds members to a conversation. They can read its full history. */
   admit(members: readonly MemberId[]): Promise<void>;
   openNote(note: DocumentId): Promise<OpenNote>;
-  /** Opens the note's earlier versions and their authors. */
   openHistory(note: DocumentId): Promise<NoteHistory>;
   /** Tracks the authorship of the note's current text until it is closed. */
   openAuthors(note: OpenNote): Promise<LiveAuthors>;
@@ -219,19 +200,12 @@ export interface Space {
   /** Returns the same object on every call. */
   tasks?(): Promise<SpaceTasks>;
   openChannel(channel: DocumentId): Promise<OpenChannel>;
-  /** Opens the comments on a note and on its text ranges. */
   openComments(note: DocumentId): Promise<NoteComments>;
   /** The number of unread comments on a note. */
   newComments(note: DocumentId): Observable<number>;
-  /**
-   * Comments are stored as messages in a hidden channel. Returns the note that such a channel
-   * belongs to.
-   */
+  /** Comments are messages in a hidden channel. Returns the note that such a channel is for. */
   noteCommentedIn(channel: DocumentId): NoteRow | undefined;
-  /**
-   * `message` is a message name. Undefined if neither the message nor a reply to it is on this
-   * device.
-   */
+  /** `message` is a message name. Undefined if this device has neither it nor a reply to it. */
   openThread(channel: DocumentId, message: string): Promise<OpenThread | undefined>;
   /** Returns the same object on every call. */
   files(): Promise<SpaceFiles>;
@@ -245,10 +219,7 @@ export interface Space {
   importNotes(vault: Vault, options: ImportOptions): Promise<ImportReport>;
   /** Posts them as this member, marked as imported. Rejects with the signal's reason or a storage error. */
   importMessages(job: MessageImport): Promise<void>;
-  /**
-   * Owners only. The member can read nothing written afterwards. Resolves once the removal is
-   * committed locally.
-   */
+  /** Owners only. The member can read nothing newer. Resolves once committed locally. */
   removeMember(member: MemberId): Promise<void>;
   /** Owners only. */
   setRole(member: MemberId, role: Role): Promise<void>;
@@ -261,27 +232,18 @@ export interface Space {
   ): Promise<InviteLink | { readonly kind: "failed"; readonly detail: string }>;
   /** For a conversation, the relay of the space that it belongs to. */
   relay(): Promise<SpaceRelay>;
-  /**
-   * Set once an owner has scheduled the space's deletion for all members, which also removes it
-   * from this device.
-   */
+  /** Set once an owner has scheduled the space's deletion for all members and devices. */
   readonly ending: Observable<SpaceEnding | undefined>;
   /** Owners only. Schedules the deletion for a week from now, or cancels it. */
   setEnding(ends: boolean): Promise<void>;
   /** Pending join requests, oldest first. Empty unless the user is an owner. */
   readonly askers: Observable<readonly AskerRow[]>;
-  /**
-   * Accepts or declines a join request. False if the answer could not be delivered; the request
-   * then stays pending.
-   */
+  /** Answers a join request. False if that could not be delivered; it then stays pending. */
   answerAsker(asker: ReplicaId, letsIn: boolean): Promise<boolean>;
   revokeInvite(
     invite: string,
   ): Promise<{ readonly kind: "done" } | { readonly kind: "failed"; readonly detail: string }>;
-  /**
-   * Creates a code that the user passes to another member by hand, to connect two devices without a
-   * relay.
-   */
+  /** Creates a code to pass to another member by hand, to connect two devices without a relay. */
   makeHandCode(): Promise<HandAnswer>;
   /** Like `makeHandCode`, for a non-member, who joins with the code. */
   inviteByHand(): Promise<HandAnswer>;
@@ -292,10 +254,7 @@ export interface Space {
   safetyNumber(member: MemberId | undefined): Promise<string | undefined>;
   /** Applies only to this user, on all their devices. */
   setVerified(member: MemberId, isVerified: boolean): Promise<void>;
-  /**
-   * Accepts the code that another device shows. The result may contain a reply code for that
-   * device.
-   */
+  /** Accepts another device's code. The result may contain a reply code for that device. */
   takeHandCode(text: string): Promise<HandAnswer>;
   /**
    * Searches notes and messages. An empty query finds nothing, but starts building the index.
@@ -304,12 +263,9 @@ export interface Space {
   search(query: TextQuery): Promise<FoundTexts | undefined>;
   /** Cancels an outbox item by its key, so that it is never sent. */
   takeBack(item: string): Promise<TakenBack>;
-  /** On a read-only or stranded device, `putAway` in this tab stops waiting for unsent changes. */
+  /** Lets `App.putAway` in this tab remove the space despite changes that can never be sent. */
   giveUpUnsent(): void;
-  /**
-   * Applies to all of the user's devices. Resolves once it is stored, and takes effect before any
-   * further receipt is sent.
-   */
+  /** Applies to all the user's devices, before any further receipt. Resolves once stored. */
   setSharesReads(shares: boolean): Promise<void>;
   /** Makes `news` look further back until the returned function is called. */
   watchNews(): () => void;
@@ -323,14 +279,10 @@ export interface Space {
    * closed.
    */
   compareStates(isNew?: boolean): () => void;
-  /**
-   * Sets the document shown in the user's presence. Pass undefined when the tab is hidden or shows
-   * another space.
-   */
+  /** Sets the document shown in the user's presence. Undefined for a hidden tab or other space. */
   setFocus(document: DocumentId | undefined): void;
 }
 
-/** The results of `Space.search`. */
 export interface FoundTexts {
   /** Notes by relevance, then messages, newest first. */
   readonly texts: readonly FoundText[];

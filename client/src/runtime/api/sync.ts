@@ -41,10 +41,7 @@ export type HandRefusal =
   | "for another device"
   /** It replies to a code that this device no longer has. */
   | "outdated"
-  /**
-   * The device is offline or relay-only by choice, or the browser does not support direct
-   * connections.
-   */
+  /** The device is offline or relay-only by choice, or the browser has no direct connections. */
   | "switched off"
   | "failed";
 
@@ -61,10 +58,7 @@ export interface Comparison {
 
 export interface ComparedDevice {
   readonly replica: ReplicaId;
-  /**
-   * `moving`: it has applied a different set of changes, so digests cannot be compared. `silent`:
-   * it did not reply.
-   */
+  /** `moving`: it has applied other changes, so digests cannot be compared. `silent`: no reply. */
   readonly verdict: "asked" | "same" | "different" | "moving" | "silent";
   readonly different: readonly DifferentDocument[];
 }
@@ -103,9 +97,7 @@ export interface SyncState {
   readonly devicesDirect: number;
   /** The number of logs from unknown devices. They are stored but not shown. */
   readonly unknownDevices: number;
-  /**
-   * The number of history parts still downloading, on a device that is new or was offline for long.
-   */
+  /** The history parts still downloading, on a device that is new or was long offline. */
   readonly coming: number;
   /** Set once the space has used four fifths of `limits.logsMax`. */
   readonly logsUsed?: number;

@@ -1,4 +1,4 @@
-/** The open tasks in the notes of one space. */
+/** The views' interface to the unchecked to-do items in all notes of one space. */
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { Content } from "../../model/content/content.ts";
@@ -24,6 +24,6 @@ export interface SpaceTasks {
   prepare(): Promise<void>;
   /** Resolves once `list` shows the change. */
   change(note: DocumentId, task: Task, change: TaskChange): Promise<TaskResult>;
-  /** Adds a task at the end of a note, with `files` below it. Pass those to `SpaceFiles.say` first. */
+  /** Appends a task, with `files` below it. Queue their upload first, with `SpaceFiles.say`. */
   add(note: DocumentId, line: Content, files?: readonly AttachedFile[]): Promise<TaskResult>;
 }

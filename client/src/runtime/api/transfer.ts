@@ -39,9 +39,7 @@ export interface ExportTarget {
 }
 
 export interface ExportOptions {
-  /**
-   * Downloads a file that is not on this device. Resolves with false if no reachable peer has it.
-   */
+  /** Downloads a missing file. Resolves with false if no reachable peer has it. */
   readonly bring?: (files: SpaceFiles, object: ObjectRef) => Promise<boolean>;
   /** Called for each downloaded file once it is exported. */
   readonly after?: (files: SpaceFiles, object: ObjectRef) => Promise<unknown>;
@@ -82,7 +80,7 @@ export interface ImportReport {
   /** Notes and files that an earlier import brought. They are not in the other counts. */
   readonly skipped?: number;
   readonly remarks: readonly Remark[];
-  /** The note that has all remarks. */
+  /** The note that lists all `remarks`: the problems found during the import. */
   readonly remarksNote: DocumentId | undefined;
 }
 
@@ -102,9 +100,9 @@ export interface MessageImport {
 }
 
 interface MessageOverlap {
-  /** The channel's imported messages agree with these. */
+  /** Where their periods overlap, most earlier imported messages match these in time and text. */
   readonly isSameChat: boolean;
-  /** This member imported all of those that agree. */
+  /** This member imported all of the matching messages. */
   readonly isOwn: boolean;
   /** How many of the messages are new. */
   readonly added: number;

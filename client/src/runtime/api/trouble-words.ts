@@ -178,10 +178,7 @@ export function troubleWords(
 
 const capitalize = (words: string): string => words.charAt(0).toUpperCase() + words.slice(1);
 
-/**
- * A fork results from a restored or copied browser profile. Both branches are kept, and most forks
- * heal.
- */
+/** A fork: a copied or restored browser profile wrote conflicting entries. Most forks heal. */
 function forkWords(
   { author, healed, isStranded, isPersonal }: Extract<Trouble, { kind: "fork" }>,
   space: string,
@@ -299,8 +296,7 @@ export function storageCaution(storage: {
 }
 
 /**
- * The notice for new devices. Usually a member has linked a phone, but this is also the only sign
- * of stolen keys.
+ * The notice for new devices. It is usually a linked phone, but is the only sign of stolen keys.
  */
 export function furtherDevicesWords(members: readonly FurtherDevice[]) {
   const isMine = members.some(({ isMe }) => isMe);

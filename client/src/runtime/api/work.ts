@@ -1,7 +1,4 @@
-/**
- * Tracks long tasks that end with their tab, such as pastes and imports, and reports those that did
- * not finish.
- */
+/** Tracks long tasks that end with their tab, such as imports, and reports unfinished ones. */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { Observable } from "../../platform/observable.ts";
 
@@ -21,7 +18,6 @@ export interface UnfinishedWork {
 }
 
 export interface Work {
-  /** Replaces the message. */
   update(message: string): void;
   /** With a problem, the task is listed as unfinished. */
   end(problem?: string): void;

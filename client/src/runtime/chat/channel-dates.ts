@@ -1,9 +1,8 @@
 /**
- * Finds the first message of a given date in a channel. Messages are in causal order, and their
- * timestamps come from their authors' clocks: consecutive messages may be years off, or written
- * offline much later than their neighbours. So a binary search samples three positions per step and
- * tolerates one wrong sample. In the remaining range, it picks the boundary that the fewest
- * timestamps contradict.
+ * Finds the first message of a given date in a channel. Messages are ordered by Lamport time (a
+ * logical clock), but dated by their authors' clocks, which may be years off. So a binary search
+ * samples three positions per step and tolerates one wrong sample. In the remaining range, it picks
+ * the boundary that the fewest dates contradict.
  */
 import { type OrderKey, orderKey, stampOfKey, timeKey } from "@skein/shared/chat/order-key.ts";
 import type { MessageRecord } from "@skein/shared/device/message-rows.ts";
@@ -16,8 +15,7 @@ const sampleSize = 9;
 /** The distance between the sampled positions is the remaining range divided by this. */
 const spread = 16;
 /**
- * The batch size of the final scan: as many messages as two entries hold. The messages of one entry
- * share a Lamport time, and so can any number of entries.
+ * The final scan's batch: two full log entries. Any number of messages can share a Lamport time.
  */
 const scanBatchSize = 512;
 
@@ -84,9 +82,7 @@ export async function messageSince(
   }
 
   let found: MessageRecord | undefined;
-  /**
-   * `lead` is the count of earlier minus later messages scanned so far, and `most` is its maximum.
-   */
+  /** `lead` counts earlier minus later messages scanned so far, and `most` is its maximum. */
   let [lead, most] = [0, 0];
   for (let key = keyAt(low - 1); ;) {
     const { messages, pending } = await read(key, scanBatchSize + 1);

@@ -19,10 +19,7 @@ export const firstPage = 60;
 const pageMessages = 100;
 /** The number of messages loaded on each side of a message that the user jumps to. */
 const aroundMessages = 50;
-/**
- * The window's maximum size. It is many screens long, so the user never sees its far end being
- * dropped.
- */
+/** Many screens long, so that the user never sees the window's far end being dropped. */
 const windowSizeMax = 500;
 
 export interface ChannelPagesOptions {
@@ -33,9 +30,7 @@ export interface ChannelPagesOptions {
   readonly onChanged: () => void;
   /** Called when messages have been dropped from the window. */
   readonly onLeft: () => void;
-  /**
-   * Called when the window needs messages that are still downloading, so that they get priority.
-   */
+  /** Called to give priority to needed messages that are still downloading. */
   readonly onWanted: () => void;
   /** Hidden messages do not count toward a page. */
   readonly isHidden?: (message: StoredMessage) => boolean;
@@ -92,9 +87,7 @@ export class ChannelPages {
     });
   }
 
-  /**
-   * @param force reload even if the window is already at the end, because its content is stale.
-   */
+  /** @param force reloads a window that is already at the end, because it is stale. */
   newest(force = false): Promise<void> {
     const { window } = this.#options;
     return this.#enqueue(async () => {

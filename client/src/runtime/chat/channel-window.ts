@@ -27,10 +27,7 @@ interface Page {
   readonly hasMore: boolean;
 }
 
-/**
- * The limit on rows while messages arrive or are reapplied. The rest are read when the user scrolls
- * to them.
- */
+/** The limit while messages arrive or are reapplied. The rest are read when scrolled to. */
 const rowsMax = 2_000;
 
 export class ChannelWindow {
@@ -97,9 +94,7 @@ export class ChannelWindow {
     return this.#hasOlder && first !== undefined && compareStamps(message, first) < 0;
   }
 
-  /**
-   * Whether fewer than `count` messages in the window follow this one, counting uncommitted ones.
-   */
+  /** Whether fewer than `count` messages follow this one, counting uncommitted ones. */
   isAmongNewest(message: StoredMessage, count: number): boolean {
     if (this.#pending.size >= count) return false;
     const bound = this.#rows.at(this.#pending.size - count)?.stored;
@@ -160,8 +155,7 @@ export class ChannelWindow {
     const from = first && orderKey(first);
     const behind = keys.filter((key) => from !== undefined && key >= from);
     const last = keys.at(-behind.length - 1);
-    // There is no gap if the window already has the snapshot's messages, since it then also has
-    // their predecessors.
+    // A window that has the snapshot's messages also has their predecessors, so there is no gap.
     const isJoined =
       holeTo === undefined || holeTo === from || last === undefined || `${last}\0` === holeTo;
     if (from !== undefined && behind[0] === from && isJoined) return false;
@@ -170,10 +164,7 @@ export class ChannelWindow {
     return true;
   }
 
-  /**
-   * Adds a message that this device has applied. Returns false if it lies outside the window or is
-   * a duplicate.
-   */
+  /** Adds an applied message. Returns false if it is outside the window or a duplicate. */
   add(message: StoredMessage): boolean {
     if (!this.#loaded || this.#isReading) this.#early.push(message);
     if (!this.#loaded || !this.#mayHold(message)) return false;
@@ -185,8 +176,8 @@ export class ChannelWindow {
   }
 
   /**
-   * Empties the window because the space's logs are applied again from the start, after one of them
-   * forked. Message ids may change.
+   * Empties the window because the logs are applied again from the start, after copies of one
+   * device wrote conflicting entries (a fork). Message ids may change.
    */
   beginAnew(): void {
     this.#rows = [];
@@ -222,8 +213,7 @@ export class ChannelWindow {
     this.#pending.delete(key);
     const id = keyOfId(message.id);
     const at = this.#rows.findIndex((row) => row.key === id);
-    // If the message was applied before its commit was reported, reinsert it under its original
-    // key.
+    // If it was applied before its commit was reported, reinsert it under its original key.
     if (at >= 0) this.#rows.splice(at, 1);
     this.#byKey.delete(id);
     this.#ownKeys.set(id, key);

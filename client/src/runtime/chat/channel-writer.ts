@@ -1,4 +1,4 @@
-/** Writes the posts, edits, deletions, reactions and pins of an open channel, and shows them there at once. */
+/** Appends an open channel's posts, edits, deletions, reactions and pins to this device's log. */
 import { draftEdit, encodeAmendment, understandAmendment } from "@skein/shared/chat/amendment.ts";
 import {
   type AttachedFile,
@@ -27,10 +27,7 @@ import { holdSending } from "../outbox/deletion-hold.ts";
 import { textToStore } from "../messages/mention-text.ts";
 import type { ChannelOptions } from "./channel.ts";
 
-/**
- * Limits the wait for a deletion to be applied. Only the leader tab applies log entries, and there
- * may be none.
- */
+/** Limits the wait for a deletion: only the leader tab applies entries, and there may be none. */
 const appliedMsMax = 10_000;
 
 /**
@@ -109,11 +106,9 @@ export class ChannelWriter {
     this.#window.write(key, storedText, timeMs);
     // Start the write now, so that it overlaps with rendering.
     const appending = core.append(channel, () => operations, deferred ? { deferred } : addExpiry());
-    // Notify right after the caller continues, so that this update and the caller's are rendered
-    // together.
+    // Notify just after the caller continues, so that both updates are rendered together.
     queueMicrotask(() => this.#host.onChanged());
-    // Jump to the end, where the new message is. The message is sent even if that page cannot be
-    // read.
+    // Jump to the end, where the new message is. It is sent even if that page cannot be read.
     this.#host.showNewest();
     core.device.troubles.startSaving(drafted, () => typed);
     const finish = (): void => core.device.troubles.finishSaving(drafted);
@@ -137,8 +132,7 @@ export class ChannelWriter {
       // Update the stored draft only now: until the commit, it was the only durable copy.
       if (this.#host.isClosed() && files.length > 0) this.#draft.sentLate();
       else this.#draft.keep();
-      // Send this after the message, so that it does not delay the message, which replaces "is
-      // typing" for others.
+      // Send this last, so that it does not delay the message, which itself ends "is typing".
       onTyping(false);
       if (files.length > 0) this.#options.onFilesSent(files);
     });
@@ -188,8 +182,7 @@ export class ChannelWriter {
     const removal = { channel: this.#options.channel, message: name };
     const holds = this.#isUnsent(stored) && !removals.hidden.get().has(name);
     const release = holds ? holdSending(core) : undefined;
-    // Record the deletion immediately. Otherwise the message would be sent after a crash and
-    // reload.
+    // Note the deletion in web storage now, or the message would be sent after a crash.
     if (holds) noteRemoval(core, removal);
     const finish = (): Promise<void> => {
       const moves = movesSince() ?? copiedPosts(core);
@@ -236,16 +229,13 @@ export class ChannelWriter {
       if (stamp !== undefined) await this.#amendments.readNamed([stamp]);
       const stored = stamp && this.#amendments.named(stamp);
       if (stored !== undefined) await this.#removeNow(stored);
-      // A void read means that the logs are being applied again, so the message will reappear. Keep
-      // the record for the next page load.
+      // `isVoid`: the logs were reset during the read and are being applied again, so the message
+      // will reappear. Keep the deletion noted for the next page load.
       else if (!read.isVoid) forgetRemoval(core, { channel: this.#options.channel, message });
     });
   }
 
-  /**
-   * Resolves once the deletion is applied and every open channel shows it. The page may close at
-   * any point.
-   */
+  /** Resolves once every open channel shows the deletion. The page may close at any point. */
   async #removeNow(stored: StoredMessage): Promise<void> {
     const { core, takeBack } = this.#options;
     const removal = { channel: this.#options.channel, message: this.#views.nameOf(stored) };
@@ -288,16 +278,13 @@ export class ChannelWriter {
     return this.#append(stored, encodeAmendment({ kind, message: stamp }));
   }
 
-  /**
-   * Appends changes to a message, and shows them once they are committed. They expire together with
-   * the message.
-   */
+  /** Appends changes to a message and shows them once committed. They expire with it. */
   async #append(message: StoredMessage, ...operations: RawOperation[]): Promise<void> {
     const { core, channel } = this.#options;
     const { expiry } = this.#amendments.of(message);
     if (expiry !== undefined) operations.push(encodeAmendment({ ...expiry, kind: "expire" }));
-    // A change to an unsent message may be cancelled with it. `disappears` keeps data that other
-    // entries need out of its entry.
+    // A change to an unsent message may be cancelled with it. `disappears` makes the log writer put
+    // data that must survive (causal dependencies, clock readings) into other entries.
     const appending = { disappears: expiry !== undefined || this.#isUnsent(message) };
     const movesSince = watchMoves(core);
     const build = (): RawOperation[] => {

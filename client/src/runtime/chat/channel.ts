@@ -1,7 +1,7 @@
 /**
- * A channel that is open in this tab. It holds a window of messages in memory and updates it as
- * entries are applied. A new message appears immediately, and is shown as unsaved until it is
- * committed. Delivery receipts are computed on request.
+ * A channel that is open in this tab. It holds a window (a contiguous range) of messages in memory
+ * and updates it as log entries are applied. A new message shows at once, as unsaved until it is
+ * committed. Amendments are the edits, deletions, reactions and pins of a message.
  */
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import { postOf } from "@skein/shared/chat/post.ts";
@@ -37,10 +37,7 @@ import type { SpaceCore } from "../core/space-core.ts";
 
 /** The number of read messages that are loaded above the first unread one. */
 const unreadContext = 20;
-/**
- * A message that arrived late can sort among older ones. This many more are loaded to reach it if
- * it is the first unread.
- */
+/** A late message can sort among older ones. If it is the first unread, this many more load. */
 const unreadPage = 500;
 /** The number of recent messages that fit on the smallest screen. */
 const inViewMessages = 6;
@@ -54,10 +51,7 @@ export interface ChannelOptions {
   /** Resolves once `staysDays` is current. Undefined if it already is. */
   readonly catchUpCatalog?: () => Promise<void> | undefined;
   readonly reading: ReadState;
-  /**
-   * Deletions in their undo period. The space owns them, so they continue after the channel is
-   * closed.
-   */
+  /** Deletions in their undo period. The space owns them, so they outlive this channel. */
   readonly removals: Removals;
   readonly onRead: (vector: ReadonlyMap<ReplicaId, number>) => void;
   readonly onTyping: (typing: boolean) => void;
@@ -65,9 +59,7 @@ export interface ChannelOptions {
   readonly onFilesSent: (files: readonly AttachedFile[]) => void;
   /** Cancels an unsent message. Returns false if others may already have it. */
   readonly takeBack: (message: OpId) => Promise<boolean>;
-  /**
-   * Called when the channel needs messages that are still downloading, so that they get priority.
-   */
+  /** Called to give priority to needed messages that are still downloading. */
   readonly onWanted: () => void;
 }
 
@@ -101,13 +93,11 @@ export class LiveChannel implements OpenChannel {
   static async open(options: ChannelOptions, isPreview = false): Promise<LiveChannel> {
     const { core, channel } = options;
     const live = new LiveChannel(options);
-    // The constructor subscribes before anything is read. A message applied in between arrives
-    // twice and is deduplicated.
+    // The constructor has subscribed, so a message applied meanwhile comes twice. It is kept once.
     if (!isPreview) await core.ready;
     await core.know([{ kind: "read", document: channel }]);
     await live.#begin();
-    // Each pinned message may need a separate database read, so pins are loaded after the list is
-    // shown.
+    // Each pin may need its own database read, so pins load after the list is shown.
     void Promise.all([core.ready, core.device.shown]).then(() =>
       setTimeout(() => live.#loadReferenced([])),
     );
@@ -211,8 +201,7 @@ export class LiveChannel implements OpenChannel {
         this.#filled();
         if (draftTargetOf(this.draft.get()) && !this.draftAbout.get()) readDraft();
       }),
-      // Another tab may have the same channel open, so the draft is reloaded on focus and stored on
-      // blur.
+      // Another tab may have this channel open, so reload the draft on focus and store it on blur.
       platform.page.active.subscribe(() => {
         if (platform.page.active.get()) readDraft();
         else this.#draft.keep();
@@ -365,10 +354,7 @@ export class LiveChannel implements OpenChannel {
     return preview?.outline ? ready.then(action) : action();
   }
 
-  /**
-   * Runs a write once the space's members are loaded. Until then it counts as unsaved, so that
-   * closing the page warns.
-   */
+  /** Writes once the members are loaded. Until then it is unsaved, so closing the page warns. */
   #write<T>(action: () => Promise<T>): Promise<T> {
     const { preview, ready, device } = this.#options.core;
     if (preview?.outline === undefined) return action();
@@ -461,10 +447,7 @@ export class LiveChannel implements OpenChannel {
     });
   }
 
-  /**
-   * Whether the message can still arrive, in its own entry or in a snapshot part. A snapshot counts
-   * as applied before its parts are downloaded.
-   */
+  /** Whether the message can still arrive, in a log entry or a part of an applied snapshot. */
   async #mayArrive({ id }: Stamp): Promise<boolean> {
     const { device, tag } = this.#options.core;
     const { vector } = await device.store.applied(tag);
@@ -472,10 +455,7 @@ export class LiveChannel implements OpenChannel {
     return (await device.models.pending(tag)).some(({ document }) => document === this.id);
   }
 
-  /**
-   * Loads the message that the draft edits or replies to. A message in the window is available
-   * synchronously.
-   */
+  /** Loads the message that the draft edits or replies to, synchronously if in the window. */
   async #readDraftTarget(draft: Draft): Promise<void> {
     const stamp = draftTargetOf(draft);
     if (stamp === undefined || this.#amendments.named(stamp) !== undefined) return;
@@ -484,20 +464,14 @@ export class LiveChannel implements OpenChannel {
     else await this.#amendments.readNamed([stamp]);
   }
 
-  /**
-   * Called when more of the channel has been stored. The first page is loaded now, and older ones
-   * on demand.
-   */
+  /** Called when more history is stored. The first page loads now, and older ones on demand. */
   #filled(): void {
     this.#pages.olderComing.set(false);
     this.#readAmendments();
     if (this.#window.rows.length === 0) this.#inBackground(this.#reloadNewest());
   }
 
-  /**
-   * Catches up after missed notifications: a leader tab died before it announced its last entries,
-   * or a snapshot was installed.
-   */
+  /** Catches up on unannounced entries, after a leader tab died or a snapshot was installed. */
   async #readNewest(read: Read): Promise<void> {
     const { core, channel } = this.#options;
     const shown = this.#window.messages;
@@ -527,10 +501,7 @@ export class LiveChannel implements OpenChannel {
     if (this.firstUnread.get() === undefined) await this.#findUnread();
   }
 
-  /**
-   * Reloads the edits, reactions and pins of all shown messages, because some may have arrived
-   * unannounced.
-   */
+  /** Reloads the amendments of all shown messages, because some may have come unannounced. */
   #readAmendments(): void {
     this.#inBackground(this.#amendments.readAgain(this.#window.messages));
     this.#inBackground(this.#readPinned());
@@ -582,7 +553,7 @@ export class LiveChannel implements OpenChannel {
     this.#amendments.keep(this.#window.messages, needed);
   }
 
-  /** Runs a read in the background, and reports a failure as a storage problem. */
+  /** Reports a failed background read as a storage problem. */
   #inBackground(reading: Promise<unknown>): void {
     const { troubles } = this.#options.core.device;
     reading.catch((error: unknown) => troubles.storage(`channel ${this.id}`, error));
@@ -609,7 +580,6 @@ const stampsOf = (names: readonly (string | undefined)[]): Stamp[] =>
 const draftTargetOf = ({ edit, answers }: Draft): Stamp | undefined =>
   stampOfName(edit?.message ?? answers ?? "");
 
-/** The messages in an applied entry. */
 export function* messagesOf(entry: ReadyEntry): Generator<MessageRecord> {
   const { replica, seq, lamport, operations, appliedAtMs } = entry;
   for (const [index, operation] of operations.entries()) {

@@ -1,6 +1,5 @@
 /**
- * Encodes a channel's draft as one string for the database. A draft that is neither a reply nor an
- * edit is stored as plain text.
+ * Encodes a channel's draft as one string: JSON for a reply or an edit, and otherwise plain text.
  */
 import type { Draft } from "../api/chat.ts";
 

@@ -12,10 +12,7 @@ import { Cell, derived } from "../../platform/observable.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { scheduleWork } from "../core/pending-work.ts";
 
-/**
- * Discards drafted edits of these entries' messages. Call it before erasing the entries, because
- * such a draft contains the message's text.
- */
+/** Discards drafted edits of these entries. Call it before erasing them: a draft has their text. */
 export async function forgetEdits(core: SpaceCore, entries: readonly OpenedEntry[]): Promise<void> {
   for (const [channel, erasing] of Map.groupBy(entries, ({ plain }) => plain?.document)) {
     if (channel !== undefined) await forgetEditsIn(core, channel, erasing);
@@ -61,21 +58,14 @@ export class StoredDraft {
   readonly now = derived([this.#text], decodeDraft);
   readonly #core: SpaceCore;
   readonly #channel: DocumentId;
-  /**
-   * The value that this tab last read or wrote, or undefined if the write failed. Another tab may
-   * have replaced it since.
-   */
+  /** What this tab last read or wrote, which may be stale. Undefined if the write failed. */
   #stored: string | undefined = "";
-  /** The number of writes in progress. */
   #writing = 0;
   /** This tab was active at the last change, so its draft is the newest of all tabs. */
   #isTyped = false;
   #cancelSave: (() => void) | undefined;
 
-  /**
-   * Returns the tab's single instance for the channel. A message may be committed after the channel
-   * was closed or reopened.
-   */
+  /** One instance per channel and tab, since a message may commit after its channel closed. */
   static of(core: SpaceCore, channel: DocumentId): StoredDraft {
     const drafts = draftsBySpace.get(core) ?? new Map<DocumentId, StoredDraft>();
     const draft = drafts.get(channel) ?? new StoredDraft(core, channel);
@@ -108,10 +98,7 @@ export class StoredDraft {
     this.#text.set(encodeDraft({ ...this.now.get(), ...change }));
   }
 
-  /**
-   * Ends the edit because its message is gone. The user did not cause this, so a draft that another
-   * tab has stored since is preserved.
-   */
+  /** Ends the edit because its message is gone. A newer draft from another tab is preserved. */
   endEdit(): void {
     const { edit } = this.now.get();
     if (edit === undefined) return;
@@ -131,19 +118,13 @@ export class StoredDraft {
       .catch((error: unknown) => device.troubles.writing("drafts", error));
   }
 
-  /**
-   * Stores the draft now. A sent message stays in the stored draft until it is committed, so a
-   * crash loses nothing.
-   */
+  /** Stores the draft now. Sent text stays in it until committed, so a crash loses nothing. */
   keep(): void {
     this.#cancelSave?.();
     if (this.#text.get() !== this.#stored && !this.#isBeingSent) this.#write();
   }
 
-  /**
-   * Called when a message is committed after the channel was closed, since nothing calls `keep` or
-   * `leave` then.
-   */
+  /** Stores the draft when a message commits after its channel closed, as nothing else will. */
   sentLate(): void {
     if (this.#text.get() === this.#stored) return;
     this.#write();

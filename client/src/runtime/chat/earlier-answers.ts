@@ -1,17 +1,13 @@
 /**
- * A background migration in the leader tab. It adds chat replies ("answers") that an older version
- * stored to the index from which threads are read (answer-rows.ts).
+ * A background migration that adds replies ("answers") stored by an older version to the index from
+ * which threads are read. It runs in the leader tab, the one that syncs.
  */
 import { indexReplies } from "@skein/shared/device/answer-rows.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 
-/** The delay before retrying after a storage error. */
 const retryAfterMs = 30_000;
 
-/**
- * Returns a function that stops indexing; the next leader resumes it. Open channels and threads are
- * told to reload.
- */
+/** Tells open views to reload. Returns a function that stops indexing; the next leader resumes. */
 export function indexEarlierAnswers(core: SpaceCore): () => void {
   const { device, tag } = core;
   const report = (error: unknown) => device.troubles.storage(`answers ${tag}`, error);

@@ -1,7 +1,6 @@
 /**
- * Erases a space's disappearing messages in the leader tab. When one expires
- * (shared/device/expiring.ts), this class erases it, notifies open views, and tells the relay to
- * erase it too. Deleted messages take the same path (erase-deleted.ts).
+ * Erases a space's expired and deleted messages, notifies open views, and tells the relay to erase
+ * them too. It runs in the leader tab, the one that syncs.
  */
 import { amendmentOf } from "@skein/shared/chat/amendment.ts";
 import { fileKind } from "@skein/shared/chat/file.ts";
@@ -24,10 +23,7 @@ import type { SpaceCore } from "../core/space-core.ts";
 const retryAfterMs = 3_600_000;
 /** Erasures that have to wait are retried at most this often. */
 const retryErasingMs = 500;
-/**
- * The operations that trigger a run. An edit does, because it may belong to a message that is
- * already erased.
- */
+/** The operations that trigger a run. An edit may belong to a message that is already erased. */
 const wakingKinds: ReadonlySet<string | undefined> = new Set(["expire", "erase", "edit"]);
 
 export interface LeaderExpiryOptions {
@@ -145,8 +141,7 @@ export class LeaderExpiry implements Sleeper {
     const { core, beforeGoing } = this.#options;
     const { kv, store } = core.device;
     const mayOrder = (log: ReplicaId) => mayOrderDrops(core, log);
-    // Other logs need no delay: their expiry already takes this device's clock into account
-    // (`expiresAtMs`), whatever their authors' clocks said.
+    // Other devices' logs need no delay: their expiry already uses this device's clock.
     const goesAtMs: ExpiringOptions["goesAtMs"] = (log, seq, dueMs) =>
       log === core.log ? ownExpiresAtMs(dueMs, core.ledger.storedByMs(log, seq)) : 0;
     const options = {

@@ -17,7 +17,7 @@ const doneWithinMs = 2_000;
 
 export interface LeftRemoval {
   readonly channel: DocumentId;
-  /** The message's stable name, as used in replies. */
+  /** The message's name: the reference that is the same on every device. */
   readonly message: string;
 }
 

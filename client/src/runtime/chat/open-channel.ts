@@ -56,8 +56,7 @@ export async function openChannel(
     onFilesSent: (sent) => {
       const { troubles } = core.device;
       const leaving = space.files().then((files) => files.sent(channel, sent));
-      // If the app is being locked and has waited for this message, it must also wait until its
-      // files are out of the draft.
+      // Locking the app waits for this message, and must also wait until its files leave the draft.
       troubles.startSaving(leaving);
       leaving
         .catch((error: unknown) => troubles.storage("drafts", error))

@@ -1,6 +1,7 @@
 /**
  * Opens the first channel of a large space before its membership is loaded, using the outline: a
- * stored list of authors and names, without roles.
+ * stored list of authors and names, without roles. `isSufficient` turns false once a lookup needs
+ * more than that.
  */
 import { restrictionsIn } from "@skein/shared/chat/announcements.ts";
 import { mergeVectors, type VersionVector } from "@skein/shared/clock/version-vector.ts";
@@ -29,8 +30,7 @@ export async function previewChannel(options: ChannelOptions): Promise<LiveChann
       reading.mark(),
     );
   const live = await LiveChannel.open({ ...options, reading: { ...reading, mark } }, true);
-  // Rendering the messages looks up every author and permission that the first paint needs, which
-  // updates `isSufficient`.
+  // Rendering looks up every author and permission of the first paint, which sets `isSufficient`.
   live.messages.get();
   if (preview.isSufficient) return live;
   live.close();

@@ -16,7 +16,7 @@ interface Removal {
 type Remove = () => Promise<void>;
 
 export class Removals {
-  /** The stable names of the hidden messages. */
+  /** The hidden messages, by name: the reference that is the same on every device. */
   readonly hidden = new Cell<ReadonlySet<string>>(new Set());
   readonly #removals = new Map<string, Removal>();
 
@@ -54,10 +54,7 @@ export class Removals {
     if (removal !== undefined) this.#showAfter(message, removal.remove());
   }
 
-  /**
-   * Hides the message until the deletion is applied. It reappears if the deletion could not be
-   * written.
-   */
+  /** Hides the message until the deletion is applied. It reappears if the write fails. */
   #showAfter(message: string, removing: Promise<void>): void {
     const show = () => this.#show(message);
     removing.then(show, show);

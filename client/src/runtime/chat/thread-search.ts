@@ -16,10 +16,7 @@ import { stampOfName } from "../api/chat.ts";
 
 /** The maximum number of ancestors. Each costs two database round trips. */
 const ancestorsMax = 200;
-/**
- * The page size for the reply index. A page includes unrelated replies, but a chain of replies then
- * needs no query per message.
- */
+/** A page of the reply index includes unrelated replies, but saves a query per message. */
 const indexPageSize = 250;
 /** At most 30,000 rows are read, however many replies a member has forged. */
 const readsMax = 120;
@@ -39,10 +36,7 @@ export class ThreadSearch {
   readonly #channel: DocumentId;
   readonly #amendments: ChannelAmendments;
   readonly #opened: Stamp;
-  /**
-   * Maps each ancestor's name (its stamp as a string) to its parent, so that the path survives when
-   * a message on it disappears.
-   */
+  /** Each ancestor's parent, so that the path survives when a message on it disappears. */
   readonly #parents = new Map<string, Stamp>();
 
   constructor(core: SpaceCore, channel: DocumentId, amendments: ChannelAmendments, opened: Stamp) {
@@ -52,9 +46,7 @@ export class ThreadSearch {
     this.#opened = opened;
   }
 
-  /**
-   * Returns the message's parent. A claimed parent that is not older than the message is ignored.
-   */
+  /** Returns the parent's stamp (id and Lamport time), unless it is not older than the message. */
   above(message: Message): Stamp | undefined {
     const above = this.#amendments.of(message).answers;
     return above !== undefined && above.lamport < message.lamport ? above : undefined;
@@ -96,10 +88,7 @@ export class ThreadSearch {
     return { messages, isCut };
   }
 
-  /**
-   * Collects keys from the reply index alone, then reads the messages in batches. Only messages
-   * that exist count toward the limit.
-   */
+  /** Collects keys from the index, then reads in batches. Only existing messages count. */
   async #repliesTo(names: Iterable<string>) {
     const { device, tag } = this.#core;
     const timesByName = new Map([...names].map((name) => [name, stampOfName(name)?.lamport ?? 0]));

@@ -1,7 +1,4 @@
-/**
- * A live view of a thread: a message with its direct and indirect replies, wherever they are in the
- * channel.
- */
+/** A live view of a thread: a message with all its direct and indirect replies in the channel. */
 import { compareStamps, keyOfId, type OpId, type Stamp } from "@skein/shared/crdt/crdt.ts";
 import type { Message as StoredMessage } from "@skein/shared/crdt/op/channel.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
@@ -22,7 +19,7 @@ export class LiveThread implements OpenThread {
   readonly #search: ThreadSearch;
   /** The thread's messages, in channel order. */
   readonly #held = new Cell<readonly StoredMessage[]>([]);
-  /** The stable names by which replies refer to the thread's messages. */
+  /** The names (references that are the same on every device) of the thread's messages. */
   readonly #names = new Set<string>();
   /** Covers every message that the thread has ever held. */
   readonly #namesByKey = new Map<string, string>();
@@ -85,8 +82,7 @@ export class LiveThread implements OpenThread {
         else this.#early.push(...ours);
       }),
       core.onHollow.on((entry) => this.#removeEntry(entry)),
-      // The space's logs are being applied again from the start. `#names` is kept, so the thread's
-      // messages are added again as they come.
+      // The logs are being applied again from the start. `#names` stays, so the messages return.
       core.onAnew.on(() => {
         this.#early &&= [];
         this.#held.set([]);
@@ -119,8 +115,7 @@ export class LiveThread implements OpenThread {
   async #readAgain(): Promise<void> {
     // No messages need to be passed: `#amendments` already tracks all of them by name.
     for (const { id } of await this.#amendments.vanished([])) this.#removeEntry(id);
-    // This includes messages that arrived while the thread was open and are beyond the search
-    // limits.
+    // This includes messages beyond the search limits that arrived while the thread was open.
     await this.#amendments.readScattered(this.#held.get());
     await this.#amendments.reads.run((read) => this.#read(read));
   }

@@ -20,10 +20,7 @@ interface FieldDraft {
 /** The stored JSON. A value with another schema version (`form`) is treated as empty. */
 interface StoredDrafts {
   readonly form: 1;
-  /**
-   * `quote` is the commented text, whose range is encoded in `name`. It is empty for drafts without
-   * a range.
-   */
+  /** `name` identifies the field and encodes its range. `quote` is that range's text, if any. */
   readonly begun: readonly (readonly [name: string, text: string, quote: string])[];
 }
 

@@ -109,7 +109,7 @@ export class NoteComments implements NoteCommentsApi {
     return result;
   }
 
-  /** Resolves with the comment's stable name, which it has once it is committed. */
+  /** Resolves with the comment's name (its id on all devices), which it gets when committed. */
   #nameOf(key: string): Promise<string | undefined> {
     const { messages } = this.channel;
     return new Promise((resolve) => {

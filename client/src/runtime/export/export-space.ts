@@ -57,7 +57,6 @@ import { rosterOf } from "../messages/member-roster.ts";
 /** With a full disk or a read-only folder, this device's newest entries may never be applied. */
 const appliedWithinMs = 5_000;
 
-/** Exports the database's current content. */
 export async function exportSpace(
   space: OpenSpace,
   target: ExportTarget,
@@ -174,9 +173,7 @@ const placeOf = (tree: NoteTree, { id, icon, archived }: CatalogNote) => {
   };
 };
 
-/**
- * Assigns each note its path. The tree becomes directories, and trashed notes go under `notes/bin`.
- */
+/** Assigns each note a path. The tree becomes directories, and the trash is `notes/bin`. */
 function pathsOf(tree: NoteTree): ReadonlyMap<string, string> {
   const nameFor = fileNames();
   const paths = new Map<string, string>();

@@ -3,10 +3,7 @@ import { namesakesIn } from "../members/safety.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { disambiguatedName } from "../api/members.ts";
 
-/**
- * A member's name in an export. It always marks duplicate names, because an export has no ids and
- * its readers have verified nobody.
- */
+/** A member's name in an export. Duplicates are always marked, because an export has no ids. */
 export function savedName(core: SpaceCore, member: MemberId | undefined): string {
   if (member === undefined) return "";
   const namesake = namesakesIn(core).get(member);

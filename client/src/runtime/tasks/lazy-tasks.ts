@@ -1,7 +1,7 @@
 import type { SpaceTasks } from "../api/tasks.ts";
 import type { TaskIndex } from "./task-index.ts";
 
-/** Opens the task index on first use, and again if that failed. */
+/** Loads a space's index of open to-do items on first use, and again if that failed. */
 export function lazyTasks(
   ...sources: Parameters<typeof TaskIndex.open>
 ): () => Promise<SpaceTasks> {

@@ -1,4 +1,4 @@
-/** Reads a note's open tasks from the database. Loads Yjs. */
+/** Reads a note's unchecked to-do items from the database. Importing this file loads Yjs. */
 import { NoteAuthors } from "@skein/shared/device/authored-updates.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { noteContent } from "@skein/shared/note/note-schema.ts";
@@ -8,7 +8,7 @@ import type { SpaceCore } from "../core/space-core.ts";
 import type { IndexedNote } from "./stored-tasks.ts";
 
 const decoder = new TextDecoder();
-/** An update that creates an element contains its name. */
+/** A cheap test: a Yjs update that creates an element contains the element's name as text. */
 const createsTask = (update: Uint8Array): boolean => decoder.decode(update).includes("taskItem");
 
 /** Undefined while part of the note has not arrived. */

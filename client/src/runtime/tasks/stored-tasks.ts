@@ -1,4 +1,4 @@
-/** The task index of a space in the database: one derived row, which may be missing. */
+/** Caches the open to-do items of a space's notes in one database row, which can be rebuilt. */
 import { beginningWith, partOf } from "@skein/shared/device/key.ts";
 import { KvFailure, type Reading } from "@skein/shared/device/kv.ts";
 import { stores } from "@skein/shared/device/stores.ts";
@@ -48,7 +48,7 @@ export async function saveTasks(
       if (current.length > 0) tx.put(stores.words, [tag, "tasks"], row);
     });
   } catch (error) {
-    // The list also works with a full disk.
+    // The row is only a cache, so a full disk is no error.
     if (!(error instanceof KvFailure)) throw error;
   }
 }

@@ -1,4 +1,4 @@
-/** Changes and adds tasks without an editor. Loads Yjs. */
+/** Ticks, reschedules and adds to-do items in a note without an editor. Importing it loads Yjs. */
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { setAttribute } from "@skein/shared/note/elements.ts";

@@ -1,4 +1,4 @@
-/** Lists a space's open tasks from a stored index, and reads only the notes that changed since. */
+/** Lists the open to-do items in a space's notes from a stored index, rereading changed notes. */
 import { stores } from "@skein/shared/device/stores.ts";
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";

@@ -1,4 +1,4 @@
-/** The intermediate form of a chat import. */
+/** The common form that Slack, Telegram and WhatsApp exports are read into, and shared helpers. */
 import type { ChatSource } from "../../chat/imported.ts";
 import { textBytesMax } from "../file-head.ts";
 import type { SavedMessage } from "../../export/space-file.ts";

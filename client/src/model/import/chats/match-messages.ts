@@ -2,7 +2,7 @@
 
 export interface TimedText {
   readonly timeMs: number;
-  /** Includes the header line. Empty for an erased message. */
+  /** Includes the first line, which names the original author. Empty for an erased message. */
   readonly text: string;
   readonly fileNames: readonly string[];
 }
@@ -10,7 +10,7 @@ export interface TimedText {
 interface Matches<Earlier> {
   /** The earlier message for each index in the export. */
   readonly pairs: ReadonlyMap<number, Earlier>;
-  /** True if most messages agree in the period that both cover. */
+  /** True if most messages match in the period that both the export and earlier imports cover. */
   readonly isSameChat: boolean;
 }
 
@@ -101,10 +101,7 @@ const shiftsMax = 4;
 /** Shorter texts are often sent more than once. */
 const distinctiveChars = 20;
 
-/**
- * Returns the likely offsets of the export's times, most frequent first. Summer time and each
- * earlier import can add one.
- */
+/** Likely time offsets, most frequent first. Summer time and each earlier import can add one. */
 function zoneShifts(rows: readonly Row[], oldRows: readonly Row[]): number[] {
   const stepMs = 15 * minuteMs;
   const firsts = (all: readonly Row[]) => new Map(all.toReversed().map((row) => [row.words, row]));

@@ -78,10 +78,7 @@ interface Reading {
 
 /** Reads the timestamps of one chat together, since one alone tells neither its language nor its order. */
 export class Timeline {
-  /**
-   * The date orders that fit. With several, the user has to choose. With none, the dates cannot be
-   * read.
-   */
+  /** The date orders that fit. With several the user has to choose, and with none reading fails. */
   readonly orders: readonly DateOrder[];
   /** A date on which the orders disagree. */
   readonly ambiguousDate: string | undefined;

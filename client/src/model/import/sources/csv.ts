@@ -1,4 +1,4 @@
-/** CSV as a note with a table. Cells stay text: no number or date is interpreted. */
+/** Imports CSV as a note with a table. Cells stay text: no number or date is interpreted. */
 // oxlint-disable-next-line typescript/triple-slash-reference -- other projects compile this file too.
 /// <reference path="./papaparse.d.ts" />
 import papa from "papaparse";

@@ -1,4 +1,4 @@
-/** Markdown in Obsidian's dialect, and plain text. */
+/** Marks Markdown (in Obsidian's dialect) and plain text files for import as notes. */
 import { headOf, readForeign } from "../foreign-text.ts";
 import type { NoteFormat, SourceAdapter } from "../note-source.ts";
 

@@ -18,7 +18,7 @@ export const notion: SourceAdapter = (files, context) => {
   return files.flatMap((file) => {
     const { path } = file;
     if (tables.has(path)) {
-      // The other file has only the rows and columns of one view.
+      // `X_all.csv` has the whole database, and `X.csv` only one view of it.
       if (tables.has(path.replace(/\.csv$/u, "_all.csv"))) {
         context.ledger?.use(file);
         return [];
@@ -30,10 +30,7 @@ export const notion: SourceAdapter = (files, context) => {
   });
 };
 
-/**
- * Returns the possible folders of a database's rows: with the id, and without it as in newer
- * exports.
- */
+/** The possible folders of a database's rows: with the id, and without it as in newer exports. */
 function rowFoldersOf(table: string): string[] {
   const folder = table.replace(/(?:_all)?\.csv$/u, "");
   return [folder, withoutNotionId(folder)];
