@@ -50,11 +50,9 @@ import { InboxSync } from "./device/inbox-sync.ts";
 
 /** Longer runs are not shown before they are stored, as users would not notice single entries. */
 const arrivingMax = 8;
-/**
- * How often to poll the own log's head. A tab that crashes right after a commit never announces it.
- */
+/** How often to poll the own log. A tab that crashes after a commit never announces it. */
 const ownHeadEveryMs = 30_000;
-/** The minimum interval between full reapplications. It bounds the cost of repeated forks. */
+/** Limits how often a fork (two entries signed at one position) makes us reapply everything. */
 const reapplyIntervalMs = 60_000;
 /** Spare copies of acknowledged own entries are deleted in batches of at least this many. */
 const sparesDropBatch = 32;
@@ -69,11 +67,9 @@ export interface ReplicaHost {
    * fails or its log has forked. Returns whether it is now shown.
    */
   onArriving?(entry: ReadyEntry): boolean;
-  /**
-   * Called when the outbox, the sync state or receipts may have changed. Calls should be coalesced.
-   */
+  /** The outbox, the sync state or receipts may have changed. Calls should be coalesced. */
   onChanged(): void;
-  /** Called when a register was stored, whether this device's or another's. */
+  /** Called when a register (a value that any device publishes outside its log) was stored. */
   onRegister(register: StoredRegister): void;
   onWhisper(session: Session, publicKey: Uint8Array, whisper: Uint8Array): void;
   /** Called when the peer has stored the own log up to `seq`. It drops if the peer lost entries. */
@@ -220,7 +216,7 @@ export class Replica implements ExchangeHost {
     this.exchange.ownLogs.add(options.self).add(base.ownLog);
     for (const head of base.heads) this.#opener.know(head);
     for (const head of base.heads) this.#opener.load(head.replica);
-    // The previous leader may have crashed between applying entries and publishing its clock.
+    // The last leader may have crashed before publishing what it applied (its delivery clock).
     this.#publishClock();
   }
 
@@ -300,9 +296,7 @@ export class Replica implements ExchangeHost {
     return this.#opener.isIdle && this.#applying === undefined && this.#installing === undefined;
   }
 
-  /**
-   * Whether the rest of this log is stored but not applied, because its author is not authorised.
-   */
+  /** Whether the rest of this log stays unapplied because its author is not authorised. */
   isHeldBack(replica: ReplicaId): boolean {
     return this.#delivery.isHeldBack(replica);
   }
@@ -318,9 +312,7 @@ export class Replica implements ExchangeHost {
 
   // Calls from the tab
 
-  /**
-   * Call after any tab of this device has appended. Pass `newest` if this tab wrote the entries.
-   */
+  /** Call after any tab has appended. Pass `newest` if this tab wrote the entries. */
   ownAppended(head: LogHead, newest?: VerifiedRun): void {
     if (this.#deposed) return;
     // A late notification about a log that was split since.
@@ -344,7 +336,7 @@ export class Replica implements ExchangeHost {
     this.#deliver();
   }
 
-  /** Addresses receipts to authors from now on, and fetches this member's. Call whenever routes change. */
+  /** Sends receipts to each author from now on, and fetches ours. Call whenever routes change. */
   routeReceipts(routes: ReceiptRoutes): void {
     const { registers, keyring } = this.#options;
     registers.route(routes);
@@ -654,9 +646,7 @@ export class Replica implements ExchangeHost {
     });
   }
 
-  /**
-   * Splits a forked log. If the branch was applied under the log's id, all entries are reapplied.
-   */
+  /** Splits a forked log. If the branch was applied under the log's id, all is reapplied. */
   async #splitLog(split: Split): Promise<SplitOff> {
     const { store, tag, leaderEpoch, host } = this.#options;
     let off = { kind: "moved" } as SplitOff;
@@ -665,8 +655,7 @@ export class Replica implements ExchangeHost {
     await this.install(async (before) => {
       const needsReapply = (before.vector.get(split.replica) ?? 0) >= split.branch.seq;
       const isOwn = split.replica === this.#ownLog;
-      // The next comparison retries. The own log cannot wait, because nothing is sent until it is
-      // split.
+      // The next comparison retries. The own log cannot wait: nothing is sent until it is split.
       const isTooSoon = now < this.#reappliedAtMs + reapplyIntervalMs && now >= this.#reappliedAtMs;
       if (needsReapply && isTooSoon && !isOwn) return "moved";
       const takeApart = (foundation?: Installation) =>

@@ -20,5 +20,4 @@ export class Malformed extends Error {
   }
 }
 
-/** True when a decoder refused its input. */
 export const isMalformed = (value: unknown): value is Malformed => value instanceof Malformed;

@@ -7,10 +7,7 @@ export class Writer {
   #buffer: Uint8Array<ArrayBuffer>;
   #length = 0;
 
-  /**
-   * @param capacityOrBuffer the initial capacity, or a buffer to write into. By default the writer borrows a
-   * shared scratch buffer.
-   */
+  /** @param capacityOrBuffer by default, the writer borrows a shared scratch buffer. */
   constructor(capacityOrBuffer?: number | Uint8Array<ArrayBuffer>) {
     if (capacityOrBuffer instanceof Uint8Array) this.#buffer = capacityOrBuffer;
     else if (capacityOrBuffer === undefined && scratch !== undefined) {

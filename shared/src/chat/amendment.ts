@@ -1,8 +1,7 @@
 /**
  * Encodes and decodes amendments to messages, such as edits, deletions and reactions
- * (docs/protocol.md section 4.2, kinds `0x31` to `0x37`, `0x39` and `0x3a`). crdt/op/amendment.ts
- * defines their meaning and how conflicts resolve. Versions that do not know these kinds park them
- * and show the original message.
+ * (docs/protocol.md section 4.2). crdt/op/amendment.ts defines their meaning. App versions that do
+ * not know these kinds store them unapplied, and show the original message.
  */
 import { fromHex } from "../bytes/bytes.ts";
 import { isMalformed, Malformed } from "../bytes/malformed.ts";
@@ -30,17 +29,12 @@ const kinds = {
 export const isAmendment = (kind: number): boolean =>
   (kind >= kinds.edit && kind <= kinds.unpin) || kind === kinds.expire || kind === kinds.erase;
 
-/**
- * How many of a member's additions of one emoji a removal can list: one per device, with a margin.
- */
+/** The most additions of one emoji that a removal can list: one per device, with a margin. */
 export const observedMax = 64;
 
 export type EditDraft = { readonly kind: "ready"; readonly operation: RawOperation } | TextRefusal;
 
-/**
- * Builds the operation that replaces a message's text. `timeMs` is the author's wall clock, for
- * display only.
- */
+/** Builds an edit operation. `timeMs` is the author's wall clock, for display only. */
 export function draftEdit(message: Stamp, text: string, timeMs: number): EditDraft {
   const utf8 = encodeText(text);
   if ("kind" in utf8) return utf8;
@@ -74,7 +68,6 @@ export function understandAmendment(raw: RawOperation): Understood<Amendment> {
   return isMalformed(op) ? { kind: "void", reason: op.message } : { kind: "known", op };
 }
 
-/** Returns undefined unless the operation is a valid amendment. */
 export function amendmentOf(raw: RawOperation): Amendment | undefined {
   const understood = isAmendment(raw.kind) ? understandAmendment(raw) : undefined;
   return understood?.kind === "known" ? understood.op : undefined;

@@ -1,4 +1,9 @@
-/** The setting that lets only owners post in a channel or change it (docs/protocol/moderation.md). */
+/**
+ * Announcement channels, in which only owners may post (docs/protocol/moderation.md). Owners record
+ * each step as a setting. The catalog (the list of channels) is open to every editor, so owners
+ * also repeat the channel's name, topic and other fields in that setting, which overrides the
+ * catalog.
+ */
 import { fromHex, toHex } from "../bytes/bytes.ts";
 import { isMalformed, Malformed } from "../bytes/malformed.ts";
 import { decode, type Reader } from "../bytes/reader.ts";
@@ -30,22 +35,16 @@ type Positions = Map<string, number>;
 
 /** A time during which a channel was announcement-only. */
 export interface Restriction {
-  /**
-   * Posts up to these positions predate the restriction. Undefined until an owner's device has been
-   * in sync.
-   */
+  /** Posts up to here predate the restriction. Undefined until an owner's device has synced. */
   cut?: Positions;
-  /**
-   * Posts after these positions came after the channel was reopened. Undefined while it is
-   * restricted.
-   */
+  /** Posts after here were written after the channel reopened. Undefined while restricted. */
   end?: Positions;
-  /** Channel fields that override the catalog. Baseline values have Lamport time 0. */
+  /** Fields that override the catalog. The baseline, their initial copy, has Lamport time 0. */
   fields?: Map<ChannelField, { readonly value: string; readonly lamport: number }>;
   hasBaseline?: true;
 }
 
-/** Encodes a step as the operations of one entry. `applied` is keyed by signer. */
+/** Encodes a step as one entry's operations. `applied` says how far each signer's log was read. */
 export function encodeAnnouncement(
   channel: DocumentId,
   step: AnnouncementStep,
@@ -65,7 +64,7 @@ export function encodeAnnouncement(
   return operations;
 }
 
-/** @param origin the Lamport time of the catalog change that it repeats, unless it is a new change. */
+/** @param origin "baseline" for the first copy, or a repeated catalog edit's Lamport time. */
 export function encodeChannelFields(
   channel: DocumentId,
   fields: ChannelFields,

@@ -22,10 +22,7 @@ import { getOrInsert } from "../bytes/maps.ts";
 export const fileKind = 0x38;
 export const fileBytesMax = 250_000_000;
 const fileNameBytesMax = 255;
-/**
- * The number of files, and of their chunks in total, that fit in one entry with the longest
- * message.
- */
+/** As many files, and chunks in total, as fit in one log entry with the longest message. */
 export const filesMax = 10;
 export const filePiecesMax = 1_300;
 
@@ -52,7 +49,7 @@ export interface FileOperation extends AttachedFile {
   readonly standsIn: boolean;
 }
 
-/** A file operation with its stamp, as a device stores it. */
+/** A file operation with its id and Lamport time, as a device stores it. */
 export interface PlacedFile extends Stamp {
   readonly file: FileOperation;
 }
@@ -97,7 +94,6 @@ export function encodeFile({ back, standsIn, name, object, preview }: FileOperat
 export const decodeFile = (payload: Uint8Array): FileOperation | Malformed =>
   decode(payload, readFile);
 
-/** Returns undefined if the operation is malformed. */
 export function fileOf({ payload }: RawOperation): FileOperation | undefined {
   const file = decodeFile(payload);
   return isMalformed(file) ? undefined : file;
@@ -124,10 +120,7 @@ function readPreview(reader: Reader): Preview {
 export const namesOf = (files: readonly AttachedFile[]): string =>
   files.map(({ name }) => name).join(", ");
 
-/**
- * The text that the author wrote in a version of a message (0 is the post). Empty if it is only the
- * fallback text.
- */
+/** The text of one version of a message (0 is the original), or "" if it is the fallback. */
 export const authoredText = (
   text: string,
   version: number,

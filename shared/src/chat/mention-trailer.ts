@@ -38,16 +38,13 @@ function checksum(text: string): number {
   return sum;
 }
 
-/**
- * Removes trailers anywhere in the text. An older app version can copy or quote one, or type after
- * it.
- */
+/** Removes trailers anywhere, since older app versions can copy one or type after it. */
 export const withoutTrailers = (text: string): string =>
   text.replaceAll(/[\uFEFF\u200A]{80,}/gu, (run) =>
     run.includes(zero) && run.includes(one) ? "" : run,
   );
 
-/** Optional bindings that would make the message too long are left out, and those mentions match by name. */
+/** Optional bindings that do not fit are left out, and those mentions match by name. */
 export function withTrailer(text: string, bindings: readonly MentionBinding[]): string {
   const freeBits = (limits.postBytesMax - new TextEncoder().encode(text).length) / bytesPerBit;
   const required = bindings.filter(({ isRequired }) => isRequired).length;

@@ -1,6 +1,6 @@
 /**
- * Encodes message stamps as sortable database keys. Comparing two keys as strings (by UTF-16 unit,
- * as JavaScript and IndexedDB do) gives the same result as comparing their stamps.
+ * Encodes a message's stamp (its Lamport time and operation id) as a database key. Keys compared by
+ * UTF-16 unit, as in JavaScript and IndexedDB, sort as their stamps do.
  */
 import type { Stamp } from "../crdt/crdt.ts";
 import { idBytes, type ReplicaId } from "../id/id.ts";

@@ -1,4 +1,4 @@
-/** A poll is a post in a fixed layout, and a vote is a reaction with an option's number. Any version can take part. */
+/** A poll is a chat message in a fixed layout, and a vote is a reaction with a number emoji. */
 import { keyOfId } from "../crdt/crdt.ts";
 import {
   type AmendedMessage,
@@ -44,7 +44,7 @@ export function pollOf(text: string): Poll | undefined {
   return options.length >= 2 && options.length === lines.length ? { question, options } : undefined;
 }
 
-/** Removes the line that is meant for older versions, also from a poll that was copied under a header. */
+/** Removes the footer, also from a poll that was copied under a header. */
 export function withoutPollFooter(text: string): string {
   const end = text.lastIndexOf(`\n${footer}`);
   if (end === -1) return text;

@@ -17,9 +17,7 @@ export const postKind = 0x30;
 
 export type PostDraft = { readonly kind: "ready"; readonly operation: RawOperation } | TextRefusal;
 
-/**
- * Builds the operation that posts `text`. `timeMs` is the author's wall clock, for display only.
- */
+/** Builds a post operation. `timeMs` is the author's wall clock, for display only. */
 export function draftPost(text: string, timeMs: number): PostDraft {
   const utf8 = encodeText(text);
   if ("kind" in utf8) return utf8;
@@ -41,7 +39,6 @@ export function understandChannel(raw: RawOperation): Understood<ChannelOperatio
   return { kind: "known", op: post };
 }
 
-/** Returns undefined unless the operation is a valid post. */
 export function postOf(raw: RawOperation): Post | undefined {
   if (raw.kind !== postKind) return undefined;
   const understood = understandChannel(raw);

@@ -1,7 +1,4 @@
-/**
- * The message preview in a push notification. It is encrypted to one device, and padded to a fixed
- * length.
- */
+/** The message preview in a push notification, padded and encrypted to one device. */
 import { concatBytes, fromHex, toHex } from "../bytes/bytes.ts";
 import { isMalformed, Malformed } from "../bytes/malformed.ts";
 import { decode } from "../bytes/reader.ts";
@@ -33,7 +30,7 @@ export interface PushPreview {
   readonly message: string;
   readonly title: string;
   readonly body: string;
-  /** The author's member id and the recipient's block filter, in hexadecimal. Older senders omit both. */
+  /** The author's id and the recipient's filter of blocked members, in hex. Older apps omit it. */
   readonly sender?: { readonly member: string; readonly filter: string };
 }
 

@@ -39,7 +39,6 @@ export interface Insertion {
   readonly added: readonly Message[];
 }
 
-/** The initial segment of a channel. */
 export const emptySegment: Segment = { key: firstKey, messages: [] };
 
 /** Sorts `batch` and removes duplicates. */
@@ -122,10 +121,7 @@ function segmentAt(segments: readonly Pick<Segment, "key">[], key: OrderKey): nu
   return low;
 }
 
-/**
- * The index of the first message from `at` on whose key is at least `before`. Undefined means no
- * bound.
- */
+/** The first index from `at` whose key is at least `before`. Undefined means no bound. */
 export function countBelow(
   sorted: readonly Message[],
   at: number,

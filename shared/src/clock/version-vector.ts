@@ -14,7 +14,7 @@ export type VersionVector = ReadonlyMap<ReplicaId, number>;
 export const seqOf = (vector: VersionVector, replica: ReplicaId): number =>
   vector.get(replica) ?? 0;
 
-/** The sum of all sequence numbers. Entries that branches share are counted once per branch. */
+/** The sum of all sequence numbers. The branches of a forked log each count shared entries. */
 export function entriesWithin(vector: VersionVector): number {
   let count = 0;
   for (const seq of vector.values()) count += seq;

@@ -37,7 +37,6 @@ export function compareIds(a: OpId, b: OpId): number {
   return a.seq - b.seq || a.index - b.index;
 }
 
-/** The id as a key of a map. */
 export const keyOfId = ({ replica, seq, index }: OpId): string => `${replica}:${seq}:${index}`;
 
 /**

@@ -1,7 +1,7 @@
 /**
- * The keys that an epoch record grants to each remaining device: the next content key and the
- * access keys of its role. They are encrypted to the device's agreement key (docs/protocol.md
- * section 9).
+ * The keys that each remaining device receives when a space rotates its keys (a new epoch): the
+ * next content key and the access keys of its role. They are encrypted to the device's X25519 key
+ * (docs/protocol.md section 9).
  */
 import { isMalformed } from "../bytes/malformed.ts";
 import { decode, type Reader } from "../bytes/reader.ts";

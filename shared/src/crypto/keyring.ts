@@ -1,8 +1,8 @@
 /**
- * The keys of one space: the content key of every epoch that this device has received, and the keys
- * derived from them for logs, registers and ephemeral messages ("whispers"). Deriving a key costs
- * two cipher calls and decrypting an entry only one, so derived keys are cached. The caches are
- * bounded, because remote peers choose the nonces that fill them.
+ * The keys of one space: the content key of every epoch (key generation) that this device has, and
+ * the keys derived from them for logs, registers (values that a device publishes outside its log)
+ * and ephemeral messages ("whispers"). Deriving costs twice as much as decrypting an entry, so
+ * derived keys are cached. The caches are bounded, because peers choose the nonces that fill them.
  */
 import { concatBytes, toHex } from "../bytes/bytes.ts";
 import { RecentMap } from "../bytes/recent-map.ts";
@@ -35,7 +35,7 @@ const logKeysMax = 4_096;
 /** Each replica has two or three registers. */
 const registerKeysMax = 8_192;
 const whisperKeysMax = 2_048;
-/** `clock`, `profile`, and a read mark for each document that was read. */
+/** The names are `clock`, `profile`, and one for each document that was read. */
 const registerNamesMax = 8_192;
 
 /** `H("skein/epoch", K_e)[:8]` of docs/protocol.md section 2. */

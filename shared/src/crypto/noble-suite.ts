@@ -53,8 +53,7 @@ export function nobleSuite(random: Random): Suite {
       try {
         return cipher.decrypt(sealed);
       } catch {
-        // Creating the cipher validated the arguments, so this can only be an authentication
-        // failure.
+        // Creating the cipher validated the arguments, so authentication must have failed.
         return undefined;
       }
     },

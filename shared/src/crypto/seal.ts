@@ -1,8 +1,8 @@
 /**
  * Encrypts and decrypts log entries (docs/protocol.md section 4). "Sealing" an entry encrypts it,
- * adds it to the hash chain and signs it. "Opening" only decrypts, because the chain and signature
- * were already verified for the whole run. A decryption failure is returned as a value, and is the
- * same on every device.
+ * adds it to the hash chain and signs it. "Opening" only decrypts, because the whole run (a batch
+ * of entries under one signature) was already verified. A decryption failure is returned as a
+ * value, and is the same on every device.
  */
 import { isMalformed } from "../bytes/malformed.ts";
 import type { EpochId, ReplicaId, SpaceTag } from "../id/id.ts";
@@ -39,7 +39,7 @@ export interface EntryDraft {
   /** Hash of entry seq − 1; zeros for seq 1. */
   readonly previous: Uint8Array;
   readonly writer: WriterSession;
-  /** The nonce of the entry's writer session, even if an earlier entry started that session. */
+  /** The nonce of the writer session (one running tab), even if an earlier entry started it. */
   readonly nonce: Uint8Array;
   readonly plain: Plain;
 }
@@ -88,9 +88,7 @@ export type Opened =
   | Plain
   /** The epoch's key is missing. Retry when a key arrives. */
   | "unknown epoch"
-  /**
-   * All devices ignore the entry: its tag, encoding or session is invalid, or its body was erased.
-   */
+  /** All devices ignore the entry: its tag, encoding or session is invalid, or it was erased. */
   | "void";
 
 /** A verified entry's position in its log, which is part of the authenticated data. */
@@ -196,9 +194,7 @@ export async function openBodies(
 
 const noBody: Promise<undefined> = Promise.resolve(undefined);
 
-/**
- * Reusable buffers for the nonce and header. This is safe because `open` reads them synchronously.
- */
+/** Reusable buffers for the nonce and header. `open` reads them synchronously. */
 interface Scratch {
   readonly nonce: Uint8Array<ArrayBuffer>;
   readonly aad: Uint8Array<ArrayBuffer>;

@@ -66,10 +66,7 @@ export async function chunkEncryptor(
   };
 }
 
-/**
- * Returns a function that decrypts one chunk, or returns undefined if it is not that chunk of the
- * object.
- */
+/** Returns a function that decrypts one chunk, or yields undefined for the wrong bytes. */
 export async function chunkDecryptor(
   suite: Suite,
   { key: key32, size }: ObjectRef,

@@ -1,6 +1,6 @@
 /**
- * Encrypts, signs and decrypts register values (docs/protocol.md section 5). All versions of a
- * register use the same key, so each needs a random nonce.
+ * Encrypts, signs and decrypts registers: named values that a device publishes outside its log
+ * (docs/protocol.md section 5). All versions of one share a key, so each needs a random nonce.
  */
 import { isMalformed } from "../bytes/malformed.ts";
 import type { RegisterName } from "../id/id.ts";

@@ -84,10 +84,7 @@ export interface HashedEntries extends Omit<PlacedRun, "run"> {
 export type OpenedBody = Uint8Array | undefined;
 
 export interface Bulk extends BulkChecking {
-  /**
-   * Decrypts each body with the key at the same index. Returns undefined in the same cases as
-   * `check`.
-   */
+  /** Decrypts each body with the key at its index. Returns undefined when `check` would. */
   open(
     entries: HashedEntries,
     keys: readonly (SealingKey | undefined)[],

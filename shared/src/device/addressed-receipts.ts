@@ -1,7 +1,8 @@
 /**
- * Sends delivery and read receipts to each author separately instead of broadcasting them. This
- * device's delivery clock and read marks (both version vectors) are split into one register per
- * author. Each holds the rows about that member's logs that the broadcast registers lack.
+ * Sends delivery and read receipts to each author's inbox on the relay instead of broadcasting
+ * them. This device's delivery clock (the entries that it has received) and read marks (those read,
+ * per document) have one row per log. The rows not yet broadcast are split into one register (a
+ * signed value that relays store) per author.
  */
 import { isMalformed } from "../bytes/malformed.ts";
 import { getOrInsert } from "../bytes/maps.ts";
@@ -120,9 +121,7 @@ export class AddressedReceipts {
     return plan;
   }
 
-  /**
-   * Encrypts the changed registers. If `sharesReads` is false, it also withdraws all read marks.
-   */
+  /** Encrypts the changed registers. Without `sharesReads`, it withdraws all read marks. */
   write(
     inboxes: ReceiptPlan["inboxes"] | undefined,
     sharesReads: boolean,
@@ -146,8 +145,7 @@ export class AddressedReceipts {
     const isLarge = own.vector.size > registerPace.smallSpaceLogs;
     for (const [log, seq] of own.vector) {
       if (seq <= seqOf(own.given, log)) continue;
-      // A first entry is a join, which shows no delivery status. Confirming it would store a
-      // register for every pair.
+      // A first entry is a join, which shows no status. Confirming it costs a register per pair.
       if (!isMark(own) && (log === this.#sealer.replica || (seq === 1 && isLarge))) continue;
       // The clock can be derived again, but every row of a mark has to be stored somewhere.
       const author = routes.memberOf(log) ?? (isMark(own) ? routes.me : undefined);

@@ -1,5 +1,5 @@
 /**
- * Indexes replies by their parent message. An `reply` amendment (a reply link) is stored with the
+ * Indexes replies by their parent message. An `answer` operation (a reply link) is stored with the
  * reply (amendment-rows.ts); its row here is keyed by the parent's Lamport time. One range query
  * therefore finds all replies to a page of messages or a thread, however late they came.
  */

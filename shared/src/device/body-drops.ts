@@ -19,9 +19,7 @@ export interface BodyDropsOptions {
   readonly kv: Kv;
   readonly suite: Suite;
   readonly space: SpaceTag;
-  /**
-   * Returns the key that signs orders about a log, or undefined if this device is not authorised.
-   */
+  /** The key that signs orders about a log, or undefined if this device is not authorised. */
   readonly keyOf: (
     log: ReplicaId,
   ) => Promise<{ readonly by: DropsBy; readonly secret: SigningKey } | undefined>;

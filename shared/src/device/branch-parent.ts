@@ -1,4 +1,7 @@
-/** Finds the log that a branch forked from, whose history and writer sessions it inherits. */
+/**
+ * Finds the log that a branch continues. When two copies of a device sign different entries at one
+ * position, one side becomes a branch: a new log that inherits the history before that point.
+ */
 import { equalBytes } from "../bytes/bytes.ts";
 import type { ReplicaId } from "../id/id.ts";
 import { ownFirst } from "../log/branch.ts";
@@ -7,9 +10,9 @@ import type { LogHead } from "../log/store.ts";
 type Hashes = (replica: ReplicaId, first: number, last: number) => Promise<readonly Uint8Array[]>;
 
 /**
- * Returns the log that holds, as its own, the entry before `seq` (the branch's first entry). If
- * that entry was pruned and its hash is unknown, returns the only possible log. Returns undefined
- * if the entry is not stored yet, and rejects with `DamagedEntries` if it is corrupted.
+ * Returns the log that holds, as its own, the entry before `seq` (the branch's first), or the only
+ * candidate if its hash was pruned. Undefined if it is not stored yet; `DamagedEntries` if
+ * corrupted.
  * @param siblings all logs signed with the branch's key.
  */
 export async function parentOf(

@@ -1,7 +1,6 @@
 /**
- * Packs many small records into a few long arrays, because a structured clone stores the field
- * names of every object. A hundred messages are stored five times faster this way, in half the
- * space.
+ * Packs many small records into a few long arrays, because a structured clone stores every object's
+ * field names. A hundred messages are then stored five times faster, in half the space.
  */
 import { concatBytes, toHex } from "../bytes/bytes.ts";
 import type { ReplicaId } from "../id/id.ts";

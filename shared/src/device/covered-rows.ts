@@ -1,6 +1,6 @@
 /**
- * Disappearing entries below a log's base. A snapshot omits them and the log no longer has them, so they are stored
- * here for expiry and erasure. Installing a snapshot deletes these rows together with the messages.
+ * Stores disappearing messages whose log entries were pruned. Snapshots omit them too, so expiry
+ * and erasure find them here. Installing a snapshot deletes these rows together with the messages.
  */
 import type { ReplicaId, SpaceTag } from "../id/id.ts";
 import type { OpenedEntry } from "./delivery.ts";

@@ -8,14 +8,15 @@
  * 1. An entry is delivered after the previous entry of its log and all its dependencies.
  * 2. The frontier is the set of maximal delivered entries. During a redelivery it also covers the
  *    entries delivered earlier (`stateForRedelivery`).
- * 3. A branch (log/branch.ts) is delivered from its own first entry. A dependency on a forked log
- *    is ambiguous, so any branch that has reached that sequence number satisfies it.
- * 4. No entry is skipped. A void or erased entry is delivered without operations.
- * 5. An entry that the gate holds back (from a non-member, or after its author's removal) blocks
- *    its log, unless an entry that the gate admits depends on it, directly or indirectly.
+ * 3. A log forks if its signer writes two entries at one position. The branch that splits off is
+ *    delivered from its own first entry. A dependency on a forked log is ambiguous, so any branch
+ *    that has reached that sequence number satisfies it.
+ * 4. No entry is skipped. An invalid ("void") or erased entry is delivered without operations.
+ * 5. An entry that the gate (the membership check) holds back blocks its log, unless an entry that
+ *    the gate admits depends on it, directly or indirectly.
  * 6. An entry waits, with its dependents, while its Lamport time is implausibly high for the number
- *    of entries delivered (`lamportLimitAfter`). That bound only grows, so all devices deliver the same
- *    entries in any order of arrival.
+ *    of entries delivered (`lamportLimitAfter`). That bound only grows, so all devices deliver the
+ *    same entries in any order of arrival.
  */
 import { entriesWithin } from "../clock/version-vector.ts";
 import { type EpochId, prefixOf, type ReplicaId, type ReplicaPrefix } from "../id/id.ts";
@@ -36,7 +37,6 @@ export interface OpenedEntry {
   readonly plain: Plain | undefined;
   readonly nonces: WriterNonces;
   readonly openedAt: number;
-  /** Set if the entry's log is a branch. */
   readonly branch?: Branch;
 }
 
@@ -65,9 +65,7 @@ export class Delivery {
   readonly #byPrefix = new Map<ReplicaPrefix, ReplicaId[]>();
   /** For each branch, the sequence number before its own first entry. */
   readonly #branchPoints = new Map<ReplicaId, number>();
-  /** The signer of each branch. */
   readonly #signers = new Map<ReplicaId, ReplicaId>();
-  /** The branches of a signer's log. */
   readonly #branches = new Map<ReplicaId, ReplicaId[]>();
   /** For each signer, the highest seq that other entries depend on, across all its branches. */
   readonly #builtOn = new Map<ReplicaId, number>();
@@ -275,8 +273,7 @@ export class Delivery {
     for (const { replica: prefix, seq } of entry.plain?.deps ?? []) {
       const named = this.#byPrefix.get(prefix);
       if (named === undefined) return undefined;
-      // A prefix collision takes 2^32 replicas or brute force. Waiting for all matches is always
-      // safe.
+      // A prefix collision takes 2^32 replicas or brute force. Waiting for all matches is safe.
       for (const replica of named) {
         const one = this.#findDeliveredLog(replica, seq);
         if (one === undefined || (this.#needsNamed && !this.#vector.has(replica))) {

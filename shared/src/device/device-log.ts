@@ -1,10 +1,10 @@
 /**
- * Stores a device's logs and registers: it implements `LogStore` on a `Kv`. All writes use strict
- * durability, so a resolved write survives a power failure.
+ * Implements `LogStore` on a `Kv`: a device's logs, and the registers (signed values) published
+ * beside them. All writes use strict durability, so a resolved write survives a power failure.
  *
  * A log consists of segments and a head row that points to the last segment (the tail). The
- * `sessions` store duplicates the nonces that start writer sessions. An entry can thus be decrypted
- * without reading its log from the start, even after pruning.
+ * `sessions` store duplicates the key-derivation nonce of each writing tab. An entry can thus be
+ * decrypted without reading its log from the start, even after pruning.
  */
 import { equalBytes } from "../bytes/bytes.ts";
 import type { RegisterName, ReplicaId, SpaceTag } from "../id/id.ts";
@@ -60,10 +60,7 @@ type RegisterRow = Omit<StoredRegister, "replica" | "name">;
 /** The stores that an append transaction needs. */
 export const appendingStores = [stores.heads, stores.segments, stores.sessions] as const;
 
-/**
- * Reading corrupted entries rejects with `DamagedEntries`. So does `begin` with a base among
- * corrupted entries, and then no log changes.
- */
+/** Reading or pruning up to corrupted entries rejects with `DamagedEntries`. No log changes. */
 export class DeviceLog implements LogStore, RepairableStore {
   readonly #kv: Kv;
   readonly #suite: VerifyingSuite;
@@ -208,9 +205,7 @@ export class DeviceLog implements LogStore, RepairableStore {
   }
 }
 
-/**
- * Stores the register if it is newer than the stored one. The transaction must include `registers`.
- */
+/** Stores the register if it is the newest. The transaction must include `registers`. */
 export async function putRegister(
   tx: Writing,
   space: SpaceTag,
@@ -225,7 +220,6 @@ export async function putRegister(
   return true;
 }
 
-/** Undefined if the log is not stored. */
 export async function readHead(
   tx: Reading,
   space: SpaceTag,
@@ -268,9 +262,7 @@ export async function appendRuns(
   return outcomes;
 }
 
-/**
- * After a split, stores the run that proves the branch conflicts with the rest of the original log.
- */
+/** After a forked log is split in two, stores the conflicting entries that prove the fork. */
 export async function putForkProof<Off extends SplitOff>(
   tx: Writing,
   suite: VerifyingSuite,

@@ -1,10 +1,10 @@
 /**
- * Implements `DeviceStore` on any `Kv`: the logs (device-log.ts), the delivery state, and the read
- * models (projection.ts). The invariant numbers below refer to store.ts.
+ * Implements `DeviceStore` on any `Kv`: the logs (device-log.ts), how far they are applied, and the
+ * rows that views read (projection.ts). The invariant numbers below refer to store.ts.
  *
- * Only the leader tab changes derived data and the device's own registers. Each such transaction
- * checks the current leader epoch, so a tab that was frozen while another took over is fenced and
- * writes nothing (invariant 3).
+ * Only the leader tab changes derived data and the values that the device publishes. Each such
+ * transaction checks the leader epoch, a fencing token, so a tab that was frozen while another took
+ * over writes nothing (invariant 3).
  */
 import { equalBytes } from "../bytes/bytes.ts";
 import { isMalformed } from "../bytes/malformed.ts";
@@ -112,8 +112,7 @@ export class KvDeviceStore extends DeviceLog implements DeviceStore {
     const scope = [...appendingStores, stores.spares, stores.writers];
     let attempted: LogHead | undefined;
     return this.#kv.write(scope, "strict", async (tx) => {
-      // On a retry, the first attempt may have committed. Returning "moved" would then write the
-      // entries twice.
+      // A retry's first attempt may have committed. "moved" would then write the entries twice.
       if (attempted !== undefined && (await this.#holds(tx, space, attempted)))
         return { kind: "appended", head: attempted };
       const [writer, head] = await Promise.all([
@@ -341,9 +340,7 @@ const nothingApplied: AppliedState = { version: 0, vector: new Map(), frontier: 
 const appliedOf = async (tx: Reading, space: SpaceTag): Promise<AppliedState> =>
   ((await tx.get(stores.applied, space)) as AppliedState | undefined) ?? nothingApplied;
 
-/**
- * Checks invariants 2 and 4: `after` adds exactly these entries, and each follows its dependencies.
- */
+/** Invariants 2 and 4: `after` adds exactly these entries, each after its dependencies. */
 function assertStep(
   before: AppliedState,
   entries: readonly ReadyEntry[],

@@ -8,7 +8,6 @@ import { beginningWith } from "./key.ts";
 import type { Kv } from "./kv.ts";
 import { stores } from "./stores.ts";
 
-/** A row of `draftFiles`. */
 interface DraftFile {
   readonly file: AttachedFile;
   /** The sort position: files are listed in the order they were attached. */

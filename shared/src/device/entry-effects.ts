@@ -1,6 +1,6 @@
 /**
- * Turns entries into rows by the table in operation-kinds.ts, for the read models (projection.ts) and
- * for snapshots (snapshot/checkpoint.ts). A document's type follows from the kinds of its operations.
+ * Turns log entries into the rows that views read (projection.ts) and snapshots contain, by the
+ * table in operation-kinds.ts. A document's type follows from the kinds of its operations.
  */
 import { isMalformed } from "../bytes/malformed.ts";
 import { decode } from "../bytes/reader.ts";
@@ -58,7 +58,7 @@ export function placedIn(
       }
       const nonceAt = (opened: number) => nonces.get(opened);
       const timeMs = clocks.get(entry.replica);
-      // CRDT peer ids are derived from the log's signer, also on a branch.
+      // CRDT peer ids derive from the signing replica, even if a fork gave its log a new id.
       const replica = known(kind) === "tail" ? signerOf(entry) : entry.replica;
       const stamp = { id: { replica, seq, index }, lamport };
       placed.push({ ...stamp, kind, payload, hash, deps, timeMs, appliedAtMs, document, nonceAt });

@@ -1,4 +1,4 @@
-/** Removes whole documents from a device's read models and logs. Repeating either is harmless. */
+/** Removes whole documents from a device's derived rows and logs. Repeating it is harmless. */
 import type { DocumentId, ReplicaId, SpaceTag } from "../id/id.ts";
 import type { VerifyingSuite } from "../log/suite.ts";
 import { amendmentStores } from "./amendment-rows.ts";

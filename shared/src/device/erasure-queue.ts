@@ -1,4 +1,4 @@
-/** Queues erasures in the transaction that applies them. erasing.ts works through the queue. */
+/** Queues deleted messages for erasing.ts, in the transaction that applies the deletion. */
 import { orderKey } from "../chat/order-key.ts";
 import type { Delivered, Stamp } from "../crdt/crdt.ts";
 import type { Amendment } from "../crdt/op/amendment.ts";
@@ -10,10 +10,7 @@ import { stores } from "./stores.ts";
 
 export const queuedErasures = "erase";
 
-/**
- * Also queues an edit that arrives after its message was erased. A deletion by another device than
- * the author's gets a `Review`.
- */
+/** Also queues late edits of erased messages. A deletion by another device gets a `Review`. */
 export async function queueErasure(
   tx: Writing,
   space: SpaceTag,

@@ -153,7 +153,7 @@ export async function unexpiredEntries(
 /** More rows are read than one batch erases, because some entries may be corrupted. */
 const dueMax = 16 * batchSize;
 
-/** Like `openHeld`, but also finds a disappearing entry below the log's base. */
+/** Reads and decrypts stored entries, including disappearing ones pruned from the log. */
 export async function openStored(
   options: Pick<ExpiringOptions, "kv" | "store" | "keyring">,
   replica: ReplicaId,

@@ -69,9 +69,7 @@ export class DeviceFileStore {
     });
   }
 
-  /**
-   * Stores the last chunks of an attached file and replaces its part rows, with strict durability.
-   */
+  /** Stores an attached file's last chunks and replaces its part rows, with strict durability. */
   async keepChosen(object: ObjectRef, last: readonly Blob[], atMs: number): Promise<void> {
     await this.#kv.write([stores.keptFiles, stores.pieces], "strict", async (tx) => {
       for (const { id, bytes } of last) tx.put(stores.pieces, [this.#space, id], bytes);

@@ -323,8 +323,7 @@ export class FileTransfers {
     try {
       return (await Promise.all(workers)).find((end) => end !== undefined);
     } finally {
-      // If one worker throws, wait for the others. Their progress would otherwise clear the stall
-      // reason.
+      // If one worker throws, wait for the others, whose progress would clear the stall reason.
       lacking.length = 0;
       await Promise.allSettled(workers);
     }
@@ -385,8 +384,7 @@ export class FileTransfers {
   }
 
   #setProgress(job: Job, pieces: number): void {
-    // An automatic retry clears the stall reason only once it makes progress, so the UI does not
-    // flicker.
+    // An automatic retry clears the stall reason only on progress, so the UI does not flicker.
     if (pieces > job.pieces || job.failures === 0) job.stands = undefined;
     job.pieces = pieces;
     if (!job.isLeft) this.#options.onChanged();

@@ -17,7 +17,7 @@ import type { KeptOperation } from "./operation-rows.ts";
 export type Passage = "through" | "alone" | "built on" | "held back";
 
 export interface Gate {
-  /** Registers a branch of the signer's log. Its entries belong to the same device. */
+  /** Registers a log that split off from the signer's after a fork. It is the same device's. */
   know(branch: ReplicaId, signer: ReplicaId): void;
   /** Whether any entry of the replica's log is accepted. */
   admitted(replica: ReplicaId): boolean;

@@ -35,9 +35,7 @@ export interface SharedNoteVersion {
   readonly toMs: number;
   /** For each replica, the last entry that this version includes. */
   readonly vector: VersionVector;
-  /**
-   * The device that originally shared this version. Undefined if the sharing device recorded it.
-   */
+  /** The device that first shared this version. Undefined if the sharing device recorded it. */
   readonly from: ReplicaId | undefined;
   /** The content: top-level ProseMirror nodes as JSON. */
   readonly blocks: readonly string[];

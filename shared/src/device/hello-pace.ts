@@ -7,9 +7,9 @@ import type { Clock } from "../env.ts";
 import { helloLimitDetail, codes } from "../protocol/codes.ts";
 import type { Leave } from "../sync/connection.ts";
 
-/** Bounds the debt that builds up before the first refusal arrives. */
+/** Bounds how far the relay's rate limit is overdrawn before the first refusal arrives. */
 const unansweredMax = 32;
-/** Added to the relay's retry delay, which only repays the debt. Doubles until a hello passes. */
+/** Added to the relay's retry delay, which only covers the excess. Doubles until one passes. */
 const marginMs = { first: 1_000, max: 30_000 };
 
 /** Other limits share the code, but concern only one space. */

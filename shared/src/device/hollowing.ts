@@ -102,9 +102,7 @@ export const endSendingOwnEntries = (kv: Kv, space: SpaceTag, log: ReplicaId): P
     if ((await unsentMarkerIn(tx, space))?.log !== log) await putUnsentMarker(tx, space, log);
   });
 
-/**
- * Marks all existing entries as sent because a copy was made, so they can no longer be cancelled.
- */
+/** Marks all entries as sent, and so no longer cancellable, because a copy was made. */
 export const markAllAsSent = (kv: Kv, space: SpaceTag): Promise<void> =>
   kv.write([stores.leadership, stores.heads], "strict", async (tx) => {
     const { log } = (await unsentMarkerIn(tx, space)) ?? {};
@@ -116,9 +114,7 @@ async function putUnsentMarker(tx: Writing, space: SpaceTag, log: ReplicaId): Pr
   tx.put(stores.leadership, keyOf(space), row);
 }
 
-/**
- * Whether an entry has no dependencies and only message content, so that erasing it breaks nothing.
- */
+/** Whether erasing the entry is harmless: it has no dependencies and only message content. */
 export function isErasableEntry({ plain }: Pick<OpenedEntry, "plain">): boolean {
   if (plain === undefined || plain.deps.length > 0) return false;
   const content = plain.operations.filter(({ kind }) => kind !== clockKind);

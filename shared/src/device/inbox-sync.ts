@@ -1,6 +1,7 @@
 /**
- * Syncs a device's addressed registers (per-recipient receipts) with relays. The device lists the
- * hashes of those that it has, and each side sends what the other lacks.
+ * Syncs inboxes with relays. An inbox holds the delivery and read receipts for one member, as one
+ * signed value (an "addressed register") per sender. The device lists the hashes of those that it
+ * has, and each side sends what the other lacks.
  */
 import { fromHex, toHex } from "../bytes/bytes.ts";
 import type { Clock } from "../env.ts";

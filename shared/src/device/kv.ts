@@ -14,9 +14,7 @@ export type Durability =
   | "relaxed";
 
 export interface Range {
-  /** Inclusive. */
   readonly from: Key;
-  /** Exclusive. */
   readonly before: Key;
   readonly limit?: number;
   /** Greatest key first. */
@@ -37,7 +35,6 @@ export interface Writing extends Reading {
   /** Stores a copy of the value. A typed-array view is stored without the rest of its buffer. */
   put(store: string, key: Key, value: unknown): void;
   delete(store: string, key: Key): void;
-  /** Deletes every key of the range. */
   deleteRange(store: string, from: Key, before: Key): void;
 }
 

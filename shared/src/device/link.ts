@@ -1,10 +1,10 @@
 /**
- * A device's end of a relay connection. It proves access to each space with a `hello` frame, opens
- * the sync sessions, and retries spaces that the relay could not serve. One socket carries all
- * spaces.
+ * A device's end of a relay connection. It proves access to each space with a signed `hello` frame,
+ * opens the sync sessions, and retries spaces that the relay could not serve. One socket carries
+ * all spaces.
  *
- * A relay accepts only a few hellos before one proof succeeds. Until then they are sent one at a
- * time, and spaces with unsolicited keys wait.
+ * A relay accepts only a few hellos before one succeeds. Until then they are sent one at a time,
+ * and spaces whose keys another member sent unasked wait.
  *
  *     per space:  asking ──welcome──▶ open ──leave──▶ waiting ──due──▶ asking
  *                   └──permanent leave──▶ refused
@@ -87,9 +87,7 @@ export type Answer =
 
 type RequestFrame = Extract<Frame, { type: "invite" | "uninvite" | "truncate" }>;
 type WithoutNumbers<F> = F extends RequestFrame ? Omit<F, "space" | "request"> : never;
-/**
- * A request that the relay acknowledges with `done`. The link adds the space and request numbers.
- */
+/** A request that the relay confirms with `done`. The link adds the space and request numbers. */
 export type RelayRequest = WithoutNumbers<RequestFrame>;
 
 interface LinkedSpace {
@@ -106,9 +104,7 @@ interface LinkedSpace {
 }
 
 const requestTimeoutMs = 10_000;
-/**
- * If a hello gets no reply in this time, the relay is considered broken and the connection ends.
- */
+/** A relay that does not answer a hello in this time is considered broken, and disconnected. */
 const helloTimeoutMs = 30_000;
 
 interface Request {

@@ -1,7 +1,7 @@
 /**
- * Prunes a log up to a base, because a snapshot covers those entries. Segments below the base are
- * deleted. The segment that contains it is rewritten with the later entries. Its first run loses
- * its start but keeps its signature, which signs the run's last entry.
+ * Deletes a log's entries up to a position, the base, because a snapshot covers them. The storage
+ * segment that contains the base is rewritten with the later entries. Its first run (signed batch)
+ * loses its start but keeps its signature, which signs the run's last entry.
  */
 import { equalBytes } from "../bytes/bytes.ts";
 import type { SpaceTag } from "../id/id.ts";

@@ -1,15 +1,13 @@
 /**
- * Feeds entries from a device's logs into causal delivery. It reads them (or takes recently
- * received runs from memory), decrypts ("opens") them and shows them to the membership gate. When a
- * snapshot replaces the read models, replica.ts closes this instance, which discards its pending
- * work.
+ * Feeds entries from a device's logs into causal delivery. It reads them in runs (signed batches)
+ * or takes recent runs from memory, decrypts ("opens") them and shows them to the gate, which
+ * checks membership. Installing a snapshot closes this instance, which discards its pending work.
  *
  * Invariants:
  * 1. Entries decrypted ahead of delivery are limited to `aheadMax` and `aheadBytesMax` per log, and
  *    `waitingBytesMax` in total. Each log may exceed that by one run. Runs that wait in memory for
  *    decryption are limited to `unopenedBytesMax`.
- * 2. When idle, the gate has examined every log as far as keys are available, regardless of those
- *    limits.
+ * 2. When idle, the gate has examined every log that it has keys for, regardless of those limits.
  */
 import type { Keyring } from "../crypto/keyring.ts";
 import type { EpochId, ReplicaId, SpaceTag } from "../id/id.ts";
@@ -28,10 +26,7 @@ import { type HashedRun, openEntries, type OpenedRun, type Opening } from "./ope
 import type { DeviceStore } from "./store.ts";
 import { EncryptedRunCache } from "./unopened.ts";
 
-/**
- * Entries per log that may wait in memory for dependencies. It is a full run, so the next run is
- * decrypted while one is applied.
- */
+/** Entries that may wait per log: a full run, so the next is decrypted while one is applied. */
 const aheadMax = runEntriesMax;
 /** The same limit in bytes, per log and in total. One more run may exceed it. */
 const aheadBytesMax = 2 * 1024 * 1024;
@@ -63,7 +58,7 @@ export class LogOpener {
   readonly #exchange: LogOpenerOptions["exchange"];
   readonly #effects: Effects;
   readonly #nonces = new Map<ReplicaId, Map<number, Uint8Array>>();
-  /** The branches of each signer. */
+  /** Each signer's branches: logs that split off where it signed two entries at one position. */
   readonly #branches: Map<ReplicaId, Set<ReplicaId>>;
   /** For each branch, the log that it forked from. */
   readonly #parents = new Map<ReplicaId, ReplicaId>();
@@ -121,10 +116,7 @@ export class LogOpener {
     if (run.first >= this.delivery.nextSeq(run.replica)) this.#unopened.add(run);
   }
 
-  /**
-   * Decrypts a run that is not stored yet, without side effects. Errors are ignored, because the
-   * run is processed normally later.
-   */
+  /** Decrypts an unstored run without side effects. Errors recur when it is processed later. */
   peek(run: VerifiedRun, done: (opened: readonly OpenedEntry[]) => void): void {
     // Use a copy, because the run's writer sessions do not count until it is stored.
     const nonces = new Map(this.#nonces.get(run.replica));
@@ -184,8 +176,7 @@ export class LogOpener {
       },
       (error) => {
         this.#loading.delete(replica);
-        // The exchange already knows of the corruption, requests a repair from peers and reports
-        // the result.
+        // The exchange already knows of the corruption, and has peers repair it.
         if (!(error instanceof DamagedEntries)) this.#options.onFailed(error);
       },
     );
@@ -273,11 +264,9 @@ export class LogOpener {
     const onDone = (found: ReplicaId | undefined): void => {
       this.#loading.delete(replica);
       if (found !== undefined) this.#parents.set(replica, found);
-      // A snapshot delivered the start of the branch, and includes the writer sessions that it
-      // continues.
+      // A snapshot delivered the branch's start, with the writer sessions that it continues.
       else if (this.delivery.appliedTo(replica) >= seq) this.#rooted.add(replica);
-      // The parent is not stored yet, and its arrival triggers a retry. Retry now only if the logs
-      // changed meanwhile.
+      // The parent's arrival triggers a retry. Retry now only if the logs changed meanwhile.
       else if (held() === before) return;
       this.load(replica);
     };

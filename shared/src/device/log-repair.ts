@@ -1,7 +1,7 @@
 /**
- * Repairs a log's corrupted or missing segments from a run that a peer supplies. The hash chain
- * verifies the replacement. Later entries are never discarded, because this device may have the
- * only copy.
+ * Repairs a log's corrupted or missing storage segments from a run (a signed batch of entries) that
+ * a peer supplies. The hash chain verifies it. Later entries are never discarded, because this
+ * device may have the only copy.
  *
  * A run can be cut only at its signature, and rarely ends where the damaged segment did. It is
  * stored as received, overlapping the next segment (segment-rows.ts handles that).

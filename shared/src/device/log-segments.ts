@@ -40,7 +40,7 @@ export const segmentLimits = {
   bytesMax: 60 * 1024,
 } as const;
 
-/** A run as it was appended, decoded from a segment. */
+/** A batch of entries under one signature, as it was appended. */
 export interface StoredRun {
   readonly first: number;
   readonly entries: readonly Entry[];
@@ -138,7 +138,6 @@ export function unpackSegment(
   });
 }
 
-/** The run of one group. */
 export const unpackRun = (first: number, group: Uint8Array): StoredRun | Malformed =>
   decode(group, (reader) => readRun(reader, first));
 

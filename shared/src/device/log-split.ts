@@ -1,7 +1,7 @@
 /**
- * Splits a forked log (log/branch.ts): the entries of the branch move to a log of their own.
- * Segments after the split point move unchanged. The segment that contains it is rewritten in two
- * parts, between two runs, because a run can be cut only at its signature.
+ * Splits a forked log, in which one key signed two different entries at one position. The losing
+ * entries move to a new log, the branch. Later storage segments move unchanged. The one with the
+ * fork is cut between two runs (signed batches), because a run must keep its signature.
  */
 import { equalBytes } from "../bytes/bytes.ts";
 import type { ReplicaId, SpaceTag } from "../id/id.ts";

@@ -20,7 +20,6 @@ export interface MessageRecord extends Message {
   readonly appliedAtMs: number;
 }
 
-/** A row of `channels`. */
 export interface ChannelCounts {
   readonly count: number;
   /** The order key of the newest message. */
@@ -75,9 +74,7 @@ const scannedSegmentsMax = 64;
 
 type MessageSegment = readonly MessageRecord[];
 
-/**
- * Inserts messages and updates the counts. `batch` may be in any order, and duplicates are ignored.
- */
+/** Inserts messages in any order and updates the counts. Duplicates are ignored. */
 export async function insertMessages(
   tx: Writing,
   space: SpaceTag,
@@ -255,8 +252,8 @@ export async function messagesAt(
 }
 
 /**
- * Up to `countMax` messages that `mark` does not cover and that `own` did not write. It reads one
- * row if nothing is unread. Otherwise it scans back from the newest message.
+ * Up to `countMax` messages beyond `mark` (the last read entry per log) that `own` did not write.
+ * It reads one row if nothing is unread. Otherwise it scans back from the newest message.
  */
 export async function unreadMessages(
   tx: Reading,

@@ -1,6 +1,6 @@
 /**
- * Decrypts ("opens") runs of log entries. It finds the nonce of each entry's writer session,
- * decrypts all bodies together, and attaches the nonces that CRDT peer references in them need.
+ * Decrypts ("opens") batches of log entries. Each writer session (a running tab) has a nonce, from
+ * which its key and CRDT peer ids derive. This file finds those nonces and attaches them.
  */
 import { isMalformed } from "../bytes/malformed.ts";
 import { decode } from "../bytes/reader.ts";

@@ -1,6 +1,6 @@
 /**
- * The table of operation kinds: how each is decoded, which read model it is projected to, and how
- * snapshots treat it. A kind that is not listed is parked until a later version knows it.
+ * The table of operation kinds: how each is decoded, which read model (the rows that views read) it
+ * goes to, and how snapshots treat it. Unlisted kinds are "parked": stored for a later version.
  */
 import { isMalformed } from "../bytes/malformed.ts";
 import { decode } from "../bytes/reader.ts";

@@ -85,9 +85,7 @@ export interface PeerLinkOptions {
   /** Identifies this data channel on both sides, so a proof cannot be replayed on another. */
   readonly channel: string;
   readonly durable: boolean;
-  /**
-   * The frame rate limit, shared by successive connections to that device (`newFrameAllowance`).
-   */
+  /** The frame rate limit, shared by successive connections to that device. */
   readonly frames: Allowance;
   readonly effects: Effects;
   readonly host: PeerLinkHost;

@@ -1,8 +1,7 @@
 /**
- * Projects the effects of entries (entry-effects.ts) into the read models: channels
- * (message-rows.ts, amendment-rows.ts), the updates of notes and the catalog (tail-rows.ts), raw
- * and parked operations (operation-rows.ts), and wall clocks. Everything runs in the caller's
- * transaction.
+ * Applies log entries to the read models, the database rows that views read: channels, the updates
+ * of notes and the catalog, raw operations, parked ones (of unknown kinds) and wall clocks.
+ * Everything runs in the caller's transaction.
  */
 import { expiryOf } from "../chat/amendment.ts";
 import { textChangedAt } from "../crdt/op/amendment.ts";

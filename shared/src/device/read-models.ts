@@ -1,7 +1,6 @@
 /**
- * The queries that views use. Any tab may call them at any time, and each is one consistent read
- * transaction. Only drafts are written here. Everything else changes when the leader tab applies
- * entries (device-store.ts).
+ * The database queries that views use. Any tab may call them at any time, and each is one read
+ * transaction. Only drafts are written here; the leader tab writes the rest (device-store.ts).
  */
 import type { PlacedFile } from "../chat/file.ts";
 import type { OrderKey } from "../chat/order-key.ts";
@@ -44,9 +43,7 @@ import {
   updatesAfter,
 } from "./tail-rows.ts";
 
-/**
- * A row of `catalogs`: the cached list of notes and channels, shown before Automerge has loaded.
- */
+/** The cached list of notes and channels, shown before Automerge has loaded. */
 export interface CatalogModel {
   /** The number of the last catalog update that it includes. */
   readonly upTo: number;
@@ -270,14 +267,11 @@ export class ReadModels {
     });
   }
 
-  /** The composer's draft text, or an empty string. */
   async draft(space: SpaceTag, channel: DocumentId): Promise<string> {
     return this.#read([stores.drafts], (tx) => draftIn(tx, space, channel));
   }
 
-  /**
-   * Durability is relaxed, because it is written during typing. Only a power failure can lose it.
-   */
+  /** Uses relaxed durability, as it runs during typing. Only a power failure can lose it. */
   async putDraft(space: SpaceTag, channel: DocumentId, text: string): Promise<void> {
     return this.#kv.write([stores.drafts], "relaxed", async (tx) => {
       storeDraft(tx, space, channel, text);

@@ -1,11 +1,11 @@
 /**
- * Sends delivery and read receipts as ephemeral messages, in spaces too large to broadcast every
- * change (register-pace.ts). A member's online devices get the receipts for that member's logs.
- * This user's other devices get all read marks, to keep unread counts in sync. Each device gets at
- * most one message a second.
+ * Sends delivery and read receipts as unstored messages, in spaces too large to broadcast every
+ * change (register-pace.ts). A member's online devices get the rows (positions) of that member's
+ * logs. This user's other devices get all read positions, to keep unread counts in sync. Each
+ * device gets at most one message a second.
  *
- * Nothing is queued. A device is sent whatever is neither in the broadcast registers nor already
- * sent since it connected, so a returning device catches up immediately.
+ * Nothing is queued. A device is sent whatever was neither broadcast nor sent since it connected,
+ * so a returning device catches up immediately.
  */
 import { mergeVectors, seqOf, type VersionVector } from "../clock/version-vector.ts";
 import type { Env } from "../env.ts";
@@ -22,7 +22,7 @@ const sendersPerSecond = 500;
 /** An online device. */
 export interface Addressee {
   readonly replica: ReplicaId;
-  /** Changes when the device restarts, and may have forgotten earlier receipts. */
+  /** A number that grows when the device restarts, and so may have forgotten earlier receipts. */
   readonly incarnation: number;
 }
 

@@ -65,9 +65,7 @@ export class Records<RecordKey extends Key, Value> {
     });
   }
 
-  /**
-   * Replaces the record with the result of `change`, atomically across tabs. Undefined deletes it.
-   */
+  /** Replaces the record with `change`'s result, atomically across tabs. Undefined deletes it. */
   async update(
     key: RecordKey,
     change: (value: Value | undefined) => Value | undefined,

@@ -1,8 +1,8 @@
 /**
- * The decrypted values of all devices' registers, by replica: delivery clocks, read marks,
- * profiles, receipt settings, snapshot notices and more. It also merges receipts that arrive
- * earlier as ephemeral messages. Values only move forward (vectors merge, higher versions replace),
- * so a restored device or relay cannot make a receipt regress.
+ * The decrypted registers of all devices. A register is a signed value that a device publishes
+ * outside its log, such as its profile, its delivery clock (the entries it has received) or a read
+ * mark (those it has read). Receipts that arrive sooner as unstored messages are merged in. Values
+ * only move forward, so a restored device or relay cannot make a receipt regress.
  */
 import { toHex } from "../bytes/bytes.ts";
 import type { Memo } from "../bytes/memo.ts";
@@ -53,7 +53,6 @@ export type RegisterTopic =
   | { readonly kind: "features" };
 
 interface HeldItems {
-  /** The register's version number. */
   readonly number: number;
   readonly items: readonly Uint8Array[];
 }
@@ -73,19 +72,16 @@ export const namesOf = (keyring: Keyring, topics: readonly RegisterTopic[]) =>
   );
 
 export interface HeldHandovers {
-  /** The register's version number. */
   readonly number: number;
   readonly handovers: readonly Handover[];
 }
 
 export interface HeldNoteHistory extends SharedHistoryRef {
-  /** The register's version number. */
   readonly number: number;
 }
 
 /** A read-only member's self-introduction. */
 export interface HeldIntroduction {
-  /** The register's version number. */
   readonly number: number;
   /** The replica's public key. A read-only member has no log that would carry it. */
   readonly publicKey: Uint8Array;
@@ -210,17 +206,17 @@ export class RegisterValues {
       .reduce(laterSharing, alwaysShared).shares;
   }
 
-  /** The conversation keys that each replica hands over to other devices. */
   get handovers(): ReadonlyMap<ReplicaId, HeldHandovers> {
     return this.#handovers;
   }
 
-  /** The introductions of read-only members. */
   get introductions(): ReadonlyMap<ReplicaId, HeldIntroduction> {
     return this.#introductions;
   }
 
-  /** Each replica's snapshot notice. For a replica without `hasVoice`, only `wants` is kept. */
+  /**
+   * Each replica's offer of, verdict on or request for a snapshot. Only the last without a voice.
+   */
   get notices(): ReadonlyMap<ReplicaId, SnapshotNotice> {
     return new Map(
       [...this.#notices].map(([replica, { notice }]) => [

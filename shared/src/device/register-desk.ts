@@ -1,11 +1,11 @@
 /**
- * Publishes this device's own registers: the delivery clock, a read mark per document, the profile,
- * the receipt setting, the snapshot notice, shared note history and more. Changes are batched, so a
- * burst of messages costs one write. Version numbers continue above any that a peer holds, so a
- * restored device's updates win again.
+ * Publishes this device's registers: signed values outside its log, of which only the newest
+ * version counts. They include its delivery clock (the entries it has received), a read mark per
+ * document, and its notice (the snapshot that it offers). Changes are batched. Version numbers
+ * continue above any that is read back from a peer, so a restored device's updates win again.
  *
- * A stored register is sent immediately, or later in large spaces (register-pace.ts). With routes,
- * clocks and marks go to each author instead (addressed-receipts.ts).
+ * A stored register is sent immediately, or later in large spaces (register-pace.ts). With
+ * `routes`, clocks and marks go to each author instead (addressed-receipts.ts).
  *
  * Invariants:
  * 1. A version number is used once per register.
@@ -125,8 +125,7 @@ export class OwnRegisterStore {
       return;
     }
     const vector = value;
-    // Peers have it or get it on the next sync. That is not true of a version that this instance
-    // just stored.
+    // Peers have it or get it on the next sync, unless this instance just stored it.
     if (!this.#sealed.has(register)) {
       // A copy of this device has replaced rows that addressed registers no longer repeat.
       if (this.#routes !== undefined && !dominates(vector, state.given)) state.isUrgent = true;
@@ -183,9 +182,7 @@ export class OwnRegisterStore {
     return this.#routes;
   }
 
-  /**
-   * While `isExpected`, the first clock waits for routes, because it would otherwise be broadcast.
-   */
+  /** While `isExpected`, the first clock waits for routes instead of being broadcast. */
   awaitRoutes(isExpected: () => boolean): void {
     this.#expectsRoutes = isExpected;
   }
@@ -300,9 +297,7 @@ export class OwnRegisterStore {
     state.dirty = true;
   }
 
-  /**
-   * A read-only member's introduction. After `readBack`, undefined means that none was published.
-   */
+  /** A read-only member's identity. After `readBack`, undefined means none was published. */
   get introduction(): Plain | undefined {
     const { value } = this.#stateOf({ kind: "introduction" });
     const plain = isIntroduction(value) ? decodeIntroduction(value) : undefined;

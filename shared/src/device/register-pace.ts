@@ -1,8 +1,9 @@
 /**
- * Throttles broadcasts of this device's delivery clock and read marks. With n devices, each round
- * costs n² vectors of up to n rows. A small space can afford that every second. In a large space,
- * each author gets their receipts immediately (receipt-post.ts), and a rare broadcast covers
- * offline devices and lost messages.
+ * Throttles how often this device broadcasts its receipts, which say how far it has received and
+ * read each log. They are vectors with a row per log, stored in registers (signed values that every
+ * device syncs). With n devices, a round costs n² vectors of up to n rows, which a small space can
+ * afford every second. In a large one, each author gets their receipts immediately
+ * (receipt-post.ts), and a rare broadcast covers offline devices and lost messages.
  */
 export interface RegisterPace {
   /** A space with at most this many logs is not throttled. */
@@ -14,7 +15,7 @@ export interface RegisterPace {
 export const registerPace: RegisterPace = { smallSpaceLogs: 16, renewMs: 30_000 };
 
 /**
- * A row takes 20 bytes, so this caps the clocks that a device receives at 600 B/s. It matters above
+ * A row takes 20 bytes, so a device receives at most 600 B/s of delivery receipts. It matters above
  * 30 logs: the interval is five minutes with 100 logs, and nine hours with 1,000.
  */
 const msPerRowReceived = 33;

@@ -1,4 +1,4 @@
-/** Encodes and decodes the plaintext values of registers (docs/protocol.md section 5). */
+/** Encodes the plaintext of registers, the values that a device publishes outside its log. */
 import { isMalformed, Malformed } from "../bytes/malformed.ts";
 import { decode, type Reader } from "../bytes/reader.ts";
 import { Writer } from "../bytes/writer.ts";
@@ -32,7 +32,7 @@ export const decodeVectorRegister = (bytes: Uint8Array): VersionVector | Malform
     return vector;
   });
 
-/** The value of an addressed register. */
+/** Encodes the delivery and read receipts that are addressed to one member. */
 export const encodeReceipts = (parts: readonly ReceiptPart[]): Uint8Array<ArrayBuffer> =>
   new Writer().u8(format).list(parts, writeReceiptPart).finish();
 

@@ -25,9 +25,7 @@ export interface SealedRow {
   /** The number of the encryption key, starting at 1. */
   readonly sealed: number;
   readonly bytes: Uint8Array;
-  /**
-   * Non-extractable `CryptoKey`s, which cannot be serialised and are stored next to the ciphertext.
-   */
+  /** Non-extractable `CryptoKey`s cannot be serialised, so they sit beside the ciphertext. */
   readonly handles?: readonly unknown[];
 }
 
@@ -48,7 +46,6 @@ const corruptedRowStandIns: ReadonlyMap<string, Segment | SpareRow> = new Map([
   [storeNames.spares, { bytes: none, check: wrongCheck }],
 ]);
 
-/** Encrypts and decrypts single rows. */
 export class RowSeal {
   readonly #keys: readonly Uint8Array[];
   readonly #random: Random;
@@ -173,8 +170,7 @@ export async function sealAll(
         try {
           tx.put(store, key, seal.seal(store, key, seal.open(store, key, value)));
         } catch (error) {
-          // Skip a corrupted row. Otherwise all later rows would stay under an old key that was
-          // stored next to them.
+          // Skip a corrupted row, or all later rows would stay under an old key stored beside them.
           if (!(error instanceof CorruptedRow)) throw error;
         }
       }

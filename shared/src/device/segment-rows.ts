@@ -1,7 +1,7 @@
 /**
- * Reads the head and segment rows of logs by sequence number. A segment that replaced a corrupted
- * one may overlap the next (log-repair.ts). A lookup then uses the later segment, and iteration
- * skips entries that it has already seen.
+ * Reads a stored log, which is a head row and segments (batches of entries), by sequence number. A
+ * segment that replaced a corrupted one may overlap the next (log-repair.ts). A lookup then uses
+ * the later segment, and iteration skips entries that it has already seen.
  */
 import type { ReplicaId, SpaceTag } from "../id/id.ts";
 import { type Branch, ifHeldBranch } from "../log/branch.ts";
@@ -25,7 +25,7 @@ export interface HeadRow {
   readonly tail: number;
   /** Hash of the entry before `from`. Absent while `from` is 1. */
   readonly base?: Uint8Array;
-  /** Absent where the log is no branch. */
+  /** Set if this log split off from another because its signer wrote conflicting entries. */
   readonly branch?: Branch;
 }
 
@@ -48,7 +48,6 @@ export const headOf = (
   ...ifHeldBranch(branch, base ?? zeroHash),
 });
 
-/** Hash of the entry before `from`; zeros before seq 1. */
 export const baseOf = ({ base }: HeadRow): Uint8Array => base ?? zeroHash;
 
 /** The context for reading a log: a transaction over `segments`, and the log's head. */

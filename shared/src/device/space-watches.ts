@@ -1,7 +1,8 @@
 /**
- * Watches spaces at a relay without a replica. A watch proves access, compares digests, and ends at the first sign
- * of activity. It proves no replica key, so the relay does not list the device as present, and two watches never
- * wake each other. It stores and confirms nothing: the session that follows it fetches what is new.
+ * Watches idle spaces at a relay without loading them. A watch proves access with a `hello` frame,
+ * compares digests, and ends at the first sign of activity. It does not identify the device, so the
+ * relay does not list it as present, and two watches never wake each other. It stores and confirms
+ * nothing: the sync session that follows it fetches what is new.
  */
 import { equalBytes } from "../bytes/bytes.ts";
 import type { SigningKey, Suite } from "../crypto/suite.ts";

@@ -1,4 +1,4 @@
-/** Reads the second copies of own entries (spares.ts). */
+/** Reads the spare copies that protect a device's unsent log entries against disk corruption. */
 import { equalBytes } from "../bytes/bytes.ts";
 import { isMalformed } from "../bytes/malformed.ts";
 import type { ReplicaId, SpaceTag } from "../id/id.ts";

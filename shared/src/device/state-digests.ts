@@ -1,7 +1,7 @@
 /**
  * Computes a digest of each document as a device displays it. Two devices that have applied the
- * same entries must get equal digests. They are computed from the read models and not the logs, so
- * they detect any divergence that users would see.
+ * same entries must get equal digests. They are computed from the rows that views read and not from
+ * the logs, so they detect any divergence that users would see.
  *
  * Disappearing messages are left out, because each device erases them by its own clock.
  */

@@ -60,7 +60,7 @@ export interface ReadyEntry {
   readonly hash: Uint8Array;
   readonly lamport: number;
   readonly deps: readonly Dependency[];
-  /** The dependencies as the entry states them, if another branch of a forked log satisfied one. */
+  /** The dependencies as stated, if a fork moved one to another log of the same signer. */
   readonly named?: readonly Dependency[];
   readonly document: DocumentId | undefined;
   readonly operations: readonly Operation[];
@@ -70,7 +70,7 @@ export interface ReadyEntry {
   readonly openedAt: number;
   /** When this device applied it: for display. */
   readonly appliedAtMs: number;
-  /** Set if the entry's log is a branch. */
+  /** Set if the log forked (its signer wrote conflicting entries) and this side was split off. */
   readonly branch?: Branch;
 }
 
@@ -83,9 +83,7 @@ export interface WriterBase {
   readonly head: LogHead | undefined;
   /** Lamport time of the newest own entry. */
   readonly lamport: number;
-  /**
-   * Set if the log has forked. Own entries continue in that log, and this base must not be used.
-   */
+  /** Set if the log has forked. Own entries continue in that log; do not use this base. */
   readonly next?: ReplicaId;
   /** The dependencies that own entries have stated so far, and the newest own entry itself. */
   readonly named: ReadonlyMap<ReplicaId, number>;
@@ -116,7 +114,7 @@ export interface DeviceStore extends LogStore, RepairableStore {
 
   /** The nonce of the writer session that this entry starts, if it is stored and starts one. */
   sessionNonce(space: SpaceTag, replica: ReplicaId, seq: number): Promise<Uint8Array | undefined>;
-  /** All sessions of a log, oldest first. Without it, unsent entries are never rebased. */
+  /** All sessions of a log, oldest first. Without it, unsent entries are never signed again. */
   sessionNonces?(space: SpaceTag, replica: ReplicaId): Promise<WriterNonces>;
 
   /** The log that this device writes to: its replica's log, or its branch after a fork. */

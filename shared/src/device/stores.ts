@@ -7,9 +7,7 @@
  * a fixture pins each version's formats.
  */
 export const stores = {
-  /**
-   * name → a device record: identity, settings (records.ts), and notices already shown to the user.
-   */
+  /** name → identity, settings (records.ts), and notices already shown to the user. */
   meta: "meta",
   /** space → record: name, keys, relays (records.ts). */
   spaces: "spaces",

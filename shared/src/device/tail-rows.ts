@@ -15,9 +15,7 @@ import { stores } from "./stores.ts";
 /** The tail length at which compaction is due. Loading more updates causes a noticeable delay. */
 const tailUpdatesMax = 500;
 
-/**
- * A catalog change (`0x20`) or note update (`0x40`), with the inputs for deriving its CRDT peer id.
- */
+/** A catalog change (`0x20`) or note update (`0x40`), with the inputs of its CRDT peer id. */
 export interface TailUpdate extends Stamp {
   readonly kind: number;
   /** The whole payload: peer ‖ change or update. */
@@ -39,7 +37,6 @@ export interface DocumentState {
   readonly pending: boolean;
 }
 
-/** A row of `snapshots`. */
 export interface Snapshot {
   /** In the CRDT engine's own format. */
   readonly bytes: Uint8Array;
@@ -55,15 +52,11 @@ export interface TailLength {
   readonly updates: number;
   readonly bytes: number;
   readonly upTo: number;
-  /**
-   * The time of the last edit, by its author's clock. Undefined in rows that predate this field.
-   */
+  /** The last edit's time by its author's clock. Undefined in rows that predate this field. */
   readonly changedMs: number | undefined;
-  /** Whether the tail should be compacted. */
   readonly wantsSnapshot: boolean;
 }
 
-/** A row of `documents`. */
 export interface DocumentRow {
   /** The numbers of the last update overall, and of the last update in the snapshot. */
   readonly last: number;

@@ -1,4 +1,4 @@
-/** The value of each register topic: its type, its initial value and its codec. */
+/** The type, initial value and codec of each register: a value that a device publishes. */
 import { equalBytes } from "../bytes/bytes.ts";
 import { isMalformed, type Malformed } from "../bytes/malformed.ts";
 import type { VersionVector } from "../clock/version-vector.ts";
@@ -24,7 +24,7 @@ import { decodeHandovers, encodeHandovers, type Handover } from "../space/handov
 import { decodeKeyPage, encodeKeyPage } from "../space/key-pages.ts";
 import { decodeNotice, encodeNotice, noNotice, type SnapshotNotice } from "./snapshot/notice.ts";
 
-/** A vector is merged, anything else replaced. Introductions, items and push preferences are kept as bytes. */
+/** Vectors merge; other values replace. Introductions, features and push settings stay bytes. */
 export type Value =
   | VersionVector
   | string

@@ -1,7 +1,7 @@
 /**
- * Lets running copies of one device take turns at writing, so that their log does not fork. They
- * exchange their state as ephemeral messages ("whispers") through the relay, which preserves frame
- * order.
+ * Lets running copies of one device take turns at writing, so that they do not sign two entries at
+ * one log position (a fork). They exchange their state as ephemeral messages ("whispers") through
+ * the relay, which preserves frame order.
  *
  *     idle ──▶ waiting ──first in line──▶ claiming ──a round trip without a rival claim──▶ writing ──▶ idle
  *

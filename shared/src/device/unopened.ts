@@ -1,7 +1,6 @@
 /**
- * Caches stored runs until they are decrypted. Entries arrive faster than they are applied, and
- * reading them back costs more than writing them did. Runs that do not fit are read from the store
- * later.
+ * Caches runs (batches of log entries) until they are decrypted. They arrive faster than they are
+ * applied, and reading them back costs more than writing did. Those that do not fit are read later.
  */
 import type { ReplicaId } from "../id/id.ts";
 import { bodyBytes, type Entry } from "../log/entry.ts";
@@ -20,7 +19,6 @@ export class EncryptedRunCache {
     this.#bytesMax = bytesMax;
   }
 
-  /** The estimated memory in use. */
   get bytes(): number {
     return this.#bytes;
   }
@@ -33,9 +31,7 @@ export class EncryptedRunCache {
     getOrInsert(this.#runs, run.replica, () => []).push(run);
   }
 
-  /**
-   * Removes and returns the run that starts at `seq`, if it is cached. Earlier runs are discarded.
-   */
+  /** Removes and returns the cached run that starts at `seq`. Earlier runs are discarded. */
   take(replica: ReplicaId, seq: number): HashedRun | undefined {
     const queue = this.#runs.get(replica);
     for (let run = queue?.[0]; queue !== undefined && run !== undefined; run = queue[0]) {

@@ -43,9 +43,7 @@ const rangeKey = (space: SpaceTag, channel: DocumentId, to: number): Key => {
   return [space, "stretch", channel, to];
 };
 
-/**
- * Invalidates the ranges that contain `times` (invariant 2). The transaction must include `words`.
- */
+/** Deletes the ranges that contain `times` (invariant 2), in a transaction over `words`. */
 export async function invalidateSearchIndex(
   tx: Writing,
   space: SpaceTag,

@@ -1,15 +1,14 @@
-/** Stores the state that a log's next own entry builds on, apart from the log's head. */
+/** Stores the Lamport time and stated dependencies that a device's next log entry builds on. */
 import type { ReplicaId, SpaceTag } from "../id/id.ts";
 import type { LogHead } from "../log/store.ts";
 import { beginningWith } from "./key.ts";
 import type { Reading, Writing } from "./kv.ts";
 import { stores } from "./stores.ts";
 
-/** A row of `writers`. */
 export interface WriterRow {
   readonly lamport: number;
   readonly named: ReadonlyMap<ReplicaId, number>;
-  /** Set if the log has forked. Own entries continue in that branch. */
+  /** Set if a copy of this device wrote conflicting entries. Ours continue in that branch log. */
   readonly next?: ReplicaId;
 }
 

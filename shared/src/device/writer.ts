@@ -74,9 +74,7 @@ export interface WriterOptions {
    * there is nothing to wait for.
    */
   readonly untilSeen?: () => Promise<void> | undefined;
-  /**
-   * The highest Lamport time on screen. A new entry sorts after it even if `untilSeen` timed out.
-   */
+  /** The highest Lamport time on screen. New entries follow it even if `untilSeen` times out. */
   readonly lamportSeen?: () => number;
   /** Called when a commit fails and waits for `retry`, then with undefined once it succeeds. */
   readonly onTrouble: (error: unknown) => void;
@@ -85,15 +83,13 @@ export interface WriterOptions {
 export interface Appending {
   /** The entry will expire, so it must carry nothing that other entries need. */
   readonly disappears?: boolean;
-  /** Options that are not known yet. The entry waits for them in the queue. Must not reject, or go with `shares`. */
+  /** Options that the entry waits for. Must not reject, or be combined with `shares`. */
   readonly deferred?: Promise<Pick<Appending, "disappears">>;
   /** The Lamport time of something that the entry refers to, which may not be applied here yet. */
   readonly after?: number;
   /** Allows one atomic commit together with adjacent queued entries that also set this. */
   readonly shares?: boolean;
-  /**
-   * The entry states exactly these dependencies, on behalf of an entry that is about to be erased.
-   */
+  /** The entry states exactly these dependencies, for an entry that is about to be erased. */
   readonly restates?: readonly PlainDependency[];
 }
 
@@ -109,7 +105,7 @@ class BuildFailure extends Error {
   override readonly name = "NotBuilt";
 }
 
-/** A writer session. Each seq is encrypted at most once under its nonce. */
+/** A stretch of the log under one key. Each seq is encrypted at most once under its nonce. */
 interface SealingSession {
   readonly nonce: Uint8Array<ArrayBuffer>;
   /** The seq of the session's first entry. */
@@ -151,7 +147,7 @@ export class Writer {
   #from = 1;
   #running = false;
   #hasFailed = false;
-  /** The log that this writer appends to: the replica's log, or its branch after a fork. */
+  /** The replica's log or, if a copy of the device wrote conflicting entries, its own branch. */
   #log: ReplicaId;
 
   constructor(options: WriterOptions) {
@@ -256,8 +252,7 @@ export class Writer {
     const named = entries.reduce((before, each) => this.#namedAfter(before, each), base.named);
     const outcome = await store.appendOwn(sealer.space, base, runs, last.lamport, named);
     if (outcome.kind === "branched") {
-      // The log was split since the base was read. The ciphertext stays valid, because both logs'
-      // headers name the same signer.
+      // The log was split meanwhile. The ciphertext stays valid, as the signer is the same.
       this.#log = outcome.into;
       return [];
     }

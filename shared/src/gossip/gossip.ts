@@ -14,9 +14,7 @@ import { readRumour, type Rumour, rumourCountMax, writeRumour } from "./rumour.t
 /** The version of a replica's presence that the sender has. */
 export interface Mention {
   readonly replica: ReplicaId;
-  /**
-   * With `version`, identifies the sender's newest rumour. Both are 0 if it has none and wants one.
-   */
+  /** The sender's newest rumour: its run of the app and its version. Both 0 request one. */
   readonly incarnation: number;
   readonly version: number;
   /**
@@ -46,7 +44,6 @@ export interface Gossip {
 
 /** About 136 years. */
 export const silenceSMax = 2 ** 32 - 2;
-/** The maximum encoded size of a mention. */
 export const mentionBytesMax = idBytes.replica + 7 + 7 + 5;
 
 const countMax = 16_384;

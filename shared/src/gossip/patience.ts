@@ -8,17 +8,12 @@ const minTimeoutMs = 350;
 const maxTimeoutMs = 6_000;
 const tookMax = 3;
 const askedMax = 32;
-/**
- * The timeout backs off when more than `missedUsual` of the last `outcomesMax` first attempts
- * failed.
- */
+/** The timeout grows if over `missedUsual` of the last `outcomesMax` first attempts failed. */
 const outcomesMax = 8;
 const missedUsual = 5;
 
 export class ProbeTimeout {
-  /**
-   * Send times by probe number. Each probe has its own number, so late replies can be timed too.
-   */
+  /** Send times by probe number, so that late replies can be timed too. */
   readonly #askedAt = new Map<number, number>();
   readonly #roundTripsMs: number[] = [];
   readonly #wereInTime: boolean[] = [];

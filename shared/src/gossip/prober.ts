@@ -89,7 +89,6 @@ export class Prober {
     this.#random = random;
   }
 
-  /** The current reply timeout. */
   get patienceMs(): number {
     return this.#timeout.ms;
   }
@@ -126,10 +125,7 @@ export class Prober {
     return { kind: "probe", to: replica, number };
   }
 
-  /**
-   * Records that `replica` is alive, and notifies the replicas that requested an indirect probe of
-   * it.
-   */
+  /** Records that `replica` is alive, and tells those that asked for an indirect probe of it. */
   heard(replica: ReplicaId, now: number): readonly ProberStep[] {
     this.#lastMessageAt = now;
     if (this.#probes.get(replica)?.steps === 1) this.#timeout.judged(true);
@@ -142,10 +138,7 @@ export class Prober {
     return done.map(({ from, number }) => ({ kind: "answer", to: from, number }));
   }
 
-  /**
-   * Handles a reply, possibly to an indirect probe. If the helper lied, a later round finds the
-   * failure.
-   */
+  /** Handles a direct or indirect reply. If a helper lied, a later round finds the failure. */
   answered(from: ReplicaId, number: number, now: number): void {
     const askedAt = this.#timeout.answered(number, now) ?? Number.NEGATIVE_INFINITY;
     this.#answeredSince = Math.max(this.#answeredSince, askedAt);

@@ -1,7 +1,7 @@
 /**
  * The part of a device's delivery or read receipts that covers one member's logs. It is sent to
- * that member as an ephemeral message; the full receipt is published as a register. Receipts merge
- * by maximum, so a lost, late or repeated part is harmless. See docs/protocol.md section 6.5.
+ * that member at once, unstored; the full receipt is published later. Receipts merge by maximum, so
+ * a lost, late or repeated part is harmless. See docs/protocol.md section 6.5.
  */
 import { Malformed } from "../bytes/malformed.ts";
 import type { Reader } from "../bytes/reader.ts";
@@ -15,10 +15,7 @@ export interface ReceiptPart {
   readonly vector: VersionVector;
 }
 
-/**
- * The limit on rows in one message, over all parts. A row takes at most 32 bytes, so they fit in
- * `whisperPlainBytesMax`.
- */
+/** Rows per message, over all parts. At up to 32 bytes each they fit `whisperPlainBytesMax`. */
 export const receiptRowsMax = 400;
 
 export function writeReceiptPart(writer: Writer, { document, vector }: ReceiptPart): void {

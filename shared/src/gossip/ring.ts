@@ -43,7 +43,6 @@ export class Ring<Item> {
     this.#items.pop();
   }
 
-  /** Returns the next item, or undefined if the ring is empty. */
   next(): Item | undefined {
     if (this.#next >= this.#items.length) this.#shuffle();
     return this.#items[this.#next++];

@@ -1,8 +1,8 @@
 /**
- * Signs, encodes and orders rumours. A rumour is a replica's signed update of its own presence,
+ * Signs, encodes and orders rumours. A rumour is a device's signed update of its own presence,
  * which any device can forward but none can alter (docs/protocol.md section 6.1). The greatest
- * (incarnation, version) wins, as in SWIM (Das, Gupta and Motivala, DSN 2002). A returning device
- * starts a new incarnation, and each change or renewal increments the version.
+ * (incarnation, version) wins, as in SWIM (Das, Gupta and Motivala, DSN 2002). The incarnation is a
+ * number that grows when the device returns, and each change or renewal increments the version.
  */
 import { compareBytes } from "../bytes/bytes.ts";
 import { Malformed } from "../bytes/malformed.ts";
@@ -29,7 +29,6 @@ const rumourLabel = "skein/presence/1";
  */
 export const rumourCountMax = 2 ** 48 - 1;
 
-/** The maximum encoded size of a rumour. */
 export const rumourBytesMax = idBytes.replica + 7 + 7 + 1 + 1 + idBytes.document + 1 + 64;
 
 export type PresenceStatus = "online" | "away" | "left";
@@ -58,7 +57,7 @@ export async function signRumour(
   return { ...content, signature };
 }
 
-/** @param publicKey the key of the rumour's replica, taken from its log or from a proof. */
+/** @param publicKey the signing key of the replica that the rumour is about. */
 export const verifyRumour = (
   suite: VerifyingSuite,
   publicKey: Uint8Array,

@@ -8,9 +8,7 @@ import { bytesOfId, documentId, type DocumentId, idBytes } from "../id/id.ts";
 
 /** One page of a device's documents, in ascending order of id. */
 export interface ShownState {
-  /**
-   * A digest of the applied log positions. Document digests are comparable only if this is equal.
-   */
+  /** A digest of the applied log positions. Document digests are comparable only if it matches. */
   readonly vector: Uint8Array;
   /** The total number of documents. */
   readonly count: number;

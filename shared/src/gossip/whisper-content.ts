@@ -34,17 +34,11 @@ export type WhisperContent =
   | { readonly kind: "awareness"; readonly document: DocumentId; readonly update: Uint8Array }
   /** Sets up a connection between two devices. */
   | { readonly kind: "signal"; readonly signal: Signal }
-  /**
-   * A signal for one of the space's conversations, in the format that users exchange by hand
-   * (sync/hand-code.ts).
-   */
+  /** A `signal` for one of the space's conversations, encoded as in sync/hand-code.ts. */
   | { readonly kind: "carried"; readonly code: Uint8Array }
   /** How far the sender has received and read the recipient's logs. */
   | { readonly kind: "receipts"; readonly parts: readonly ReceiptPart[] }
-  /**
-   * A key request from a device that has only old keys. It identifies itself as the first entry of
-   * a log does.
-   */
+  /** A locked-out device's request for the current keys, with its identity certificates. */
   | Plea
   | KeyContent
   | GossipContent

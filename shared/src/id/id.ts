@@ -23,7 +23,7 @@ export type DeviceId = Id<"DeviceId">;
 export type EpochId = Id<"EpochId">;
 /** 8 bytes: a CRDT object in a space. */
 export type DocumentId = Id<"DocumentId">;
-/** 16 bytes: the opaque name of a register. */
+/** 16 bytes: the opaque name of a register, a value that a device publishes outside its log. */
 export type RegisterName = Id<"RegisterName">;
 /** 32 bytes: the hash of an encrypted chunk. */
 export type BlobId = Id<"BlobId">;
@@ -79,5 +79,4 @@ export type AnyId =
   | RegisterName
   | BlobId;
 
-/** The bytes of an id, as used in frames and hashes. */
 export const bytesOfId = (id: AnyId): Uint8Array<ArrayBuffer> => fromHex(id);

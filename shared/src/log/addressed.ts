@@ -1,6 +1,7 @@
 /**
- * An addressed register is named after a member's inbox. A relay stores it like any other register,
- * but leaves it out of digests and sends it only to devices that ask for that inbox or its sender.
+ * A register is a signed value that a device publishes outside its log. An addressed one holds
+ * receipts for one member, and is named after that member's inbox. A relay leaves it out of sync
+ * digests, and sends it only to devices that ask for that inbox or its sender.
  */
 import { toHex } from "../bytes/bytes.ts";
 import type { RegisterName, ReplicaId } from "../id/id.ts";

@@ -30,7 +30,6 @@ export interface BlobDrop extends BlobDropStatement {
   readonly signature: Uint8Array;
 }
 
-/** The bytes that are signed. */
 export const blobDropStatement = (statement: BlobDropStatement): Uint8Array<ArrayBuffer> =>
   writeStatement(new Writer(), statement).finish();
 

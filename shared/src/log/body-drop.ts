@@ -27,7 +27,6 @@ export const bodyDropLabel = "skein/body-drop/1";
 /** The most entries that a relay erases in one step. */
 export const bodyDropEntriesMax = 2_048;
 
-/** Who signed the order: the log's author or an owner of the space. */
 export type DropsBy = "author" | "owner";
 
 export interface NamedEntry {
@@ -40,9 +39,7 @@ export interface BodyDropStatement {
   readonly space: SpaceTag;
   readonly log: ReplicaId;
   readonly by: DropsBy;
-  /**
-   * When the last of the entries is due, in ms since 1970. A relay compares it with its own clock.
-   */
+  /** When the last entry is due, in ms since 1970. A relay compares it with its own clock. */
   readonly dueMs: number;
   /** By ascending seq, at least one. */
   readonly entries: readonly NamedEntry[];
@@ -52,7 +49,6 @@ export interface BodyDrop extends BodyDropStatement {
   readonly signature: Uint8Array;
 }
 
-/** The bytes that are signed. */
 export function bodyDropStatement(statement: BodyDropStatement): Uint8Array<ArrayBuffer> {
   const { suite, space, log, by, dueMs, entries } = statement;
   const writer = new Writer(64 + entries.length * (hashBytes + 4));

@@ -12,7 +12,6 @@ import { publicKeyBytes, replicaIdOf } from "./replica-key.ts";
 import { compareBytes, equalBytes } from "../bytes/bytes.ts";
 import type { VerifyingSuite } from "./suite.ts";
 
-/** Identifies a branch of a forked log. */
 export interface Branch {
   /** The replica whose key signs the branch. Entry headers contain this id, not the branch's. */
   readonly signer: ReplicaId;
@@ -22,7 +21,6 @@ export interface Branch {
   readonly hash: Uint8Array;
 }
 
-/** A branch as it is stored. */
 export interface HeldBranch extends Branch {
   /** The hash of the entry before the first stored one, or zeros before seq 1. */
   readonly base: Uint8Array;

@@ -1,7 +1,7 @@
 /**
- * Recomputes a log's hash chain. One signature over the last hash vouches for every entry of a
- * run, because each hash covers the one before it (Merkle chain; Schneier and Kelsey, "Secure
- * audit logs", 1999).
+ * Recomputes a log's hash chain. One signature over the last hash vouches for a whole run (batch)
+ * of entries, since each hash covers the one before (Schneier and Kelsey, "Secure audit logs",
+ * 1999).
  */
 import type { SpaceTag } from "../id/id.ts";
 import { signerOf } from "./branch.ts";

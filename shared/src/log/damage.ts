@@ -28,13 +28,11 @@ export type Repaired =
   | "repaired"
   /** None of the run's entries was corrupted. */
   | "whole"
-  /** The run is from another branch than the intact entries, or too long. Nothing changed. */
+  /** The run conflicts with the intact entries, or is too long. Nothing changed. */
   | "unfit";
 
 /** A store whose corrupted records can be repaired from peers' copies. */
 export interface RepairableStore {
-  /**
-   * Replaces corrupted entries with those of `run`, whose chain and signature are already verified.
-   */
+  /** Replaces corrupted entries with those of `run`, a batch that is already verified. */
   repair(space: SpaceTag, run: VerifiedRun): Promise<Repaired>;
 }

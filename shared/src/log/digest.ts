@@ -1,8 +1,8 @@
 /**
- * The digests of docs/protocol.md section 8.1: the XOR of the first 16 bytes of all stored heads'
- * or registers' hashes. One small frame shows whether two peers are in sync, and an update costs
- * O(1) (an incremental set hash; Bellare and Micciancio, "A new paradigm for collision-free
- * hashing", 1997).
+ * The digests of docs/protocol.md section 8.1: the XOR of the first 16 bytes of the hashes of all
+ * logs' last entries (heads), or of all registers (values published outside logs). One small frame
+ * shows whether two peers are in sync, and an update costs O(1) (Bellare and Micciancio, "A new
+ * paradigm for collision-free hashing", 1997).
  *
  * XOR detects only accidental differences. A member who crafts the heads of more than a hundred
  * logs can cancel one out. Pushing new entries does not depend on the digest.
@@ -48,8 +48,8 @@ class XorDigest {
 export class LogDigest extends XorDigest {}
 
 /**
- * A log's contribution to the digest. A branch (log/branch.ts) mixes in its id, because a peer that
- * has not split the log yet has the same head under the original id.
+ * A log's contribution to the digest. A branch (a log split off after conflicting entries) mixes in
+ * its id, because a peer that has not split the log yet has the same head under the original id.
  */
 export function digestedHead({ replica, hash, branch }: LogHead): Uint8Array {
   if (branch === undefined) return hash;

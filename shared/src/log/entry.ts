@@ -1,7 +1,7 @@
 /**
- * Log entries and runs of entries (docs/protocol.md section 4). The header is never sent. Both
- * sides compute it from the run and the previous hash, so any wrong byte invalidates the signature
- * at the run's end.
+ * Log entries and runs: consecutive entries under one signature (docs/protocol.md section 4). The
+ * header is never sent. Both sides compute it from the run and the previous hash, so any wrong byte
+ * invalidates the signature.
  */
 import { Writer } from "../bytes/writer.ts";
 import { bytesOfId, type EpochId, type ReplicaId, type SpaceTag } from "../id/id.ts";
@@ -18,7 +18,7 @@ export const headerBytes = 138;
 /** The header without bodyHash, used as the body's additional authenticated data. */
 export const headerAadBytes = 106;
 
-/** An entry starts a writer session with a nonce, or gives the distance back to its start. */
+/** An entry starts a tab's session with a key nonce, or gives the distance back to that start. */
 export type WriterSession =
   | { readonly kind: "opens"; readonly nonce: Uint8Array }
   | { readonly kind: "continues"; readonly distance: number };
@@ -42,7 +42,7 @@ export interface Run {
   readonly entries: readonly Entry[];
   /** The head signature of the last entry, 64 bytes. */
   readonly signature: Uint8Array;
-  /** Set if the log is a branch (branch.ts). Headers then contain its signer's id. */
+  /** Set if the log split off from a forked one (branch.ts). Headers then name its signer. */
   readonly branch?: Branch;
 }
 
@@ -101,7 +101,6 @@ function rememberedBytes(id: SpaceTag | ReplicaId | EpochId): Uint8Array {
 const bytesById = new Map<string, Uint8Array>();
 const rememberedMax = 4_096;
 
-/** The bytes that a head signature signs. */
 export const headMessage = (
   space: SpaceTag,
   replica: ReplicaId,

@@ -247,10 +247,7 @@ function splitLog(logs: Map<ReplicaId, Log>, { replica, branch, into }: Split): 
   };
 }
 
-/**
- * Each hash covers the previous one, so comparing the last common entry compares all. If the log
- * ends below the branch's base, there is nothing to compare.
- */
+/** Compares the last common entry, whose hash covers all. True if the branch pruned it. */
 function isSameWhereBoth(log: Log, branch: Log): boolean {
   const common = Math.min(toOf(log), toOf(branch));
   if (common < branch.from - 1) return true;

@@ -5,7 +5,6 @@
  * a keystroke does not double in size.
  */
 
-/** Shorter plaintexts are not padded. */
 export const paddedFrom = 64;
 
 /** The length to which `length` bytes are padded: its Padmé length, but at most `lengthMax`. */

@@ -22,7 +22,7 @@ export const clockKind = 0x02;
 
 /** A 65,536-byte encrypted body minus its tag. Larger content is sent as a blob. */
 export const plainBytesMax = 65_520;
-/** A larger frontier is merged through additional entries. */
+/** An entry with more dependencies states them in additional entries before it. */
 export const dependenciesMax = 64;
 /** Per entry, so that applying one entry cannot stall rendering. */
 export const operationsMax = 256;
@@ -62,7 +62,7 @@ export interface PlainDependency {
 }
 
 export interface Plain {
-  /** Frontier heads, none implied by another. The log's previous entry is always implied. */
+  /** The newest entries seen, none implied by another. The log's previous entry is implied. */
   readonly deps: readonly PlainDependency[];
   /** At least the entry's seq. */
   readonly lamport: number;
@@ -89,7 +89,6 @@ export function encodePlain(plain: Plain, seq: number): Uint8Array<ArrayBuffer> 
   return writer.zeros(paddedLength(length, plainBytesMax) - length).finish();
 }
 
-/** @param seq the entry's sequence number. */
 export const decodePlain = (bytes: Uint8Array, seq: number): Plain | Malformed =>
   decode(bytes, (reader) => {
     const deps = reader.list(dependenciesMax, readDependency);

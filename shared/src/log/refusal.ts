@@ -17,6 +17,5 @@ export const refused = (fault: RefusalFault, words: string): Refusal => ({
   words,
 });
 
-/** Distinguishes a refusal from a successful result. */
 export const isRefusal = <T extends object>(value: T | Refusal): value is Refusal =>
   "kind" in value && value.kind === "refused";

@@ -31,7 +31,6 @@ const registerVersion = 1;
 const registerNonceBytes = 12;
 /** The body's additional authenticated data: the header without bodyHash. */
 const registerAadBytes = 82;
-/** The size of the signed header. */
 const registerHeaderBytes = registerAadBytes + hashBytes;
 /** Everything before the body. */
 export const registerHeadBytes = registerHeaderBytes + signatureBytes;

@@ -1,7 +1,8 @@
 /**
- * The storage interface for logs and registers. It is implemented in memory (this folder), on
- * IndexedDB (client), and on SQLite and PostgreSQL (server). `store.contract.ts` tests them all
- * against the same rules.
+ * The storage interface for logs and registers (signed values of which only the newest version is
+ * kept). It is implemented in memory, on IndexedDB, SQLite and PostgreSQL, and tested by
+ * `store.contract.ts`. A log forks if its key signs two entries with one seq; one side then becomes
+ * a separate log, a branch.
  */
 import { equalBytes } from "../bytes/bytes.ts";
 import type { RegisterName, ReplicaId, SpaceTag } from "../id/id.ts";
@@ -20,11 +21,10 @@ export interface LogHead {
   readonly from: number;
   readonly to: number;
   readonly hash: Uint8Array;
-  /** Set if the log is a branch. */
   readonly branch?: HeldBranch;
 }
 
-/** A run whose chain and head signature were checked against the entry before it. */
+/** A batch of entries whose hash chain and signature were checked against the entry before it. */
 export interface VerifiedRun extends Run {
   readonly publicKey: Uint8Array;
   /** Hash of the entry before `first`; zeros before seq 1. */

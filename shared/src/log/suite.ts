@@ -10,9 +10,7 @@ import type { Run } from "./entry.ts";
 
 export type SuiteId = 0 | 1;
 
-/**
- * Throws `Malformed` for an unknown suite. Verifiers check separately that it is the suite in use.
- */
+/** Throws `Malformed` for an unknown suite. Verifiers check that it is the one in use. */
 export function readSuiteId(reader: Reader): SuiteId {
   const id = reader.u8();
   if (id !== 0 && id !== 1) throw new Malformed(`suite ${id}`, "version");
@@ -32,11 +30,10 @@ export interface VerifyingSuite {
     message: Uint8Array,
     signature: Uint8Array,
   ): Promise<boolean>;
-  /** Checks long runs on another thread, if the suite supports that. */
+  /** Checks long runs (batches of log entries) on another thread, if the suite supports that. */
   readonly bulk?: BulkChecking;
 }
 
-/** The result of hashing a run and verifying its signature. */
 export interface CheckedRun {
   /** The hash of each entry, in order. */
   readonly hashes: readonly Uint8Array[];

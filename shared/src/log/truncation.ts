@@ -28,7 +28,7 @@ export const truncationBytesMax = 245_760;
 
 export const truncationLabel = "skein/truncation/1";
 
-/** A log's base without the replica and signer ids, which are derived from the key. */
+/** The last pruned entry of a log. The replica and signer ids are derived from the key. */
 export interface TruncationRow extends Omit<LogBase, "replica" | "branch"> {
   readonly branch?: Omit<Branch, "signer">;
 }
@@ -47,7 +47,6 @@ export interface Truncation extends TruncationStatement {
   readonly signature: Uint8Array;
 }
 
-/** The bytes that are signed. */
 export function truncationStatement(statement: TruncationStatement): Uint8Array<ArrayBuffer> {
   const { suite, space, number, snapshot, rows } = statement;
   if (rows.length > rowsMax) throw new RangeError(`an order cannot list ${rows.length} logs`);
@@ -109,9 +108,7 @@ export const parseTruncation = (bytes: Uint8Array): Truncation | Malformed =>
     return order;
   });
 
-/**
- * Verifies that `adminKey` signed the order for `space`, and returns its bases as views of `bytes`.
- */
+/** Verifies that `adminKey` signed the order. The returned bases are views of `bytes`. */
 export async function verifyTruncation(
   suite: VerifyingSuite,
   space: SpaceTag,
@@ -129,7 +126,6 @@ export async function verifyTruncation(
   return { number: order.number, bases: order.rows.map((row) => baseOfRow(suite, row)) };
 }
 
-/** Converts a row to a log base by deriving its ids. */
 export function baseOfRow(
   suite: VerifyingSuite,
   { publicKey, seq, hash, branch }: TruncationRow,

@@ -59,17 +59,13 @@ export function resolveComment(doc: Y.Doc, comment: string, isResolved: boolean)
   else marksOf(doc).delete(resolvedKey(comment));
 }
 
-/** Deletes a comment's anchor and resolved state. */
 export function forgetComment(doc: Y.Doc, comment: string): void {
   for (const key of [comment, resolvedKey(comment)]) {
     if (marksOf(doc).has(key)) marksOf(doc).delete(key);
   }
 }
 
-/**
- * Calls `onChange` whenever an anchor or resolved state changes. Returns a function that
- * unsubscribes.
- */
+/** Calls `onChange` when an anchor or resolved state changes. The result unsubscribes. */
 export function watchComments(doc: Y.Doc, onChange: () => void): () => void {
   const marks = marksOf(doc);
   marks.observe(onChange);

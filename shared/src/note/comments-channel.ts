@@ -1,7 +1,4 @@
-/**
- * Derives the id of a note's comment channel from the note's id, so that it never has to be
- * announced.
- */
+/** Derives the id of a note's comment channel from the note's, so it need not be announced. */
 import { bytesOfId, type DocumentId, documentId, idBytes } from "../id/id.ts";
 import type { VerifyingSuite } from "../log/suite.ts";
 

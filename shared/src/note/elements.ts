@@ -1,4 +1,8 @@
-/** The kinds of element that a note stores, their ids and their bookkeeping attributes. */
+/**
+ * The Yjs elements that a note stores, and their bookkeeping attributes. To keep concurrent typing,
+ * deleted blocks are only marked `gone`, and a `line` element shows another block's text in its
+ * place.
+ */
 import * as Y from "yjs";
 
 export type Child = Y.XmlElement | Y.XmlText;
@@ -7,11 +11,11 @@ export const goneAttribute = "gone";
 export const lineElement = "line";
 /** On a `line`: the id of the block whose text it shows. */
 export const ofAttribute = "of";
-/** The element that marks where a moved block is, and the block's attribute with that element's id. */
+/** The element that marks where a moved block is, and the block's attribute with its id. */
 export const slotName = "slot";
 /** On a row. It overrides `gone`, which keeps meaning that an older version deleted the row. */
 export const removedAttribute = "removed";
-/** On a row that is not part of the table's positional base. */
+/** On a row that was added later, and so is not identified by its position. */
 export const addedAttribute = "added";
 /** On a cell: `[column id]`, or `[column id, last column id, last row id]` if it is merged. */
 export const areaAttribute = "area";
@@ -41,9 +45,7 @@ function named<const Name extends string>(
 export const isLine = named(lineElement);
 export const isSlot = named(slotName);
 export const isTextBlock = named("paragraph", "heading", "codeBlock", "detailsSummary");
-/**
- * Elements that hold no editable text. They are deleted normally instead of being marked `gone`.
- */
+/** Elements without editable text. They are really deleted instead of being marked `gone`. */
 export const isLeaf = named("hardBreak", "horizontalRule", "noteLink", "file", lineElement);
 export const isTask = named("taskItem");
 export const isTable = named("table");

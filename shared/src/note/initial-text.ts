@@ -1,4 +1,4 @@
-/** Marks the end of the text that a note was imported or copied with, which history keeps as a version of its own. */
+/** Marks the end of a note's imported or copied text, which history keeps as its own version. */
 import type * as Y from "yjs";
 
 const key = "initial text";
@@ -9,6 +9,6 @@ export function markInitialText(doc: Y.Doc): void {
   doc.getMap("meta").set(key, true);
 }
 
-/** The first write to a root map's key spells out both names, each after its length, so no document is needed. */
+/** The first write to a root map's key spells out both names, each after its length. */
 export const endsInitialText = (update: Uint8Array): boolean =>
   decoder.decode(update).includes(`\u0004meta${String.fromCodePoint(key.length)}${key}`);

@@ -63,9 +63,7 @@ import { MissingCell, type TableLayout } from "./table-layout.ts";
 import { Tables } from "./tables.ts";
 
 export { goneAttribute, lineElement };
-/**
- * The origin of transactions that repair concurrent edits to a line. They contain no user input.
- */
+/** The origin of transactions that repair concurrent edits to a line, without user input. */
 export const lineRepairOrigin = Symbol("mending");
 
 /** Far deeper than real documents nest, and shallow enough for the call stack. */
@@ -121,9 +119,7 @@ class Lines implements TreeView {
     return this.#relocated?.has(childrenOf(task)[0]) ?? true;
   }
 
-  /**
-   * Maps relocated blocks to their `line` elements. It is a new map whenever lines may have moved.
-   */
+  /** Maps relocated blocks to their `line` elements. A new map whenever lines may have moved. */
   get elsewhere(): ReadonlyMap<unknown, Y.XmlElement> {
     if (this.#relocated !== undefined) return this.#relocated;
     const elsewhere = new Map<unknown, Y.XmlElement>();
@@ -149,10 +145,7 @@ class Lines implements TreeView {
     return this.elsewhere.get(block) === line ? block : undefined;
   }
 
-  /**
-   * If the only child of `block` is a `line`, the block that it refers to, unless others claim that
-   * too.
-   */
+  /** The block that the only child of `block`, a `line`, refers to, unless others claim it too. */
   onlyBlockOf(block: Y.XmlElement): Y.XmlElement | undefined {
     const [only] = childrenOf(block);
     const named = isLine(only) ? this.blockAt(only) : undefined;
@@ -267,10 +260,7 @@ class Lines implements TreeView {
     return false;
   }
 
-  /**
-   * Soft-deletes `type`: removes its content and marks it, but keeps the element for concurrent
-   * edits.
-   */
+  /** Empties and marks `type`, but keeps the element for concurrent edits. */
   layAside(type: Child, transaction: Y.Transaction): void {
     // Undo deletes the user's own characters individually, and must keep those of others.
     if (!(transaction.origin instanceof Y.UndoManager)) {
@@ -310,7 +300,7 @@ function isPermanent(item: Y.Item): boolean {
   return isSlot(parent) || isSpan(name) || name.startsWith(columnPrefix);
 }
 
-/** Older versions move a task by copying it. Until the copy is ticked itself, it follows the original. */
+/** Older versions move a task by copying it. Until it is ticked, a copy follows the original. */
 function tickOf(task: Y.XmlElement): unknown {
   let at: unknown = task;
   for (let count = 0; isTask(at) && count < indirectionsMax; count++, at = replacedBy(at)) {
@@ -391,10 +381,7 @@ export function takeOverLine(into: Y.XmlElement, from: Y.XmlElement): void {
   });
 }
 
-/**
- * Each move adds a level of indirection to a line. From this many on, a move replaces the last
- * level.
- */
+/** Each move adds a level of indirection. From this many on, a move replaces the last level. */
 const indirectionsMax = 20;
 
 function indirectionsOf(block: Y.XmlElement): number {

@@ -1,7 +1,4 @@
-/**
- * The kinds of a note's non-text operations, for code that classifies operations without decoding
- * them.
- */
+/** The kinds of a note's non-text operations, for code that does not decode them. */
 
 /** A chunk of a named version (named-version.ts). */
 export const namedVersionKind = 0x41;

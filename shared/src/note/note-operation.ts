@@ -1,7 +1,4 @@
-/**
- * The payload of operation `0x40` *update* (docs/protocol.md section 4.2): a Yjs update and the
- * peer that wrote it.
- */
+/** Encodes a note edit (operation `0x40`): a Yjs update and the session that wrote it. */
 import { decode } from "../bytes/reader.ts";
 import type { Malformed } from "../bytes/malformed.ts";
 import { Writer } from "../bytes/writer.ts";
@@ -9,7 +6,7 @@ import { type PeerReference, readPeer, writePeer } from "../crdt/engine/peer.ts"
 
 export interface NoteUpdate {
   readonly peer: PeerReference;
-  /** Interned Yjs update, section 4.4. */
+  /** A Yjs update whose client ids are indexes into a table (docs/protocol.md section 4.4). */
   readonly update: Uint8Array;
 }
 

@@ -48,10 +48,7 @@ const attributesAddedIn6: ReadonlySet<string> = new Set([
 
 const copiesRoot = "copies";
 
-/**
- * Maps characters copied by a line split to their originals
- * (client/src/features/notes/aids/cut-lines.ts).
- */
+/** Maps the characters that a line split copied to their originals. */
 export const noteCopies = (doc: Y.Doc): Y.Map<unknown> => doc.getMap(copiesRoot);
 
 /** The lowest schema version that supports `item`. */
@@ -60,8 +57,7 @@ function schemaVersionOf(item: Y.Item): number {
     if (marksAddedIn6.has(item.content.key)) return 6;
     return marksAddedIn4.has(item.content.key) ? 4 : 1;
   }
-  // Older versions would insert text where it is mistaken for copied text (lines.ts,
-  // `putBehindSeen`).
+  // Older versions would insert text where it is mistaken for copied text.
   const { parent } = item;
   const isCopies = parent instanceof Y.Map && parent === parent.doc?.getMap(copiesRoot);
   if (isCopies) return 5;
@@ -115,10 +111,7 @@ export function trackSchemaVersion(doc: Y.Doc): void {
   });
 }
 
-/**
- * Declares the root types. Yjs fixes a root's type on first use, so call this before applying
- * updates.
- */
+/** Declares the root types. Call it before applying updates, as first use fixes a root's type. */
 export function defineNote(doc: Y.Doc): void {
   preserveConcurrentText(doc);
   noteContent(doc);

@@ -25,10 +25,10 @@ import type { Clock } from "../env.ts";
 import { limits } from "../protocol/limits.ts";
 import { defineNote, trackSchemaVersion } from "./note-schema.ts";
 
-/** An operation that is not yet appended. The host adds the distance to the writer session. */
+/** An edit that is not in the log yet. `peer` is the Yjs client id that it was written under. */
 export interface NoteOperation<Peer extends WritingPeer> {
   readonly peer: Peer;
-  /** Interned Yjs update, at most `noteUpdateBytesMax`. */
+  /** A Yjs update with compressed client ids, at most `noteUpdateBytesMax`. */
   readonly update: Uint8Array<ArrayBuffer>;
 }
 
@@ -53,16 +53,12 @@ export interface NoteSessionOptions<Peer extends WritingPeer> {
    * note.
    */
   readonly nextPeer?: () => Peer;
-  /**
-   * An earlier `YjsDocument.snapshot`. `tail` holds the updates that it does not cover, in order.
-   */
+  /** An earlier `YjsDocument.snapshot`. `tail` holds the later updates, in order. */
   readonly snapshot?: Uint8Array | undefined;
   readonly tail?: readonly AuthoredUpdate[];
 }
 
-/**
- * While the user types, one entry is written every 400 ms, so several keystrokes share a signature.
- */
+/** Typing writes one log entry per interval, so that several keystrokes share a signature. */
 export const flushIntervalMs = 400;
 /** The delay after a failed commit. The user may free disk space meanwhile. */
 export const retryIntervalMs = 2_000;
@@ -108,10 +104,7 @@ export class NoteSession<Peer extends WritingPeer> {
     trackSchemaVersion(this.#document.doc);
   }
 
-  /**
-   * The document that the editor binds to. Editing it without `nextPeer` is an error, so use
-   * `readingView` then.
-   */
+  /** The editor's document. Without `nextPeer`, editing it is an error: use `readingView`. */
   get doc(): Y.Doc {
     return this.#document.doc;
   }
@@ -133,10 +126,7 @@ export class NoteSession<Peer extends WritingPeer> {
     return this.#queue.length === 0 && !this.#document.hasEdits;
   }
 
-  /**
-   * The number of updates that wait for structs outside their causal past. It is 0 among honest
-   * members.
-   */
+  /** The number of updates with missing dependencies. It is 0 among honest members. */
   get waiting(): number {
     return this.#document.waiting;
   }
@@ -174,9 +164,7 @@ export class NoteSession<Peer extends WritingPeer> {
     else if (this.#document.hasEdits) this.#edited();
   }
 
-  /**
-   * Called when the pending `persist` committed nothing. It is retried together with later edits.
-   */
+  /** Called when the pending `persist` committed nothing. It is retried with later edits. */
   failed(): void {
     if (this.#inFlightCount === 0) throw new Error(`failed() was called while ${this.#state}`);
     this.#inFlightCount = 0;

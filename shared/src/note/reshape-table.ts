@@ -1,4 +1,4 @@
-/** Writes a table's new rows, columns, headers and merged cells. The caller writes the cells' content. */
+/** Writes a table's new rows, columns, headers and merged cells, but not the cells' content. */
 import * as Y from "yjs";
 import {
   addedAttribute,

@@ -13,10 +13,7 @@ export interface Placed<Cell> {
   readonly areas: readonly (Area & { readonly cell: Cell })[];
 }
 
-/**
- * The limit on positions without their own cell. One long row and many short ones would create
- * millions.
- */
+/** Limits positions without a cell. One long row and many short ones would create millions. */
 export const gapsMax = 20_000;
 export const spanMax = 100;
 

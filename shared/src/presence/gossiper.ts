@@ -31,10 +31,7 @@ const gossiperTimes = {
   idleRoundMs: 15_000,
   /** Changes within this interval are forwarded in one batch. */
   passGapMs: 250,
-  /**
-   * A longer gap between calls means that the device slept. Timers in hidden pages can lag by a
-   * minute.
-   */
+  /** A longer gap between calls means sleep. Timers in hidden pages can lag by a minute. */
   sleptMs: 90_000,
   /** How long a silent replica is still probed occasionally, in case a network partition heals. */
   rememberMs: 3_600_000,
@@ -44,7 +41,7 @@ const gossiperTimes = {
 
 /** With fewer peers than this, a rumour is broadcast. Otherwise it spreads by gossip. */
 const broadcastPeersMax = 20;
-/** The fan-out for this device's own updates (`ownFanout`) and for forwarded ones (`forwardFanout`). */
+/** How many peers get this device's own updates, and how many get forwarded ones. */
 const ownFanout = 4;
 const forwardFanout = 2;
 /** An away device with nothing to learn or monitor probes once in this many rounds. */
@@ -114,10 +111,7 @@ export class Gossiper {
     this.presence.cutOff(now);
   }
 
-  /**
-   * Selects the rumours in a message whose signatures the caller must verify, at most one per
-   * replica.
-   */
+  /** Selects the rumours whose signatures the caller must verify, at most one per replica. */
   toCheck(from: ReplicaId, content: Outgoing["content"]): readonly Rumour[] {
     const all = new Map(rumoursOf(content).map((rumour) => [rumour.replica, rumour]));
     const isWorthIt = (rumour: Rumour) => rumour.replica === from || this.presence.isNews(rumour);
@@ -157,8 +151,7 @@ export class Gossiper {
       if (!isOld) this.#news.add(replica, !isForAll);
     }
     if (content.kind === "presence") {
-      // Duplicates are harmless. But a returning sender with an outdated version must learn which
-      // version to exceed.
+      // A returning sender with an outdated version must learn which version to exceed.
       const own = genuine.find(({ replica }) => replica === from);
       const newer = own === undefined ? undefined : this.presence.newerThan(own);
       if (newer !== undefined) this.#send(from, { kind: "presence", rumours: [newer] });
@@ -235,8 +228,7 @@ export class Gossiper {
   }
 
   /**
-   * Whether rounds may be skipped. They may not while the next device by id is active, because this
-   * device monitors it.
+   * Whether rounds may be skipped: not while the next device by id, which we monitor, is active.
    */
   #mayRest(): boolean {
     const { presence } = this;
@@ -330,9 +322,7 @@ export class Gossiper {
     return { prints: [joinedPrint(this.presence.prints)], whole: [], mentions: [], rumours: [] };
   }
 
-  /**
-   * Restarts discovery after a long disconnection. The other devices may have lost their state too.
-   */
+  /** Restarts discovery after a long disconnection, in which others may have lost state too. */
   #restartDiscovery(lost: number): void {
     this.#newcomer.startAnew(lost);
     const own = this.presence.voice.rumour;
@@ -387,7 +377,7 @@ export class Gossiper {
     return isNews;
   }
 
-  /** Handles one mention. Returns whether it changed a replica's presence. */
+  /** Handles a peer's unsigned report of a replica's version. Returns whether presence changed. */
   #react(mention: Mention, from: ReplicaId, reply: Reply, now: number): boolean {
     const { replica } = mention;
     switch (this.presence.hearMention(mention, from, now)) {
@@ -414,10 +404,7 @@ export class Gossiper {
     }
   }
 
-  /**
-   * Probes a replica that was reported silent. It either refutes the report or fails this probe
-   * too.
-   */
+  /** Probes a replica that was reported silent. It either refutes the report or fails again. */
   #verifySilence(mention: Mention, now: number): void {
     if (!this.#limits.mayDoubt(now)) return;
     const step = this.#prober.ask(mention.replica, now);

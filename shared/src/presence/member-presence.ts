@@ -1,7 +1,4 @@
-/**
- * Combines the presence of devices into that of members. A member has the status of their most
- * active device.
- */
+/** Combines devices' presence. A member has the status of their most active device. */
 import type { DocumentId, MemberId, ReplicaId } from "../id/id.ts";
 import type { DevicePresence } from "./presence.ts";
 

@@ -12,9 +12,7 @@ const fruitlessMax = 4;
 
 export class Newcomer {
   #isLearning = true;
-  /**
-   * Peers that are connected to the relay or to this device, but whose presence is still unknown.
-   */
+  /** Peers that are connected to the relay or to this device, but whose presence is unknown. */
   #unknownPeers: ReplicaId[] = [];
   #strangerTurns = 0;
   /** The number of consecutive replies with nothing new. */
@@ -43,10 +41,7 @@ export class Newcomer {
     this.#previousPeerCount = crowdBefore;
   }
 
-  /**
-   * Returns the next peer to probe. Peers may not know this device yet, so all are retried until
-   * one replies.
-   */
+  /** The next peer to probe. All are retried until one replies, as they may not know us yet. */
   nextStranger(hasAnswer: boolean): ReplicaId | undefined {
     const stranger = this.#unknownPeers.shift();
     if (stranger === undefined || hasAnswer) return stranger;

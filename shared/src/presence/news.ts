@@ -24,7 +24,6 @@ export class News {
     return this.#left.size === 0;
   }
 
-  /** Whether any change is waiting to be forwarded. */
   get isUrgent(): boolean {
     return this.#toForward.size > 0;
   }
@@ -36,7 +35,7 @@ export class News {
     if (isUrgent) this.#toForward.add(replica);
   }
 
-  /** Returns the mentions for one probe, newest first. */
+  /** The changes for one probe, newest first, as version numbers without content ("mentions"). */
   mentions(now: number): Mention[] {
     const mentions: Mention[] = [];
     for (const [replica, left] of [...this.#left].sort(([, a], [, b]) => b - a)) {

@@ -1,8 +1,8 @@
 /**
  * One device's view of who is present: each replica's newest signed update (a rumour), and whether
  * the replica still responds. It is a state-based CRDT that no server stores. The greatest
- * (incarnation, version) wins, and on a tie "silent" wins. Unchanged presence is not renewed;
- * probes find unresponsive replicas instead (gossip/prober.ts).
+ * (incarnation, version) wins, and on a tie "silent" wins. The incarnation grows when a device
+ * returns. Unchanged presence is not renewed; probes find unresponsive replicas (gossip/prober.ts).
  *
  *            rumour             silence           3 s without a newer rumour
  *   unknown ───────▶ here ──────────────▶ silent ────────────────────────────▶ shown as gone
@@ -31,10 +31,7 @@ import { Voice, voiceTimes } from "./voice.ts";
 export const presenceTimes = {
   /** How long a replica has to refute a report of its silence before it is shown as gone. */
   graceMs: 3_000,
-  /**
-   * A report of silence reaches all connected devices within this time. An older one is checked
-   * with a probe.
-   */
+  /** A report of silence reaches everyone within this time. An older one is checked by a probe. */
   staleMs: 15_000,
   /** Last-seen times older than this are neither sent nor accepted. */
   seenMs: 30 * 86_400_000,
@@ -56,22 +53,19 @@ export interface DevicePresence {
 
 export interface PresenceOptions {
   readonly self: ReplicaId;
-  /** See `Voice`. */
+  /** Should exceed that of the device's previous run, as the wall clock in ms does. */
   readonly incarnation: number;
   /** The limit on remembered replicas. Those gone the longest are evicted first. */
   readonly replicasMax: number;
   readonly random: Random;
 }
 
-/** How to react to a mention. Undefined means that there is nothing to do. */
+/** How to react to a mention: a peer's unsigned report of a replica's version or silence. */
 export type Reaction =
   /** `tell`: send our newer rumour. `ask`: request the peer's newer one. */
   | "tell"
   | "ask"
-  /**
-   * `warn`: tell the peer that the replica is silent. `warned`: we just learned that. `doubt`:
-   * check with a probe.
-   */
+  /** `warn`: report that it is silent. `warned`: we just learned that. `doubt`: probe it. */
   | "warn"
   | "warned"
   | "doubt"
@@ -91,7 +85,7 @@ interface Sighting {
   readonly via: ReplicaId | undefined;
 }
 
-/** The state of one replica. There may be thousands, so rumours from one message share a `Sighting`. */
+/** One replica's state. There may be thousands, so a message's rumours share a `Sighting`. */
 interface Neighbour {
   rumour: Rumour;
   state: State;
@@ -106,15 +100,10 @@ export class Presence {
   readonly #self: ReplicaId;
   readonly #replicasMax: number;
   readonly #neighbours = new Map<ReplicaId, Neighbour>();
-  /**
-   * The last-seen times of replicas that left before this device connected, as reported by others.
-   */
+  /** When others last saw the replicas that left before this device connected. */
   readonly #seenBefore = new Map<ReplicaId, Sighting>();
   readonly #here: Ring<ReplicaId>;
-  /**
-   * When each replica's displayed state expires: a silent one becomes gone, and a present one stops
-   * typing.
-   */
+  /** When a silent replica becomes gone, or a present one stops being shown as typing. */
   readonly #expiresAt = new Map<ReplicaId, number>();
   /** The fingerprints of the other present replicas, by bucket. */
   readonly #prints = new Uint32Array(bucketCount);
@@ -320,9 +309,7 @@ export class Presence {
     this.#setState(replica, neighbour, "silent", now);
   }
 
-  /**
-   * Records a message from a replica as a sign of life. Returns whether that made it present again.
-   */
+  /** Records a message as a sign of life. Returns whether that made the replica present again. */
   gaveSign(replica: ReplicaId, now: number): boolean {
     const neighbour = this.#neighbours.get(replica);
     if (neighbour === undefined) return false;

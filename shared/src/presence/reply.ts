@@ -23,9 +23,7 @@ const bytesMax = 4_096;
 const newcomerBytesMax = 12_000;
 /** The maximum message size, less some room for fingerprints and counts. */
 const wholeBytesMax = whisperPlainBytesMax - 400;
-/**
- * The limit on mentions. A bucket is always mentioned in full, including the last one that fits.
- */
+/** The limit on mentions. A bucket (a range of replica ids) is always mentioned in full. */
 const mentionsMax = 200;
 
 /** Whether many of the peer's buckets are empty, which gives a fingerprint of 0. */

@@ -5,12 +5,9 @@ import type { ReplicaId } from "../id/id.ts";
 const messagesMax = 64;
 /** How many of those messages may get a long reply. */
 const longRepliesMax = 4;
-/**
- * The limit on probes that verify reports of silence. There are many after a partition, and other
- * devices check the rest.
- */
+/** Probes that verify reports of silence. A partition causes many; others check the rest. */
 const silenceChecksMax = 2;
-/** How long to wait for a requested rumour before asking again. */
+/** How long to wait for a requested presence update ("rumour") before asking again. */
 const askAgainMs = 400;
 
 export class GossipRateLimits {

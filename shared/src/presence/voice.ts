@@ -1,7 +1,8 @@
 /**
- * Produces this device's own presence updates (rumours). Each change increments the version, so
- * that the newest wins. If a peer has a higher version or reports this device as silent, the device
- * starts a higher incarnation to refute that.
+ * Produces this device's own presence updates (rumours). They are ordered by (incarnation,
+ * version), and each change increments the version. If a peer has a higher one or reports this
+ * device as silent, the device refutes that by raising its incarnation, which outranks all earlier
+ * versions.
  */
 import type { DocumentId, ReplicaId } from "../id/id.ts";
 import {
@@ -21,7 +22,6 @@ export const voiceTimes = {
   refuteEveryMs: 1_000,
 } as const;
 
-/** The presence that this device publishes. */
 export interface OwnPresence {
   readonly status: Exclude<PresenceStatus, "left">;
   readonly where: DocumentId | undefined;
@@ -40,10 +40,7 @@ export class Voice {
   #changed = true;
   #left = false;
 
-  /**
-   * @param incarnation should exceed the previous one, as the wall clock in ms does. If it does
-   * not, peers correct it.
-   */
+  /** @param incarnation should exceed the last one, as wall-clock ms do. If not, peers fix it. */
   constructor(self: ReplicaId, incarnation: number) {
     this.#self = self;
     this.#incarnation = Math.min(Math.max(0, Math.floor(incarnation)), rumourCountMax);
@@ -90,10 +87,7 @@ export class Voice {
     return this.#own.typing ? this.#lastUpdateAt + renewTypingMs : Number.POSITIVE_INFINITY;
   }
 
-  /**
-   * Returns the final update, which says that this device is leaving. `due` returns nothing after
-   * it.
-   */
+  /** The final update, which says that this device is leaving. Nothing is `due` after it. */
   leave(now: number): RumourContent {
     const content = this.#nextUpdate(now, { status: "left", where: undefined, typing: false });
     this.#left = true;
@@ -125,10 +119,7 @@ export class Voice {
     this.#mustRefute = true;
   }
 
-  /**
-   * Whether a rumour is newer than this device's own, or has the same version but different
-   * content.
-   */
+  /** Whether a rumour is newer than our own, or has the same version but different content. */
   isForeign(rumour: Rumour): boolean {
     if (this.#left) return false;
     if (rumour.incarnation !== this.#incarnation) return rumour.incarnation > this.#incarnation;

@@ -1,4 +1,7 @@
-/** The format of access certificates. Verification is in access.ts, which the first load does not need. */
+/**
+ * The format of access certificates, which list a space's public keys for a relay. Verification is
+ * in access.ts, which the app's first load does not need.
+ */
 import { Malformed } from "../bytes/malformed.ts";
 import { decode } from "../bytes/reader.ts";
 import { hashBytes, signatureBytes } from "../log/entry.ts";

@@ -1,9 +1,9 @@
 /**
  * Verifies access to a space at a relay (docs/protocol.md sections 3 and 7). An access certificate
  * names the space's keys. Each certificate is signed with the previous one's admin key, and the
- * space tag is the hash of the first, so a relay can verify the chain from the tag alone. A hello
- * proves that its sender has a key of the newest certificate. The proof is bound to this connection
- * and relay.
+ * space tag is the hash of the first, so a relay can verify the chain from the tag alone. A hello,
+ * the frame that opens a space, carries a proof: a signature over this connection's nonces and the
+ * relay's origin, made with a key of the newest certificate.
  */
 import { equalBytes } from "../bytes/bytes.ts";
 import { isMalformed, Malformed } from "../bytes/malformed.ts";
@@ -284,10 +284,7 @@ export interface EarlierHello {
   readonly replicas: AcceptedHello["replicas"];
 }
 
-/**
- * Whether the refused peer may have older keys, or keys of a rotation that the others did not
- * adopt.
- */
+/** Whether the refused peer may have older keys, or those of a rotation that lost. */
 export const mayBeEarlier = (refused: Refused): boolean =>
   refused === refuse.outdated || refused === refuse.rootless;
 
@@ -389,9 +386,7 @@ function readChain(suite: VerifyingSuite, certificates: readonly Uint8Array[]): 
   return newest === undefined ? refuse.rootless : { links, newest };
 }
 
-/**
- * Whether the certificate links to `before`. The first one of a partial chain may link to anything.
- */
+/** Whether it links to `before`. The first of a partial chain may link to anything. */
 function follows({ n, previous }: AccessCertificate, before: Link | undefined): boolean {
   if (n === 0) return before === undefined && equalBytes(previous, zeroHash);
   if (before === undefined) return true;

@@ -1,8 +1,7 @@
 /**
- * A signed token for HTTP access to a space's blobs (docs/protocol.md section 7.2). A client
- * creates it locally with an access key and sends it with each request. It is valid for one origin
- * and up to an hour. Any relay behind that origin can verify it with the space's newest access
- * certificate.
+ * A pass is a signed token for HTTP access to a space's blobs (docs/protocol.md section 7.2). A
+ * client creates it with an access key and sends it with each request. It is valid for one origin
+ * and up to an hour. Any relay there can verify it with the space's newest access certificate.
  */
 import { fromBase64Url, toBase64Url } from "../bytes/base64url.ts";
 import { Malformed } from "../bytes/malformed.ts";
@@ -16,9 +15,7 @@ import type { Mode } from "./messages.ts";
 
 const version = 1;
 export const blobPassLabel = "skein/blob-pass/1";
-/**
- * The maximum lifetime, by the relay's clock. It allows for a large file and minutes of clock skew.
- */
+/** The longest lifetime by the relay's clock. It allows for a large file and clock skew. */
 export const passLifeMsMax = 3_600_000;
 
 export interface BlobPassStatement {
@@ -35,7 +32,7 @@ export interface BlobPass extends BlobPassStatement {
 
 /** The scope of a pass, which is signed but not included in the token. */
 export interface PassPlace {
-  /** The origin that the client connected to, as in an access proof. */
+  /** The relay origin that the client connected to. */
   readonly origin: string;
   readonly space: SpaceTag;
 }

@@ -1,7 +1,7 @@
 /**
  * Encodes and decodes frames (docs/protocol.md section 8), and converts entries between frames,
- * database rows and runs. Decoded values share the input buffer. A caller that retains a part must
- * copy it, or the whole buffer stays in memory.
+ * database rows and runs (signed batches). Decoded values share the input buffer. A caller that
+ * retains a part must copy it, or the whole buffer stays in memory.
  */
 import { Malformed } from "../bytes/malformed.ts";
 import { decode, type Reader } from "../bytes/reader.ts";
@@ -36,8 +36,8 @@ export function decodeFrame(bytes: Uint8Array): Frame | Malformed {
 }
 
 /**
- * Encodes `run` under the sender's log number, as a compact `entry` frame if possible and otherwise
- * as `entries`. `epochOfAlias` is the epoch that was announced with that number.
+ * Encodes `run` under the sender's log number, as a compact `entry` frame if possible.
+ * `epochOfAlias` is the key generation that was announced with that number.
  */
 export function frameOfRun(log: number, epochOfAlias: EpochId, run: Run): Uint8Array<ArrayBuffer> {
   const only = run.entries.length === 1 ? run.entries[0] : undefined;
@@ -78,9 +78,7 @@ export function runOfFrame(
   return { replica, first: frame.first, entries, signature };
 }
 
-/**
- * Encodes a run's entries as one database row: a `list(item)` whose first item states its epoch.
- */
+/** Encodes entries as one database row: a `list(item)` whose first item states its epoch. */
 export function encodeItems(first: number, entries: readonly Entry[]): Uint8Array<ArrayBuffer> {
   const writer = new Writer(entriesLength(entries, undefined));
   writeEntries(writer, first, entries, undefined);

@@ -44,10 +44,7 @@ export function writeEntries(
   }
 }
 
-/**
- * The number of bytes that `writeEntries` writes. Sizing the buffer first avoids copying a long run
- * twice.
- */
+/** How many bytes `writeEntries` writes. Sizing the buffer first avoids copying twice. */
 export function entriesLength(entries: readonly Entry[], epochBefore: EpochId | undefined): number {
   let length = varintLength(entries.length);
   let before = epochBefore;
@@ -61,10 +58,7 @@ export function entriesLength(entries: readonly Entry[], epochBefore: EpochId | 
   return length;
 }
 
-/**
- * Reads items starting at sequence number `first`. Bodies, hashes and nonces are views of the
- * input.
- */
+/** Reads items from sequence number `first`. Bodies, hashes and nonces are views of the input. */
 export function readItems(reader: Reader, first: number): Item[] {
   let seq = first;
   let bodyBytes = 0;
@@ -96,10 +90,7 @@ export function entriesOfItems(
   return entries;
 }
 
-/**
- * Reads the distance from entry `seq` back to the entry that opened its writer session, and checks
- * its range.
- */
+/** Reads and checks the distance from `seq` back to the first entry of the tab that wrote it. */
 export function readDistance(reader: Reader, seq: number): number {
   const distance = reader.varint();
   if (distance < 1 || distance >= seq || distance > 0xffff_ffff) {

@@ -7,19 +7,15 @@ import { runEntriesMax } from "../log/entry.ts";
 import { dependenciesMax, operationsMax } from "../log/plain.ts";
 
 export const limits = {
-  /**
-   * The size of a frame. It fits in a WebSocket message everywhere and bounds a decoder's memory.
-   */
+  /** A frame fits in a WebSocket message everywhere, and this bounds a decoder's memory. */
   frameBytesMax: 262_144,
   /** The size of an encrypted entry body. Larger content is sent as a blob. */
   bodyBytesMax: 65_536,
   /** Operations in one entry, so that no single entry stalls a frame. */
   operationsMax,
-  /**
-   * The frontier heads that an entry may depend on. With more writers, some heads imply the others.
-   */
+  /** The entries that one entry may depend on. With more writers, some imply the others. */
   dependenciesMax,
-  /** Entries in one run. A store never returns more at once. */
+  /** Entries in one run (a batch under one signature). A store never returns more at once. */
   runEntriesMax,
   /** The total size of a run's bodies. It leaves room in the frame for the item headers. */
   runBytesMax: 196_608,
@@ -34,9 +30,9 @@ export const limits = {
   windowBytes: 1_048_576,
   /** Spaces on one connection. Each private conversation is a space too. */
   spacesMax: 512,
-  /** Logs in one space. A delivery clock for all of them fits in a register. */
+  /** Logs in one space. A receipt with a row for each fits in `registerBytesMax`. */
   logsMax: 3_000,
-  /** Branches of one replica's log. They come from copies of a profile, which are rare. */
+  /** Conflicting continuations of one replica's log. They come from rare copies of a profile. */
   branchesMax: 16,
   /** Rows in one `heads`, `versions` or `stored` frame: 3,000 of at most 64 bytes fit a frame. */
   rowsMax: 3_000,
@@ -46,9 +42,9 @@ export const limits = {
   hashesMax: 4_096,
   /** Present replicas listed in a welcome, as initial gossip peers. */
   presentMax: 20,
-  /** Aliases a sender may announce on one connection. */
+  /** Short log numbers that a sender may announce on one connection. */
   aliasesMax: 65_536,
-  /** The size of a register's encrypted body, enough for a clock of 3,000 replicas. */
+  /** The encrypted body of a register, a value that a device publishes outside its log. */
   registerBytesMax: 65_536,
   /** Registers per replica: a few fixed ones, and a read mark for each document. */
   registersMax: 4_096,

@@ -1,6 +1,6 @@
 /**
- * How a member brings a space to a private relay without the operator's token: they sign its tag with
- * the current read key of a space that the relay has admitted, the sponsor.
+ * A member proof brings a space to a private relay without the operator's token. It is a signature
+ * over the space's tag with the current read key of a space already admitted there, the sponsor.
  */
 import { toHex, fromHex } from "../bytes/bytes.ts";
 import { Writer } from "../bytes/writer.ts";

@@ -94,17 +94,14 @@ export type Frame =
     }
   | { readonly type: "versions"; readonly space: number; readonly rows: readonly VersionRow[] }
   | {
-      /**
-       * Between devices: announces data that the sender received since its last list. Other rows
-       * are unchanged.
-       */
+      /** Between devices: the rows that changed since the sender's last list. */
       readonly type: "news";
       readonly space: number;
       readonly heads: readonly HeadRow[];
       readonly versions: readonly VersionRow[];
     }
   | {
-      /** Subscribes to addressed registers, and lists those that the device holds. */
+      /** Subscribes to the receipts addressed to a member, and lists those the device holds. */
       readonly type: "inbox";
       readonly space: number;
       readonly name: RegisterName;
@@ -146,8 +143,8 @@ export type Frame =
     }
   | {
       /**
-       * Announces that the sender has a branch of this key's log, starting at `from`. It precedes
-       * all other frames about the branch.
+       * The key signed conflicting entries, and the sender holds the losing side (a branch) from
+       * `from` on. It precedes all other frames about the branch.
        */
       readonly type: "branch";
       readonly space: number;
@@ -218,10 +215,7 @@ export type Frame =
       readonly order: Uint8Array;
     }
   | {
-      /**
-       * A key rotation that the peer missed (rotation.ts). A relay sends it before refusing a hello
-       * with old keys.
-       */
+      /** A key rotation that the peer missed. A relay sends it before refusing the old keys. */
       readonly type: "rotation";
       readonly yourSpace: number;
       readonly rotation: Uint8Array;
@@ -274,10 +268,7 @@ export interface HeadRow {
   readonly hash: Uint8Array;
 }
 
-/**
- * An entry on the wire. If `epoch` is absent, it is that of the previous item or of the log's
- * alias.
- */
+/** An entry on the wire. Without `epoch`, it has that of the previous item or the `alias`. */
 export type Item = Omit<Entry, "epoch"> & { readonly epoch: EpochId | undefined };
 
 export interface VersionRow {

@@ -23,7 +23,5 @@ export interface InviteReport {
 /** Invite codes in one request. */
 export const inviteReportsMax = 32;
 
-/**
- * Changes each time an invite is encrypted, so its author can tell that the relay has an older one.
- */
+/** Changes each time an invite is encrypted, so its author can spot an outdated copy. */
 export const inviteVersion = (preview: Uint8Array): string => toHex(preview.subarray(-8));

@@ -20,13 +20,13 @@ export interface StorageUsage {
   readonly idleFileDays: number | null;
 }
 
-/** States that the sender has just renewed every blob that the space still needs. */
+/** Frees unused blobs. The sender has just renewed the lease of every blob still needed. */
 export interface ReclaimRequest {
   /** When the sender started renewing, by its own clock. */
   readonly startedMs: number;
   /** Leases that ended less than this long ago are spared. */
   readonly graceMs: number;
-  /** The names of the registers that can refer to blobs. */
+  /** The names of the registers (values published outside logs) that can refer to blobs. */
   readonly registers: readonly string[];
   /** The `referenceDigest` of the state that the sender read. */
   readonly digest: string;

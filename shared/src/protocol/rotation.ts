@@ -36,7 +36,6 @@ export interface Rotation extends RotationStatement {
   readonly signature: Uint8Array;
 }
 
-/** The bytes that are signed. */
 export const rotationStatement = (rotation: RotationStatement): Uint8Array<ArrayBuffer> =>
   new Writer()
     .u8(rotationVersion)

@@ -14,10 +14,7 @@ export const candidatesMax = 16;
 const credentialBytesMax = 256;
 const addressBytesMax = 64;
 
-/**
- * An ICE candidate (RFC 8445): an address at which a device may be reachable. Only UDP is
- * supported.
- */
+/** An ICE candidate (RFC 8445): a UDP address at which a device may be reachable. */
 export interface Candidate {
   readonly type: "host" | "reflexive" | "relayed";
   /** Below 2^32; greater ones are tried first. */

@@ -17,7 +17,6 @@ export class FrameCutter {
   #cut = 0;
   #bytes = 0;
 
-  /** The number of queued bytes. */
   get bytes(): number {
     return this.#bytes;
   }
@@ -29,7 +28,6 @@ export class FrameCutter {
     this.#bytes += length.length + frame.length;
   }
 
-  /** Returns the next message, or undefined if the queue is empty. */
   take(): Uint8Array<ArrayBuffer> | undefined {
     if (this.#bytes === 0) return undefined;
     const message = new Uint8Array(Math.min(this.#bytes, messageBytesMax));

@@ -28,7 +28,6 @@ import { readSuiteId, type SuiteId, type VerifyingSuite } from "../log/suite.ts"
 const whisperVersion = 1;
 /** The size of the associated data for encryption, which is the header without `bodyHash`. */
 const whisperAadBytes = 86;
-/** The size of the signed header. */
 const whisperHeaderBytes = whisperAadBytes + hashBytes;
 /** Everything before the body. */
 export const whisperHeadBytes = whisperHeaderBytes + signatureBytes;
@@ -45,7 +44,7 @@ export interface WhisperFields {
   /** Undefined for a broadcast. */
   readonly to: ReplicaId | undefined;
   readonly epoch: EpochId;
-  /** 16 random bytes, one per writer session. */
+  /** 16 random bytes, one per writer session (an open tab). */
   readonly nonce: Uint8Array;
   /** 1, 2, 3, … under each nonce. */
   readonly counter: number;
@@ -141,10 +140,7 @@ export async function verifyWhisper(
 
 /** How many later messages of the same writer session may overtake a message. */
 const windowBits = 64;
-/**
- * The limits on remembered writer sessions (one per open tab) per replica, and on replicas. The
- * oldest is evicted.
- */
+/** How many writer sessions per replica, and replicas, are remembered. The oldest is evicted. */
 const sessionsMax = 16;
 const replicasMax = 8_192;
 
@@ -161,10 +157,7 @@ interface ReplayState {
 export class WhisperWindow {
   readonly #seen = new RecentMap<ReplicaId, RecentMap<string, ReplayState>>(replicasMax);
 
-  /**
-   * Returns true once for each message that is within the window. Call it only for verified
-   * messages.
-   */
+  /** Returns true once for each message within the window. Call it only for verified ones. */
   accept(whisper: Pick<WhisperFields, "from" | "nonce" | "counter">): boolean {
     let sessions = this.#seen.get(whisper.from);
     if (sessions === undefined) {

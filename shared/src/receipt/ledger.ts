@@ -1,12 +1,11 @@
 /**
  * Records how far the user's own entries have been stored, delivered and read, for the status marks
  * on messages. The record only grows, so a mark never goes back, even if a relay loses data, a
- * device returns with an old clock, or another member turns up. The outbox instead uses the peers'
- * current positions to decide what is still unsent.
+ * device returns with old state, or another member turns up.
  *
- * Delivery clocks and read marks identify entries only by sequence number. They are stored as
- * claimed. When read, they are limited to positions that cannot refer to a copy of this device
- * (scope.ts).
+ * Other devices report the last entry per log that they received (a delivery clock) or read (a read
+ * mark). These are stored as claimed. When read, they are limited to positions that cannot refer to
+ * a fork: different entries that a copy of this device signed (scope.ts).
  *
  * The ledger covers only the user's own logs, with a few numbers per device and document and none
  * per message. One tab updates and saves it. Changes since the last save can be lost.
@@ -27,7 +26,7 @@ import {
 import { extendDayTrail, extendTrail, knownByMs, reachedBy, type Trail } from "./trail.ts";
 import type { ReceiptScope } from "./scope.ts";
 
-/** Trails keyed by the user's log that they describe. */
+/** For each of the user's logs, its trail: which position was reached at which time. */
 export type Trails = ReadonlyMap<ReplicaId, Trail>;
 /** Trails keyed by the device that reported them. */
 export type TrailsByReplica = ReadonlyMap<ReplicaId, Trails>;
@@ -47,10 +46,7 @@ export interface LedgerState {
  * read receipts, may have come later.
  */
 export interface Shown extends Readonly<Record<Complete, VersionVector>> {
-  /**
-   * The first entries that were seen to be complete. Older versions did not store this, and then
-   * all entries count.
-   */
+  /** The first entries seen to be complete. Absent in older data, where all entries count. */
   readonly from?: Readonly<Record<Complete, VersionVector>>;
 }
 
@@ -187,10 +183,7 @@ export class ReceiptLedger implements Evidence {
     return Math.min(certain, this.#matchedTo(author));
   }
 
-  /**
-   * The limit for this device's entries: a peer can have only those that some peer has confirmed by
-   * hash.
-   */
+  /** A peer can have only those of our entries that some peer has confirmed by hash. */
   #matchedTo(author: ReplicaId): number {
     if (!this.#isOwnKey(author)) return Number.MAX_SAFE_INTEGER;
     return Math.max(this.storedTo(author), this.#owner.scope?.matchedTo(author) ?? 0);
@@ -211,12 +204,10 @@ export class ReceiptLedger implements Evidence {
     for (const [row, seq] of vector) {
       // The unscoped row may be stuck above the head, at the length of a branch that was split off.
       const author = this.#owner.scope?.logOf(row) ?? row;
-      // Ignore a claim beyond the head instead of clamping it. Registers are reread at every start,
-      // so it would cover more each time.
+      // Ignore a claim beyond the head. Clamped, it would cover more at every start.
       if (author === this.#owner.log() && seq > this.#owner.head()) continue;
       this.#extend(trails, author, seq, atMs);
-      // A device whose clock or mark covers an entry has committed it, and still has it after
-      // leaving.
+      // A device that reports an entry has committed it, and still has it after leaving.
       if (this.#owner.signerOf(author) === replica) continue;
       this.#extend(this.#stored, author, Math.min(seq, this.#matchedTo(author)), atMs);
     }
@@ -228,8 +219,7 @@ export class ReceiptLedger implements Evidence {
     // A peer cannot have entries that do not exist yet, whatever it claims.
     const claimed = author === this.#owner.log() ? Math.min(seq, this.#owner.head()) : seq;
     const before = trails.get(author) ?? [];
-    // Own disappearing messages expire relative to when they were first stored elsewhere
-    // (`ownExpiresAtMs`).
+    // Own disappearing messages expire relative to when they were first stored elsewhere.
     const extend = trails === this.#stored ? extendDayTrail : extendTrail;
     const after = extend(before, claimed, atMs);
     if (after === before) return;

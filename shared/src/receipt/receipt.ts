@@ -41,10 +41,7 @@ export type Reach = "waiting" | "delivered" | "read";
 export interface DeviceInfo {
   readonly replica: ReplicaId;
   readonly reach: Reach;
-  /**
-   * The time by which this device knew, in ms since 1970. It is an upper bound, not the exact
-   * moment.
-   */
+  /** The time by which this device knew, in ms since 1970. It is an upper bound. */
   readonly byMs: number | undefined;
 }
 
@@ -92,17 +89,15 @@ export interface Roster {
   sharesReads(member: MemberId): boolean;
 }
 
-/**
- * How far the user's logs have reached other peers. Each position is the greatest ever known, or 0.
- */
+/** How far the user's logs have reached other peers: the greatest position ever known, or 0. */
 export interface Evidence {
   /** The last entry that any peer other than the author's device has reported as committed. */
   storedTo(author: ReplicaId): number;
   storedByMs(author: ReplicaId, seq: number): number | undefined;
-  /** According to the delivery clock of `replica`. */
+  /** According to the delivery clock of `replica`: its last received entry of each log. */
   deliveredTo(replica: ReplicaId, author: ReplicaId): number;
   deliveredByMs(replica: ReplicaId, author: ReplicaId, seq: number): number | undefined;
-  /** According to the read mark of `replica` for the document. */
+  /** According to the read mark of `replica`: its last read entry of each log in the document. */
   readTo(document: DocumentId, replica: ReplicaId, author: ReplicaId): number;
   readByMs(
     document: DocumentId,
@@ -163,10 +158,7 @@ export function deriveMessageInfo(
   };
 }
 
-/**
- * The distinct audience members, excluding the user and members who left before receiving the
- * entry.
- */
+/** The distinct audience members, except the user and those who left before receiving it. */
 const others = (evidence: Evidence, roster: Roster, inquiry: Inquiry): MemberId[] =>
   [...new Set(inquiry.audience)].filter((member) => {
     if (member === roster.me || !roster.hasLeft(member)) return member !== roster.me;

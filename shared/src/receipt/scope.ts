@@ -1,8 +1,8 @@
 /**
- * Decides which entries a delivery clock or read mark covers. A row names a log and a seq but no hash,
- * so after a fork it may mean the branch that has since left the log. A device that has applied the
- * branch therefore repeats the row under a *qualified id*, made of both ids. Such rows merge like any
- * other, and older versions ignore them.
+ * Decides which entries a delivery receipt ("clock") or read receipt ("mark") covers. A row names a
+ * log and a seq but no hash. If two copies of a device signed different entries there (a fork), it
+ * may mean the side that has since become a separate log, a branch. A device that has applied the
+ * branch repeats the row under a *qualified id*, made of both ids, which older versions ignore.
  */
 import { seqOf, type VersionVector } from "../clock/version-vector.ts";
 import { bytesOfId, replicaId, type ReplicaId } from "../id/id.ts";
@@ -25,7 +25,7 @@ export interface ScopeFacts {
   readonly branches: readonly BranchSpan[];
 }
 
-/** Qualified rows share a register with the logs. One fully forked key needs up to 136. */
+/** Qualified rows count towards a receipt's size limit. One fully forked key needs up to 136. */
 const qualifiedRowsMax = 256;
 
 export function spansOf(heads: Iterable<LogHead>): BranchSpan[] {
@@ -44,9 +44,7 @@ function qualifiedId(log: ReplicaId, branch: ReplicaId): ReplicaId {
 export class ReceiptScope {
   readonly #matched = new Map<ReplicaId, number>();
   readonly #branches = new Map<ReplicaId, BranchSpan>();
-  /**
-   * For each log, the branches that a peer may have stored under its id, with their qualified ids.
-   */
+  /** For each log, the branches that a peer may have stored under its id, with qualified ids. */
   readonly #rivals = new Map<ReplicaId, Map<ReplicaId, ReplicaId>>();
   readonly #logByRow = new Map<ReplicaId, ReplicaId>();
 

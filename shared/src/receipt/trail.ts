@@ -9,16 +9,10 @@ export interface Checkpoint {
   readonly atMs: number;
 }
 
-/**
- * Plain data, with strictly ascending sequence numbers. The last checkpoint is the current
- * position.
- */
+/** Plain data with strictly ascending sequence numbers. The last is the current position. */
 export type Trail = readonly Checkpoint[];
 
-/**
- * The limit on checkpoints per trail. Times of old receipts become coarser, but stay valid upper
- * bounds.
- */
+/** Beyond this, the times of old receipts become coarser, but stay valid upper bounds. */
 export const checkpointsMax = 16;
 
 export const reachedBy = (trail: Trail | undefined): number => trail?.at(-1)?.seq ?? 0;
@@ -28,8 +22,7 @@ export function extendTrail(trail: Trail, seq: number, atMs: number): Trail {
   if (seq <= reachedBy(trail)) return trail;
   const extended = [...trail, { seq, atMs }];
   if (extended.length <= checkpointsMax) return extended;
-  // Drop every other checkpoint of the older half. The next one is still a valid bound for its
-  // entries.
+  // Drop every other checkpoint of the older half. The next one still bounds its entries.
   const half = checkpointsMax / 2;
   return extended.filter((_, at) => at >= half || at % 2 === 1);
 }

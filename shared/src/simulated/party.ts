@@ -62,7 +62,7 @@ export interface TabOptions {
   readonly snapshots?: SnapshotOptions;
   /** The operation kinds that this tab knows, to simulate another app version. */
   readonly known?: ModelOf;
-  /** Overrides how often its clock and read marks are broadcast. */
+  /** Overrides how often its delivery and read receipts are broadcast. */
   readonly pace?: RegisterPace;
   readonly onBug: (error: unknown) => void;
 }
@@ -88,7 +88,7 @@ export class Tab implements ReplicaHost {
   readonly board: RegisterValues;
   readonly sealer: EntrySealer;
   replica: Replica | undefined;
-  /** Publishes the own registers while this tab is the leader. */
+  /** Publishes the values kept outside the log ("registers") while this tab is the leader. */
   desk: OwnRegisterStore | undefined;
   /** The last own seq that each peer has reported as stored. */
   readonly storedBy = new Map<Session, number>();
@@ -120,7 +120,6 @@ export class Tab implements ReplicaHost {
   onListing: (session: Session, listed: Listed) => void = () => {};
   /** The blob store that serves peers' requests. */
   shelf: BlobShelf = noShelf;
-  /** Called when another tab has become the leader. */
   onFenced: () => void = () => {};
   #topics = new Map<RegisterName, RegisterTopic>();
   #vector: VersionVector = new Map();

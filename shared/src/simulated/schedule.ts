@@ -10,7 +10,6 @@ interface Scheduled {
 
 export class Schedule {
   nowMs = 0;
-  /** The number of events that have run. */
   count = 0;
   readonly #heap: Scheduled[] = [];
   readonly #settled: () => Promise<void>;

@@ -26,10 +26,7 @@ export interface Asked {
    */
   readonly state: "new" | "waiting" | "declined" | "closed";
   readonly atMs: number;
-  /**
-   * The requester's replica key and the reply's secret derive from this, so that any of their
-   * devices can continue.
-   */
+  /** Yields the requester's key and the reply's secret, so any of their devices can continue. */
   readonly seed: Uint8Array;
   readonly token: InviteToken;
   readonly relay: string;

@@ -1,9 +1,9 @@
 /**
  * Encrypts join requests and their replies, for invite links that need approval (docs/protocol.md
  * section 10.4). Such a link contains no key of the space. It opens an *anteroom*, a separate space
- * with only registers. The requester leaves a request there that only members can read, and an
- * owner leaves the reply. So the two need not be online together, and relays see only a space with
- * some registers.
+ * with only registers (signed values, one per device and name). The requester leaves a request
+ * there that only members can read, and an owner leaves the reply. So the two need not be online
+ * together, and relays see only a space with some registers.
  */
 import { concatBytes } from "../bytes/bytes.ts";
 import { isMalformed, Malformed } from "../bytes/malformed.ts";
@@ -38,11 +38,10 @@ const format = 1;
 const nonceBytes = 12;
 const nothing = new Uint8Array(0);
 
-/** Derives the anteroom, where requesters and owners leave their registers. */
 export const anteroomOf = (suite: Suite, secret: Uint8Array): Promise<NewSpace> =>
   spaceOfSecret(suite, secret, labels.anteroom);
 
-// The members' secrets for a link, stored as a setting of their space
+// A "desk" holds the members' secrets for a link, and is stored as a setting of their space.
 
 export interface Desk {
   /** The secret from which the anteroom is derived. */
@@ -84,10 +83,7 @@ export interface AskingPlace {
 
 export interface Request {
   readonly name: string;
-  /**
-   * The certificates of the requester's device and anteroom replica, which identify who would be
-   * admitted.
-   */
+  /** The requester's device and replica certificates, which identify who would be admitted. */
   readonly introduction: Uint8Array;
   /** The reply is encrypted with this, so only someone who could read the request can write one. */
   readonly answerSecret: Uint8Array;
@@ -120,10 +116,7 @@ export interface OpenedRequest extends Omit<Request, "introduction"> {
   readonly introduction: Introduction;
 }
 
-/**
- * Returns undefined unless this is a valid, signed request. @param bytes may include a register's
- * padding.
- */
+/** Undefined unless this is a valid, signed request. `bytes` may include padding. */
 export async function openRequest(
   suite: Suite,
   desk: AgreementPair,
@@ -176,10 +169,7 @@ export async function sealAnswer(
   return new Writer().u8(format).raw(nonce).bytes(sealed).finish();
 }
 
-/**
- * Returns undefined unless the reply is from someone who read the request. @param bytes may include
- * a register's padding.
- */
+/** Undefined unless the reply is from someone who read the request. `bytes` may be padded. */
 export async function openAnswer(
   suite: Suite,
   place: AskingPlace,

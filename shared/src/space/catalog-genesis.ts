@@ -1,8 +1,8 @@
 /**
- * The first Automerge change of every catalog (docs/protocol.md section 4.5). Its bytes are the
- * same in every space, so a new member can write before syncing, and the top-level maps never
+ * The first Automerge change of every catalog, a space's list of notes and channels. Its bytes are
+ * the same in every space, so a new member can write before syncing, and the top-level maps never
  * conflict. The maps are split into buckets, because the cost of an Automerge key grows with the
- * size of its map.
+ * size of its map (docs/protocol.md section 4.5).
  */
 import { fromHex } from "../bytes/bytes.ts";
 import type { Genesis } from "../crdt/engine/automerge-document.ts";

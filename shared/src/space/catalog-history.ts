@@ -48,10 +48,7 @@ export function noteGestures(
   return gestures;
 }
 
-/**
- * Returns the field values that undo a change, by note. A note that the change created is moved to
- * the trash.
- */
+/** The field values that undo a change, by note. A note that it created goes to the trash. */
 export function undoFields(
   handle: Handle,
   notes: readonly DocumentId[],

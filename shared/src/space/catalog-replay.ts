@@ -1,4 +1,4 @@
-/** Reads the fields of notes from the catalog's changes, which also works for removed notes. */
+/** Reads notes' titles and other fields from the Automerge history, even for removed notes. */
 import { decodeChange } from "@automerge/automerge/slim";
 import type { Handle } from "../crdt/engine/automerge-document.ts";
 import type { DocumentId } from "../id/id.ts";

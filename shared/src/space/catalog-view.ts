@@ -11,10 +11,7 @@ export type NoteKind = "page" | "folder";
 
 /** A note that external editors can also read and write, unencrypted (docs/protocol.md 13). */
 export interface Published {
-  /**
-   * The name of the Yjs room on the relay: 128 random bits in hexadecimal. Knowing it grants
-   * access.
-   */
+  /** The Yjs room's name on the relay: 128 random bits in hex. Knowing it grants access. */
   readonly room: string;
   /** The relay's access token, if it requires one. */
   readonly token: string | undefined;
@@ -141,10 +138,7 @@ const noTags: readonly string[] = [];
 export const tagsMax = 64;
 const tagLengthMax = 64;
 
-/**
- * Normalizes a tag: "#Bees and Honey" becomes `bees-and-honey`. Returns undefined if nothing
- * remains.
- */
+/** Normalizes a tag: "#Bees and Honey" becomes `bees-and-honey`. Undefined if nothing is left. */
 export function tagOf(text: string): string | undefined {
   const plain = text
     .toWellFormed()

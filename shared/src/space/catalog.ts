@@ -58,9 +58,7 @@ import {
 import { isOrderKey, keyBetween } from "./fractional-index.ts";
 import { type NoteFlag, NoteTree } from "./note-tree.ts";
 
-/**
- * A local change that still has to be logged. The caller adds the distance to the writer session.
- */
+/** A local change that the caller still has to append to the log. */
 export interface CatalogEdit<Actor extends WritingActor> {
   readonly actor: Actor;
   /** An Automerge change that is already applied. Changes must be appended to the log in order. */
@@ -229,10 +227,7 @@ export class Catalog<Actor extends WritingActor = WritingActor> {
     });
   }
 
-  /**
-   * Finds siblings by their stored parent, because building the tree for each of thousands of notes
-   * is too slow.
-   */
+  /** Finds siblings by stored parent, as building the tree for thousands of notes is too slow. */
   #orderIn({ parent, place = "last" }: NewNote): string {
     const { notes } = this.#view;
     if (place === "last") {
@@ -298,20 +293,14 @@ export class Catalog<Actor extends WritingActor = WritingActor> {
     return this.#flagNote(id, "trashed", trashed, timeMs);
   }
 
-  /**
-   * Removes notes from the catalog. Only creating them again restores them. The ids must fit in one
-   * change.
-   */
+  /** Only creating the notes again restores them. The ids must fit in one change. */
   removeNotes(ids: readonly DocumentId[], timeMs: number): CatalogEdit<Actor> | undefined {
     return this.#edit(timeMs, (handle) => {
       for (const id of ids) if (this.#notes.has(id)) handle.delete(noteBucket(id), id);
     });
   }
 
-  /**
-   * A note that is restored from under an archived or trashed ancestor is moved next to it, so that
-   * it is visible.
-   */
+  /** A note restored from under an archived or trashed ancestor moves next to it, to be visible. */
   #flagNote(
     id: DocumentId,
     flag: NoteFlag,
@@ -340,16 +329,12 @@ export class Catalog<Actor extends WritingActor = WritingActor> {
     const other = held && this.#objectOf(noteBucket(held), held);
     return this.#edit(timeMs, (handle) => {
       putFields(handle, object, { ...fields, parent, order });
-      // That note is shown at the top level because of a cycle. Store that, so that it does not
-      // move when the cycle is broken.
+      // A cycle shows that note at the top level. Store that, so it stays when the cycle breaks.
       if (other !== undefined) putFields(handle, other, { parent: undefined });
     });
   }
 
-  /**
-   * Publishes a note to external editors, or changes the device that syncs it. Undefined
-   * unpublishes it.
-   */
+  /** Publishes a note to external editors, or changes its syncing device. Undefined unpublishes. */
   publishNote(
     id: DocumentId,
     published: Published | undefined,
@@ -375,10 +360,7 @@ export class Catalog<Actor extends WritingActor = WritingActor> {
     });
   }
 
-  /**
-   * Omitted fields are not written, so that concurrent changes to the name and topic both take
-   * effect.
-   */
+  /** Omitted fields are not written, so concurrent changes to name and topic both take effect. */
   describeChannel(
     id: DocumentId,
     { name, topic }: ChannelDescription,
@@ -414,7 +396,10 @@ export class Catalog<Actor extends WritingActor = WritingActor> {
     return this.#setChannel(id, { archived }, timeMs);
   }
 
-  /** Reverts refused changes, and lists the channel again if it was deleted. The time 0 marks it as nobody's action. */
+  /**
+   * Reverts non-owners' changes to an announcement channel, or its deletion. The time 0 marks it as
+   * nobody's action.
+   */
   restoreChannel(id: DocumentId, fields: ChannelFields): CatalogEdit<Actor> | undefined {
     const object = this.#channelObject(id);
     return this.#edit(0, (handle) =>
@@ -426,7 +411,7 @@ export class Catalog<Actor extends WritingActor = WritingActor> {
     );
   }
 
-  /** The fields of a channel that a change sets or unsets. Empty for a void change or a restoration. */
+  /** The channel fields that a change sets or unsets. Empty if invalid or from `restoreChannel`. */
   channelWrites(id: DocumentId, change: Uint8Array): (readonly [ChannelField, string])[] {
     const read = readChange(change);
     const object = this.#channelObject(id);
@@ -459,7 +444,7 @@ export class Catalog<Actor extends WritingActor = WritingActor> {
     return days;
   }
 
-  /** Every room in which these notes were ever published, even if they are removed. Reads the whole history. */
+  /** Every Yjs room in which these notes were ever published. Reads the whole history. */
   roomsOf(notes: ReadonlySet<DocumentId>): (Published & { readonly note: DocumentId })[] {
     const rooms = new Map<string, Published & { readonly note: DocumentId }>();
     for (const { id, published } of noteStates(this.#document.handle, notes))
@@ -529,8 +514,7 @@ export class Catalog<Actor extends WritingActor = WritingActor> {
     const isAt = typeof place === "object" ? valid.findIndex(({ id }) => id === place.after) : -1;
     const at = place === "first" ? 0 : isAt === -1 ? valid.length : isAt + 1;
     const below = valid[at - 1]?.order;
-    // Concurrently inserted siblings may have equal keys, so the upper bound is the next different
-    // one.
+    // Concurrently inserted siblings may have equal keys, so take the next different one.
     const above = valid.slice(at).find(({ order }) => below === undefined || order > below);
     return keyBetween(below, above?.order);
   }

@@ -1,4 +1,4 @@
-/** A channel's catalog fields as text, the form in which owners record them for an announcement channel. */
+/** A channel's name, topic and so on as text, as owners record them for an owners-only channel. */
 import type { DocumentId } from "../id/id.ts";
 import { type CatalogChannel, channelOf, generalChannel, staysField } from "./catalog-view.ts";
 

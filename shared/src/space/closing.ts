@@ -16,9 +16,7 @@ const membersMax = 2_000;
 
 type History = Pick<Membership, "events" | "members" | "revoked" | "signers">;
 
-/**
- * Whether a revoked device created or used the link, or its member did so before the revocation.
- */
+/** Whether a revoked device, or its member before the revocation, created or used the link. */
 export function isKnownToRevoked(membership: History, offer: Invite): boolean {
   return revokedDevices(membership).some(({ member, since }) => {
     const isKnown = (by: MemberId, stamp: Stamp): boolean =>
@@ -46,10 +44,7 @@ export function isSpent(membership: History, offer: Invite): boolean {
   );
 }
 
-/**
- * Returns the next `close` operation, or undefined if there is nothing to close. Several may be
- * needed.
- */
+/** The next `close` operation, or undefined if none is due. Several may be needed. */
 export function closingFor(
   membership: History & Pick<Membership, "invites">,
 ): MembershipOperation | undefined {

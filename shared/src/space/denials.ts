@@ -1,6 +1,6 @@
 /**
- * Determines which revoked devices lack an epoch's keys. A denial records that a key rotation
- * deliberately left a device out.
+ * Determines which revoked devices lack the keys of an epoch (one generation of a space's keys). A
+ * denial records that a key rotation deliberately left a device out.
  */
 import type { DeviceId } from "../id/id.ts";
 import type { Denial } from "./epoch-operation.ts";

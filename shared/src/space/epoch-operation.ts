@@ -1,8 +1,8 @@
 /**
- * Encodes the membership operation *epoch* (docs/protocol.md sections 4.2 and 9). It contains an
- * access certificate and grants, which are its keys encrypted for each remaining device. A
- * certificate is repeated in several operations if the grants do not fit in one, or if a device
- * gets the keys later.
+ * Encodes *epoch*, the operation that rotates a space's keys (docs/protocol.md section 9). It
+ * contains an access certificate (the new public keys) and grants (the secret keys, encrypted for
+ * each remaining device). A certificate is repeated in several operations if the grants do not fit
+ * in one, or if a device gets the keys later.
  */
 import type { Malformed } from "../bytes/malformed.ts";
 import { decode, type Reader } from "../bytes/reader.ts";
@@ -54,9 +54,7 @@ export function roleOfGrant({ sealed }: Pick<Grant, "sealed">): Role | undefined
   return roleByLength.get(sealed.length);
 }
 
-/**
- * A grant consists of the role, the content key, one to three seeds, and the authentication tag.
- */
+/** A grant holds the role, the content key, one to three seeds and the authentication tag. */
 const roleByLength = new Map<number, Role>([
   [81, "reader"],
   [113, "editor"],

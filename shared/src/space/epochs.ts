@@ -21,7 +21,7 @@ import { membershipKinds, type SeenLog, understandMembership } from "./membershi
 import type { Membership } from "./membership.ts";
 import type { Recipient } from "./rotation.ts";
 
-/** An access certificate, with all grants of its keys in the log. */
+/** One generation of keys: its public certificate, and the secrets granted to each device. */
 export interface Epoch {
   readonly certificate: Uint8Array;
   /** The hashes of this certificate and the previous one, in hexadecimal. */
@@ -39,7 +39,7 @@ export interface Epoch {
   readonly authors: ReadonlySet<ReplicaId>;
   /** The highest role for which each device was granted keys. */
   readonly held: ReadonlyMap<DeviceId, Role>;
-  /** Unchecked, each with its author. Use `denialsIn`. */
+  /** Devices left out on purpose, as claimed by each author. `denialsIn` checks the claims. */
   readonly denials?: readonly (Denial & { readonly by: ReplicaId })[];
 }
 
@@ -112,10 +112,7 @@ export class Epochs {
   }
 }
 
-/**
- * Builds epochs for certificates that are not in the log. Their keys are treated as known to
- * everyone.
- */
+/** Builds epochs for certificates that are not in the log. Their keys count as known to all. */
 export const untoldEpochs = (
   suite: VerifyingSuite,
   certificates: readonly Uint8Array[],
@@ -193,10 +190,7 @@ export function holdingOf(membership: Membership, epoch: Epoch | undefined): Hol
   return { gone: [...gone], above: [...above], isOwners, lacking };
 }
 
-/**
- * The role whose keys each member got from their invite. Members without one are assumed to have
- * owner keys.
- */
+/** The role whose keys each member got from an invite. Without one, assume owner keys. */
 function rolesOfJoining({ events }: Membership): ReadonlyMap<MemberId, Role> {
   const roles = new Map<MemberId, Role>();
   for (const event of events) if (event.kind === "joined") roles.set(event.member, event.role);

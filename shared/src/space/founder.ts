@@ -1,8 +1,8 @@
 /**
- * Binds a space to its founder. Every early owner gets the admin key of certificate 0, which signs
- * *genesis*. With it they could found the space again as a new, most senior member, even after
- * their removal. To prevent that, the certificate's salt, and so the space's address, commits to
- * the founder (docs/protocol.md section 3).
+ * Binds a space to its founder. Every early owner gets the space's first admin key, which signs its
+ * founding operation. With it they could found the space again as a new, most senior member, even
+ * after their removal. To prevent that, the salt of the first access certificate (number 0), and so
+ * the space's address, commits to the founder (docs/protocol.md section 3).
  */
 import { concatBytes, equalBytes } from "../bytes/bytes.ts";
 import { bytesOfId, type MemberId } from "../id/id.ts";
@@ -10,9 +10,7 @@ import type { VerifyingSuite } from "../log/suite.ts";
 import { accessSaltBytes, type AccessStatement } from "../protocol/access-certificate.ts";
 
 const label = "skein/founder/1";
-/**
- * The size of the prefix that marks such a salt. A random salt matches once in four billion times.
- */
+/** The prefix that marks such a salt. A random salt matches once in four billion times. */
 const markBytes = 4;
 
 /** The fields of certificate 0 that identify the founder. */
@@ -28,10 +26,7 @@ export const saltOfFounder = (
     suite.hash(label, adminKey, bytesOfId(founder)).subarray(0, accessSaltBytes - markBytes),
   );
 
-/**
- * Whether the salt commits to a founder. It does not in spaces from older versions or derived from
- * a secret.
- */
+/** Whether the salt names a founder. Not so in older spaces, or those derived from a secret. */
 export const namesFounder = (suite: VerifyingSuite, { adminKey, salt }: Founding): boolean =>
   equalBytes(salt.subarray(0, markBytes), markOf(suite, adminKey));
 

@@ -50,10 +50,7 @@ function keyBefore(above: string): string {
 const keyAfter = (below: string): string =>
   incremented(integerOf(below)) ?? integerOf(below) + middle(fractionOf(below), undefined);
 
-/**
- * `a` to `z` mean a length of 2 to 27 for ascending integers, and `Z` to `A` the same for
- * descending ones.
- */
+/** `a` to `z` mean lengths 2 to 27 for ascending integers, and `Z` to `A` for descending ones. */
 function integerLength(key: string): number {
   const head = key.charCodeAt(0);
   return head >= 0x61 ? head - 0x61 + 2 : 0x5a - head + 2;

@@ -1,8 +1,8 @@
 /**
  * Delivers a private conversation's keys to selected members of its parent space. It works like an
- * invite that only the chosen devices can decrypt (docs/protocol.md section 10.1), and is stored in
- * a register of the sender. Other members see only that it exists and an upper bound on the number
- * of recipients. Relays see neither.
+ * invite that only the chosen devices can decrypt (docs/protocol.md section 10.1), and is published
+ * in a register, a value outside the sender's log. Other members see only that it exists and an
+ * upper bound on the number of recipients. Relays see neither.
  */
 import { Malformed } from "../bytes/malformed.ts";
 import { decode } from "../bytes/reader.ts";
@@ -28,10 +28,7 @@ interface Box {
   readonly sealed: Uint8Array;
 }
 
-/**
- * The register's space and author. They are authenticated, so that nobody can present another's
- * handover as their own.
- */
+/** The space and sender. They are authenticated, so nobody can claim another's handover. */
 export interface HandoverPlace {
   readonly space: SpaceTag;
   readonly from: ReplicaId;
@@ -75,7 +72,6 @@ export async function sealHandover(
   const boxes: Box[] = [];
   for (const recipient of recipients) {
     const box = await sealToKey(suite, recipient, plain, aadOf(place));
-    // Skip an invalid agreement key.
     if (box !== undefined) boxes.push(box);
   }
   // Pad with decoys to a power of two, which hides the exact number cheaply.

@@ -30,16 +30,12 @@ export const inviteLabels = {
 } as const;
 
 const format = 1;
-/**
- * The preview format for links that need approval. Older versions must not mistake them for
- * ordinary invites.
- */
+/** For links that need approval, which older versions must not mistake for ordinary invites. */
 const askingFormat = 2;
 const nonceBytes = 12;
 /** The relay's size limit allows for either maximum, but not both at once. */
 const certificatesMax = 32;
 const contentKeysMax = 128;
-/** The limit on relay addresses in an invite. */
 export const addressesMax = 8;
 export const addressBytesMax = 256;
 

@@ -14,10 +14,7 @@ export const inviteCodeHashBytes = 16;
 
 const inviteCodeLabel = "skein/invite-code";
 
-/**
- * The part of the link after the last slash. The relay learns only the code's hash, and never the
- * secret.
- */
+/** The link's part after the last slash. The relay learns only the code's hash, not the secret. */
 export interface InviteToken {
   readonly code: Uint8Array;
   readonly secret: Uint8Array;
@@ -54,8 +51,7 @@ export const formatInviteLink = (origin: string, { code, secret }: InviteToken):
 const codeLength = base64UrlLength(inviteCodeBytes);
 const secretLength = base64UrlLength(inviteSecretBytes);
 
-// The search uses several linear passes. Users paste whole pages, and a single pattern would
-// restart at every character.
+// Several linear passes. Users paste whole pages, and one pattern would take quadratic time.
 
 /** Matches the text between white space, angle brackets and quotation marks. */
 const wordPattern = /[^\s<>"']+/g;

@@ -1,4 +1,4 @@
-/** The `keys/<page>` registers: content keys that are too old for an invite (docs/protocol/keys.md). */
+/** Encodes the pages in which a device publishes content keys that are too old for an invite. */
 import { Malformed } from "../bytes/malformed.ts";
 import { decode } from "../bytes/reader.ts";
 import { Writer } from "../bytes/writer.ts";

@@ -56,7 +56,6 @@ export type WhyEnded =
   | "stopped there";
 
 export type LinkingState =
-  /** Waiting for the other device. */
   | { readonly kind: "waiting" }
   /** `agreed`: the user has confirmed the digits here, and the other device is still to finish. */
   | { readonly kind: "comparing"; readonly digits: string; readonly agreed: boolean }
@@ -143,10 +142,7 @@ abstract class LinkingParty {
   protected abstract take(message: LinkingMessage, bytes: Uint8Array): Promise<boolean>;
   /** Called when the user confirms that the digits match. */
   protected abstract agree(): Promise<void>;
-  /**
-   * The message kind which shows that the other device has the same role, and the resulting reason
-   * to abort.
-   */
+  /** The message kind that shows that both devices have the same role, and the reason to abort. */
   protected abstract readonly twin: LinkingMessage["kind"];
   protected abstract readonly twinned: WhyEnded;
 
@@ -331,10 +327,7 @@ export class LinkingGuest extends LinkingParty {
     this.set({ kind: "linked" });
   }
 
-  /**
-   * Checks that the grant certifies this device, and is signed by the member whose keys went into
-   * the digits.
-   */
+  /** Checks that the member whose keys went into the digits has certified this device. */
   async #isGrantValid({ deviceCertificate, seed }: LinkingGrant): Promise<boolean> {
     const { suite } = this.options;
     const host = this.#host?.member;

@@ -1,15 +1,11 @@
-/**
- * Queries on an evaluated membership: a member's display name, and who was a member at a given
- * time.
- */
+/** Queries on a space's membership: a member's display name, and who belonged at a given time. */
 import { compareStamps, type Stamp } from "../crdt/crdt.ts";
 import type { MemberId, ReplicaId } from "../id/id.ts";
 import type { MembershipEvent } from "./membership-events.ts";
 import type { Member, Membership } from "./membership.ts";
 
-/** The `profile` register of a replica: docs/protocol.md section 5. */
+/** The name that one device has published. `number` is its version. */
 export interface Profile {
-  /** The register's version. */
   readonly number: number;
   readonly name: string;
 }
@@ -51,10 +47,7 @@ export function membersAt({ members, events }: Membership, stamp: Stamp): Member
   return audience;
 }
 
-/**
- * For members who left and returned, whether each was present at `stamp`. Their `since` covers only
- * one period.
- */
+/** Whether each member who left and returned was present. `since` covers only one period. */
 function returnersAt(events: readonly MembershipEvent[], stamp: Stamp): Map<MemberId, boolean> {
   const [parted, returned, there] = [new Set<MemberId>(), new Set<MemberId>(), new Set<MemberId>()];
   for (const event of events) {

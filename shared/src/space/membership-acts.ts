@@ -1,19 +1,15 @@
-/** Turns membership facts into acts, by adding each one's author and the role that it requires. */
+/** Turns verified membership operations ("facts") into acts, which add author and required role. */
 import type { Stamp } from "../crdt/crdt.ts";
 import { numberOfRole } from "../crypto/access-keys.ts";
 import type { MembershipClaim } from "./membership-fact.ts";
 import type { Act } from "./membership-judgement.ts";
 import type { Authorship, FactOf, SortedFacts } from "./membership-sorted.ts";
 
-/** A fact with its author and required role. */
 export type Done<Kind extends MembershipClaim["kind"]> = FactOf<Kind> & Act;
 
 const { owner, editor } = numberOfRole;
 
-/**
- * Collects the operations that require a role. Removals and role changes that target their own
- * author are excluded.
- */
+/** The operations that require a role, except removals and role changes of their own author. */
 export function doneBy(
   { invited, revoked, removed, appointed, named, seen, closed, deviceRevoked, policy }: SortedFacts,
   authorOf: Authorship["authorOf"],

@@ -1,7 +1,4 @@
-/**
- * Chooses the invite links that an owner's device closes, given the owner ranks and the invite
- * policy.
- */
+/** Chooses the invite links that an owner's device closes for good, by rank and invite policy. */
 import type { MemberId } from "../id/id.ts";
 import { closingFor } from "./closing.ts";
 import type { InviteId, MembershipOperation } from "./membership-operation.ts";
@@ -45,10 +42,7 @@ export function closingBy(
   );
 }
 
-/**
- * Closes all owner links before a hand-over, so that the former primary owner's links cannot create
- * more owners.
- */
+/** Closes all owner links before the primary owner changes, so they create no more owners. */
 export const closingOfOwnerLinks = (membership: Membership): MembershipOperation | undefined =>
   closingOf(membership, ({ role }) => role === "owner");
 

@@ -1,7 +1,7 @@
 /**
- * Computes the member list from the verified membership operations, by the rules in
- * `membership.ts`. `membership-judgement.ts` decides which operations are valid. A ruling, named
- * `words` in properties, is an owner's removal, role change, `close` or `policy`.
+ * Computes the member list from facts (verified membership operations), by the rules in
+ * `membership.ts`. An act is an operation that needs a role. A ruling, named `words` in properties,
+ * is an owner's removal, role change, `close` or `policy`. A term is one primary owner's tenure.
  */
 import { compareStamps, type Stamp } from "../crdt/crdt.ts";
 import { type LwwState, mergeLww } from "../crdt/lattice/last-write.ts";
@@ -64,10 +64,7 @@ const { owner, editor } = numberOfRole;
 
 type AuthorOf = (log: ReplicaId) => MemberId | undefined;
 
-/**
- * Evaluates all facts from scratch, so time and memory grow with their number. @param signers the
- * signer of each branch.
- */
+/** Evaluates all facts from scratch. @param signers who signs each branch of a forked log. */
 export function evaluateMembership(
   facts: Iterable<MembershipFact>,
   signers: ReadonlyMap<ReplicaId, ReplicaId> = new Map(),
@@ -84,10 +81,9 @@ export function evaluateMembership(
 }
 
 /**
- * Runs one pass of the evaluation. Only a member states who owns their log and that they have left,
- * and they can forge either in their past by forking. If that may have happened (`isInDoubt`), a
- * second pass uses the first pass's valid rulings to establish the true history.
- * @param validRulings the valid rulings from the first pass, or none.
+ * Runs one pass. Only a member states who owns their log and that they have left, and they can
+ * forge either by signing a second entry for a past position (a fork). If that may have happened
+ * (`isInDoubt`), a second pass uses the first pass's `validRulings` to establish the true history.
  */
 function evaluate(
   written: SortedFacts,
@@ -227,7 +223,7 @@ function evaluate(
       ),
     },
     onlyOwnersInvite: policy.isRestricted,
-    // 0.2.0 counts forbidden rulings, so later ones must name them too.
+    // App version 0.2.0 counts forbidden rulings, so later ones must name them too.
     words: lastOf([...words, ...forbidden]),
     actEntries: actEntriesOf(sorted).filter(({ replica }) => memberByReplica.has(replica)),
     spokenAt: [
@@ -333,8 +329,7 @@ function revocationsOf(
   const byInvite = Map.groupBy(revoked, ({ op }) => op.invite);
   const byMember = Map.groupBy(removed, ({ op }) => op.member);
   const words = [...removed, ...appointed].filter((ruling) => judgement.counts(ruling));
-  // Ignore a revoke that its author later inserted into their past, because joiners would appear to
-  // have known of it.
+  // Ignore a revoke that its author backdated, as joiners would appear to have known of it.
   const isForged = (act: Act) =>
     words.some((ruling) => ruling.op.member === act.by && sights.disowns(ruling, act));
   const revocations = new Map<Offer, readonly Stamp[]>();
@@ -368,12 +363,9 @@ const departuresOf = (removed: readonly FactOf<"removed">[], authorOf: AuthorOf)
     ({ op }) => op.member,
   );
 
-/**
- * Whether an act came after its author's departure, which records the positions of all their logs.
- */
+/** Whether an act came after its author's departure, which records where their logs ended. */
 function isAfter(act: Stamp, departure: FactOf<"removed">, knows: Case["knows"]): boolean {
-  // A reader can date a register freely, so a departure in one could invalidate everything that
-  // they ever did.
+  // Readers publish in a register, not a log, and could backdate it to void all that they did.
   if (isOfRegister(departure) || knows(departure, act)) return false;
   // Departures written by early versions list no logs, so compare their stamps.
   return departure.op.logs.length > 0 || compareStamps(departure, act) < 0;
@@ -482,10 +474,7 @@ function membersOf(
   return new Map([...members].sort(([, a], [, b]) => compareStamps(a.since, b.since)));
 }
 
-/**
- * The name from the newest admission. A register can be rewritten at any time, so it counts only if
- * no log has a name.
- */
+/** The newest admission's name. A reader's rewritable register counts only if no log has one. */
 function nameAtAdmission(admissions: readonly Admission[]): string {
   const named = admissions.filter(({ name }) => name !== "");
   return (newestOf(named.filter(({ said }) => !isOfRegister(said))) ?? newestOf(named))?.name ?? "";
@@ -588,8 +577,7 @@ function invitesOf(
   const uses = Map.groupBy(judgement.reasons, ({ join }) => join?.offer);
   return offers.map((offer) => {
     const { invite, role, codeHash, expiresMs, uses: usesAllowed } = offer.op;
-    // Count replicas, because a member whose role changes joins twice: in their log and in a
-    // register.
+    // Count replicas, as a member whose role changes joins twice: in a log and in a register.
     const usesMade = new Set(uses.get(offer)?.map(({ said }) => said.id.replica)).size;
     const closed = closings.has(invite);
     const revoked = closed || revocations.has(offer) || isBarred(offer);

@@ -1,7 +1,4 @@
-/**
- * An event in a space's membership history, for display: a join, role change, removal or departure.
- * Only valid operations produce events.
- */
+/** A valid join, role change, removal or departure in a space's history, for display. */
 import { compareStamps, type Stamp } from "../crdt/crdt.ts";
 import type { Role } from "../crypto/access-keys.ts";
 import type { MemberId, ReplicaId } from "../id/id.ts";
@@ -36,7 +33,7 @@ export function inOrder(events: readonly MembershipEvent[]): readonly Membership
     if (kind === "removed" || kind === "left") here.delete(member);
     else here.add(member);
     if (kind === "joined") {
-      // A member whose role changes joins twice: in their log and in a register.
+      // A member whose role changes joins twice: as a writer and as a reader.
       if (wasHere && joinedBy.has(event.id.replica)) return [];
       joinedBy.add(event.id.replica);
     }

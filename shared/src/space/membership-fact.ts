@@ -30,7 +30,7 @@ import { verifyRevocation } from "./membership-revocation.ts";
 
 export type MembershipClaim =
   | Extract<MembershipOperation, { kind: "ranked" | "policy" }>
-  /** `member` has signed the charter, which `digest` identifies. */
+  /** `member` has signed the charter, which names a primary owner. `digest` identifies it. */
   | {
       readonly kind: "chartered";
       readonly member: MemberId;
@@ -59,15 +59,13 @@ export type MembershipClaim =
       readonly member: MemberId;
       readonly name: string;
       readonly invite: InviteId;
-      /**
-       * The entry's direct dependencies. Only these decide whether the joiner knew of a revocation.
-       */
+      /** The entry's direct dependencies, which alone decide if the joiner knew of a revoke. */
       readonly deps: readonly PlainDependency[];
     }
   | { readonly kind: "removed"; readonly member: MemberId; readonly logs: readonly SeenLog[] }
   | { readonly kind: "appointed"; readonly member: MemberId; readonly role: Role }
   | { readonly kind: "named"; readonly spaceName: string }
-  /** How far the author had seen these logs, like the cut in a removal. */
+  /** How far the author had seen these logs. */
   | { readonly kind: "seen"; readonly logs: readonly SeenLog[] }
   | {
       readonly kind: "closed";
@@ -85,27 +83,22 @@ export type MembershipClaim =
     };
 
 export type MembershipFact = Delivered<MembershipClaim> & {
-  /**
-   * The entry's hash prefix, as a *witness* lists it. Undefined if the fact is not from a log
-   * entry.
-   */
+  /** The hash prefix by which other operations cite the entry. Undefined outside a log. */
   readonly entry?: string;
 };
 
 /** A verified entry of the membership document. */
 export interface MembershipEntry {
   readonly replica: ReplicaId;
-  /** For a branch, the replica that signs it and that its certificates name. */
+  /** The replica that signs the log, if a fork gave the log another id. */
   readonly signer?: ReplicaId;
-  /** 0 for a read-only member's register. */
+  /** 0 for a register: the signed value that a read-only member has instead of a log. */
   readonly seq: number;
   /** Undefined for a register, and for an entry that its author only claims to have written. */
   readonly hash?: Uint8Array;
   readonly lamport: number;
   readonly deps: readonly PlainDependency[];
-  /**
-   * The operations with their indices in the entry, ascending. Those of other kinds may be omitted.
-   */
+  /** The operations with their indices in the entry, ascending. Other kinds may be omitted. */
   readonly operations: readonly (RawOperation & { readonly index: number })[];
 }
 
@@ -129,9 +122,7 @@ export interface MembershipVerdict {
   readonly unfounded: readonly Unfounded[];
 }
 
-/**
- * Verifies the operations of one entry. The caller must have verified its hash chain and signature.
- */
+/** Verifies one entry's operations. The caller must have verified its chain and signature. */
 export async function verifyMembershipEntry(
   context: MembershipContext,
   entry: MembershipEntry,

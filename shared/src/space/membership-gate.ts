@@ -36,7 +36,6 @@ export interface ExaminedEntry {
 export interface KeptMembershipOperation extends Stamp {
   readonly kind: number;
   readonly payload: Uint8Array;
-  /** The hash of its entry. */
   readonly hash: Uint8Array;
   readonly deps: readonly { readonly replica: ReplicaId; readonly seq: number }[];
 }
@@ -79,10 +78,7 @@ export class MembershipGate {
     return memberByReplica.has(replica) && reach.get(replica) !== 0;
   }
 
-  /**
-   * Reports the number of applied entries over all logs. It bounds the Lamport times of the
-   * operations that count.
-   */
+  /** Reports how many entries are applied. That bounds the Lamport times of valid operations. */
   cameOut(entries: number): void {
     this.holds(entries);
     this.#record.hear(membershipLamportLimitAfter(entries));
@@ -98,8 +94,8 @@ export class MembershipGate {
   }
 
   /**
-   * Decides whether an entry may be applied. All entries of a writer may, and those of others up to
-   * their log's cut. An entry that a writer has built on is also applied by everyone.
+   * Whether an entry may be applied (device/gate.ts). A writer's all may, and others' up to the
+   * last position that a writer has seen. So may any entry that a writer's entry depends on.
    */
   passes({
     replica,
@@ -107,8 +103,7 @@ export class MembershipGate {
     plain,
   }: Pick<ExaminedEntry, "replica" | "seq"> & Partial<Pick<ExaminedEntry, "plain">>) {
     const { memberByReplica, reach, strangers } = this.membership;
-    // The author's admission may be invalid, but devices that did not know that yet treated them as
-    // a member.
+    // Their admission may be invalid, but devices that did not know treated them as a member.
     const isStrangers = strangers.has(replica);
     if (!isStrangers && !memberByReplica.has(replica)) return "held back";
     const to = reach.get(replica) ?? (isStrangers ? 0 : undefined);
@@ -117,12 +112,12 @@ export class MembershipGate {
     return (plain?.lamport ?? 0) > lamportLimitAfter(this.#storedCount) ? "alone" : "through";
   }
 
-  /** From now on, rival charters do not replace these primary owners. See `termsToKeep`. */
+  /** From now on, rival claims do not replace these primary owners. See `termsToKeep`. */
   keepTerms(terms: readonly KeptTerm[] = []): void {
     this.#record.keepTerms(terms);
   }
 
-  /** Records that a log is a branch of `signer`, so that its entries count as that device's. */
+  /** Records that a log split off from `signer`'s, so its entries count as that device's. */
   know(branch: ReplicaId, signer: ReplicaId): void {
     this.#record.branched(branch, signer);
   }
@@ -146,10 +141,7 @@ export class MembershipGate {
     this.#note(unfounded);
   }
 
-  /**
-   * Adds the membership operations of decrypted entries. Any entries may be passed, in any order
-   * and repeatedly.
-   */
+  /** Adds the membership operations of any decrypted entries, in any order and repeatedly. */
   async examine(entries: readonly ExaminedEntry[]): Promise<void> {
     for (const { replica, seq, hash, plain } of entries) {
       if (plain?.document !== this.#document) continue;
@@ -160,11 +152,10 @@ export class MembershipGate {
   }
 
   /**
-   * Returns the membership as it would be if the replica's log continued with these rulings. It
-   * changes no state.
-   *
-   * Their claimed positions are unverified, so they are placed after every entry that anyone has
-   * seen. At an earlier position, a removal of their author would appear to have known of them.
+   * The membership if the replica's log continued with these rulings (removals and role changes).
+   * It changes no state. Their claimed positions are unverified, so they are placed after every
+   * entry that anyone has seen. Otherwise a removal of their author would appear to have known of
+   * them.
    */
   async supposing(replica: ReplicaId, words: readonly UnheardWord[]): Promise<Membership> {
     const facts: MembershipFact[] = [];
@@ -213,8 +204,7 @@ export class MembershipGate {
         memo?.get([place, signer, operations.length, toHex(first.hash)].join(), verify) ?? verify()
       );
     });
-    // Verify in parallel, because page load waits for this and each signature is a round trip to
-    // another thread.
+    // Verify in parallel: page load waits, and each check is a round trip to another thread.
     for (const verdict of await Promise.all(checking)) this.#apply(verdict, as);
   }
 

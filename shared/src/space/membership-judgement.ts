@@ -36,7 +36,7 @@ export interface Act extends Stamp {
    * admissions (`Reason.against`).
    */
   readonly about?: { readonly member: MemberId | undefined; readonly rank: Rank };
-  /** In a ranked space, it lacks the primary owner's authority and cannot take an owner's role. */
+  /** Its author is not the space's primary owner, so it cannot take an owner's role. */
   readonly isSubordinate?: boolean;
   /** It also applies to admissions granted with knowledge of it. */
   readonly isStanding?: boolean;
@@ -156,9 +156,7 @@ export class Judgement<Why extends Reason = Reason> {
     return known;
   }
 
-  /**
-   * The last ruling that removed the member, or else the one that removed whoever admitted them.
-   */
+  /** The last ruling that removed the member, or else whoever admitted them. */
   removalOf(member: MemberId): Act | undefined {
     const seen = new Set<MemberId>();
     for (let next: MemberId | undefined = member; next !== undefined && !seen.has(next);) {
@@ -268,8 +266,7 @@ export class Judgement<Why extends Reason = Reason> {
   ): boolean {
     if (reason.rank < rank || !rests(reason, counting)) return false;
     const { knows } = this.#case;
-    // A ruling written without the required role does not become valid when its author gains the
-    // role later.
+    // A ruling written without the required role stays invalid if its author gains it later.
     if (act?.about !== undefined && !this.#isEarlier(reason.since, act)) return false;
     const survives = (ruling: Act) => {
       if ((ruling.about?.rank ?? 0) >= rank || !effective.has(ruling)) return true;

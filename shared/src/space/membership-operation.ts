@@ -1,10 +1,8 @@
 /**
  * Encodes and decodes membership operations (docs/protocol.md section 4.2, kinds `0x01` and `0x10`
- * to `0x1f`). An epoch (`0x14`) is only checked for its format and reported as parked; `epochs.ts`
- * interprets it.
- *
- * Decoding verifies nothing. Signatures, certificates and roles are checked later
- * (`membership-fact.ts`, `membership.ts`).
+ * to `0x1f`). A key rotation (`0x14`) is only checked for its format and reported as "parked",
+ * meaning not interpreted here (see `epochs.ts`). Signatures, certificates and roles are checked
+ * later (`membership-fact.ts`, `membership.ts`).
  */
 import { fromHex, toHex } from "../bytes/bytes.ts";
 import { isMalformed, Malformed } from "../bytes/malformed.ts";
@@ -115,14 +113,11 @@ export type MembershipOperation =
       readonly invites: readonly InviteId[];
       readonly members: readonly MemberId[];
     }
-  /**
-   * Lists the member's privileged entries that the author had seen, as hash prefixes in
-   * hexadecimal.
-   */
+  /** The member's privileged entries that the author had seen, as hash prefixes in hex. */
   | { readonly kind: "witness"; readonly member: MemberId; readonly entries: readonly string[] }
   | {
       readonly kind: "revokeDevice";
-      /** From `signRevocation`. */
+      /** The member's signature over the device id, from `signRevocation`. */
       readonly proof: Uint8Array;
       readonly cut: readonly SeenLog[];
       /** The device's entries whose membership operations stay valid, named as in `witness`. */
@@ -130,7 +125,7 @@ export type MembershipOperation =
     }
   /** Beside a genesis: the founder is the primary owner. */
   | { readonly kind: "ranked" }
-  /** One member's signature under a charter. */
+  /** One member's signature under a charter, which names a primary owner. */
   | {
       readonly kind: "charter";
       readonly charter: Charter;

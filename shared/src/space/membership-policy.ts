@@ -1,7 +1,4 @@
-/**
- * Evaluates the policy that restricts inviting to owners. A restriction invalidates joins through
- * editors' links, including links created later.
- */
+/** Applies the owners-only invite policy. It voids joins through editors' links, even new ones. */
 import { numberOfRole } from "../crypto/access-keys.ts";
 import type { MemberId } from "../id/id.ts";
 import type { Done } from "./membership-acts.ts";

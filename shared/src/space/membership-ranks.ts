@@ -1,7 +1,7 @@
 /**
- * Applies owner ranks to membership operations. An act without the primary owner's authority is
- * *subordinate*, and can neither create nor remove an owner. So ownership never depends on other
- * owners' rulings.
+ * Applies owner ranks to membership operations ("acts"). A ranked space has one primary owner per
+ * term. An act without that owner's authority is *subordinate*, and can neither create nor remove
+ * an owner. So ownership never depends on other owners' rulings (removals and role changes).
  */
 import { numberOfRole } from "../crypto/access-keys.ts";
 import type { MemberId } from "../id/id.ts";
@@ -28,7 +28,7 @@ export function withRanks(done: DoneBy, terms: readonly Term[]): DoneBy {
     acts.map((act) =>
       hasAuthority(act) ? act : { ...act, op: limit(act.op), isSubordinate: true },
     );
-  // Only in the charter's own log, where its signer cannot hold an entry back until after their removal.
+  // Only in the hand-over's log, where its signer cannot delay an entry until their removal.
   const precedesHandOver = ({ id, entry, isSubordinate }: Act & MembershipFact): boolean =>
     isSubordinate !== true &&
     terms.some(

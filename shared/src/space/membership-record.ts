@@ -1,7 +1,4 @@
-/**
- * Stores the verified membership facts of a device, and caches their evaluation
- * (`membership-evaluation.ts`).
- */
+/** Stores a device's verified membership operations ("facts"), and caches their evaluation. */
 import type { OpBased, Stamp } from "../crdt/crdt.ts";
 import type { ReplicaId } from "../id/id.ts";
 import { lamportLimitAfter, membershipLamportLimitAfter } from "../log/plain.ts";
@@ -11,16 +8,13 @@ import { isOfRegister } from "./membership-sorted.ts";
 import type { KeptTerm } from "./membership-terms.ts";
 import type { Membership } from "./membership.ts";
 
-/**
- * An operation-based CRDT. It does not need causal delivery: facts may arrive in any order and more
- * than once.
- */
+/** An operation-based CRDT whose facts may arrive in any order and more than once. */
 export class MembershipRecord implements OpBased<MembershipClaim, Membership> {
   /** By log and seq, then by index. */
   readonly #entries = new Map<string, Map<number, MembershipFact>>();
   /** The log that contains each entry, keyed by signer, seq and hash. */
   readonly #logs = new Map<string, ReplicaId>();
-  /** The facts from the newest version of each read-only member's register. */
+  /** A read-only member has no log. These facts come from their newest register (signed value). */
   readonly #readers = new Map<ReplicaId, { number: number; facts: readonly MembershipFact[] }>();
   readonly #signers = new Map<ReplicaId, ReplicaId>();
   #terms: readonly KeptTerm[] = [];
@@ -95,10 +89,7 @@ export class MembershipRecord implements OpBased<MembershipClaim, Membership> {
     return [...[...this.#entries.values()].flatMap((facts) => [...facts.values()]), ...ofReaders];
   }
 
-  /**
-   * Adds a fact. After a log is split, its entries arrive again under the branch's id, and others
-   * take their positions.
-   */
+  /** Adds a fact. After a fork, entries come again under a new log id, and others replace them. */
   apply(fact: MembershipFact): void {
     const { id, entry } = fact;
     const known = this.#factsOf(id, entry);
@@ -116,10 +107,7 @@ export class MembershipRecord implements OpBased<MembershipClaim, Membership> {
     this.#evaluated = undefined;
   }
 
-  /**
-   * Whether a different entry is stored at the fact's position, or its entry is stored in another
-   * log.
-   */
+  /** Whether another entry is stored at the fact's position, or its entry in another log. */
   contradicts(fact: MembershipFact): boolean {
     const { id, entry } = fact;
     if (this.#entries.has(placeOf(id))) return this.#factsOf(id, entry) === undefined;
@@ -154,7 +142,7 @@ export class MembershipRecord implements OpBased<MembershipClaim, Membership> {
     return this.#signers.get(log) ?? log;
   }
 
-  /** Attributes a branch's entries to its signer (log/branch.ts). */
+  /** Attributes a log that split off after a fork to the replica that signs it. */
   branched(branch: ReplicaId, signer: ReplicaId): void {
     if (this.#signers.has(branch)) return;
     this.#signers.set(branch, signer);

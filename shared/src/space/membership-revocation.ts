@@ -1,6 +1,6 @@
 /**
- * Signing, publishing and querying device revocations. The proof is signed once by the member key
- * and holds in every space. `membership-revoked.ts` evaluates its effect.
+ * Signs, publishes and queries the revocation of a lost or stolen device. Its proof, the member's
+ * signature over the device id, holds in every space. `membership-revoked.ts` evaluates its effect.
  */
 import { concatBytes } from "../bytes/bytes.ts";
 import { isMalformed } from "../bytes/malformed.ts";

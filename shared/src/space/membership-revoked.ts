@@ -1,4 +1,7 @@
-/** The first stage of evaluation: which facts survive the revocation of the device that wrote them. */
+/**
+ * Decides which membership operations ("facts") survive the revocation of the device that wrote
+ * them. Several devices may publish a copy of one revocation; the member's own list what to keep.
+ */
 import type { MemberId, ReplicaId } from "../id/id.ts";
 import type { MembershipFact } from "./membership-fact.ts";
 import {
@@ -55,10 +58,7 @@ export class RevokedLogs {
     );
   }
 
-  /**
-   * Collects the lists of entries to keep from the member's own devices. Anyone else could use such
-   * a list to erase the member's history.
-   */
+  /** Only the member's own devices list what to keep. Others could erase the member's history. */
   #confirm(copies: readonly FactOf<"deviceRevoked">[]): void {
     const pending = new Set(copies);
     const accept = (isTrusted: (copy: MembershipFact, carrier?: Device) => boolean): boolean => {
@@ -73,8 +73,7 @@ export class RevokedLogs {
       }
       return trusted.length > 0;
     };
-    // The device that wrote a copy may have been revoked since. The copy then counts only if its
-    // other operations do.
+    // A copy from a device that was revoked since counts only if its other operations do.
     for (let isNew = true; isNew;) {
       isNew =
         accept(

@@ -7,10 +7,7 @@ import type { MemberId, ReplicaId } from "../id/id.ts";
 import { type MembershipOperation, type SeenLog, witnessedMax } from "./membership-operation.ts";
 import type { Membership } from "./membership.ts";
 
-/**
- * Returns the operation with its `seen` and `witness` operations, for one entry. @param applied the
- * log positions that this device has applied.
- */
+/** Adds `seen` (log positions) and `witness` (hashes of the target's entries), for one entry. */
 export function withSight(
   operation: MembershipOperation,
   { words, memberByReplica, actEntries }: Membership,
@@ -30,14 +27,14 @@ export function withSight(
     return [{ ...operation, cut: listOf(theirs) }, ...seenOperation(seen), ...witness];
   }
   if (operation.kind === "seen") {
-    // In a blocked log, rulings are read beyond the applied position.
+    // In a blocked log, rulings (removals and role changes) are read beyond the applied position.
     for (const { replica, seq } of operation.logs) {
       seen.set(replica, Math.max(seq, seen.get(replica) ?? 0));
     }
     return seenOperation(seen);
   }
   if (operation.kind === "policy") {
-    // The empty `close` makes 0.2.0 name and witness this entry like any ruling.
+    // The empty `close` makes app version 0.2.0 treat this entry like any ruling.
     return [operation, { kind: "close", invites: [], members: [] }, ...seenOperation(seen)];
   }
   const isJudged = ["invite", "revoke", "role", "name", "close", "revokeDevice"].includes(
@@ -48,10 +45,7 @@ export function withSight(
     : [operation];
 }
 
-/**
- * Builds the `witness` operation. It is omitted if there are too many entries, because a partial
- * list would invalidate the rest. The cut alone then applies.
- */
+/** Builds `witness`, unless there are too many entries: a partial list would void the rest. */
 function witnessOf(
   member: MemberId,
   cut: ReadonlyMap<ReplicaId, number>,
@@ -73,9 +67,8 @@ const listOf = (logs: ReadonlyMap<ReplicaId, number>): SeenLog[] =>
 const byReplica = (a: SeenLog, b: SeenLog): number => (a.replica < b.replica ? -1 : 1);
 
 /**
- * Returns the log positions that this device applied beyond their cut, before it learned that the
- * author was removed or invalidly admitted. Entries are never undone, so the device publishes these
- * positions and everyone applies them.
+ * The log positions that this device applied before it learned that their author was removed or
+ * invalidly admitted. Entries are never undone, so it publishes these and everyone applies them.
  */
 export function unsaidSight(
   { reach, strangers }: Pick<Membership, "reach" | "strangers">,

@@ -1,4 +1,4 @@
-/** Indexes membership facts by kind and author, and determines what each author had seen. */
+/** Indexes verified membership operations ("facts"), and determines what each author had seen. */
 import { compareIds, compareStamps, type Delivered, keyOfId, type Stamp } from "../crdt/crdt.ts";
 import type { MemberId, ReplicaId } from "../id/id.ts";
 import type { MembershipClaim, MembershipFact } from "./membership-fact.ts";
@@ -11,9 +11,7 @@ export type FactOf<Kind extends MembershipClaim["kind"]> = Delivered<
 
 export type SortedFacts = { readonly [Kind in MembershipClaim["kind"]]: FactOf<Kind>[] };
 
-/**
- * Groups facts by kind and sorts them by stamp, so that later steps do not depend on arrival order.
- */
+/** Groups facts by kind and sorts them by stamp, so that arrival order cannot matter. */
 export function sortFacts(facts: Iterable<MembershipFact>): SortedFacts {
   return byKind(withMonotonicTimes(facts).sort(compareStamps));
 }
@@ -51,9 +49,8 @@ function byKind(facts: readonly MembershipFact[]): SortedFacts {
 }
 
 /**
- * Makes Lamport times increase within each log, so that a backdated operation counts as following
- * the previous one. Registers are exempt, because they have no position: a member demoted to reader
- * writes one after all their entries.
+ * Makes Lamport times increase within each log, which defeats backdating. Registers, which readers
+ * use instead of a log, have no position and are exempt: a demoted member writes one last.
  */
 function withMonotonicTimes(facts: Iterable<MembershipFact>): MembershipFact[] {
   const inLogs = [...facts].sort((a, b) => compareIds(a.id, b.id));
@@ -144,9 +141,9 @@ export interface Authorship {
  * Determines what each entry's author had seen of other logs, according to that entry.
  *
  * A log and a sequence number do not identify an entry. Its author can sign another for the same
- * position, and choose which one keeps the log's id (log/branch.ts). So a sequence number applies
- * to all branches, and a ruling also *witnesses* its target's entries by hash. Entries that the
- * target inserts into their past later count as unseen.
+ * position (a fork), and choose which one keeps the log's id. So a sequence number applies to all
+ * branches, and a ruling (a removal or role change) also *witnesses* its target's entries by hash.
+ * Entries that the target inserts into their past later count as unseen.
  */
 export class Sights {
   /** The seen positions, by entry and then by signer. */

@@ -1,6 +1,7 @@
 /**
- * Determines a space's primary owners over time: first its founder or the owners' choice, then each
- * successor.
+ * Determines a space's primary owners over time: its founder or the owners' choice, then each
+ * successor. A charter is the signed statement that names one, and pins the entries that stay
+ * valid.
  */
 import type { Stamp } from "../crdt/crdt.ts";
 import type { MemberId, ReplicaId } from "../id/id.ts";
@@ -23,7 +24,7 @@ export interface Term {
   readonly isContested?: boolean;
 }
 
-/** A term as a device stores it. It is complete, since a signer could alter its charter's log by forking. */
+/** A term as a device stores it: in full, since a signer could rewrite its charter's log. */
 export interface KeptTerm extends Omit<Term, "pinned"> {
   readonly pinned: readonly (string | undefined)[];
 }

@@ -60,10 +60,7 @@ export interface Membership {
    * reports having applied some of it.
    */
   readonly reach: ReadonlyMap<ReplicaId, number>;
-  /**
-   * The last entry with a ruling (a removal or role change) in each log. A new ruling lists these
-   * as seen.
-   */
+  /** Each log's last entry with a removal or role change. A new one lists these as seen. */
   readonly words: ReadonlyMap<ReplicaId, number>;
   /**
    * The greatest Lamport time of all rulings, admissions and introductions. An operation that
@@ -71,29 +68,23 @@ export interface Membership {
    */
   readonly spokenAt: number;
   /**
-   * The members' entries with introductions or privileged operations, valid or not. A ruling
-   * witnesses those of its target.
+   * Members' entries with introductions or privileged operations, valid or not. A ruling lists its
+   * target's by hash.
    */
   readonly actEntries: readonly ActEntry[];
   /** Replicas with a valid introduction whose member has not been admitted. */
   readonly strangers: ReadonlyMap<ReplicaId, MemberId>;
   /** The valid invites, sorted by stamp. */
   readonly invites: readonly Invite[];
-  /**
-   * The owners, most senior first, including those who would be owners without removals and
-   * demotions.
-   */
+  /** The owners, most senior first, including those who were removed or demoted. */
   readonly owners: readonly MemberId[];
   /** The membership history, in order. */
   readonly events: readonly MembershipEvent[];
-  /**
-   * The members who became owners by succession, each with the stamp of the operation that left the
-   * space without one.
-   */
+  /** Members who became owners by succession, stamped with the operation that left none. */
   readonly heirs?: readonly (Stamp & { readonly member: MemberId })[];
   /** Query it through `membership-revocation.ts`. */
   readonly revoked?: readonly RevokedDevice[];
-  /** The replica that signs each branch. */
+  /** The replica that signs each branch (a log split off after conflicting entries). */
   readonly signers?: ReadonlyMap<ReplicaId, ReplicaId>;
   /** Undefined where all owners are equal. */
   readonly ranks?: Ranks | undefined;
@@ -113,11 +104,13 @@ interface Ranks {
   readonly term: number;
   /** Oldest first. */
   readonly terms: readonly Term[];
-  /** A charter has a rival, so devices that joined at different times may disagree. */
+  /**
+   * Rival statements name the primary owner, so devices that joined at other times may disagree.
+   */
   readonly isContested: boolean;
-  /** Former primary owners, and owners from before the upgrade. Their rival charter could mislead new devices. */
+  /** Former primary owners and pre-upgrade owners, whose rival claim could mislead new devices. */
   readonly contenders: readonly MemberId[];
-  /** Members whose role 0.2.0 sees differently until the primary owner states it again. */
+  /** Members whose role app version 0.2.0 sees differently until the primary owner restates it. */
   readonly overruled: readonly MemberId[];
 }
 

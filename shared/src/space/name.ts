@@ -4,7 +4,6 @@ import { limits } from "../protocol/limits.ts";
 /** `empty`: only white space. `not text`: the name contains a lone surrogate. */
 export type NameFault = "empty" | "too long" | "not text";
 
-/** Returns why a name is invalid, or undefined if it is valid. */
 export function nameFault(name: string): NameFault | undefined {
   if (name.trim() === "") return "empty";
   if (!name.isWellFormed()) return "not text";

@@ -10,7 +10,6 @@ import { getOrInsert } from "../bytes/maps.ts";
 export type NoteFlag = "archived" | "trashed";
 
 export class NoteTree {
-  /** The notes that were passed to the constructor. */
   readonly notes: readonly CatalogNote[];
   readonly #notes: ReadonlyMap<DocumentId, CatalogNote>;
   /** One note from each parent cycle, which is shown at the top level to break the cycle. */
@@ -43,9 +42,7 @@ export class NoteTree {
     return this.#notes.get(id);
   }
 
-  /**
-   * The displayed parent. Undefined for top-level notes, including those whose parent is missing.
-   */
+  /** The displayed parent. Undefined at the top level, or if the stored parent is missing. */
   parentOf(id: DocumentId): DocumentId | undefined {
     const parent = this.#notes.get(id)?.parent;
     return parent === undefined || this.#cycleRoots.has(id) || !this.#notes.has(parent)
@@ -76,7 +73,6 @@ export class NoteTree {
     return false;
   }
 
-  /** The number of the note's ancestors. */
   depthOf(id: DocumentId): number {
     let depth = 0;
     for (let at = this.parentOf(id); at !== undefined; at = this.parentOf(at)) depth++;

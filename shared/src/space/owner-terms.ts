@@ -67,7 +67,7 @@ export class OwnerTerms {
       } else if (event.kind === "founded" || event.kind === "joined") {
         if (role !== undefined && role !== "owner" && stamp.lamport <= event.lamport) return false;
         hasLeft &&= stamp.lamport <= event.lamport;
-        // Joining again neither lowers a role nor overrides a ruling.
+        // Joining again neither lowers a role nor overrides an owner's removal or role change.
         if (!isRuled && role !== "owner") role = event.kind === "founded" ? "owner" : event.role;
       } else {
         const next = event.kind === "removed" ? undefined : event.role;

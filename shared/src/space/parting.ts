@@ -29,15 +29,9 @@ export interface Stay {
    * this device only.
    */
   readonly left?: "leaving" | "gone" | "putting away" | "away" | undefined;
-  /**
-   * Whether the list has shown the space as left. If it is listed again after that, the user has
-   * rejoined.
-   */
+  /** The list has shown the space as left. If it is listed again, the user has rejoined. */
   readonly isLeftTold?: boolean;
-  /**
-   * Whether the space was joined on this device and is not listed yet. An earlier departure is then
-   * ignored.
-   */
+  /** It was joined on this device and is not listed yet, so an earlier departure is ignored. */
   readonly isAnew?: boolean | undefined;
 }
 
@@ -74,15 +68,9 @@ export type Step =
   | "rest"
   /** Open the space with the listed keys and a new replica. */
   | "enter"
-  /**
-   * List the space as joined, if the list lacks it or has older keys. Newer keys are taken from the
-   * list.
-   */
+  /** List the space if it is missing or has older keys. Newer keys are taken from the list. */
   | "list"
-  /**
-   * The event `listed as left` must follow immediately, or two devices would keep overwriting each
-   * other.
-   */
+  /** The event `listed as left` must follow at once, or two devices overwrite each other. */
   | "list as left"
   /** Only apply the event `listed as left`. */
   | "follow";

@@ -1,6 +1,6 @@
 /**
- * Derives the keys of the personal space. Every generation derives from the member seed, so the
- * recovery words restore all of them.
+ * Derives the keys of the personal space, which only a user's own devices share. Every generation
+ * derives from the member seed, so the recovery words restore all of them.
  */
 import { isMalformed } from "../bytes/malformed.ts";
 import { Writer } from "../bytes/writer.ts";

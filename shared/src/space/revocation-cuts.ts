@@ -18,10 +18,7 @@ export interface RevocationCopy {
 
 const statementOf = (proof: Uint8Array): Uint8Array => proof.subarray(0, -signatureBytes);
 
-/**
- * Returns the last trusted sequence number by signer. Omits devices whose member has not confirmed
- * the revocation.
- */
+/** The last trusted sequence number by signer. Omits revocations that are not confirmed. */
 export function revocationCuts(
   { revoked = [], memberByReplica }: Membership,
   copies: readonly RevocationCopy[],
@@ -41,8 +38,7 @@ export function revocationCuts(
   );
   const cuts = new Map<ReplicaId, number>();
   for (;;) {
-    // As in membership-revoked.ts, a copy written by a revoked device counts only as far as its
-    // other operations do.
+    // A revocation published by a revoked device counts only as far as its other entries do.
     const kept = [...pending].filter(
       ({ carrier, seq }) => !revokedSigners.has(carrier) || seq <= (cuts.get(carrier) ?? 0),
     );

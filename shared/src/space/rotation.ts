@@ -52,7 +52,7 @@ const contentKeyLabel = "skein/content-key";
 const boxLabel = "skein/rotation-box/1";
 const format = 1;
 const nonceBytes = 12;
-/** The limit on grants per record, so that a relay accepts it whatever the roles are. */
+/** A grant is the keys encrypted for one device. A relay accepts this many, whatever the roles. */
 const grantsPerRecordMax = 1_000;
 
 export interface NewKeys {
@@ -115,10 +115,7 @@ export interface Recipient {
   readonly role: Role;
 }
 
-/**
- * Encrypts the keys for each recipient. An invalid agreement key is skipped; only its owner can
- * have created it.
- */
+/** Encrypts the keys for each recipient. An invalid key, its owner's own fault, is skipped. */
 export async function sealGrants(
   suite: Suite,
   space: SpaceTag,
@@ -227,10 +224,7 @@ export interface Handed {
   readonly older: readonly Grant[];
 }
 
-/**
- * Builds as many records as the grants need. @param before the content key that was current before
- * these certificates.
- */
+/** Builds as many records as the grants need. @param before the previous content key. */
 export async function sealRotation(
   suite: Suite,
   random: Random,

@@ -16,9 +16,7 @@ export type SetSetting = SetOperation<Uint8Array>;
 
 const unset = new Uint8Array(0);
 
-/**
- * Throws a `RangeError` if the key is empty or not valid Unicode, or the key or value is too long.
- */
+/** Throws a `RangeError` for an empty or ill-formed key, or a key or value that is too long. */
 export function encodeSetting({ key, value = unset }: SetSetting): RawOperation {
   const keyBytes = new TextEncoder().encode(key);
   if (keyBytes.length === 0 || keyBytes.length > limits.settingKeyBytesMax) {
@@ -32,10 +30,7 @@ export function encodeSetting({ key, value = unset }: SetSetting): RawOperation 
   return { kind: setKind, payload: writer.finish() };
 }
 
-/**
- * Decodes an operation of the settings document. Unknown kinds are parked, and malformed ones are
- * void.
- */
+/** Decodes an operation. Unknown kinds are "parked" (deferred), and malformed ones "void". */
 export function understandSetting(raw: RawOperation): Understood<SetSetting> {
   if (raw.kind !== setKind) return { kind: "parked", raw };
   const op = decode(raw.payload, (reader) => {

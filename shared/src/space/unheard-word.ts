@@ -10,7 +10,7 @@ import { Writer } from "../bytes/writer.ts";
 import type { RawOperation } from "../crdt/crdt.ts";
 import { operationsMax, plainBytesMax } from "../log/plain.ts";
 
-/** This kind never belongs in a log. A device that finds it there parks it. */
+/** This kind never belongs in a log. A device that finds it there leaves it unapplied. */
 export const unheardWordKind = 0x1a;
 
 export interface UnheardWord {

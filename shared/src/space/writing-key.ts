@@ -1,8 +1,8 @@
 /**
- * Chooses the content key for new entries: the newest one that no former member has. If owners
- * removed members concurrently there may be none, because each new key was given to the member whom
- * the other rotation excludes. Until the next rotation, devices then write with a joined key. It is
- * a hash of several keys, so only devices with all of them can derive it.
+ * Chooses the content key for new entries: the newest one that no former member has. Each rotation
+ * creates an epoch (a key generation) that descends from the last. If owners removed members
+ * concurrently, each new key was given to the member whom the other excludes. Until the next
+ * rotation, devices then write with a joined key: a hash of several, which needs them all.
  */
 import { compareBytes, equalBytes, toHex } from "../bytes/bytes.ts";
 import { compareStamps, type Stamp } from "../crdt/crdt.ts";
@@ -63,8 +63,7 @@ export function writingKey(
   const candidates = [...new Set([...against, ...newest])];
   const ends = leavesOf(candidates, epochs);
   const ancestors = joinsAncestors ? neededAncestors(membership, candidates, ends) : [];
-  // Keys that exclude someone come first, because that person may know all the others, even newer
-  // ones.
+  // Keys that exclude someone come first, as that person may know all others, even newer ones.
   const joined = ends.toSorted((a, b) => +against.includes(b) - +against.includes(a));
   const keys = [...ancestors, ...joined].slice(0, joinedMax).map(({ key }) => key);
   return keys.length > 1 ? join(suite, keys) : (keys[0] ?? contentKeys[0]);
@@ -132,10 +131,7 @@ function againstWhoKnows(
   return substitute === undefined ? against : [...against, substitute];
 }
 
-/**
- * Returns the newest key that no revoked device has, if all of `others` are exposed. Its creator
- * may have left.
- */
+/** The newest key that no revoked device has, if `others` are exposed. Its creator may be gone. */
 function againstRevoked(
   membership: Membership,
   known: readonly EpochKey[],

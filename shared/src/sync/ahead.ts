@@ -45,19 +45,13 @@ export class Ahead {
   readonly #publicKey: Uint8Array;
   /** The default epoch, which packed entries omit. */
   readonly #epoch: EpochId | undefined;
-  /**
-   * The hash before the buffered entries. The intake compares it by identity, so it must be the
-   * same array.
-   */
+  /** The hash before the buffered entries. It is compared by identity, so keep the same array. */
   #previous: Uint8Array;
   #packed: Writer | undefined;
   #bytes = 0;
   #entries = 0;
 
-  /**
-   * @param first the run that will be added first. It must follow `hash` and must not belong to a
-   * branch.
-   */
+  /** The first run to be added must follow `hash`, and must not be from a fork's branch. */
   constructor({ source, run, publicKey }: Arrival, to: number, hash: Uint8Array) {
     this.source = source;
     this.to = to;
@@ -72,10 +66,7 @@ export class Ahead {
     return this.#entries === 0;
   }
 
-  /**
-   * Whether the buffer has reached the size of one run, which is all that a frame or database row
-   * holds.
-   */
+  /** Whether the buffer has reached the size of one run, all that a frame or database row holds. */
   get isFull(): boolean {
     return this.#entries >= runEntriesMax || this.#bytes >= limits.runBytesMax / 2;
   }
@@ -94,9 +85,7 @@ export class Ahead {
     this.hash = hashes[hashes.length - 1] ?? this.hash;
   }
 
-  /**
-   * Removes as many of the oldest runs as fit in one, and returns them both merged and as received.
-   */
+  /** Removes as many of the oldest runs as fit in one. Returns them merged and as received. */
   take(): Taken {
     const packed = this.#packed?.finish() ?? new Uint8Array(0);
     const reader = new Reader(packed);
@@ -136,7 +125,6 @@ export class Ahead {
     return arrivals;
   }
 
-  /** @param hashes receives the hashes of the run's entries. */
   #read(reader: Reader, first: number, hashes: Uint8Array[]): Run {
     const entries = entriesOfItems(readItems(reader, first), this.#epoch);
     if (isMalformed(entries)) throw entries;

@@ -1,8 +1,8 @@
 /**
- * Verifies a branch whose fork point is below the local log's base. A device that started from a
- * snapshot lacks the entry that proves such a fork. So it asks the peer that offers the branch for
- * the log's entries from the fork point up to the base. They are authentic if their hash chain ends
- * in the stored base hash. They are discarded after the check.
+ * Verifies a fork that lies in the pruned part of a local log, below its base. In a fork one key
+ * signed two entries at one position, and the losing side (a branch) is accepted only beside the
+ * winning entry. So this asks the peer that offers the branch for the entries from the fork up to
+ * the base. They are authentic if their hash chain ends in the base's hash, and are then discarded.
  *
  *   asked ──runs that chain──▶ asked (further on) ──the last one ends in our base──▶ proven
  *     └──another hash, too much data, or three timeouts──▶ this peer is not asked again
@@ -27,10 +27,7 @@ export interface Question {
   readonly log: ReplicaId;
   readonly seq: number;
   readonly from: number;
-  /**
-   * `before` is the hash before `seq`, according to the peer. `base` is the stored hash before
-   * `from`.
-   */
+  /** `before` is the peer's hash before `seq`. `base` is the stored hash before `from`. */
   readonly before: Uint8Array;
   readonly base: Uint8Array;
 }
@@ -52,10 +49,7 @@ interface Search extends Question {
   found: Uint8Array | undefined;
 }
 
-/**
- * The limit on the distance below the base. An older fork must wait for a snapshot that includes
- * it.
- */
+/** How far below the base to search. An older fork must wait for a snapshot that has it. */
 const depthMax = 16 * runEntriesMax;
 /** The limit on bytes per log and peer, so that the pruned history is not downloaded in full. */
 const bytesMax = 4_194_304;
@@ -112,10 +106,7 @@ export class Beneath {
     return search?.log === run.replica && search.next === run.first;
   }
 
-  /**
-   * Checks a run for which `awaits` is true. Returns whether the entry at the fork point is now
-   * proven.
-   */
+  /** Checks a run that it `awaits`. Returns whether the entry at the fork is now verified. */
   look(offerer: Offerer, run: Run): boolean {
     const search = this.#searches.get(offerer);
     if (search === undefined) return false;

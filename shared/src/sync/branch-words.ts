@@ -1,6 +1,6 @@
 /**
- * Tracks the branches (log/branch.ts) that each side of a session has announced. A branch is
- * announced once, before any other frame refers to it.
+ * Tracks the branches that each side of a session has announced, once, before any other frame
+ * refers to them. A branch is a log that split off where its signer wrote conflicting entries.
  */
 import { SparseMap } from "../bytes/sparse.ts";
 import type { ReplicaId } from "../id/id.ts";
@@ -13,10 +13,7 @@ import type { Session, SessionOwner } from "./session.ts";
 
 type BranchFrame = Extract<Frame, { type: "branch" }>;
 
-/**
- * A branch as the peer stores it. `start` is undefined if the peer has pruned the branch's fork
- * point.
- */
+/** A branch as the peer stores it. `start` is undefined if it has pruned the branch's start. */
 export interface TheirBranch {
   readonly branch: Branch;
   readonly publicKey: Uint8Array;

@@ -1,13 +1,12 @@
 /**
- * Decides which branches (log/branch.ts) to accept from peers, and ensures that none is stored
- * under two ids. This makes a false claim about a branch harmless. Finding forks and splitting logs
- * is in forks.ts.
+ * Decides which branches to accept from peers, and ensures that none is stored under two ids. When
+ * one key signs two entries at one position (a fork), the one with the smaller hash stays in the
+ * log and the other starts a branch, a log of its own. forks.ts finds forks and splits logs.
  *
  * Invariants:
- * 1. A branch is accepted only if a stored entry proves the fork: one with the same key and
- *    predecessor that wins the log's id.
- * 2. A stored branch's first entry is in no other log. If concurrent runs put it in two, they are
- *    merged.
+ * 1. A branch is accepted only with a proof: a stored entry with the same key and predecessor, and
+ *    a smaller hash.
+ * 2. A stored branch's first entry is in no other log. Concurrent copies of it are merged.
  * 3. At most `branchesMax` branches are accepted per signer. Admissions run one at a time.
  */
 import { SparseMap, SparseSet } from "../bytes/sparse.ts";
@@ -39,9 +38,7 @@ export interface BranchesOptions {
   readonly suspect: (session: Session, replica: ReplicaId) => void;
   /** Moves a branch's entries out of another log and into the branch's own. */
   readonly merge: (split: Split) => void;
-  /**
-   * Called when another process with the same store may have written entries that are unknown here.
-   */
+  /** Another process with the same store may have written entries that are unknown here. */
   readonly stale: (signer: ReplicaId) => void;
   readonly onFailed: (error: unknown) => void;
 }
@@ -75,9 +72,7 @@ export class Branches {
     return undefined;
   }
 
-  /**
-   * Decides whether a verified run may start a new branch here. @param session the run's source.
-   */
+  /** Whether a verified run (batch of entries) from `session` may start a new branch here. */
   admit(run: VerifiedRun, session: Session | undefined): Promise<boolean> {
     // Admissions run in sequence, so that each counts the earlier ones against the limit.
     const admitting = this.#admitting.then(() => this.#admits(run, session));
@@ -88,10 +83,7 @@ export class Branches {
     return admitting;
   }
 
-  /**
-   * After a commit, merges any branch that is now stored twice, and retries the branches that
-   * lacked a proof.
-   */
+  /** After a commit, merges any branch now stored twice, and retries those without a proof. */
   onHeld(run: VerifiedRun): void {
     const { suite, merge, effects, onFailed } = this.#options;
     this.#admitted.delete(run.replica);
@@ -138,8 +130,7 @@ export class Branches {
       if (place === undefined || !equalBytes(place.before, before)) continue;
       if (staysInLog(place.hash, branch.hash)) isProven = true;
       if (!equalBytes(place.hash, branch.hash)) continue;
-      // We store this branch under another id. The peer that lists it has the entry that proves the
-      // fork.
+      // We store this branch under another id. The peer that lists it has the proof.
       if (session !== undefined) this.#options.suspect(session, head.replica);
       return false;
     }
@@ -171,10 +162,7 @@ export class Branches {
     return true;
   }
 
-  /**
-   * Finds another log that received the new branch's first entry concurrently, and returns the
-   * split that moves it.
-   */
+  /** If another log received the new branch's first entry too, the split that moves it. */
   async #heldTwice(run: VerifiedRun, branch: Branch): Promise<Split | undefined> {
     for (const head of this.#options.holdings.kinOf(run)) {
       const place = await this.#placeIn(head, branch);

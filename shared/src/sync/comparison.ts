@@ -1,8 +1,8 @@
 /**
- * Finds out which logs and registers the peer has. The sides exchange digests, and then full lists
- * if the digests differ. A side that receives a list replies with its own, once per round. Either
- * side can start a round: after an idle period, after data was lost, or after a forked log was
- * split.
+ * Finds out which logs and registers (signed values outside logs) the peer has. The sides exchange
+ * digests and, if those differ, lists of heads (where each log ends) and register versions. A side
+ * that receives a list replies with its own, once per round. Either side can start a round: after
+ * an idle period, after data was lost, or after a log with conflicting entries (a fork) was split.
  *
  *   digest ──equal──▶ known        digest ──differs──▶ lists ──the last page──▶ known
  */
@@ -44,10 +44,7 @@ export class Comparison {
   readonly #options: ComparisonOptions;
   /** When the current round started. The peer may start another `roundMs` later. */
   #roundAtMs = Number.NEGATIVE_INFINITY;
-  /**
-   * When to start a round, for example because the peer asked too early or a fork may now be
-   * detectable.
-   */
+  /** When to start a round, say because the peer asked too early or a fork may now show. */
   #dueAtMs = Number.POSITIVE_INFINITY;
   #sentHeads = false;
   #listsWanted = 0;
@@ -62,17 +59,13 @@ export class Comparison {
   #receivedVersions = false;
   readonly #headsPages = new Pages();
   readonly #versionsPages = new Pages();
-  /**
-   * The peer's heads of our own logs that await a hash check. The local entry may need a repair
-   * first.
-   */
+  /** The peer's heads of our own logs that await a hash check, perhaps after a local repair. */
   readonly #unchecked = new SparseMap<ReplicaId, HeadRow>();
 
   constructor(options: ComparisonOptions) {
     this.#options = options;
   }
 
-  /** When to start the next round. */
   get dueAtMs(): number {
     return Math.min(this.#dueAtMs, this.#listAtMs);
   }
@@ -141,8 +134,7 @@ export class Comparison {
     const { holdings } = owner;
     this.#hearsRegisters = true;
     const now = this.#nowMs();
-    // The peer may ask at any time, because it may have lost data. Lists are long, so they are
-    // rate-limited.
+    // A peer that lost data may ask at any time. Lists are long, so they are rate-limited.
     if (now >= this.#roundAtMs + roundMs) this.#beginRound(now);
     else this.#dueAtMs = this.#roundAtMs + roundMs;
     if (equalBytes(frame.logs, holdings.logDigest())) {
@@ -150,8 +142,7 @@ export class Comparison {
       session.follow();
       owner.onListed(session, { kind: "equal", what: "heads" });
     } else if (this.#sentDigest !== undefined && equalBytes(frame.logs, this.#sentDigest)) {
-      // Our logs grew after we sent our digest. The peer sees no difference, so it will never list
-      // first.
+      // Our logs grew since our digest. The peer sees no difference, so it never lists first.
       this.#sendHeads(false);
     } else this.#sendHeads();
     if (equalBytes(frame.registers, holdings.registerDigest())) {
@@ -284,9 +275,7 @@ export class Comparison {
     owner.effects.start(owner.hashes(replica, to, to), compared, () => {});
   }
 
-  /**
-   * The sequence number of an own log that the peer's list will confirm once its hash is checked.
-   */
+  /** How far the peer's list will confirm an own log once its hash is checked. */
   listedTo(replica: ReplicaId): number {
     return this.#unchecked.get(replica)?.to ?? 0;
   }

@@ -51,20 +51,11 @@ export interface ConnectionHost {
   /** Called when the peer refuses a space or ends its session. */
   onLeave(connection: Connection, mySpace: number, leave: Leave): void;
   onDone(connection: Connection, request: number, code: Code | 0, detail: string): void;
-  /**
-   * Receives the key rotations that this side has missed. Without this handler, such a frame is a
-   * protocol error.
-   */
+  /** Receives key rotations that this side missed. Without it, they are a protocol error. */
   onRotation?(connection: Connection, mySpace: number, rotation: Uint8Array): void;
-  /**
-   * Receives an ephemeral message for a space that the peer was not admitted to. Returns false if
-   * none is expected.
-   */
+  /** Receives an unstored message for a space that refused the peer. False if unexpected. */
   onOutsideWhisper?(connection: Connection, whisper: Extract<Frame, { type: "whisper" }>): boolean;
-  /**
-   * The last callback. `end.by` says whether this side, the peer or the transport ended the
-   * connection.
-   */
+  /** The last callback. `end.by` says which side, or the transport, ended the connection. */
   onEnded(connection: Connection, end: Ending): void;
 }
 
@@ -79,7 +70,7 @@ export interface Ending {
   readonly detail: string;
 }
 
-/** This side's short number for a log, and the epoch that its entries have by default. */
+/** This side's short number for a log, and its entries' default epoch (key generation). */
 export interface LogNumber {
   readonly log: number;
   readonly epoch: EpochId;
@@ -117,7 +108,6 @@ export function newLogNumbers(next: () => number): LogNumbers {
   };
 }
 
-/** Returns a function that counts 0, 1, 2, … */
 export function newCounter(): () => number {
   let next = 0;
   return () => next++;
@@ -129,13 +119,13 @@ export interface ConnectionOptions {
   readonly host: ConnectionHost;
   readonly party: Party;
   /**
-   * Whether this side dialled a relay, which does not have to prove access. Between devices it is
-   * false on both sides, and each sends a proof (`prove`).
+   * Whether this side dialled a relay, which need not prove (by signature) that it has the space's
+   * keys. Between devices it is false on both sides, and each sends a proof (`prove`).
    */
   readonly initiator: boolean;
   /** Whether this side's store survives a restart. That of a private window does not. */
   readonly durable: boolean;
-  /** This side is a relay that stores addressed registers. */
+  /** This side is a relay that stores the receipts addressed to each member. */
   readonly hasInboxes?: boolean;
   /** A bit set of the peer's capabilities to ignore. */
   readonly declines?: number;
@@ -158,8 +148,7 @@ export class Connection {
   readonly nonce: Uint8Array<ArrayBuffer>;
   readonly #options: ConnectionOptions;
   #state: State = { kind: "opened" };
-  // These duplicate `#options` and `#state`, because a relay reads them for every forwarded
-  // message.
+  // These duplicate `#options` and `#state`, as a relay reads them for every message.
   /** Undefined once the connection has ended. */
   #wire: Wire | undefined;
   #theirCapabilities = 0;
@@ -249,20 +238,14 @@ export class Connection {
     this.#register(session, hello.space);
   }
 
-  /**
-   * Accepts the proof in the peer's hello and replies with this side's own hello, which then awaits
-   * a welcome.
-   */
+  /** Accepts the peer's hello and replies with our own, which then awaits a welcome. */
   prove(own: Hello): void {
     this.#proven = true;
     this.#pendingHellos--;
     this.#write(own);
   }
 
-  /**
-   * @param isProven whether the peer proved keys of another epoch, which lifts the limits for
-   * unproven peers.
-   */
+  /** @param isProven whether the peer proved other keys of the space, which lifts the limits. */
   refuse(
     hello: Hello,
     code: Code,
@@ -273,8 +256,7 @@ export class Connection {
     if (isProven) this.#proven = true;
     // Only attempts without a valid proof count against the initiator.
     if (code !== codes.unproven) this.#hellos--;
-    // A device with many spaces goes on to request the next one, and must not hit the byte limit
-    // for that.
+    // A device with many spaces requests the next one, and must not hit the byte limit.
     if (code === codes.unavailable || code === codes.unknownSpace) this.#unprovenBytes = 0;
     this.#pendingHellos--;
     // A peer with keys of another epoch may send frames for the space before it sees this refusal.
@@ -379,7 +361,6 @@ export class Connection {
     this.#finish({ by: "wire", code: known, retryAfterMs: 0, detail });
   }
 
-  /** When the last frame was received. */
   get heardAtMs(): number {
     return this.#receivedAtMs;
   }
@@ -547,10 +528,7 @@ export class Connection {
     return this.#sessions.find(({ mySpace }) => mySpace === space);
   }
 
-  /**
-   * Closes any session that still uses either space number, because reusing a number abandons its
-   * previous use.
-   */
+  /** Closes any session that uses either number, since reusing one abandons its previous use. */
   #closeSessionsUsing(mySpace: number, theirSpace: number): void {
     for (const before of [this.#byMySpace(mySpace), this.#byTheirSpace(theirSpace)]) {
       if (before !== undefined) this.leave(before, codes.closed, 0, "opened again");

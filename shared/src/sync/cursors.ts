@@ -8,10 +8,7 @@ import type { LogNumber } from "./connection.ts";
 export interface Cursor {
   /** The last entry that the peer has or that is in flight. The next run starts after it. */
   sent: number;
-  /**
-   * The highest entry ever sent in this session. Unlike `sent`, it does not go back when a side
-   * turns out to have less.
-   */
+  /** The highest entry ever sent in this session. Unlike `sent`, it never goes back. */
   sentMost: number;
   /** The peer's first entry. It cannot provide earlier ones. */
   theirFrom: number;
@@ -24,17 +21,15 @@ export interface Cursor {
    */
   stored: number;
   /**
-   * The last entry whose hash matched in the peer's list. Acknowledgements do not count, because
-   * they may refer to another branch by now.
+   * The last entry whose hash matched in the peer's list. Acknowledgements do not count: after a
+   * fork (conflicting entries by one signer) they may refer to the other side, or branch.
    */
   agreed: number;
   /** How many times the peer has reported its head of this log. */
   listings: number;
   /** The last entry received from the peer and stored here. The peer may have lost it since. */
   came: number;
-  /**
-   * The last entry that the peer requested with `want`, for a log that is not pushed by default.
-   */
+  /** The last entry that the peer requested, for a log that is not pushed by default. */
   wantedTo: number;
   forked: boolean;
   /** The number and epoch under which the log was last announced to the peer. */
@@ -56,7 +51,6 @@ export class Cursors {
     return this.#byLog.entries();
   }
 
-  /** Returns undefined if the session has no cursor for the log yet. */
   known(replica: ReplicaId): Readonly<Cursor> | undefined {
     return this.#byLog.get(replica);
   }
@@ -97,10 +91,7 @@ export class Cursors {
     cursor.sent = Math.max(cursor.sent, seq);
   }
 
-  /**
-   * Called when the peer reports a new head. Earlier agreement is reset, because the peer may be on
-   * another branch now.
-   */
+  /** The peer reported a new head. Agreement is reset, as it may be on another branch now. */
   listed(replica: ReplicaId): void {
     const cursor = this.of(replica);
     cursor.agreed = 0;

@@ -1,7 +1,8 @@
 /**
- * Handles a peer whose copy of a log differs from ours. When a received run does not continue the
- * local log, this requests the peer's hash at our head to tell a fork from invalid data. It also
- * reports forks and suspends the forked log. The search for the fork point is in forks.ts.
+ * Handles a peer whose copy of a log differs from ours. When a received run (batch of entries) does
+ * not continue the local log, the peer's hash at our last entry tells invalid data from a fork: two
+ * validly signed continuations, or branches. A forked log is reported and suspended here, and
+ * forks.ts searches for where it forked.
  *
  *   a run does not fit ──hash at our head──▶ differs: forked
  *                             ├──equal: invalid, or sent from another branch
@@ -45,9 +46,7 @@ export interface DivergenceOptions {
   readonly onTooMany: () => void;
 }
 
-/**
- * An honest peer that splits a log can contradict itself once, or twice while frames are in flight.
- */
+/** An honest peer that splits a log contradicts itself once, or twice with frames in flight. */
 const contradictionsMax = 3;
 /** The limit on hashes in one reply, which is the length of a run. */
 const hashesPerReplyMax = 1_024;
@@ -72,10 +71,7 @@ export class Divergence {
     this.#contradictions.clear();
   }
 
-  /**
-   * Called when a received run does not continue the entry at `heldTo`. Requests the peer's hash of
-   * that entry.
-   */
+  /** A received run does not continue entry `heldTo`, so this requests the peer's hash of it. */
   diverges(replica: ReplicaId, heldTo: number): void {
     if (this.#hashRequests.has(replica) || this.#hashRequests.size >= limits.wantsMax) return;
     this.#hashRequests.set(replica, heldTo);
@@ -96,10 +92,7 @@ export class Divergence {
     else this.forked(replica, first, theirs.slice());
   }
 
-  /**
-   * Handles a run that does not continue an entry that both sides have. It is invalid, unless it
-   * came from another branch.
-   */
+  /** A run that does not continue a shared entry is invalid, unless it is from another branch. */
   #contradicted(replica: ReplicaId, ours: LogHead): void {
     const { hasForked, compare, onWrong } = this.#options;
     const times = (this.#contradictions.get(replica) ?? 0) + 1;
@@ -124,10 +117,7 @@ export class Divergence {
     effects.start(hashes(replica, first, end), tell, () => tell([]));
   }
 
-  /**
-   * Called when the peer has a different entry at `seq`. Suspends the log and sends the peer our
-   * head.
-   */
+  /** The peer has a different entry at `seq`. Suspends the log and sends the peer our head. */
   forked(replica: ReplicaId, seq: number, theirHash: Uint8Array): void {
     const { mySpace: space, cursors, holdings, send, onFork } = this.#options;
     if (cursors.of(replica).forked) return;

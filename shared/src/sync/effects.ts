@@ -7,9 +7,7 @@ export class Effects {
   #pending = 0;
   readonly #onBug: (error: unknown) => void;
 
-  /**
-   * @param onBug called when a handler throws, or when an effect without a failure handler fails.
-   */
+  /** @param onBug called when a handler throws, or an effect without a failure handler fails. */
   constructor(onBug: (error: unknown) => void) {
     this.#onBug = onBug;
   }

@@ -18,8 +18,7 @@ export class EntryRequests {
   }
 
   onTheyHoldMore(session: Session, rows: readonly HeadRow[]): void {
-    // A relay pushes everything. A device pushes its own logs, so only its other logs are
-    // requested.
+    // A relay pushes everything and a device its own logs, so only the rest is requested.
     if (session.withRelay || !session.isSource) return;
     for (const { replica, from, to } of rows) {
       if (session.proven.has(replica)) continue;
@@ -42,10 +41,7 @@ export class EntryRequests {
     this.#asked.delete(replica);
   }
 
-  /**
-   * A peer may be unable to read its copy, so every candidate is asked once before any is asked
-   * again.
-   */
+  /** A peer may be unable to read its copy, so all are asked before any is asked again. */
   #nextToAsk(session: Session, replica: ReplicaId, first: number): Session {
     const asked = this.#asked.get(replica) ?? new WeakSet();
     this.#asked.set(replica, asked);

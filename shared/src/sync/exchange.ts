@@ -64,14 +64,11 @@ export interface SpaceStore {
   putRegisters(registers: readonly StoredRegister[]): Promise<readonly boolean[]>;
   /** Present if other processes also write to the store. */
   heads?(): Promise<readonly LogHead[]>;
-  /** Splits a forked log in two. Absent if this side only reports forks. */
+  /** Splits a fork (two entries signed at one position) into a log and a branch, if supported. */
   split?(split: Split): Promise<SplitOff>;
   /** Present if individual records can be corrupted (log/damage.ts). */
   repair?(run: VerifiedRun): Promise<Repaired>;
-  /**
-   * Present if the store has spare copies of some entries. Returns those available, starting at
-   * `first`.
-   */
+  /** Returns the store's spare copies of entries from `first` on, if it keeps any. */
   readSpares?(replica: ReplicaId, first: number, last: number): Promise<Run | undefined>;
 }
 
@@ -80,12 +77,9 @@ export interface ExchangeHost {
   onVerified(run: VerifiedRun): void;
   /** Called when a run is committed. */
   onHeld(run: VerifiedRun): void;
-  /** Called when a newer version of a register is committed. */
+  /** Called when a newer register (a signed value that is published outside logs) is committed. */
   onRegister(register: StoredRegister): void;
-  /**
-   * Called instead of `onRegister` if the register was read from the store before its write
-   * returned.
-   */
+  /** Replaces `onRegister` if the register was read from the store before its write returned. */
   onRegisterReadEarly?(register: StoredRegister): void;
   onWhisper(session: Session, publicKey: Uint8Array, whisper: Uint8Array): void;
   onStored(session: Session, replica: ReplicaId, seq: number): void;
@@ -100,14 +94,9 @@ export interface ExchangeHost {
   onInvite(session: Session, frame: Extract<Frame, { type: "invite" | "uninvite" }>): void;
   onSessionClosed(session: Session): void;
   onStoreFailed(error: unknown): void;
-  /**
-   * Called before own entries are read for a peer. The read waits for the returned promise, if any.
-   */
+  /** Called before own entries are read for a peer. The read waits for the result. */
   beforeLending?(): Promise<void> | undefined;
-  /**
-   * Called when entries of a log are unreadable and are being requested from peers. `holes` lists
-   * them.
-   */
+  /** Entries of a log are unreadable and are being requested from peers. `holes` lists them. */
   onHole(replica: ReplicaId): void;
   /** Called when some or all of a log's corrupted entries have been repaired. */
   onMended(replica: ReplicaId): void;
@@ -141,17 +130,12 @@ export class Exchange implements SessionOwner, IntakeHost {
   readonly sessions = new Set<Session>();
   /** This device's own logs, including branches written here. They are pushed without a request. */
   readonly ownLogs = new Set<ReplicaId>();
-  /**
-   * Whether an own log may be about to be replaced. Meanwhile it is not served to peers or split.
-   */
+  /** Whether an own log may be about to be replaced. Meanwhile it is not served or split. */
   isWithheld: ((replica: ReplicaId) => boolean) | undefined;
   inbox: InboxEnd | undefined;
   readonly #splitting = new SparseSet<ReplicaId>();
   #holdsBack = false;
-  /**
-   * For each log, the last entry requested again because its body was erased here while a peer
-   * still has it.
-   */
+  /** For each log, the last entry requested again because only a peer still has its body. */
   readonly #erasedTo = new SparseMap<ReplicaId, number>();
   readonly #requests: EntryRequests;
   readonly #options: ExchangeOptions;
@@ -160,10 +144,7 @@ export class Exchange implements SessionOwner, IntakeHost {
   readonly #forks: Forks | undefined;
   readonly #branches: Branches;
   readonly #reloader: HeadReloader;
-  /**
-   * The keys of announced logs that are not stored yet, which are needed to forward their first
-   * runs.
-   */
+  /** The keys of announced logs that are not stored yet, needed to forward their first runs. */
   readonly #publicKeys = new SparseMap<ReplicaId, Uint8Array>();
   readonly #registers: RegisterIntake;
 
@@ -273,10 +254,7 @@ export class Exchange implements SessionOwner, IntakeHost {
     return this.holdings.head(replica) !== undefined || this.#publicKeys.has(replica);
   }
 
-  /**
-   * Called when a log gets a new base. The notification may be late, so it never moves the head
-   * back over entries committed since.
-   */
+  /** A log was pruned. The call may be late, so it never moves the head back over new entries. */
   began(head: LogHead): void {
     const held = this.holdings.head(head.replica);
     const isMore = held === undefined || held.to < head.to;
@@ -289,10 +267,7 @@ export class Exchange implements SessionOwner, IntakeHost {
     for (const session of this.sessions) session.mended(head.replica);
   }
 
-  /**
-   * Called when these logs were replaced in the store, possibly by shorter ones. All sessions
-   * compare again.
-   */
+  /** These logs were replaced in the store, maybe by shorter ones. All sessions compare again. */
   replaced(heads: readonly LogHead[]): void {
     for (const head of heads) {
       this.holdings.setHead(head);
@@ -381,8 +356,7 @@ export class Exchange implements SessionOwner, IntakeHost {
     const run = await this.#repair.watch(store.read(replica, first, bytesMax));
     const head = this.holdings.head(replica);
     const isMissed = run === undefined && head !== undefined && first >= head.from;
-    // The database was restored from an older backup. Reload the heads, so that peers resend the
-    // lost entries.
+    // The database was restored from a backup. Reload the heads, so that peers resend.
     if (isMissed && first <= head.to && store.heads !== undefined) {
       this.splitElsewhere(signerOf(head));
     }
@@ -423,10 +397,7 @@ export class Exchange implements SessionOwner, IntakeHost {
     return true;
   }
 
-  /**
-   * Requests the entries that are still corrupted, and resumes any fork search that the corruption
-   * blocked.
-   */
+  /** Requests the entries that are still corrupted, and resumes fork searches that they blocked. */
   #afterRepair(replica: ReplicaId): void {
     this.#repair.ask();
     for (const session of this.sessions) {
@@ -550,10 +521,7 @@ export class Exchange implements SessionOwner, IntakeHost {
     for (const session of this.sessions) this.onStored(session, replica, session.storedTo(replica));
   }
 
-  /**
-   * Reloads the logs of this key after another process with the same store has split them. Repeated
-   * calls are safe.
-   */
+  /** Reloads this key's logs after another process has split them. Repeated calls are safe. */
   splitElsewhere(signer: ReplicaId): void {
     this.#reloader.reload(signer);
   }
@@ -611,8 +579,7 @@ export class Exchange implements SessionOwner, IntakeHost {
   onClosed(session: Session): void {
     this.sessions.delete(session);
     this.#options.host.onSessionClosed(session);
-    // A tab that gives up leadership closes all its sessions in a row, so do not retry on the
-    // others.
+    // A tab that gives up leadership closes all its sessions, so do not retry on the others.
     if (this.effects.closed) return;
     this.#repair.ask();
     this.onNotSent(session);

@@ -1,6 +1,6 @@
 /**
- * Byte-based flow control for a session. It defines the cost of a run, tracks the runs in flight in
- * one direction, and decides when the receiver acknowledges them.
+ * Byte-based flow control for a session. It defines the cost of a run (a batch of log entries),
+ * tracks the runs in flight in one direction, and decides when the receiver acknowledges them.
  */
 import { SparseMap } from "../bytes/sparse.ts";
 import type { ReplicaId } from "../id/id.ts";
@@ -51,8 +51,7 @@ export class InFlightRuns {
     const runs = this.#runs;
     let freed = 0;
     let kept = 0;
-    // Filter in place. A new array per log and acknowledgement creates too much garbage on a busy
-    // relay.
+    // Filter in place. A new array per acknowledgement is too much garbage on a busy relay.
     for (const run of runs) {
       if (run.seq <= seq && run.replica === replica) freed += run.bytes;
       else runs[kept++] = run;
@@ -105,10 +104,7 @@ export class Received {
     this.#freedBytes += this.#inFlight.end(replica, seq);
   }
 
-  /**
-   * @param lazily whether the acknowledgement can be delayed, because the peer needs it only for
-   * flow control.
-   */
+  /** @param lazily whether the peer needs it only for flow control, so that it can be delayed. */
   confirmSoon(replica: ReplicaId, seq: number, nowMs: number, lazily: boolean): void {
     this.#toConfirm.set(replica, Math.max(this.#toConfirm.get(replica) ?? 0, seq));
     const canWait = lazily && this.#freedBytes < limits.windowBytes / 4;

@@ -1,4 +1,7 @@
-/** Extends the run that proves a fork back to the last signed head before it. */
+/**
+ * A log forks when its key signs two entries at one position. The proof is the winning run (signed
+ * batch of entries). This extends it back to the last signed position ("head") before the fork.
+ */
 import { zeroHash } from "../log/chain.ts";
 import type { ReplicaId } from "../id/id.ts";
 import { bodyBytes, type Entry, lastSeq } from "../log/entry.ts";
@@ -10,10 +13,9 @@ import type { Exchange } from "./exchange.ts";
 type Logs = Pick<Exchange, "holdings" | "read" | "hashes">;
 
 /**
- * A branch must be stored with its proof, or peers will not accept it. After a split, the remaining
- * log may end at a signed head before the start of the proof. This prepends the shared entries in
- * between, up to the size of one run. If they are unreadable or too large, they arrive later from
- * the peer.
+ * The losing side, a branch, must be stored with the proof, or peers refuse it. After the split the
+ * log may end before the proof starts, so this prepends the shared entries in between, up to the
+ * size of one run. If they are unreadable or too large, they arrive later from the peer.
  */
 export async function extendForkProof(logs: Logs, proof: VerifiedRun): Promise<VerifiedRun> {
   const { replica, first } = proof;
@@ -37,10 +39,7 @@ export async function extendForkProof(logs: Logs, proof: VerifiedRun): Promise<V
   }
 }
 
-/**
- * Reads the entries between the last signed head before `end` and `end`, going back no further than
- * `earliest`.
- */
+/** Reads the entries from the last signed head up to `end`, but none before `earliest`. */
 async function entriesSinceLastHead(
   logs: Logs,
   replica: ReplicaId,
@@ -51,8 +50,7 @@ async function entriesSinceLastHead(
   for (let back = 16; ; back *= 4) {
     const start = Math.max(earliest, end - back);
     for (let next = start; next < end;) {
-      // Each read returns one stored run, which ends at a head. The first may start mid-run, so it
-      // counts only at `earliest`.
+      // Each read ends at a head. The first may start mid-run, so it counts only at `earliest`.
       const run = await logs.read(replica, next, 1);
       if (run === undefined) return undefined;
       const last = lastSeq(run);

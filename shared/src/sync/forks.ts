@@ -1,19 +1,17 @@
 /**
- * Resolves forked logs (log/branch.ts). It finds the fork point by requesting the peer's runs and
- * checking them against the local log. If the peer's branch wins the log's id, the local log is
- * split. If ours wins, nothing happens here: the peer runs the same search and then lists its
- * branch as a new log.
+ * Resolves forks, where one key signed two continuations (branches) of a log. It finds the fork
+ * point by checking the peer's runs (signed batches) against the local log. If the peer's entry has
+ * the smaller hash, ours is split off as a new log. Otherwise the peer does the same on its side.
  *
  *   suspected ──ask──▶ asked ──does not chain──▶ asked (further back)
  *                        ├──all in common──▶ asked (further on)
  *                        └──entries differ──▶ ours stays | ours is split
  *
  * Invariants:
- * 1. A log is split only after a run of the other branch was verified, by hash chain and signature,
- *    from an entry that both sides have. A peer's claim is not enough.
+ * 1. A log is split only with a proof: a run of the other branch, verified by hash chain and
+ *    signature from an entry that both sides have. A peer's claim is not enough.
  * 2. For each log, one run is requested from one session at a time.
- * 3. A signer gets at most `branchesMax` branches, because it could fork without end. Further forks
- *    are only reported.
+ * 3. A signer could fork without end, so forks beyond `branchesMax` are only reported.
  */
 import { SparseMap } from "../bytes/sparse.ts";
 import { equalBytes } from "../bytes/bytes.ts";
@@ -36,14 +34,9 @@ export interface ForksOptions {
     first: number,
     last: number,
   ) => Promise<readonly Uint8Array[]>;
-  /**
-   * Called when the store has different entries for this signer than the cached heads say, because
-   * another process wrote them.
-   */
+  /** Another process has changed this signer's logs in the store, so the cached heads are stale. */
   readonly stale: (signer: ReplicaId) => void;
-  /**
-   * Called for a run that matches or extends the local log. It is handled like any received run.
-   */
+  /** Called for a run that matches or extends the local log, to handle it like any other. */
   readonly common: (suspect: Suspect, publicKey: Uint8Array, run: Run) => void;
   /** Splits the log while its other writes are paused, and stores the proof. */
   readonly split: (split: Split, proof: VerifiedRun) => void;
@@ -125,8 +118,7 @@ export class Forks {
     if (search?.suspect !== suspect) return;
     search.isLooking = true;
     const verdict = await this.#checkRun(publicKey, run).catch((error: unknown) => {
-      // Local entries are corrupted. The peer's next runs repair them, and the next comparison
-      // restarts the search.
+      // Local entries are corrupted. Once repaired, the next comparison restarts the search.
       if (this.#searches.get(replica) === search) this.#searches.delete(replica);
       throw error;
     });
@@ -157,9 +149,7 @@ export class Forks {
     }
   }
 
-  /**
-   * Handles the run as ordinary data, unless the store turns out to differ from the cached head.
-   */
+  /** Handles the run as ordinary data, unless the store differs from the cached head. */
   async #allInCommon(
     { suspect }: Search,
     publicKey: Uint8Array,
@@ -172,7 +162,6 @@ export class Forks {
     else stale(signerOf(head));
   }
 
-  /** Whether the signer has reached the limit on branches. */
   #isFull(signer: ReplicaId): boolean {
     return this.#options.holdings.kinOf({ replica: signer }).length >= limits.branchesMax;
   }

@@ -13,9 +13,7 @@ import { publicKeyBytes } from "../log/replica-key.ts";
 
 const prefix = "skein-";
 const version = 1;
-/**
- * Enough for the largest connection offer, with room to grow. Users sometimes paste whole pages.
- */
+/** Enough for the largest connection offer and more. Users sometimes paste whole pages. */
 const charactersMax = 16_384;
 
 export interface HandCode {
@@ -29,10 +27,7 @@ export const encodeHandCode = ({ publicKey, whisper }: HandCode): Uint8Array<Arr
 
 export const formatHandCode = (bytes: Uint8Array): string => prefix + toBase64Url(bytes);
 
-/**
- * `not a code`: the text contains no code. `damaged`: the code is truncated or has a wrong
- * character.
- */
+/** `not a code`: the text contains none. `damaged`: it is truncated or has a wrong character. */
 export type HandCodeFault = "not a code" | "damaged" | "newer version";
 
 export function parseHandCode(text: string): HandCode | HandCodeFault {

@@ -1,7 +1,6 @@
 /**
- * An in-memory index of what the local store has for one space: the head of every log and the
- * newest version of every register, with their digests. Sessions compare against it. It contains
- * only committed data.
+ * An in-memory index of what is committed locally for one space: the head (last entry) of every log
+ * and the newest version of every register (a signed value outside logs), with their digests.
  */
 import { SparseMap } from "../bytes/sparse.ts";
 import type { RegisterName, ReplicaId } from "../id/id.ts";
@@ -13,10 +12,10 @@ import { isAddressed } from "../log/addressed.ts";
 
 export class Holdings {
   readonly #logs = new Map<ReplicaId, LogHead>();
-  /** Branches by their signer. */
+  /** By signer, the logs that split off where it wrote conflicting entries. */
   readonly #branches = new SparseMap<ReplicaId, Set<ReplicaId>>();
   readonly #registers = new Map<string, StoredRegister>();
-  /** Addressed registers are excluded from the digest, because every peer has different ones. */
+  /** Receipts for single members. Every peer has different ones, so the digest omits them. */
   readonly #addressed = new Map<string, StoredRegister>();
   readonly #registersOf = new SparseMap<ReplicaId, number>();
   readonly #logDigest = new LogDigest();
@@ -43,7 +42,6 @@ export class Holdings {
     return this.#registers.size;
   }
 
-  /** The number of stored registers of this replica. */
   registersOf(replica: ReplicaId): number {
     return this.#registersOf.get(replica) ?? 0;
   }

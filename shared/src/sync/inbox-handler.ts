@@ -1,4 +1,4 @@
-/** The interface through which sessions reach the inboxes of a relay or device. */
+/** How sync sessions reach the inboxes, which hold the receipts addressed to each member. */
 import type { StoredRegister } from "../log/store.ts";
 import type { Frame } from "../protocol/messages.ts";
 import type { Session } from "./session.ts";

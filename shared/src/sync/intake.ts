@@ -28,10 +28,7 @@ import type { Holdings } from "./holdings.ts";
 import type { Arrival, RunSource } from "./run-source.ts";
 
 export interface IntakeHost {
-  /**
-   * Lets a relay forward a run before its signature is checked. The run continues the hash chain,
-   * and its sender has proven the log's key.
-   */
+  /** Forwards a run whose signature is unchecked, but which chains and comes from its author. */
   onAhead(run: Run, publicKey: Uint8Array, source: RunSource): void;
   /**
    * Called when a run is verified but not yet committed. A relay now forwards it to the remaining
@@ -45,13 +42,11 @@ export interface IntakeHost {
   onBatchHeld(): void;
   /** Called when the store disagrees with `holdings` about this signer's logs. */
   splitElsewhere(signer: ReplicaId): void;
-  /**
-   * Called when a commit fails. The intake has discarded the batch, and none of it is acknowledged.
-   */
+  /** A commit failed. The batch is discarded, and none of it is acknowledged. */
   onStoreFailed(error: unknown): void;
   /** Called when nothing is being verified or committed any more. */
   onIdle(): void;
-  /** Returns the branch, stored as a separate log, that this verified run continues into. */
+  /** The branch (a log split off after conflicting entries) that this run continues into. */
   branchWithin(run: VerifiedRun): Branch | undefined;
   /** Whether any branches signed by this log's key are known. */
   hasForked(log: Pick<Run, "replica" | "branch">): boolean;
@@ -106,9 +101,7 @@ export class Intake {
   #persisting = false;
   /** Incremented after a failed commit, so that verifications started earlier are ignored. */
   #generation = 0;
-  /**
-   * Logs that had a run rejected after it was forwarded. Their runs are now always verified first.
-   */
+  /** Logs that had a run rejected after it was forwarded. Theirs are now verified first. */
   readonly #verifyFirst = new SparseSet<ReplicaId>();
 
   constructor(options: IntakeOptions) {
@@ -170,10 +163,7 @@ export class Intake {
     }
   }
 
-  /**
-   * Like `reset`, but the log may also have become shorter, which invalidates the run being
-   * verified.
-   */
+  /** Like `reset`, but the log may be shorter now, which invalidates the run being verified. */
   rewound(replica: ReplicaId): void {
     const log = this.#logs.get(replica);
     if (log !== undefined && log.committing === 0) this.#resetToStoredHead(replica, log);
@@ -216,10 +206,7 @@ export class Intake {
     }
   }
 
-  /**
-   * Forwards a run before its signature check if it comes from its author and continues the hash
-   * chain. Returns whether it did.
-   */
+  /** Forwards a run unverified if it is from its author and chains. Returns whether it did. */
   #forwardUnverified(log: LogIntake, arrival: Arrival): boolean {
     const { suite, space, host, turnToCheck } = this.#options;
     const { source, run, publicKey } = arrival;
@@ -237,18 +224,12 @@ export class Intake {
     return true;
   }
 
-  /**
-   * Whether the sender has proven the log's key, and either sent the preceding entry or is known to
-   * have it.
-   */
+  /** Whether the sender has proven the log's key, and sent or has the preceding entry. */
   #isOfAuthor(log: LogIntake, { source, run, listings }: Arrival): boolean {
     return source.vouchesFor(run.replica, log.by === source ? 0 : log.to, listings);
   }
 
-  /**
-   * Whether to check the signature of the forwarded runs now. If not, `#next` is called when it is
-   * time.
-   */
+  /** Whether to check the forwarded runs' signature now. If not, `#next` is called in time. */
   #mayCheckNow(replica: ReplicaId, log: LogIntake, ahead: Ahead): boolean {
     if (ahead.isFull || ahead.turn === "come") return true;
     if (ahead.turn === "awaited") return false;
@@ -262,10 +243,7 @@ export class Intake {
     return false;
   }
 
-  /**
-   * Checks one signature for all forwarded runs. If anything is wrong, they are requeued and
-   * verified one by one.
-   */
+  /** Checks one signature for all forwarded runs. On failure they are verified one by one. */
   #checkAhead(replica: ReplicaId, log: LogIntake, ahead: Ahead): void {
     const { suite, space, host } = this.#options;
     const { run, arrivals } = ahead.take();
@@ -310,10 +288,7 @@ export class Intake {
     log.hash = start?.hash ?? zeroHash;
   }
 
-  /**
-   * Checks that a run within the stored range matches the stored entries. A run from another branch
-   * must not be acknowledged.
-   */
+  /** Compares a run with the stored entries. One from another branch must not be acknowledged. */
   #compare(replica: ReplicaId, log: LogIntake, { source, run }: Arrival): void {
     const { suite, space, host } = this.#options;
     const last = lastSeq(run);
@@ -368,9 +343,7 @@ export class Intake {
     });
   }
 
-  /**
-   * Whether the log has no stored or pending entries, so that only the source says where it starts.
-   */
+  /** Whether the log has no entries here, so that only the source says where it starts. */
   #isBeginning(log: LogIntake, { replica }: Run): boolean {
     return log.committing === 0 && this.#options.holdings.head(replica) === undefined;
   }
@@ -463,8 +436,7 @@ export class Intake {
         host.onHeld(run, source);
         break;
       case "fork":
-        // Another relay with the same store has split the log, or an own entry was appended
-        // meanwhile.
+        // Another relay with this store split the log, or an own entry was appended meanwhile.
         if (!isSameHead(outcome.head, holdings.head(replica))) host.splitElsewhere(signerOf(run));
         source.runDiverges(replica, outcome.head.to);
         break;

@@ -26,10 +26,7 @@ export interface Holder {
   mayLend(replica: ReplicaId, seq: number): boolean;
   lend(replica: ReplicaId, first: number, last: number): void;
   isLending(replica: ReplicaId): boolean;
-  /**
-   * Asks the peer for its current heads. Peers do not announce entries that we have listed as
-   * stored.
-   */
+  /** Asks where the peer's logs end. Peers do not announce entries that we listed as stored. */
   refresh?(): void;
 }
 
@@ -49,12 +46,8 @@ export interface LogRepairOptions {
     first: number,
     last: number,
   ) => Promise<Run | undefined>;
-  /**
-   * Called when a hole is new or has shrunk. The handler must call `look`, and then `ask` if that
-   * succeeds.
-   */
+  /** A hole is new or has shrunk. The handler must call `look` and, if that succeeds, `ask`. */
   readonly onUnlooked: (replica: ReplicaId, hole: Hole) => void;
-  /** Called when a new hole is found. */
   readonly onHole: (replica: ReplicaId) => void;
   /** Called when a hole has shrunk or is gone. */
   readonly onMended: (replica: ReplicaId) => void;
@@ -69,10 +62,7 @@ export interface Hole {
 interface KnownHole extends Hole {
   readonly asked: WeakSet<Holder>;
   readonly refreshed: WeakSet<Holder>;
-  /**
-   * The state of the search for a spare copy. `done` means that none exists or none fits the
-   * preceding entry.
-   */
+  /** The search for a spare copy. `done`: none exists, or none fits the preceding entry. */
   readonly look: "due" | "underway" | "done";
 }
 
@@ -113,9 +103,7 @@ export class LogRepair {
     this.ask();
   }
 
-  /**
-   * Requests the open holes. Call it when a peer may have more entries, or a request has timed out.
-   */
+  /** Requests the open holes. Call it when a peer may have more, or a request timed out. */
   ask(): void {
     for (const [replica, holes] of this.#holes.rows) this.#askFor(replica, holes);
   }
@@ -181,9 +169,7 @@ export class LogRepair {
     if (holes !== undefined) this.#holes.set(replica, holes);
   }
 
-  /**
-   * Whether `run` overlaps a hole and could repair it. @param heldTo the local log's last entry.
-   */
+  /** Whether `run` could repair a hole. @param heldTo the local log's last entry. */
   wants(run: Run, heldTo: number): boolean {
     const last = lastSeq(run);
     const holes = this.#holes.get(run.replica) ?? [];

@@ -27,15 +27,9 @@ export interface NewsOptions {
 
 /** How long announcements are batched. Typing produces entries more often than this. */
 const batchMs = 250;
-/**
- * The delay before contacting a relay, which usually gets the data from its author. If it did not,
- * a digest shows it the gap.
- */
+/** A relay usually gets the data from its author. If not, a digest then shows it the gap. */
 const relayDelayMs = 3_000;
-/**
- * The delay before requesting announced data, which is usually already in flight from its author.
- * It is random, so that one device asks first.
- */
+/** Announced data is usually in flight already. The delay is random, so one device asks first. */
 const requestDelayMsMin = 300;
 const requestDelayMsMax = 900;
 /** The retry interval, in case the data was requested from another peer that never sends it. */
@@ -67,7 +61,7 @@ export class News {
     this.#announceSoon();
   }
 
-  /** Called when a newer version of another replica's register was committed. */
+  /** Called when a newer register (a value that a replica publishes outside its log) is stored. */
   renewed({ replica, name }: StoredRegister): void {
     const { session } = this.#options;
     if (session.proven.has(replica)) return;
@@ -100,8 +94,7 @@ export class News {
   }
 
   tick(nowMs: number): void {
-    // Until the peer's heads are known, the comparison covers everything. Announce later changes
-    // after it.
+    // The first comparison covers everything so far. Announce later changes after it.
     if (!this.#options.session.isFollowing) {
       if (nowMs >= this.#announceAtMs) this.#announceAtMs = nowMs + batchMs;
     } else if (nowMs >= this.#announceAtMs) this.#announce();
@@ -202,10 +195,7 @@ export class News {
     this.#askSoon();
   }
 
-  /**
-   * Requests the data that is still missing: entries with `want`, and registers by announcing our
-   * older version.
-   */
+  /** Requests missing entries with `want`, and registers by announcing our older version. */
   #ask(): void {
     const { session, owner } = this.#options;
     this.#askAtMs = Number.POSITIVE_INFINITY;
@@ -249,9 +239,6 @@ const versionOf = ({ replica, name, number, bodyHash }: StoredRegister): Version
   hash8: bodyHash.subarray(0, 8),
 });
 
-/**
- * Positive if `a` is newer (docs/protocol.md section 5). Ties are broken by the first eight bytes
- * of the hash.
- */
+/** Positive if `a` is newer. Ties are broken by the first eight bytes of the hash. */
 const compareVersions = (a: VersionRow, b: VersionRow): number =>
   a.number - b.number || compareBytes(a.hash8, b.hash8);

@@ -1,13 +1,7 @@
-/**
- * Splits long lists (`heads`, `versions`) across frames, and tracks the key range that each frame
- * covers.
- */
+/** Splits long sorted lists across frames, and tracks the key range that each frame covers. */
 import { limits } from "../protocol/limits.ts";
 
-/**
- * Sorts the rows and splits them into pages of `rowsMax`. A shorter page, possibly empty, marks the
- * end.
- */
+/** Sorts the rows into pages of `rowsMax`. A shorter page, possibly empty, marks the end. */
 export function pages<Row>(rows: readonly Row[], keyOf: (row: Row) => string): Row[][] {
   const sorted = [...rows].sort((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1));
   const split: Row[][] = [];
@@ -17,10 +11,7 @@ export function pages<Row>(rows: readonly Row[], keyOf: (row: Row) => string): R
   return split;
 }
 
-/**
- * Follows a paged list on the receiving side. `next` returns a test for whether a key is in that
- * page's range.
- */
+/** Follows a received list. `next` returns a test for whether a key is in that page's range. */
 export class Pages {
   #after = "";
   complete = true;

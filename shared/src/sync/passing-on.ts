@@ -26,10 +26,7 @@ interface NewWhisper {
 
 /** Connection setup takes a handful of messages, and gossip an occasional one. */
 const addressedRate = { atOnce: 100, perSecond: 20 };
-/**
- * A moving cursor sends twenty per second. A dozen neighbours together stay below one device's
- * limit.
- */
+/** A moving cursor sends twenty per second. A dozen neighbours stay below a device's limit. */
 const broadcastRate = { atOnce: 100, perSecond: 40 };
 /** With this few peers, redundant forwarding costs almost nothing. */
 const fewOthers = 3;
@@ -45,9 +42,7 @@ export class MessageForwarder {
     this.#self = self;
   }
 
-  /**
-   * @returns whether the message was addressed to another device, whether or not it was forwarded.
-   */
+  /** Returns whether the message was addressed to another device, even if not forwarded. */
   take(
     sessions: Iterable<Neighbour>,
     source: Neighbour,
@@ -57,8 +52,7 @@ export class MessageForwarder {
     const parts = parseWhisper(whisper);
     if (isMalformed(parts) || parts.to === undefined || parts.to === this.#self) return false;
     const { from, to } = parts;
-    // The recipient checks the signature. Here it is enough that the neighbour is the stated
-    // sender.
+    // The recipient checks the signature. Here the neighbour only has to be the stated sender.
     if (!source.proven.has(from)) return true;
     for (const session of sessions) {
       if (session === source || !session.proven.has(to)) continue;

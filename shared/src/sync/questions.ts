@@ -9,10 +9,7 @@ import { limits } from "../protocol/limits.ts";
 
 /** The request timeout, after which digests are compared again. */
 const requestTimeoutMs = 10_000;
-/**
- * After this many invalid runs in a row, the sender must have stored them and not just forwarded
- * them.
- */
+/** After this many invalid runs in a row, the sender must have stored, not just forwarded them. */
 const refusedMax = 3;
 
 export class PendingEntryRequests {
@@ -45,10 +42,7 @@ export class PendingEntryRequests {
     return this.#borrows.has(replica);
   }
 
-  /**
-   * Records a request. Returns false if one from the same or a later position is pending, or the
-   * limit is reached.
-   */
+  /** Records a request. False at the limit, or if one from this position or later is pending. */
   want(replica: ReplicaId, first: number, nowMs: number): boolean {
     const asked = this.#wants.get(replica);
     if (asked !== undefined && asked.first >= first && nowMs < asked.askedAtMs + requestTimeoutMs) {

@@ -1,4 +1,7 @@
-/** Verifies the registers that reach an exchange, stores them in batches and passes them on. */
+/**
+ * Verifies received registers (signed values that devices publish outside their logs), stores them
+ * in batches and passes them on to the space's other sync sessions.
+ */
 import { isRefusal } from "../log/refusal.ts";
 import { newerRegister, parseRegister, verifyRegister } from "../log/register.ts";
 import type { StoredRegister } from "../log/store.ts";
@@ -49,8 +52,7 @@ export class RegisterIntake {
       };
       return this.#exchange.inbox?.onRegister?.(session, { replica, name, number, ...copies });
     }
-    // A relay accepts only a read-only member's own registers, so that it cannot fill the room with
-    // invented replicas.
+    // A relay accepts only a read-only member's own registers, so it cannot invent replicas.
     if (this.#options.forwards === "verified" && !session.mayBring(parts.replica)) return;
     if (!this.#isNewRegister(parts, session)) return;
     if (!isAddressed(parts) && !this.#exchange.isReplicaKey(parts.replica, publicKey)) {
@@ -58,7 +60,7 @@ export class RegisterIntake {
     }
     effects.start(verifyRegister(suite, tag, publicKey, bytes), (verdict) => {
       if (isRefusal(verdict)) {
-        // A relay forwards addressed registers unverified, so an invalid one is not its fault.
+        // A relay forwards inbox ("addressed") registers unverified, so this is not its fault.
         if (isAddressed(parts)) return;
         return session.connection.end(codeOfFault(verdict.fault), verdict.words);
       }

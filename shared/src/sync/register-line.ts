@@ -1,7 +1,7 @@
 /**
- * Limits the rate at which registers are sent to one peer. Registers are not acknowledged, so after
- * a fixed number of bytes this waits until the peer has read them. Meanwhile registers are queued
- * by name, and the newest version of each is sent later.
+ * Limits the rate at which registers (signed values outside logs) are sent to one peer. They are
+ * not acknowledged, so after a fixed number of bytes this waits until the peer has read them.
+ * Meanwhile registers are queued by name, and the newest version of each is sent later.
  */
 import { SparseMap } from "../bytes/sparse.ts";
 import type { RegisterName, ReplicaId } from "../id/id.ts";
@@ -14,10 +14,7 @@ const bytesOutMax = limits.windowBytes / 4;
 export interface RegisterSendQueueOptions {
   readonly send: (register: StoredRegister) => void;
   readonly newest: (replica: ReplicaId, name: RegisterName) => StoredRegister | undefined;
-  /**
-   * Calls `done` when the peer has read everything sent so far. Returns a function that cancels the
-   * wait.
-   */
+  /** Calls `done` when the peer has read everything sent so far. The result cancels the wait. */
   readonly whenRead: (done: () => void) => () => void;
 }
 

@@ -1,15 +1,13 @@
 /**
- * The interface between the intake, which verifies and stores received runs, and their source,
- * usually a session. The source is told the outcome of each run.
+ * The interface between the intake, which verifies and stores received runs (signed batches of log
+ * entries), and their source, usually a session. The source is told each run's outcome. If a key
+ * signs two entries at one position (a fork), one side becomes a separate log, a branch.
  */
 import type { ReplicaId } from "../id/id.ts";
 import type { Branch } from "../log/branch.ts";
 import type { Run } from "../log/entry.ts";
 
-/**
- * The entry just before a log's first one. For a log that starts at 1, `seq` is 0 and the hash is
- * zeros.
- */
+/** The entry just before a log's first one. Before entry 1, `seq` is 0 and the hash is zeros. */
 export interface LogStart {
   readonly seq: number;
   readonly hash: Uint8Array;
@@ -32,27 +30,19 @@ export interface RunSource {
   vouchesFor(replica: ReplicaId, seq: number, listings: number): boolean;
   /** The run is certainly invalid. The local log ends at `heldTo`. */
   runRefused(replica: ReplicaId, heldTo: number, detail: string): void;
-  /**
-   * The run does not continue the local log, but may be valid. The source should check for a fork.
-   */
+  /** The run does not continue the local log, but may be valid. Check for a fork. */
   runDiverges(replica: ReplicaId, heldTo: number): void;
   /** The source has a different entry at `seq`, with the hash `theirHash`. */
   runForks(replica: ReplicaId, seq: number, theirHash: Uint8Array): void;
   /** There is a gap before the run, starting at entry `from`. */
   runMissing(replica: ReplicaId, from: number): void;
-  /**
-   * The run belongs to a branch that is stored here as a separate log. It is dropped without
-   * penalty.
-   */
+  /** The run belongs to a branch that is a separate log here. It is dropped without penalty. */
   runOfBranch(replica: ReplicaId, branch: Branch): void;
   /** Where the source's copy starts, for a branch that is not stored here yet. */
   startOf(replica: ReplicaId): LogStart | undefined;
   /** The run was dropped, although it is not invalid. */
   runIgnored(replica: ReplicaId, seq: number): void;
-  /**
-   * The local entries up to `seq` are pruned or corrupted, so the run could not be compared. There
-   * is no penalty.
-   */
+  /** Local entries up to `seq` are pruned or corrupted, so it is not compared. No penalty. */
   runNotCompared(replica: ReplicaId, seq: number): void;
   /** All entries up to `seq` are committed locally. */
   runHeld(replica: ReplicaId, seq: number): void;

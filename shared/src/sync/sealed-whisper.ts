@@ -22,13 +22,13 @@ export const whisperPlainBytesMax = limits.whisperBytesMax - tagBytes;
 export interface WhisperDraft {
   /** Undefined for a broadcast. */
   readonly to: ReplicaId | undefined;
-  /** The writer session's nonce, 16 bytes. */
+  /** 16 random bytes that identify the writer session (one running tab). */
   readonly nonce: Uint8Array;
   /** 1, 2, 3, … It must never repeat for the same `nonce`. */
   readonly counter: number;
   /** The plaintext: `kind u8 ‖ rest`. */
   readonly plain: Uint8Array;
-  /** Defaults to the current epoch. */
+  /** The key generation to encrypt with. Defaults to the current one. */
   readonly epoch?: EpochId | undefined;
 }
 

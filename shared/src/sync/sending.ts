@@ -13,7 +13,7 @@ import type { Cursor, Cursors } from "./cursors.ts";
 import { flowBytes, type InFlightRun, runFlowBytesMax, InFlightRuns } from "./flow.ts";
 import type { Session, SessionOwner } from "./session.ts";
 
-/** A run prepared for sending. Derived data is computed once and shared by all recipients. */
+/** A run (signed batch of entries) to send. Its derived data is shared by all recipients. */
 export class Parcel {
   readonly run: Run;
   readonly publicKey: Uint8Array;
@@ -50,9 +50,7 @@ export interface SendingOptions {
   readonly pushes: "all" | ReadonlySet<ReplicaId>;
 }
 
-/**
- * A range that the peer already has but requests again, for example because its copy is corrupted.
- */
+/** A range that the peer requests again, for example because its copy is corrupted. */
 interface ResendRange {
   readonly replica: ReplicaId;
   next: number;
@@ -93,7 +91,6 @@ export class Sending {
     return this.#inFlight.bytes;
   }
 
-  /** The number of entry frames sent. */
   get framesSent(): number {
     return this.#framesSent;
   }
@@ -126,7 +123,7 @@ export class Sending {
     const { run, passage } = parcel;
     const { replica, seq } = passage;
     if (!this.#session.isFollowing || !this.#pushesLog(replica, run.branch !== undefined)) return;
-    // A branch's start must be announced first, and is known only once its first run is stored.
+    // A branch (a log split off after a fork) is announced first, which needs it to be stored.
     if (run.branch !== undefined && this.#owner.holdings.head(replica) === undefined) return;
     const cursor = this.#cursors.of(replica);
     if (cursor.forked || seq <= cursor.sent) return;
@@ -170,8 +167,7 @@ export class Sending {
     cursor.theirs = to;
     cursor.stored = Math.min(cursor.stored, to);
     cursor.sent = sent;
-    // The report covers everything that arrived. Lost entries would never be acknowledged, and are
-    // sent again.
+    // The report covers all that arrived. Lost entries are never acknowledged, so resend them.
     this.landed(replica, Number.POSITIVE_INFINITY);
   }
 
@@ -206,9 +202,7 @@ export class Sending {
     }
   }
 
-  /**
-   * A snapshot can move the start of a log past the cursor, over entries that the peer already has.
-   */
+  /** A snapshot can move a log's start past the cursor, over entries that the peer has. */
   #skipSnapshotted(replica: ReplicaId, cursor: Cursor): void {
     if (cursor.forked || cursor.sent >= cursor.theirs) return;
     const { from } = this.#owner.holdings.head(replica) ?? emptyLog;

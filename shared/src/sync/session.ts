@@ -64,14 +64,11 @@ export interface SessionOwner {
   lend(replica: ReplicaId, first: number, bytesMax: number): Promise<Run | undefined>;
   hashes(replica: ReplicaId, first: number, last: number): Promise<readonly Uint8Array[]>;
   onRun(session: Session, publicKey: Uint8Array, run: Run): void;
-  /**
-   * Consumes the run and returns true if it was requested for a fork search. It is then not stored
-   * as new.
-   */
+  /** Consumes a run that was requested to find a fork (two entries signed at one position). */
   looksForFork(session: Session, publicKey: Uint8Array, run: Run): boolean;
   /** Starts a repair and returns true if the run may replace corrupted local entries. */
   mendsWith(session: Session, publicKey: Uint8Array, run: Run): boolean;
-  /** Whether any branches signed by this log's key are known. */
+  /** Whether this log's key has known branches: logs that were split off after a fork. */
   hasForked(log: Pick<Run, "replica" | "branch">): boolean;
   /** Identifies the log that a `branch` frame describes. */
   branchOf(frame: Of<"branch">): { readonly replica: ReplicaId; readonly branch: Branch };
@@ -86,10 +83,7 @@ export interface SessionOwner {
    * pushed or already requested elsewhere.
    */
   onTheyHoldMore(session: Session, rows: readonly HeadRow[]): void;
-  /**
-   * Called when a request for entries that both sides have, for a repair or a fork search, times
-   * out.
-   */
+  /** Called when a request for entries that both sides have (for a repair or fork) times out. */
   onNotLent(session: Session): void;
   /** Called when a request for missing entries times out. */
   onNotSent?(session: Session): void;
@@ -97,10 +91,7 @@ export interface SessionOwner {
   isSplitting?(replica: ReplicaId): boolean;
   /** Called when the peer has a different entry at `seq`, with the hash `theirHash`. */
   onFork(session: Session, replica: ReplicaId, seq: number, theirHash: Uint8Array): void;
-  /**
-   * Receives each page of the peer's lists, before the listed data arrives. `isComplete` marks the
-   * last page.
-   */
+  /** Receives each page of the peer's lists, before the listed data arrives. */
   onListed(session: Session, listed: Listed): void;
   /**
    * Whether our heads are withheld, so that peers do not start sending entries that a snapshot may
@@ -135,9 +126,7 @@ export interface SessionOptions {
   readonly isHeeded?: () => boolean;
   readonly logNumbers: LogNumbers;
   readonly blobsAside?: BlobsAside;
-  /**
-   * On a device, whether to announce data that came from other peers and is not pushed (news.ts).
-   */
+  /** On a device, whether to announce data from other peers that is not pushed (news.ts). */
   readonly tellsNews?: boolean;
 }
 
@@ -222,8 +211,7 @@ export class Session implements RunSource, Suspect {
     this.#blobsAside = options.blobsAside;
   }
 
-  // These parts are created lazily, because a relay has ten thousand sessions and most never use
-  // them.
+  // These are lazy, because a relay has ten thousand sessions and most never use them.
 
   get #blobs(): SessionBlobs {
     return (this.#lazyBlobs ??= new SessionBlobs({
@@ -267,7 +255,6 @@ export class Session implements RunSource, Suspect {
     return this.#state === "closed";
   }
 
-  /** The reason why this side left, if it did. */
   get left(): Pick<Ending, "code" | "retryAfterMs" | "detail"> | undefined {
     return this.#left;
   }
@@ -324,10 +311,7 @@ export class Session implements RunSource, Suspect {
     return this.#cursors.known(replica)?.stored ?? 0;
   }
 
-  /**
-   * The first sequence number of the peer's copy of a log; earlier entries are pruned. Defaults to
-   * 1 until the peer lists the log.
-   */
+  /** The peer's first unpruned entry of a log. It is 1 until the peer lists the log. */
   holdsFrom(replica: ReplicaId): number {
     return this.#cursors.known(replica)?.theirFrom ?? 1;
   }
@@ -424,18 +408,12 @@ export class Session implements RunSource, Suspect {
     if (!this.isClosed) this.#news?.grew(replica);
   }
 
-  /**
-   * Remembers that the peer listed entries that are missing here, so that they can be requested
-   * later.
-   */
+  /** Remembers entries that the peer listed and we lack, so that they can be requested later. */
   lacks(rows: readonly HeadRow[]): void {
     this.#news?.lacks(rows);
   }
 
-  /**
-   * Called when the peer listed entries that no pending request covers. A device tracks those
-   * through `lacks`.
-   */
+  /** The peer listed entries that no request covers. A device tracks those through `lacks`. */
   askLater(): void {
     if (this.#news === undefined) this.#comparison.beginLater();
   }
@@ -449,9 +427,7 @@ export class Session implements RunSource, Suspect {
     this.#news?.shares(register);
   }
 
-  /**
-   * Called when storing one of the peer's registers failed. A comparison makes the peer resend it.
-   */
+  /** Storing one of the peer's registers failed. A comparison makes the peer resend it. */
   registerLost(): void {
     this.#comparison.beginLater();
   }
@@ -461,9 +437,7 @@ export class Session implements RunSource, Suspect {
     this.#sending.offerFromStore(replica);
   }
 
-  /**
-   * Sends the log up to `to` from the store. Most peers already have it, which makes this a no-op.
-   */
+  /** Sends the log up to `to` from the store. It is a no-op for the many peers that have it. */
   offerRest(replica: ReplicaId, to: number): void {
     this.#sending.offerRest(replica, to);
   }
@@ -527,10 +501,7 @@ export class Session implements RunSource, Suspect {
     if (!this.isClosed) this.#registers.offer(register);
   }
 
-  /**
-   * Uses the separate blob transport if there is one. Otherwise requests go through the session, a
-   * few at a time.
-   */
+  /** Uses the separate blob transport if there is one, or else the session, a few at a time. */
   async askForBlob(request: BlobRequest): Promise<BlobAnswer> {
     const answer = this.isClosed ? undefined : await this.#blobsAside?.(request);
     return answer ?? (this.isClosed ? { type: "unanswered" } : this.#blobs.ask(request));
@@ -694,8 +665,7 @@ export class Session implements RunSource, Suspect {
 
   runHeld(replica: ReplicaId, seq: number): void {
     if (this.isClosed) return;
-    // A copy of this profile wrote the entry, and none of the peer's lists will confirm it as
-    // stored.
+    // A copy of this profile wrote the entry, and no list of the peer's will confirm it.
     const isUnconfirmed =
       this.#owner.isOwn(replica) &&
       seq > Math.max(this.storedTo(replica), this.#comparison.listedTo(replica));
@@ -726,8 +696,7 @@ export class Session implements RunSource, Suspect {
 
   #confirmSoon(replica: ReplicaId, seq: number): void {
     const now = this.connection.env.clock.now();
-    // Acknowledgements to a relay can be delayed, because they only open its window. An author is
-    // waiting for theirs.
+    // Acknowledgements to a relay only open its window, and can wait. An author's cannot.
     this.#received.confirmSoon(replica, seq, now, this.withRelay);
   }
 
@@ -743,10 +712,7 @@ export class Session implements RunSource, Suspect {
     }
   }
 
-  /**
-   * The signer of a branch according to the peer, or undefined if the peer has not announced the
-   * branch.
-   */
+  /** A branch's signer according to the peer. Undefined if the peer has not announced it. */
   signerOf(replica: ReplicaId): ReplicaId | undefined {
     return this.#branches.theirs.get(replica)?.branch.signer;
   }
@@ -832,8 +798,7 @@ export class Session implements RunSource, Suspect {
     const isLookedAt = this.#owner.looksForFork(this, publicKey, run);
     if (isLookedAt || isRead) this.#requests.mended(replica, seq);
     if (cursor.forked || isLookedAt) {
-      // The shared entries that reveal the fork point may be corrupted here, so use the run for
-      // repair.
+      // The shared entries that reveal the fork may be corrupted here, so repair them.
       if (!isLookedAt && this.isLending(replica)) this.#owner.mendsWith(this, publicKey, run);
       return this.#received.release(replica, seq);
     }
@@ -908,10 +873,7 @@ export class Session implements RunSource, Suspect {
     }
   }
 
-  /**
-   * Called after each comparison, when the peer's heads are known. Starts sending the entries that
-   * it lacks.
-   */
+  /** Called after each comparison. Starts sending the entries that the peer lacks. */
   follow(): void {
     this.#state = "following";
     this.#owner.onCompared(this);
@@ -947,8 +909,5 @@ const forkRetryMs = 10_000;
 const forkRetriesMax = 3;
 /** After these, the periodic comparison finds a party that can repair corrupted entries. */
 const refreshRounds = 2;
-/**
- * The limit on cursors per session. It allows for the logs of a full space, logs that the space
- * never had, and one page of rows.
- */
+/** Allows for the logs of a full space, logs that it never had, and one page of rows. */
 const cursorsMax = 3 * limits.logsMax;

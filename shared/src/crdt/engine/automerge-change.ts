@@ -50,8 +50,7 @@ export function readChange(bytes: Uint8Array): ReadChange | Malformed {
   if (bounded instanceof Malformed) return bounded;
   try {
     const change = decodeChange(bytes);
-    // Require the canonical actor table, column order and length, since only that encoding loads
-    // again.
+    // Only the canonical actor table, column order and length can be loaded again.
     if (!equalBytes(encodeChange(change), bytes)) return new Malformed("not in Automerge's form");
     return {
       actor: change.actor,
@@ -86,8 +85,7 @@ function readOperation(operation: DecodedOperation): MapOperation {
   if (typeof key !== "string" || "elemId" in operation || "insert" in operation) {
     throw new Malformed("operation on something else than a map");
   }
-  // Automerge builds a map by assignment, so this key would change its prototype and hide the other
-  // keys.
+  // Automerge assigns keys, so this one would change the prototype and hide the other keys.
   if (key === "__proto__") throw new Malformed("key __proto__");
   if (!scalarTypes.has(datatype)) throw new Malformed(`value of type ${datatype}`);
   // Automerge stores a deletion only on the values that it deleted.

@@ -23,13 +23,11 @@ import type { Applied } from "./applied.ts";
 import { changeOperationsMax, type ReadChange, readChange } from "./automerge-change.ts";
 import { writeChecksummed, readChecksummed } from "./kept-bytes.ts";
 
-/**
- * Automerge's low-level API (`put`, `putObject`, `delete`, `getAll`, …), which takes object ids.
- */
+/** Automerge's low-level API (`put`, `delete`, `getAll`, …), which takes object ids. */
 export type Handle = ReturnType<typeof getBackend>;
 export type { Patch } from "@automerge/automerge/slim";
 
-/** A change from a log, with the actor derived from its peer. */
+/** A change from a log, with the actor id derived from the session that wrote it. */
 export interface AuthoredChange {
   /** 32 hexadecimal digits. */
   readonly actor: string;
@@ -48,17 +46,11 @@ export interface Genesis {
   readonly change: Uint8Array;
   /** Read-only objects. A change that writes to one is void. */
   readonly sealed: ReadonlySet<string>;
-  /**
-   * The only objects in which maps may be created. This bounds nesting, which Automerge reads
-   * recursively.
-   */
+  /** The only objects that may contain maps. This bounds Automerge's recursion when it reads. */
   readonly shelves: ReadonlySet<string>;
 }
 
-/**
- * A map in the document. Its values are scalars or, for objects in `Genesis.shelves`, records of
- * scalars.
- */
+/** A map of scalars or, for an object in `Genesis.shelves`, of records of scalars. */
 export type Fields = Readonly<Record<string, unknown>>;
 
 interface Author {
@@ -197,10 +189,7 @@ export class AutomergeDocument<Actor extends WritingActor = WritingActor> {
     return { kind: "applied" };
   }
 
-  /**
-   * Validates a change against the document. Returns undefined if valid, `waits`, or why it is
-   * void.
-   */
+  /** Returns undefined if the change fits the document, `waits`, or why it is invalid. */
   #validate(read: ReadChange): string | typeof waits | undefined {
     const author = this.#authors.get(read.actor) ?? { seq: 0, maxOp: 0 };
     if (read.seq !== author.seq + 1) return `change ${read.seq} of its actor, after ${author.seq}`;
@@ -242,10 +231,7 @@ export class AutomergeDocument<Actor extends WritingActor = WritingActor> {
     return undefined;
   }
 
-  /**
-   * The ids of the values of `key` (several after a conflict). Undefined if the object does not
-   * exist.
-   */
+  /** The ids of the values of `key` (several after a conflict). Undefined without the object. */
   #values(object: string, key: string, past: string[] | undefined): readonly string[] | undefined {
     try {
       return this.#handle.getAll(object, key, past).map((value) => String(value.at(-1)));

@@ -12,7 +12,6 @@ import { Writer } from "../../bytes/writer.ts";
 const version = 2;
 const headBytes = 5;
 
-/** @param write writes the content after the header. */
 export function writeChecksummed(write: (to: Writer) => unknown): Uint8Array<ArrayBuffer> {
   const writer = new Writer(4_096).u8(version).u32(0);
   write(writer);
@@ -21,10 +20,7 @@ export function writeChecksummed(write: (to: Writer) => unknown): Uint8Array<Arr
   return bytes;
 }
 
-/**
- * Verifies the checksum and reads the content, as views into `bytes`. Returns `Malformed` on a
- * mismatch.
- */
+/** Verifies the checksum and reads the content, as views into `bytes`. */
 export const readChecksummed = <Content>(
   bytes: Uint8Array,
   read: (from: Reader) => Content,

@@ -8,9 +8,7 @@ import { compareBytes } from "../../bytes/bytes.ts";
 import { Writer } from "../../bytes/writer.ts";
 import type { YjsDocument } from "./yjs-document.ts";
 
-/**
- * The fields common to all shared types. It avoids Yjs' base type, whose events are typed `any`.
- */
+/** The fields of all shared types. Yjs' base type is avoided, as its events are typed `any`. */
 type AnyType = Pick<Y.XmlFragment, "_start" | "_map">;
 
 /**
@@ -98,8 +96,7 @@ function runsOf(type: AnyType): Run[] {
 function unitsOf(item: Y.Item): Run[] {
   const { client, clock } = item.id;
   const { content } = item;
-  // Replace lone surrogates before joining runs, so that a split pair stays two characters, as when
-  // stored.
+  // Replace lone surrogates before joining, so a split pair stays two characters, as stored.
   if (content instanceof Y.ContentString)
     return [{ client, clock, content: { text: content.str.toWellFormed() } }];
   if (content instanceof Y.ContentAny) {

@@ -25,9 +25,7 @@ import {
   resolveUpdate,
 } from "./yjs-update.ts";
 
-/**
- * The origin of transactions that apply remote updates. They stay out of this tab's undo history.
- */
+/** The origin of remote updates' transactions, which stay out of this tab's undo history. */
 export const remoteOrigin = "skein/remote";
 
 /**
@@ -47,7 +45,7 @@ export function newDocument(options: { readonly gc?: boolean } = {}): Y.Doc {
   return doc;
 }
 
-/** An interned update from a log, with the client id derived from its peer. */
+/** A logged update, encoded as in yjs-update.ts, with the client id of its writer. */
 export interface AuthoredUpdate {
   readonly client: number;
   readonly update: Uint8Array;
@@ -98,9 +96,7 @@ export class YjsDocument<Peer extends WritingPeer = WritingPeer> {
   readonly #observerFailed: (error: unknown) => void;
   #damage: string | undefined;
 
-  /**
-   * Accepted updates of one client. Applying them together is five times faster than one by one.
-   */
+  /** Accepted updates of one client. Applying them together is five times faster. */
   #batch: Batch | undefined;
 
   /** Updates with missing dependencies, queued per client in log order. */
@@ -128,17 +124,12 @@ export class YjsDocument<Peer extends WritingPeer = WritingPeer> {
     });
   }
 
-  /**
-   * Set if the document is corrupted, to the reason. The caller must then reload it from the log.
-   */
+  /** Why the document is corrupted, if it is. The caller must then reload it from the log. */
   get damage(): string | undefined {
     return this.#damage;
   }
 
-  /**
-   * The number of updates that wait for structs outside their causal past. It is 0 among honest
-   * members.
-   */
+  /** The number of updates with missing dependencies. It is 0 among honest members. */
   get waiting(): number {
     let count = 0;
     for (const queue of this.#waiting.values()) count += queue.length;
@@ -184,9 +175,7 @@ export class YjsDocument<Peer extends WritingPeer = WritingPeer> {
     return this.#damage === undefined ? outcomes : updates.map(() => this.#damaged());
   }
 
-  /**
-   * Runs `change` as one remote transaction, and distinguishes Yjs failures from observer failures.
-   */
+  /** Runs `change` as one remote transaction, and tells Yjs failures from observer failures. */
   #guarded(change: () => void, origin: unknown): void {
     let done = false;
     const body = (): void => {
@@ -403,8 +392,7 @@ export class YjsDocument<Peer extends WritingPeer = WritingPeer> {
 
     let updates = this.#encoded(peer, bytesMax);
     let omitted: string[] = [];
-    // Check structs individually only after a failure, because that costs twice as much as
-    // encoding.
+    // Check each struct only after a failure, because that costs twice as much as encoding.
     if (updates instanceof Malformed) {
       omitted = this.#omit(peer, bytesMax);
       updates = this.#encoded(peer, bytesMax);
@@ -536,10 +524,7 @@ function raise(error: unknown): never {
   throw error;
 }
 
-/**
- * V8 and JavaScriptCore say "call stack", and Firefox says "recursion". Editors throw `RangeError`
- * for other reasons too.
- */
+/** Firefox says "recursion", others "call stack". Editors throw unrelated `RangeError`s. */
 const isStackExhausted = (error: unknown): boolean =>
   error instanceof Error && /call stack|recursion/iu.test(error.message);
 
@@ -607,9 +592,7 @@ function part(
   return undefined;
 }
 
-/**
- * A copy of the item that starts at `offset` and holds `content`. It is encoded, never integrated.
- */
+/** A copy of the item from `offset` on, with `content`. It is encoded, never integrated. */
 function withContent(item: Y.Item, offset: number, content: Y.Item["content"]): Y.Item {
   const { client, clock } = item.id;
   const origin = offset > 0 ? Y.createID(client, clock + offset - 1) : item.origin;

@@ -75,9 +75,7 @@ export function internUpdate(update: Uint8Array, own: number): Uint8Array<ArrayB
   return writeUpdate(writer, 0, { ...parts, deletions }).finish();
 }
 
-/**
- * Decodes an interned update, or returns why every replica skips it. Never throws on hostile input.
- */
+/** Decodes an interned update, or returns why every replica skips it. Never throws. */
 export function resolveUpdate(bytes: Uint8Array, own: number): ResolvedUpdate | Malformed {
   return catchMalformed(() => {
     const reader = new Reader(bytes);
@@ -231,10 +229,7 @@ class UpdateParser {
     return end;
   }
 
-  /**
-   * Reads a struct id. Another client's id becomes a dependency. The author's own must precede
-   * `clock`.
-   */
+  /** Reads a struct id. Another client's is a dependency; the author's must precede `clock`. */
   #reference(clock: number): void {
     const client = this.#client();
     const at = this.#count();

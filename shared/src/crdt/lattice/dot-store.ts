@@ -109,8 +109,7 @@ function joinDots<D extends Dot>(
   b: readonly D[],
   bContext: CausalContext,
 ): readonly D[] {
-  // Avoids allocating for keys that a delta does not touch, which is nearly all keys of a large
-  // map.
+  // Avoids allocating for the many keys of a large map that a delta does not touch.
   if (b.length === 0 && !a.some((dot) => hasDot(bContext, dot))) return a;
   const joined: D[] = [];
   let keptOfA = 0;

@@ -30,10 +30,7 @@ export function saturated(sum: bigint): number {
   return sum < -greatest ? -Number.MAX_SAFE_INTEGER : Number(sum);
 }
 
-/**
- * Returns `count + by`. Throws a `RangeError` above 2^53 − 1, or unless `by` is a non-negative
- * integer.
- */
+/** Throws a `RangeError` above 2^53 − 1, or unless `by` is a non-negative integer. */
 export function checkedAdd(count: number, by: number): number {
   if (!Number.isSafeInteger(by) || by < 0)
     throw new RangeError(`the increment ${by} is not a non-negative integer`);
@@ -50,9 +47,7 @@ export const gCounter = {
     readVector(reader, stateLimits.replicasMax),
   ),
 
-  /**
-   * Returns the delta of adding `by`, a non-negative integer. Throws a `RangeError` above 2^53 − 1.
-   */
+  /** Returns the delta of adding `by`. Throws a `RangeError` like `checkedAdd`. */
   increment(state: GCounterState, replica: ReplicaId, by = 1): GCounterState {
     const count = checkedAdd(state.get(replica) ?? 0, by);
     return count === 0 ? new Map() : new Map([[replica, count]]);

@@ -1,7 +1,4 @@
-/**
- * Last-writer-wins states. Their encodings are in other files, which the app's first load does not
- * need.
- */
+/** Last-writer-wins states, apart from their encodings, which the app's first load omits. */
 import { compareStamps, type Stamp } from "../crdt.ts";
 
 /** A value and the operation that wrote it. */

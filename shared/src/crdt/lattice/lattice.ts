@@ -31,10 +31,7 @@ export interface StateType<State, Value = State> extends Lattice<State>, StateCo
   readonly valueOf: (state: State) => Value;
 }
 
-/**
- * Merges many states pairwise. Small deltas are combined first, so a large state is not copied once
- * per delta.
- */
+/** Merges many states pairwise, so that a large state is not copied once per small delta. */
 export function joinOf<State>({ bottom, merge }: Lattice<State>, states: readonly State[]): State {
   let row = states;
   while (row.length > 1) {

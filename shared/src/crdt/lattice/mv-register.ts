@@ -19,10 +19,7 @@ import type { ValueCodec } from "./state-codec.ts";
 export type MvRegisterStore<Value> = readonly Dotted<Value>[];
 export type MvRegisterState<Value> = Causal<MvRegisterStore<Value>>;
 
-/**
- * The value is the list of latest writes, in dot order. Concurrent writes all appear, even if they
- * are equal.
- */
+/** The value lists the latest writes in dot order. Concurrent ones all appear, even if equal. */
 export const mvRegister = <Value>(values: ValueCodec<Value>) => {
   const stores = dotFun(values);
   return {

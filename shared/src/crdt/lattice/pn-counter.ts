@@ -32,10 +32,7 @@ export const pnCounter = {
     }),
   ),
 
-  /**
-   * Returns the delta of adding `by`, an integer of either sign. Throws a `RangeError` like
-   * `gCounter`.
-   */
+  /** Returns the delta of adding the signed integer `by`. Throws like `gCounter`. */
   add(state: PnCounterState, replica: ReplicaId, by: number): PnCounterState {
     return by >= 0
       ? { added: gCounter.increment(state.added, replica, by), taken: gCounter.bottom }

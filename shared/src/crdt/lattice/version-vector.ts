@@ -1,6 +1,6 @@
 /**
- * Version vectors as a state-based CRDT, used for delivery clocks and read marks.
- * `clock/version-vector.ts` has the arithmetic, its source and its proof.
+ * Version vectors (the last sequence number per log) as a state-based CRDT. They record what a
+ * device has received or read. `clock/version-vector.ts` has the arithmetic.
  */
 import {
   mergeVectors,

@@ -20,9 +20,9 @@ import type { Message } from "./channel.ts";
 import type { Expiry } from "./expiry.ts";
 
 /**
- * `message` identifies the target by the replica that signed it. Signers are stable, whereas a
- * forked log is split into branches with new ids. For kind `answer` (a reply link), `message` is
- * the parent.
+ * `message` names the target by its signing replica. That id is stable, whereas a forked log (two
+ * entries signed with one sequence number) is split into branches with new ids. For kind `answer`
+ * (a reply link), `message` is the parent.
  */
 export type Amendment =
   | {
@@ -100,10 +100,7 @@ export const signedId = (authors: Authors, { replica, seq, index }: OpId): OpId 
   index,
 });
 
-/**
- * A message with its amendments applied. The `amendments` argument may be unordered and include
- * those of other messages.
- */
+/** A message with its amendments applied. They may be unordered or concern other messages. */
 export class AmendedMessage {
   readonly message: Message;
   readonly #authors: Authors;
@@ -222,10 +219,7 @@ export class AmendedMessage {
   }
 }
 
-/**
- * Normalizes an emoji for comparison. Keyboards and pickers differ in whether they add the
- * variation selector.
- */
+/** Strips the variation selector for comparison, since only some keyboards add it. */
 export const bareEmoji = (emoji: string): string => emoji.replaceAll("\uFE0F", "");
 
 const isInSameEntry = (id: OpId, other: OpId): boolean =>

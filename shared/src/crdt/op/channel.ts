@@ -54,10 +54,7 @@ export class Channel implements OpBased<Understood<ChannelOperation>, readonly M
     return this.#amendments;
   }
 
-  /**
-   * Operations from a newer app version, in arrival order. They are decoded and applied after an
-   * upgrade.
-   */
+  /** Operations of unknown kinds, in arrival order. They are applied after an app upgrade. */
   get parked(): readonly Delivered<RawOperation>[] {
     return this.#parked;
   }

@@ -42,8 +42,8 @@ export const isEditOf = (
   isByAuthor(authors, id.replica, message);
 
 /**
- * The stamps under which the message may be stored, the likeliest first: several if its log has forked, none until
- * its entry is applied.
+ * The stamps under which the message may be stored, likeliest first. There are none until its entry
+ * is applied, and several if its signer wrote conflicting logs (a fork).
  */
 export function stampsOf(authors: Authors, applied: VersionVector, { id, op }: Erasure): Stamp[] {
   const { message } = op;
@@ -54,10 +54,7 @@ export function stampsOf(authors: Authors, applied: VersionVector, { id, op }: E
     .map((replica) => ({ id: { ...message.id, replica }, lamport: message.lamport }));
 }
 
-/**
- * The placeholders that replace the `stored` copies of the message, or represent it if there are
- * none.
- */
+/** The empty messages that replace the `stored` copies, or stand in if there are none. */
 export function placeholdersFor(
   { op }: Erasure,
   [stamp]: readonly Stamp[],

@@ -157,8 +157,7 @@ export class List<Value extends {}>
     const ready = [node];
     for (let next = ready.pop(); next !== undefined; next = ready.pop()) {
       if (!this.#place(next)) continue;
-      // Place in arrival order, which is usually id order, so that siblings are appended without
-      // shifting.
+      // Arrival order is usually id order, so siblings are appended without shifting.
       for (const waiting of this.#takeWaiting(next).toReversed()) ready.push(waiting);
     }
   }

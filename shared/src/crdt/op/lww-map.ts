@@ -23,7 +23,6 @@ export class LwwMap<Value>
     this.#registersByKey = new Map(state);
   }
 
-  /** The keys that are set. */
   get value(): ReadonlyMap<string, Value> {
     return setKeys(this.#registersByKey);
   }
@@ -32,9 +31,7 @@ export class LwwMap<Value>
     return new Map(this.#registersByKey);
   }
 
-  /**
-   * The winning write for `key`, if any. Unlike `value` and `state`, this does not copy the map.
-   */
+  /** The winning write for `key`. Unlike `value` and `state`, this does not copy the map. */
   get(key: string): Written<Value | undefined> | undefined {
     return this.#registersByKey.get(key);
   }

@@ -1,6 +1,7 @@
 /**
  * Decides how a new or long-absent device catches up with a space. It looks at its peers' heads
- * before announcing its own, and installs a snapshot if that saves most of the download.
+ * (where their logs end), and installs a snapshot if that saves most of the download. Devices offer
+ * and dispute snapshots in signed notices. A snapshot's manifest lists its parts.
  *
  *     deciding ──little to fetch, or no usable snapshot──▶ settled
  *        └──a snapshot is worth it──▶ loading ──installed──▶ filling ──all parts stored──▶ settled
@@ -41,10 +42,10 @@ export interface SnapshotBootstrapHost {
   readonly memberOf: MemberOf;
   /**
    * How far a peer was known to store this device's log before any heads were listed. A later,
-   * higher claim may be about a fork.
+   * higher claim may be about a fork: different entries that a copy of this device signed.
    */
   readonly ownStoredTo: number;
-  /** The log that this device writes to, which is a branch after some forks. */
+  /** The log that this device writes to. After a fork it may be a branch, a log split off. */
   readonly ownLog?: ReplicaId;
   /**
    * Reads the snapshot's membership record, and installs it if it is still the `best` offer
@@ -118,7 +119,6 @@ export class SnapshotBootstrap {
   /** Offers tried in this round of deciding. Each is tried once, so the round ends. */
   readonly #tried = new Set<string>();
   #phase: Phase;
-  /** Parts of the installed snapshot are still missing. */
   #isPartial: boolean;
   #closed = false;
   #filling = false;
@@ -249,8 +249,7 @@ export class SnapshotBootstrap {
       this.#options.host.wantSnapshot(false);
       return this.#finishDeciding();
     }
-    // Also wait for our own notice, which may predate a restore. Asking for a snapshot first would
-    // overwrite it.
+    // Wait for our own notice too. It may predate a restore, and a request would overwrite it.
     const expected = lists.flatMap((each) => [...each.notices]);
     const hasAllNotices =
       lists.every(({ noticesComplete }) => noticesComplete) &&

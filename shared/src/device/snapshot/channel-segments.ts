@@ -78,7 +78,6 @@ export async function mergeIntoSegments<Segment extends { readonly first: OrderK
   return result;
 }
 
-/** The segment that is being filled. */
 class SegmentBuilder {
   readonly #suite: VerifyingSuite;
   readonly #limits: CutLimits;

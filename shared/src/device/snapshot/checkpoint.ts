@@ -1,16 +1,14 @@
 /**
- * Builds a checkpoint: it replays log entries on top of the previous manifest to get the next one.
- * It never uses in-memory state or read models, because a bug there would be signed and spread
- * permanently. Replay follows the same steps as `Replica`: read, decrypt, membership gate, causal
- * delivery and entry-effects.ts.
+ * Builds a checkpoint, a device's local snapshot of a space. It replays log entries on top of the
+ * previous manifest (the list of a snapshot's encrypted parts) to get the next one. It never uses
+ * in-memory state or derived rows, because a bug there would be signed and spread permanently.
  *
  * Invariants:
- * 1. The manifest depends only on the entries under its vector. Its canonical digest is the same
- *    for any delivery order and number of steps. After an erasure, only its content is the same
+ * 1. The manifest depends only on the entries that it covers. Its canonical digest is the same for
+ *    any delivery order and number of steps. After an erasure, only its content is the same
  *    (erased-content.ts).
- * 2. Only parts that the entries touch are decrypted and encrypted again. Other references are
- *    reused.
- * 3. A step keeps in memory at most `entriesMax` delivered entries, one run per blocked log, and
+ * 2. Only parts that the entries touch are decrypted and encrypted again. Others are reused.
+ * 3. A step keeps in memory at most `entriesMax` delivered entries, one batch per blocked log, and
  *    one part.
  * 4. A step that fails leaves behind only unreferenced blobs.
  */
@@ -84,7 +82,6 @@ export interface EngineState {
   readonly digest: Uint8Array;
 }
 
-/** The CRDT engines (Yjs and Automerge), implemented in engines.ts. */
 export interface SnapshotEngines {
   /**
    * Applies causally ordered `updates` to `snapshot` (undefined: an empty document). Blocked and
@@ -199,7 +196,7 @@ class Step {
   /** `#sessions` has the manifest's nonces. `#nonces` adds those of waiting and parent logs. */
   readonly #sessions = new Map<ReplicaId, Map<number, Uint8Array>>();
   readonly #nonces = new Map<ReplicaId, Map<number, Uint8Array>>();
-  /** The branches whose parent log is known. */
+  /** Branches (logs split off where a signer wrote conflicting entries) with a known parent. */
   readonly #branches = new Map<ReplicaId, ManifestBranch>();
   /** Hash of the newest entry that was read, by log. */
   readonly #hashes = new Map<ReplicaId, Uint8Array>();

@@ -1,8 +1,7 @@
 /**
- * Encodes the objects that a manifest refers to (docs/protocol.md section 12.4): messages, raw
- * operations and writer session nonces. The encoding is canonical, so equal content has equal
- * hashes. CRDT snapshots use their engine's format instead. No object records when a device applied
- * something.
+ * Encodes the parts of a snapshot (docs/protocol.md section 12.4): messages, raw operations, and
+ * the nonces from which each writing tab (a session) derives its key. The encoding is canonical, so
+ * equal content has equal hashes. No part records when a device applied something.
  */
 import { Malformed } from "../../bytes/malformed.ts";
 import { decode, type Reader } from "../../bytes/reader.ts";
@@ -96,9 +95,7 @@ function namedBy(deps: readonly Dependency[]): NamedDependency[] {
   return [...named.values()];
 }
 
-/**
- * The result has views of `bytes`. @param replicas the manifest's replicas, for resolving prefixes.
- */
+/** Returns views of `bytes`. @param replicas the snapshot's logs, for resolving id prefixes. */
 export const decodeOperations = (
   bytes: Uint8Array,
   replicas: readonly ReplicaId[],
@@ -185,7 +182,7 @@ export const decodeSessions = (
     return sessions;
   });
 
-/** For each branch, the nonces of sessions that began in its ancestors. */
+/** For each branch of a forked log, the nonces of sessions that began before it split off. */
 export function inheritedNonces(
   logs: readonly Pick<ManifestLog, "replica" | "branch">[],
   sessions: Sessions,
@@ -213,9 +210,7 @@ const byText = ([a]: readonly [string, unknown], [b]: readonly [string, unknown]
 
 // Stamps
 
-/**
- * Writes the list of authors, then each stamp as `author index ‖ seq ‖ index u8 ‖ Lamport delta`.
- */
+/** Writes the authors, then each stamp as `author index ‖ seq ‖ index u8 ‖ Lamport delta`. */
 class StampWriter {
   readonly #writer: Writer;
   readonly #authorIndexes: ReadonlyMap<ReplicaId, number>;

@@ -1,7 +1,7 @@
 /**
- * The CRDT engines for checkpoints: Automerge for the catalog and Yjs for notes. This module
- * bundles both, so import it lazily and never before the first paint. Automerge's WebAssembly must
- * already be loaded (automerge-document.ts).
+ * Applies CRDT updates while a snapshot is built: Automerge for the catalog (the list of notes and
+ * channels) and Yjs for notes. This module bundles both, so import it lazily and never before the
+ * first paint. Automerge's WebAssembly must already be loaded (automerge-document.ts).
  */
 import { AutomergeDocument } from "../../crdt/engine/automerge-document.ts";
 import { canonicalDocument } from "../../crdt/engine/yjs-canonical.ts";

@@ -1,4 +1,4 @@
-/** Keeps erased messages out of snapshots, and compares snapshots of devices that did and did not see them. */
+/** Keeps erased messages out of snapshots, and compares snapshots made with and without them. */
 import { equalBytes } from "../../bytes/bytes.ts";
 import { isMalformed } from "../../bytes/malformed.ts";
 import { amendmentOf } from "../../chat/amendment.ts";

@@ -1,8 +1,8 @@
 /**
  * Loads the pending parts of an installed snapshot, a few at a time: documents that the user waits
  * for, then notes, then messages from newest to oldest. An unavailable part blocks nothing else,
- * and is retried after a delay or on demand. Messages wait for their channel's parked operations,
- * which include deletions, so that a deleted message is never shown.
+ * and is retried after a delay or on demand. Messages wait for their channel's "parked" part, which
+ * holds edits and deletions, so that a deleted message is never shown.
  */
 import type { Clock } from "../../env.ts";
 import type { DocumentId } from "../../id/id.ts";
@@ -11,7 +11,6 @@ import type { PendingPart } from "./pending-rows.ts";
 export interface PendingPartQueueOptions {
   readonly clock: Clock;
   readonly againAfterMs: number;
-  /** Reads the pending parts from the database. */
   readonly read: () => Promise<readonly PendingPart[]>;
   /** Downloads and stores a part. False if it is unavailable. */
   readonly bring: (part: PendingPart) => Promise<boolean>;

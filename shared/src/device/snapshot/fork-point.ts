@@ -1,7 +1,7 @@
 /**
- * Finds where a log forks from a snapshot, which has no hashes below its heads. A restored copy of
- * a device starts a new writer session with its first entry, and a snapshot lists every session.
- * The first session that differs therefore marks the fork.
+ * Finds where a log forks from a snapshot, that is, where two copies of a device began to sign
+ * different entries. A snapshot has no old hashes, but lists every writer session (running tab). A
+ * restored copy starts a new one, so the first session that differs marks the fork.
  */
 import { equalBytes } from "../../bytes/bytes.ts";
 import { ownFirst, signerOf } from "../../log/branch.ts";

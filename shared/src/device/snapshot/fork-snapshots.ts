@@ -1,4 +1,8 @@
-/** Finds a "foundation": a snapshot from which to rebuild state after a fork in pruned logs. */
+/**
+ * When two copies of a device sign conflicting entries (a fork), one side is split off as a branch
+ * and all state is rebuilt. If logs are pruned, this finds a "foundation": a snapshot to start
+ * from.
+ */
 import { equalBytes } from "../../bytes/bytes.ts";
 import { isMalformed } from "../../bytes/malformed.ts";
 import { seqOf } from "../../clock/version-vector.ts";

@@ -1,8 +1,8 @@
 /**
- * Installs a snapshot: it replaces a device's read models with the manifest's contents. Objects
- * that are already downloaded are stored immediately, and the rest as they arrive. Reads of a
- * missing part report it as pending (pending-rows.ts), but all counts are correct from the start.
- * Later entries can be applied before or after any part arrives.
+ * Installs a snapshot: it replaces a device's derived rows with the parts that the snapshot's
+ * manifest lists. Parts that have not arrived are reported as pending (pending-rows.ts), but all
+ * counts are correct from the start. Later entries can be applied before or after any part arrives.
+ * It also splits forked logs (two entries signed at one position) into a log and a branch.
  */
 import { equalBytes } from "../../bytes/bytes.ts";
 import { isMalformed, Malformed } from "../../bytes/malformed.ts";
@@ -373,7 +373,7 @@ async function splitWithoutProof(
   if (!isWhole && foundation === undefined) return { kind: "stuck" };
   if (isOwn) {
     const [own, held] = [await readHead(tx, space, replica), await readHead(tx, space, into)];
-    // The own entries would be dropped, with no proof that the branch's base includes them.
+    // The own entries would be dropped, although the pruned branch may not have included them.
     if (own !== undefined && held !== undefined && own.to < held.from - 1) return { kind: "moved" };
   }
   const off = await splitLog(tx, suite, space, split);

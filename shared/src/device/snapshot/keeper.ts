@@ -1,7 +1,7 @@
 /**
  * Coordinates one space's snapshots in the leader tab. It connects catching up (arrival.ts) and
- * idle maintenance (upkeep.ts) to the database, the network and the membership record. It has the
- * same lifetime as its `Replica`.
+ * idle maintenance (upkeep.ts) to the database, the network and the membership record. Devices
+ * offer, confirm and request snapshots in signed values called notices.
  */
 import type { VersionVector } from "../../clock/version-vector.ts";
 import type { Keyring } from "../../crypto/keyring.ts";
@@ -70,25 +70,22 @@ export interface KeeperHost {
   /** The messages that this device has erased. */
   erasures?(): Promise<readonly DoneErasure[]>;
   erasedDocuments?(): ErasedDocuments;
-  /** Called when the own log has forked, and a snapshot would replace possibly unsent entries. */
+  /** A snapshot would replace possibly unsent entries with those of a copy of this device. */
   onOwnAtStake(): void;
   /** Unsent entries were signed again at new positions. Comes before the new state is announced. */
   onRebased?(rebased: Rebased): void;
   /** Called before derived data is replaced. It is the last chance to save any of it. */
   beforeInstalling?(vector: VersionVector): Promise<void>;
-  /** Loads the CRDT engines. */
   engines(): Promise<SnapshotEngines>;
   /** Signs a prune order as an owner, and sends it to every connected relay. */
   order(number: number, snapshot: Uint8Array, rows: readonly TruncationRow[]): Promise<boolean>;
-  /**
-   * Called after installing a snapshot by `author` that `witnesses` other members have confirmed.
-   */
+  /** A snapshot by `author`, confirmed by `witnesses` other members, was installed. */
   onArrived(author: ReplicaId, witnesses: number): void;
   /** Reports the number of snapshot parts still pending. */
   onComing(count: number): void;
   /** Called when a part of the document has arrived, so views should read it again. */
   onFilled(document: DocumentId): void;
-  /** Called when this device has published a snapshot or renewed its leases. */
+  /** Called when this device has published a snapshot, or renewed its storage at relays. */
   onKept?(job: "published" | "renewed"): void;
   onTrouble(trouble: SnapshotMaintenanceProblem): void;
   /** Called when the wake time may have changed, or a register is due. */
@@ -114,7 +111,7 @@ export interface KeeperOptions {
   readonly isPartial: boolean;
   /** How far a peer was known to store the own log at startup. */
   readonly ownStoredTo: number;
-  /** Without it, unsent entries are never rebased. */
+  /** Without it, unsent entries are never rebased (signed again on top of a snapshot). */
   readonly sealer?: EntrySealer;
   readonly policy?: SnapshotPolicy;
   /** For tests with small channels only. All devices must use the same limits. */
@@ -195,7 +192,6 @@ export class SnapshotKeeper implements SnapshotBootstrapHost, SnapshotMaintenanc
     this.#maintenance.checkAgain();
   }
 
-  /** See `SnapshotMaintenance`. */
   renewOffered(relay: Session): Promise<boolean> {
     return this.#maintenance.renewOffered(relay);
   }
@@ -215,7 +211,7 @@ export class SnapshotKeeper implements SnapshotBootstrapHost, SnapshotMaintenanc
     this.#maintenance.close();
   }
 
-  // ArrivalHost and UpkeepHost
+  // SnapshotBootstrapHost and SnapshotMaintenanceHost
 
   get applied(): VersionVector {
     return this.#options.replica.applied.vector;
@@ -382,7 +378,6 @@ export class SnapshotKeeper implements SnapshotBootstrapHost, SnapshotMaintenanc
     this.#bootstrap.refill();
   }
 
-  /** See `Foundations`. */
   foundation(split: Split): Installation | undefined {
     return this.#foundations.foundation(split);
   }

@@ -1,4 +1,4 @@
-/** Uploads a snapshot's chunks to relays and renews their leases. */
+/** Uploads a snapshot's chunks to relays and renews their leases, without which they expire. */
 import { isMalformed } from "../../bytes/malformed.ts";
 import type { BlobId } from "../../id/id.ts";
 import { limits } from "../../protocol/limits.ts";
@@ -7,9 +7,7 @@ import { blobsOf, decodeManifest, type Manifest } from "./manifest.ts";
 import type { Offer } from "./notice.ts";
 import type { SnapshotMaintenanceOptions } from "./upkeep.ts";
 
-/**
- * More than one is renewed, because new devices use the next offer if the best has missing chunks.
- */
+/** New devices use the next offered snapshot if the best one has missing chunks. */
 const renewedOffersMax = 2;
 
 interface LeasesOptions extends SnapshotMaintenanceOptions {

@@ -1,4 +1,4 @@
-/** Advances this device's stored checkpoint by replaying entries, and deletes unused chunks. */
+/** Advances this device's checkpoint (its local snapshot), and deletes unused chunks. */
 import { equalBytes } from "../../bytes/bytes.ts";
 import { isMalformed } from "../../bytes/malformed.ts";
 import { entriesWithin, dominates, seqOf, type VersionVector } from "../../clock/version-vector.ts";
@@ -43,9 +43,7 @@ export class LocalCheckpoints {
     return true;
   }
 
-  /**
-   * Replays entries towards `target` as far as possible. Undefined if no checkpoint could be made.
-   */
+  /** Replays entries as far towards `target` as possible. Undefined if that fails. */
   async replay(base: Manifest | undefined, target: VersionVector): Promise<Manifest | undefined> {
     const { host, policy } = this.#options;
     const ports = await host.checkpointPorts();
@@ -92,8 +90,7 @@ export class LocalCheckpoints {
       const from = vectorOf(base);
       const isAtTarget = isSameVector(from, target);
       if (dominates(target, from) && !isAtTarget) return this.replay(base, target);
-      // A device cannot confirm the snapshot that it installed, but it can compare others'
-      // snapshots with it.
+      // A device cannot confirm the snapshot that it installed, but can compare others with it.
       if (isAtTarget && isOnFaith) return base;
     }
     const ports = await host.checkpointPorts();

@@ -46,7 +46,7 @@ export interface ManifestLog {
   readonly hash: Uint8Array;
   /** The log's last known wall clock. */
   readonly timeMs: number | undefined;
-  /** Set if the log is a branch. */
+  /** Set if the log split off from another after its signer wrote conflicting entries (a fork). */
   readonly branch?: ManifestBranch;
 }
 
@@ -108,9 +108,7 @@ export interface Manifest {
   readonly parts: readonly Part[];
 }
 
-/**
- * Format 2 adds branches. A manifest without branches must use format 1, so the encoding is unique.
- */
+/** Format 2 adds branches. Without any, format 1 is mandatory, so the encoding is unique. */
 const formats = { plain: 1, branched: 2 } as const;
 const kindNumbers = { channel: 1, engine: 2, operations: 3, parked: 4 } as const;
 const labels = { manifest: "skein/manifest/1", part: "skein/manifest-part/1" } as const;
@@ -166,7 +164,6 @@ export const canonicalDigest = (
   return suite.hash(labels.manifest, writer.finish());
 };
 
-/** By document, then kind: the order of parts. */
 export const compareParts = (a: Part, b: Part): number =>
   a.document === b.document
     ? kindNumbers[a.kind] - kindNumbers[b.kind]

@@ -1,7 +1,6 @@
 /**
- * A notice is the value of a device's `snapshot` register: the snapshot that it has published, and
- * its verdicts on other devices' snapshots (docs/protocol.md section 12.2). The newest version
- * wins.
+ * A notice is a signed value in which a device offers a snapshot and gives its verdicts on other
+ * devices' snapshots (docs/protocol.md section 12.2). The newest version wins.
  *
  *     format ‖ published? u8 [digest 32 ‖ root ref ‖ entries] ‖ list(digest 32 ‖ agrees u8) ‖ wants u8
  */
@@ -20,7 +19,7 @@ const verdictsMax = 16;
 export interface Published {
   /** The canonical digest (manifest.ts). */
   readonly digest: Uint8Array;
-  /** The manifest. */
+  /** The manifest, which lists the snapshot's parts. */
   readonly root: ObjectRef;
   /** How many entries it covers, of all logs together. */
   readonly entries: number;
@@ -105,13 +104,11 @@ export function mergeForgottenNotice(
   return now.verdicts.reduce((notice, verdict) => withVerdict(notice, verdict), forgotten);
 }
 
-/** A published snapshot with the members' verdicts. Each member has one vote. */
+/** A published snapshot with one vote per member. Its witnesses are those who confirmed it. */
 export interface Offer extends Published {
   readonly author: ReplicaId;
   readonly witnesses: readonly MemberId[];
-  /**
-   * Another device of the author confirmed it. That rules out a bug, but not a dishonest author.
-   */
+  /** Another device of the author confirmed it. That rules out a bug, but not dishonesty. */
   readonly isOwnWitness: boolean;
   readonly refusedBy: readonly MemberId[];
 }

@@ -1,4 +1,7 @@
-/** Installs an offered snapshot, rebasing unsent entries whose positions the relays have pruned. */
+/**
+ * Installs a snapshot that another device offers. If relays have pruned the positions of this
+ * device's unsent entries, it rebases them: it signs them again after the snapshot.
+ */
 import { isMalformed } from "../../bytes/malformed.ts";
 import { ownFirst } from "../../log/branch.ts";
 import { knownDocument } from "../../log/known-document.ts";
@@ -132,8 +135,7 @@ export class OfferInstaller {
       if (isMalformed(operations)) return "unusable";
       await gate.restore(operations);
     }
-    // Check again with the snapshot's own membership record: the author must be a member, and only
-    // members' verdicts count.
+    // By the snapshot's own record, the author must be a member. Only members' verdicts count.
     const found = best();
     if (found === undefined || offerKey(found) !== offerKey(offer)) return "unusable";
     const { author, digest, root, witnesses } = found;

@@ -24,9 +24,7 @@ export class PartLoader {
     this.#source = source;
   }
 
-  /**
-   * Fetches the objects needed to install a snapshot. Undefined if one is unavailable or invalid.
-   */
+  /** Fetches the objects that an installation needs. Undefined if one is missing or invalid. */
   async gather(manifest: Manifest): Promise<Map<Stored, Uint8Array> | undefined> {
     const { suite, space } = this.#options.keyring;
     const catalog = catalogIn(manifest, knownDocument(suite, space, "catalog"));
@@ -61,10 +59,7 @@ export class PartLoader {
     return true;
   }
 
-  /**
-   * Checks a CRDT snapshot against its digest. Witnesses confirmed the digest by their own replay,
-   * and never saw these bytes.
-   */
+  /** Checks the bytes against the digest, since other members confirmed only the digest. */
   async #matchesDigest(
     document: DocumentId,
     plain: Uint8Array,

@@ -11,7 +11,6 @@ import type { Reading, Writing } from "../kv.ts";
 import { stores } from "../stores.ts";
 import type { Stored } from "./manifest.ts";
 
-/** A row of `pending`. */
 export type PendingRow =
   | (Stored & {
       readonly kind: "segment";

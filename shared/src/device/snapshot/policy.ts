@@ -2,7 +2,7 @@
 export interface SnapshotPolicy {
   /** Below this many entries, fetching them takes no more round trips than a snapshot. */
   readonly worthEntries: number;
-  /** How long a new device waits for snapshot notices after it has learned its peers' heads. */
+  /** How long a new device waits for snapshot offers after it has learned its peers' logs. */
   readonly decideWithinMs: number;
   /** How long the device must be idle before CPU-heavy work starts. */
   readonly idleAfterMs: number;
@@ -16,11 +16,10 @@ export interface SnapshotPolicy {
   readonly witnesses: number;
   /** The most entries that are replayed from the start in order to confirm a snapshot. */
   readonly replayEntriesMax: number;
-  /** How often to renew leases, which expire after 30 days. */
+  /** How often to renew the leases that keep snapshots on relays, which expire after 30 days. */
   readonly renewEveryMs: number;
   /** An owner orders relays to prune once this many more entries can be pruned. */
   readonly truncateEntries: number;
-  /** The retry delay after a failure. */
   readonly againAfterMs: number;
 }
 

@@ -1,4 +1,7 @@
-/** Checks that a snapshot contains the unacknowledged entries that a rebase would discard as sent. */
+/**
+ * A restored device signs again only the entries that a snapshot lacks, and discards the rest (a
+ * rebase). This checks that the snapshot really contains those that no peer has acknowledged.
+ */
 import { equalBytes, toHex } from "../../bytes/bytes.ts";
 import { orderKey } from "../../chat/order-key.ts";
 import { postKind, postOf } from "../../chat/post.ts";

@@ -1,4 +1,4 @@
-/** Replaces the own log, inside the transaction that installs a snapshot. */
+/** Swaps the own log for its re-signed ("rebased") entries while a snapshot is installed. */
 import type { SpaceTag } from "../../id/id.ts";
 import { signerOf } from "../../log/branch.ts";
 import { isSameHead } from "../../log/store.ts";

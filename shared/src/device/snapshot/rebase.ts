@@ -1,6 +1,7 @@
 /**
- * Decides whether a restored device can sign its unsent entries again on top of a snapshot. That
- * replaces a branch when the relay has pruned the fork, and with it the proof that a branch needs.
+ * Decides whether a restored device can sign its unsent entries again on top of a snapshot. Such
+ * entries may conflict with those of another copy (a fork). Normally they become a separate log, a
+ * branch, but peers accept one only beside the conflicting entry, which the relay may have pruned.
  *
  * Invariants:
  *  1. Only entries that the snapshot lacks are signed again, and all of them or none.

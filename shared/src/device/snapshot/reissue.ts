@@ -1,12 +1,12 @@
 /**
- * Signs entries again after a snapshot's head, and updates the positions that they refer to.
+ * Signs a restored device's unsent entries again after a snapshot, and updates the positions that
+ * they refer to. A session is one running tab, whose nonce determines its key and CRDT peer ids.
  *
  * Invariants:
- * 1. Nothing is encrypted under an original session nonce. An entry without a body reopens that
- *    session, so that note and catalog edits keep their peer ids.
+ * 1. Nothing is encrypted under an original session nonce. An entry without a body ("hollow")
+ *    reopens that session, so that note and catalog edits keep their peer ids.
  * 2. A new session's nonce is a hash of everything that determines its entries. Copies with the
- *    same unsent entries therefore produce the same bytes, and no key and nonce encrypt two
- *    plaintexts.
+ *    same unsent entries produce the same bytes, and no key and nonce encrypt two plaintexts.
  */
 import { Reader } from "../../bytes/reader.ts";
 import { Writer } from "../../bytes/writer.ts";

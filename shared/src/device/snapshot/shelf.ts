@@ -1,6 +1,6 @@
 /**
- * Stores a device's newest checkpoint and its encrypted chunks. The next checkpoint can then
- * continue from it, and a relay that lost a chunk can get it again. All writes use relaxed
+ * Stores a device's newest checkpoint (local snapshot) and its encrypted chunks. The next one can
+ * then continue from it, and a relay that lost a chunk can get it again. All writes use relaxed
  * durability, because lost data can be rebuilt or fetched.
  */
 import type { BlobId, ReplicaId, SpaceTag } from "../../id/id.ts";
@@ -12,20 +12,17 @@ import type { SnapshotBlobs } from "./checkpoint.ts";
 
 /** A snapshot that this device published or installed, and serves to others. */
 export interface HeldSnapshot {
-  /** The manifest, encoded (manifest.ts). */
+  /** The encoded list of the snapshot's parts (manifest.ts). */
   readonly manifest: Uint8Array;
   /** The chunks of the published manifest itself. */
   readonly root: readonly BlobId[];
 }
 
-/** A row of `checkpoints`. */
 interface Row {
   /** The newest manifest that was replayed or installed here, encoded. */
   readonly checkpoint: Uint8Array | undefined;
   readonly held: HeldSnapshot | undefined;
-  /**
-   * An installed snapshot that no other member has confirmed. All later checkpoints depend on it.
-   */
+  /** An installed snapshot that no other member has confirmed. Later checkpoints depend on it. */
   readonly unconfirmed?: InstalledSnapshot | undefined;
 }
 

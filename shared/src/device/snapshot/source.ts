@@ -54,7 +54,7 @@ export class SnapshotSource {
     return opened === "void" || opened instanceof Uint8Array ? opened : undefined;
   }
 
-  /** Fetches a published manifest. Returns "void" if it does not match the notice. */
+  /** Fetches a snapshot's list of parts. Returns "void" if it is not what its author announced. */
   async manifest({ root, digest, entries }: Published): Promise<Manifest | "void" | undefined> {
     const { suite, space } = this.#options;
     if (root.size > manifestBytesMax) return "void";

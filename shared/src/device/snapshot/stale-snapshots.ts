@@ -1,4 +1,4 @@
-/** Withdraws or replaces the snapshots that a fork or an erasure has outdated. */
+/** Withdraws or replaces snapshots that hold erased content, or a log since split in two. */
 import { isMalformed } from "../../bytes/malformed.ts";
 import { hasErasedPart, predatesErasure } from "./erased-content.ts";
 import { decodeManifest } from "./manifest.ts";
@@ -71,7 +71,7 @@ export class StaleSnapshots {
     return true;
   }
 
-  /** Their publishers may stay away, so an owner gives new members a snapshot without the erased notes. */
+  /** Their publishers may stay away, so an owner publishes one without the erased notes. */
   async #isEveryOfferStale(): Promise<boolean> {
     const { host, source } = this.#options;
     let isStale = false;

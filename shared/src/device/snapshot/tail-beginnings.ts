@@ -42,9 +42,7 @@ export async function reserveSnapshotPosition(
   if (row.snapshot === 0) tx.put(stores.documents, [space, document], restartedRow(row.last));
 }
 
-/**
- * Stores the snapshot at the start of the document's tail, and keeps the updates appended since.
- */
+/** Stores the snapshot at the start of the tail, and keeps the updates appended since. */
 export async function putSnapshot(
   tx: Writing,
   space: SpaceTag,

@@ -1,5 +1,6 @@
 /**
- * Matches a device's pruned logs with a snapshot's branches, when the fork lies in the pruned part.
+ * Matches a device's pruned logs with a snapshot's branches. A branch is a log that split off where
+ * its signer wrote conflicting entries (a fork), which may lie in the pruned part.
  */
 import { equalBytes } from "../../bytes/bytes.ts";
 import type { ReplicaId } from "../../id/id.ts";
@@ -7,10 +8,7 @@ import { signerOf } from "../../log/branch.ts";
 import type { LogHead } from "../../log/store.ts";
 import type { Manifest, ManifestLog } from "./manifest.ts";
 
-/**
- * The logs in `heads` whose branch cannot be determined locally: the manifest has an unknown branch
- * that forked below their base. The manifest's logs replace them.
- */
+/** The logs that the snapshot's replace, as an unknown branch forked in their pruned part. */
 export function ambiguousLogs(
   { logs }: Pick<Manifest, "logs">,
   heads: readonly Pick<LogHead, "replica" | "from" | "branch">[],

@@ -1,13 +1,13 @@
 /**
  * Runs a space's snapshot maintenance while the device is idle, one job at a time. It publishes a
- * snapshot if no other device has, verifies (witnesses) others' snapshots by replay, and renews
- * leases. On an owner's device it also orders relays to prune what a confirmed snapshot covers.
+ * snapshot if no other device has, verifies (witnesses) others' snapshots by replay, and renews the
+ * leases that keep them on relays. An owner's device also orders relays to prune old entries.
  *
  *     idle ──due──▶ publishing | witnessing | renewing | ordering ──done or failed──▶ idle
  *
  * Invariants:
  * 1. A published snapshot was replayed from entries (checkpoint.ts), and a relay has all its chunks
- *    before the notice is sent.
+ *    before the notice that offers it is sent.
  * 2. A device confirms only what it has replayed itself, from the first entry or from a snapshot
  *    that more than one member vouches for.
  * 3. A prune order cites only its author's own snapshot, confirmed by another device and refused by
@@ -46,7 +46,6 @@ import { StaleSnapshots } from "./stale-snapshots.ts";
 export type SnapshotMaintenanceProblem =
   /** Replaying the entries here gives a different state than `author` published. */
   | { readonly kind: "disputed"; readonly author: ReplicaId; readonly digest: Uint8Array }
-  /** No checkpoint can be made. */
   | { readonly kind: "no checkpoint"; readonly reason: string }
   /** A relay refused a chunk. */
   | { readonly kind: "not kept"; readonly code: number };
@@ -56,7 +55,6 @@ export interface SnapshotMaintenanceHost {
   readonly isIdle: boolean;
   readonly applied: VersionVector;
   readonly sessions: Iterable<Session>;
-  /** Whether this device's member may write, and whether they own the space. */
   readonly mayWrite: boolean;
   readonly isOwner: boolean;
   readonly memberOf: MemberOf;
@@ -133,7 +131,7 @@ export class SnapshotMaintenance {
     this.#closed = true;
   }
 
-  /** Called after a split. An older snapshot may have the branch's entries under the log's id. */
+  /** A forked log was split in two. An older snapshot may have entries under the wrong log's id. */
   onSplit(): void {
     this.checkAgain();
   }
@@ -144,7 +142,6 @@ export class SnapshotMaintenance {
     this.look();
   }
 
-  /** Withdraws the offer of the published snapshot. */
   withdraw(): void {
     const { desk, host } = this.#options;
     desk.setNotice({ ...desk.notice, published: undefined });
@@ -307,8 +304,7 @@ export class SnapshotMaintenance {
     if (made === undefined || this.#closed) return false;
     const vector = vectorOf(made);
     const left = entriesWithin(host.applied) - entriesWithin(vector);
-    // Fail and back off, or the entries that could not be replayed would make it due again
-    // immediately.
+    // Back off, or the entries that could not be replayed would make it due again at once.
     if (left >= policy.publishEntries) return false;
     const manifest = encodeManifest(made);
     if (manifest.length > manifestBytesMax) {
@@ -333,7 +329,6 @@ export class SnapshotMaintenance {
 
   // Leases and pruning
 
-  /** See `Leases`. */
   renewOffered(relay: Session): Promise<boolean> {
     return this.#leases.renewOffered(relay);
   }

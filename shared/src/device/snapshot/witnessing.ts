@@ -66,8 +66,7 @@ export class Witnessing {
       this.#useless.add(offerKey(offer));
       // Delete an invalid manifest's chunks, which could pile up with every notice.
       if (manifest === "void") await checkpoints.sweep();
-      // An invalid manifest gets no verdict. An unavailable one is retried later, without blocking
-      // other offers.
+      // An invalid one gets no verdict. An unavailable one is retried without blocking others.
       return skip(manifest === "void" ? undefined : this.#options.retryAtMs());
     }
     this.#useless.delete(offerKey(offer));
@@ -78,8 +77,8 @@ export class Witnessing {
     const replayed = await checkpoints.reach(target, installed !== undefined);
     if (replayed === undefined || this.#options.isClosed()) return skip();
     if (!isSameVector(vectorOf(replayed), target)) return skip();
-    // It follows another branch of a forked log, which is not its author's fault. Once the fork is
-    // known, no device installs it, so it covers nothing.
+    // It follows the other side of a fork (conflicting entries by one signer), which is not its
+    // author's fault. Once the fork is known, no device installs it, so it covers nothing.
     if (!isOfSameLogs(replayed, manifest)) {
       if (await this.#isForkKnown(replayed, manifest)) this.#useless.add(offerKey(offer));
       return skip(this.#options.retryAtMs());
@@ -90,8 +89,7 @@ export class Witnessing {
     if (agrees === "never known") return skip();
     if (agrees === undefined) return skip(this.#options.retryAtMs());
     if (installed !== undefined) {
-      // Our replay builds on an unconfirmed snapshot, so a match would only show that one author
-      // agrees with themselves.
+      // Our replay builds on an unconfirmed snapshot, so its author must not be the only backer.
       if (!this.#hasIndependentBacker(offer, installed)) return skip(this.#options.retryAtMs());
       if (!agrees) {
         host.onTrouble({ kind: "disputed", ...installed });
@@ -114,9 +112,7 @@ export class Witnessing {
     for (const key of this.#useless) if (!offered.has(key)) this.#useless.delete(key);
   }
 
-  /**
-   * Compares the content of snapshots whose digests differ. Undefined if it cannot be decided yet.
-   */
+  /** Compares the content of snapshots whose digests differ. Undefined if not decidable yet. */
   async #agreesAfterErasure(
     ours: Manifest,
     theirs: Manifest,
