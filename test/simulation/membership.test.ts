@@ -89,6 +89,7 @@ it("applies no late entry for the sake of one whose forged time keeps it from be
 it.each([
   [2033323418, "the attacker grants a key that it holds to a removed member"],
   [2033323586, "an owner who has not read a removal grants the next key to its target"],
+  [2041000732, "an owner announces a removed member's key under a new certificate"],
 ])(
   "keeps later writes from a removed member in seed %i, where %s",
   async (seed) => {

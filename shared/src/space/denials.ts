@@ -4,7 +4,7 @@
  */
 import type { DeviceId } from "../id/id.ts";
 import type { Denial } from "./epoch-operation.ts";
-import type { Epoch } from "./epochs.ts";
+import { earlierUsesOfKey, type Epoch, usesOfKey } from "./epochs.ts";
 import { isRevokedLog, revokedDevices } from "./membership-revocation.ts";
 import type { Membership, RevokedDevice } from "./membership.ts";
 
@@ -32,7 +32,8 @@ export function devicesToDeny(membership: Membership): readonly RevokedDevice[] 
 
 /**
  * - `none`: the keys were made without knowledge of the revocation.
- * - `leaked`: the device was granted them afterwards, as owners on 0.2.0 do.
+ * - `leaked`: the device was granted them afterwards, as owners on 0.2.0 do, or the content key
+ *   is reused from before the revocation.
  * - `provisional`: older devices have them, and may pass them on.
  */
 export function protectionFrom(
@@ -40,13 +41,16 @@ export function protectionFrom(
   epoch: Epoch | undefined,
   { device, replicas }: RevokedDevice,
 ): "none" | "leaked" | "provisional" | "final" {
-  const denial = denialsIn(membership, epoch).find(
-    (each) => each.device === device && each.reason !== "outdated",
-  );
+  const denialIn = (use: Epoch | undefined): Denial | undefined =>
+    denialsIn(membership, use).find((each) => each.device === device && each.reason !== "outdated");
+  const denial = denialIn(epoch);
   if (epoch === undefined || denial === undefined) return "none";
-  if (epoch.held.has(device) || replicas.some(({ replica }) => epoch.authors.has(replica))) {
-    return "leaked";
-  }
+  const isHeld = ({ held, authors }: Epoch): boolean =>
+    held.has(device) || replicas.some(({ replica }) => authors.has(replica));
+  // The first of a rotation's two certificates has neither grants nor denials.
+  const isUnaware = (use: Epoch): boolean =>
+    (use.held.size > 0 || use.authors.size === 0) && denialIn(use) === undefined;
+  if (usesOfKey(epoch).some(isHeld) || earlierUsesOfKey(epoch).some(isUnaware)) return "leaked";
   return denial.reason === "revoked" ? "final" : "provisional";
 }
 

@@ -41,10 +41,26 @@ export interface Epoch {
   readonly held: ReadonlyMap<DeviceId, Role>;
   /** Devices left out on purpose, as claimed by each author. `denialsIn` checks the claims. */
   readonly denials?: readonly (Denial & { readonly by: ReplicaId })[];
+  /** All epochs with this content key, by hash. Use `usesOfKey`. */
+  readonly sameKey?: ReadonlyMap<string, Epoch>;
 }
+
+/**
+ * The epoch and all others with its content key. A modified app can announce an old key under a new
+ * certificate, and whoever got it under either has it.
+ */
+export const usesOfKey = (epoch: Epoch): readonly Epoch[] => [
+  epoch,
+  ...[...(epoch.sameKey?.values() ?? [])].filter(({ hash }) => hash !== epoch.hash),
+];
+
+/** The epochs that announced this one's content key before it. */
+export const earlierUsesOfKey = (epoch: Epoch): readonly Epoch[] =>
+  usesOfKey(epoch).filter(({ since }) => compareStamps(since, epoch.since) < 0);
 
 export class Epochs {
   readonly #byHash = new Map<string, Epoch>();
+  readonly #bySalt = new Map<string, Map<string, Epoch>>();
   readonly #suite: VerifyingSuite;
   readonly #taken = new Set<string>();
   /** The last `seen` operation of each log. An `epoch` in the same entry comes after it. */
@@ -86,12 +102,15 @@ export class Epochs {
       const [role, known] = [roleOfGrant(grant), held.get(grant.recipient)];
       if (role !== undefined && !isAtLeast(known, role)) held.set(grant.recipient, role);
     }
-    this.#byHash.set(hash, {
+    const salt = toHex(parsed.salt);
+    const sameKey = this.#bySalt.get(salt) ?? new Map<string, Epoch>();
+    const taken: Epoch = {
       certificate: epoch.certificate,
       hash,
       previous: toHex(parsed.previous),
       n: parsed.n,
-      salt: toHex(parsed.salt),
+      salt,
+      sameKey,
       since: isFirst ? { id, lamport } : before.since,
       seen: isFirst ? this.#seenIn(id) : before.seen,
       grants: [...(before?.grants ?? []), ...epoch.grants],
@@ -101,7 +120,9 @@ export class Epochs {
         ...(before?.denials ?? []),
         ...denialsAmong(epoch.grants).map((denial) => ({ ...denial, by: id.replica })),
       ],
-    });
+    };
+    this.#byHash.set(hash, taken);
+    this.#bySalt.set(salt, sameKey.set(hash, taken));
     return true;
   }
 
@@ -158,6 +179,13 @@ export interface Holding {
  * @param epoch undefined if the log has nothing on the certificate, as for certificate 0.
  */
 export function holdingOf(membership: Membership, epoch: Epoch | undefined): Holding {
+  const holding = holdingOfCertificate(membership, epoch);
+  const others = epoch === undefined ? [] : usesOfKey(epoch).slice(1);
+  const gone = others.flatMap((other) => holdingOfCertificate(membership, other).gone);
+  return { ...holding, gone: [...new Set([...holding.gone, ...gone])] };
+}
+
+function holdingOfCertificate(membership: Membership, epoch: Epoch | undefined): Holding {
   const gone = new Set<MemberId>();
   const above = new Set<MemberId>();
   const lacking: Recipient[] = [];

@@ -1,12 +1,14 @@
 /** Which content key is written under, when several owners change keys apart from each other. */
 import { beforeEach, expect, it } from "vitest";
 import { toHex } from "../bytes/bytes.ts";
+import { isMalformed } from "../bytes/malformed.ts";
 import { nobleSuite } from "../crypto/noble-suite.ts";
 import type { Stamp } from "../crdt/crdt.ts";
 import type { DeviceId, MemberId } from "../id/id.ts";
 import { lamportMax } from "../log/plain.ts";
+import { encodeAccessCertificate, parseAccessCertificate } from "../protocol/access.ts";
 import { encodeEpoch } from "./epoch-operation.ts";
-import { type Epoch, Epochs } from "./epochs.ts";
+import { type Epoch, Epochs, holdingOf, untoldEpochs } from "./epochs.ts";
 import { invite, member, replica, Story } from "./membership-story.contract.ts";
 import { newSpace, type NewSpace } from "./new-space.ts";
 import { newKeys, type NewKeys, saltOf } from "./rotation.ts";
@@ -36,9 +38,14 @@ beforeEach(async () => {
 });
 
 /** Keys that follow those before, and are handed to all of `to`. */
-async function change(before: Pick<NewKeys, "certificates" | "seeds">, to: string) {
+async function change(
+  before: Pick<NewKeys, "certificates" | "seeds">,
+  to: string,
+  reused?: Uint8Array,
+) {
   const [certificate = space.certificate] = before.certificates;
-  const keys = await newKeys(suite, random, { certificate, admin: before.seeds.admin }, false);
+  const made = await newKeys(suite, random, { certificate, admin: before.seeds.admin }, false);
+  const keys = reused === undefined ? made : withContentKey(made, reused);
   const grants = to.split("").map((name) => ({
     recipient: `d${log(name as Name).slice(1)}` as DeviceId,
     ephemeral: new Uint8Array(32),
@@ -54,6 +61,13 @@ async function change(before: Pick<NewKeys, "certificates" | "seeds">, to: strin
     if (toHex(epoch.certificate) === toHex(newest)) Object.assign(epoch, { held });
   }
   return keys;
+}
+
+function withContentKey(keys: NewKeys, contentKey: Uint8Array): NewKeys {
+  const parsed = parseAccessCertificate(keys.certificates[0] ?? new Uint8Array());
+  if (isMalformed(parsed)) throw parsed;
+  const certificate = encodeAccessCertificate({ ...parsed, salt: saltOf(suite, contentKey) });
+  return { ...keys, contentKey, certificates: [certificate] };
 }
 
 /** Those keys are another one's, who said so at that time. */
@@ -350,4 +364,82 @@ it("keeps a key that denies a revoked device beside a descendant that does not",
   const all = [space, one, two].map(({ contentKey }) => contentKey);
   const combined = writingKey(suite, withRevoked(), epochs.all, all, true);
   expect([combined]).toEqual(allJoinedKeys(suite, epochs.all, all));
+});
+
+/** Removes d, and returns the keys made with that removal. */
+async function removeD(before: Pick<NewKeys, "certificates" | "seeds">) {
+  const removal = remove("a", people.d);
+  const keys = await change(before, "abc");
+  saidBy("a", keys, removal);
+  return keys;
+}
+
+/** Expects a write key that cannot be derived from `theirs`, but can by the other members. */
+function expectSecret(
+  theirs: readonly Uint8Array[],
+  secret: Uint8Array,
+  all: readonly Epoch[] = epochs.all,
+) {
+  const derived = (keys: readonly Uint8Array[]) => [...keys, ...allJoinedKeys(suite, all, keys)];
+  const keys = [space.contentKey, ...theirs];
+  const written = writingKey(suite, story.membership, all, [...keys, secret], true);
+  expect(derived(keys)).not.toContainEqual(written);
+  expect(derived([...keys, secret])).toContainEqual(written);
+}
+
+it.each([1, 2])(
+  "does not trust a removed member's key under %i new certificates",
+  async (count) => {
+    const one = await removeD(first());
+    const { contentKey } = await change(first(), "abcd");
+    for (let made = 0; made < count; made++) await change(one, "abc", contentKey);
+    expectSecret([contentKey], one.contentKey);
+    // This makes an owner rotate.
+    expect(holdingOf(story.membership, epochs.all.at(-1)).gone).toEqual([people.d]);
+  },
+);
+
+it("does not trust a reused key from before a removal, which any member could request", async () => {
+  const old = await change(first(), "abc");
+  const one = await removeD(old);
+  await change(one, "abc", old.contentKey);
+  expectSecret([old.contentKey], one.contentKey);
+  expect(isSplit(story.membership, epochs.all, epochs.all.at(-1) as Epoch)).toBe(true);
+});
+
+it("does not trust a reused key that only a relay had delivered", async () => {
+  const before = { certificate: space.certificate, admin: space.seeds.admin };
+  const old = await newKeys(suite, random, before, false);
+  const one = await removeD(old);
+  await change(one, "abc", old.contentKey);
+  const all = [...epochs.all, ...untoldEpochs(suite, old.certificates, epochs.all)];
+  expectSecret([old.contentKey], one.contentKey, all);
+});
+
+it("does not trust a combination of old keys that is announced as a new key", async () => {
+  const rivals = [await change(first(), "abcd"), await change(first(), "abcd")] as const;
+  const theirs = rivals.map(({ contentKey }) => contentKey);
+  const [joined = new Uint8Array()] = joinedKeys(suite, epochs.all, [space.contentKey, ...theirs]);
+  const one = await removeD(rivals[0]);
+  await change(one, "abc", joined);
+  expectSecret([...theirs, joined], one.contentKey);
+});
+
+it("does not trust a denial for a reused key from before the revocation", async () => {
+  const old = await change(first(), "abc");
+  const one = await change(old, "abc");
+  const { denials } = denied("a", one) as Epoch;
+  await change(one, "abc", old.contentKey);
+  const reused = Object.assign(epochs.all.at(-1) as Epoch, { denials });
+  expect(isExposed(withRevoked(), reused)).toBe(true);
+});
+
+it("does not trust a key combined with itself that is announced as a new key", async () => {
+  const old = await change(first(), "abcd");
+  await change(first(), "abcd", old.contentKey);
+  const keys = [space.contentKey, old.contentKey];
+  const [joined = new Uint8Array()] = joinedKeys(suite, epochs.all, keys);
+  const one = await removeD(old);
+  await change(one, "abc", joined);
+  expectSecret([old.contentKey, joined], one.contentKey);
 });

@@ -9,7 +9,7 @@ import { compareStamps, type Stamp } from "../crdt/crdt.ts";
 import type { VerifyingSuite } from "../log/suite.ts";
 import type { MemberId, ReplicaId } from "../id/id.ts";
 import { lamportMax } from "../log/plain.ts";
-import { type Epoch, holdingOf } from "./epochs.ts";
+import { earlierUsesOfKey, type Epoch, holdingOf } from "./epochs.ts";
 import type { MembershipEvent } from "./membership-events.ts";
 import type { Membership } from "./membership.ts";
 import { saltOf } from "./rotation.ts";
@@ -34,10 +34,14 @@ export function writingKey(
   contentKeys: readonly Uint8Array[],
   joinsAncestors = false,
 ): Uint8Array | undefined {
-  const all = withKeys(suite, epochs, contentKeys);
+  const all = withKeys(suite, withUnloggedUses(epochs), contentKeys);
   // Everyone who ever joined knows the first key, even if it was granted again or presented as new.
+  // Likewise, everyone who has the parts of a combination knows it.
   const [first = new Uint8Array()] = contentKeys;
-  const changed = all.filter(({ epoch, key }) => epoch.n > 0 && !equalBytes(key, first));
+  const combined = combinedKeysAmong(suite, epochs, contentKeys);
+  const changed = all.filter(
+    ({ epoch, key }) => epoch.n > 0 && !equalBytes(key, first) && !combined.includes(key),
+  );
   const known = changed.length > 0 ? changed : all;
   // A non-owner may have left behind or invented keys that appear to be the newest.
   const held = known.map(({ epoch }) => epoch);
@@ -65,8 +69,45 @@ export function writingKey(
   const ancestors = joinsAncestors ? neededAncestors(membership, candidates, ends) : [];
   // Keys that exclude someone come first, as that person may know all others, even newer ones.
   const joined = ends.toSorted((a, b) => +against.includes(b) - +against.includes(a));
-  const keys = [...ancestors, ...joined].slice(0, joinedMax).map(({ key }) => key);
+  const parts = [...ancestors, ...joined].map(({ key }) => key);
+  // Readers derive combinations with an ancestor from distinct keys.
+  const keys = (ancestors.length > 0 ? [...new Set(parts)] : parts).slice(0, joinedMax);
   return keys.length > 1 ? join(suite, keys) : (keys[0] ?? contentKeys[0]);
+}
+
+/** Adds the certificates known only from a relay to the uses of each content key. */
+function withUnloggedUses(epochs: readonly Epoch[]): readonly Epoch[] {
+  const unlogged = Map.groupBy(
+    epochs.filter(({ authors }) => authors.size === 0),
+    ({ salt }) => salt,
+  );
+  return epochs.map((epoch) => {
+    const uses = unlogged.get(epoch.salt)?.map((use) => [use.hash, use] as const);
+    return uses ? { ...epoch, sameKey: new Map([...(epoch.sameKey ?? []), ...uses]) } : epoch;
+  });
+}
+
+/** Deriving all combinations is slow, and a device's keys and epochs rarely change. */
+const combinedKeysCache = new WeakMap<
+  readonly Uint8Array[],
+  { readonly epochCount: number; readonly keys: readonly Uint8Array[] }
+>();
+
+/** Those of `contentKeys` that are combinations of others. */
+function combinedKeysAmong(
+  suite: VerifyingSuite,
+  epochs: readonly Epoch[],
+  contentKeys: readonly Uint8Array[],
+): readonly Uint8Array[] {
+  const cached = combinedKeysCache.get(contentKeys);
+  if (cached?.epochCount === epochs.length) return cached.keys;
+  const concurrent = joinedKeys(suite, epochs, contentKeys, combinedMax);
+  const combined = new Set(
+    [...concurrent, ...allJoinedKeys(suite, epochs, contentKeys)].map(toHex),
+  );
+  const keys = contentKeys.filter((key) => combined.has(toHex(key)));
+  combinedKeysCache.set(contentKeys, { epochCount: epochs.length, keys });
+  return keys;
 }
 
 /**
@@ -169,13 +210,17 @@ const isAfterRemovals = (membership: Membership, epoch: Epoch): boolean =>
   epoch.since.lamport === lamportMax ||
   standingRemovals(membership).every((removal) => isAfter(membership, epoch, removal));
 
+/** Whether the epoch's content key was created after the removal. */
+const isAfter = (membership: Membership, epoch: Epoch, removal: MembershipEvent): boolean =>
+  [epoch, ...earlierUsesOfKey(epoch)].every((use) => isAnnouncedAfter(membership, use, removal));
+
 /**
- * Whether the epoch was created after the removal. A later Lamport time usually suffices, because a
+ * Whether the epoch was announced after the removal. A later Lamport time usually suffices, because a
  * creator who was unaware of the removal has visibly granted the keys to that member. A member who
  * had left gets no grant but could fetch the keys through their invite link, so then the epoch must
  * have seen the removal.
  */
-function isAfter(
+function isAnnouncedAfter(
   membership: Membership,
   { since, seen = [] }: Epoch,
   removal: MembershipEvent,
