@@ -12,7 +12,7 @@ import {
 } from "../model/content/content.ts";
 import { withJoinedLists } from "../model/content/joined-lists.ts";
 import { mergeWithMoves } from "../model/content/merge-moves.ts";
-import { isProperties, withUniqueKeys } from "../model/content/merge-properties.ts";
+import { frontMatterText, isProperties } from "../model/content/merge-properties.ts";
 import type { WriteOptions } from "../model/content/write-content.ts";
 import { type Addresses, noteMarkdown } from "../model/export/note-markdown.ts";
 import { readMarkdown } from "../model/export/read-markdown.ts";
@@ -42,7 +42,7 @@ export function printNote(note: Content, addresses: Addresses): string {
   const content = note.map(withoutEndSpace);
   const [first, ...others] = content;
   if (isProperties(first)) {
-    const yaml = withUniqueKeys(plainText(first.children));
+    const yaml = frontMatterText(plainText(first.children));
     const head = `---\n${yaml}\n---\n`;
     // Properties that would not be read back as such stay a code block.
     if (parseFrontMatter(head).front.yaml === yaml) {

@@ -35,10 +35,15 @@ export function withMergedProperties(
   return [replaced(versions[0]), replaced(versions[1]), replaced(versions[2])];
 }
 
-/** Two offline devices can each add the same key. */
-export function withUniqueKeys(yaml: string): string {
-  const names = yaml.match(/^[^\s#-][^:\n]*:/gmu) ?? [];
-  return new Set(names).size === names.length ? yaml : (mergeYaml("", yaml, "") ?? yaml);
+/** Stored front matter with each key once. Two offline devices can each write the same key (`writeProperties`). */
+export function frontMatterText(stored: string): string {
+  const yaml = stored.replace(/^\n+/u, "");
+  const last = yaml.lastIndexOf("\n{");
+  if (yaml.startsWith("{") && last > 0 && parse(yaml).errors.length > 0)
+    return `${yaml.slice(last + 1)}\n${yaml.slice(0, last).replaceAll(/^/gmu, "# ")}`;
+  const names = yaml.replaceAll(/["' ]/gu, "").match(/^[^\s#-][^:\n]*:/gmu) ?? [];
+  const isUnique = new Set(names).size === names.length || parse(yaml, true).errors.length === 0;
+  return isUnique ? yaml : (mergeYaml("", yaml, "") ?? yaml);
 }
 
 /** Undefined unless the three versions and the result are mappings. */
@@ -88,7 +93,7 @@ function mergeEntry(
   if (theirs.startsWith(`${mine}\n#`)) return theirs;
   const combined = mergeLists(base ?? "", mine, theirs) ?? mergeMaps(base ?? "", mine, theirs);
   if (combined !== undefined) return combined;
-  const lost = theirs.split("\n").filter((line) => !mine.split("\n").includes(line));
+  const lost = theirs.split("\n").filter((line) => line !== "" && !mine.split("\n").includes(line));
   return [mine, ...lost.map((line) => (/^\s*#/u.test(line) ? line : `# ${line}`))].join("\n");
 }
 

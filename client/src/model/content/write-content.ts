@@ -5,11 +5,13 @@
 import * as Y from "yjs";
 import { arrangementOf, tableLayoutOf } from "@skein/shared/note/lines.ts";
 import { reshapeTable, writeCellAttributes } from "@skein/shared/note/reshape-table.ts";
-import { type Content, Element, type Piece, Text, textOf } from "./content.ts";
+import { propertiesLanguage } from "../note/source-syntax.ts";
+import { type Content, Element, type Piece, plainText, Text, textOf } from "./content.ts";
 import { MovedLines } from "./moved-lines.ts";
 import { MovedTasks } from "./moved-tasks.ts";
 import { placesOf } from "./places.ts";
 import { shapeOf } from "./tables.ts";
+import { writeProperties } from "./write-properties.ts";
 import { changesOf, writeText } from "./write-text.ts";
 
 /** A child of a Yjs type, with its content. */
@@ -22,7 +24,7 @@ export interface Part {
 export interface WriteOptions {
   /** Refer to converted and moved text instead of copying it. The content must follow the note schema. */
   readonly movesLines?: boolean;
-  /** Replace a changed word or number as a whole. */
+  /** Replace a changed word, number or front matter property as a whole. */
   readonly wholeWords?: boolean;
 }
 
@@ -98,12 +100,13 @@ function change(
 ): void {
   const types = parts.map(({ type }) => type);
   if (piece instanceof Text && now instanceof Text) {
-    return writeText(
-      types.filter((type) => type instanceof Y.XmlText),
-      piece,
-      now,
-      writer.wholeWords,
-    );
+    const texts = types.filter((type) => type instanceof Y.XmlText);
+    const block = texts[0]?.parent;
+    const isProperties =
+      block instanceof Y.XmlElement && block.getAttribute("language") === propertiesLanguage;
+    return writer.wholeWords && isProperties && now.runs.length > 0
+      ? writeProperties(texts, plainText([piece]), plainText([now]))
+      : writeText(texts, piece, now, writer.wholeWords);
   }
   const [type] = types;
   if (!(type instanceof Y.XmlElement && piece instanceof Element && now instanceof Element)) return;

@@ -19,8 +19,6 @@ export function writeText(
   if (wholeWords && old === `${textOfRuns(now.runs)} ` && now.runs.length > 0 && endsLine(types))
     return writeText(types, before, new Text([...now.runs, space]), wholeWords);
   const edits = (wholeWords ? wordEdits : editsOf)(old, textOfRuns(now.runs));
-  const remove = (from: number, to: number): void =>
-    within(types, from, to, (type, start, length) => type.delete(start, length));
   const last = edits.at(-1);
   // A space at the end of a line is invisible, and separates two replacements of the whole line.
   const isPadded =
@@ -32,11 +30,11 @@ export function writeText(
     const padding = isPadded && from === last.from ? [space] : [];
     const added = until - at + padding.length;
     const inside = from + first.length;
-    if (first === "") remove(from, to);
+    if (first === "") remove(types, from, to);
     insert(types, inside, [...sliced(now.runs, at, until), ...padding]);
     if (first === "") continue;
-    remove(inside + added, to + added);
-    remove(from, inside);
+    remove(types, inside + added, to + added);
+    remove(types, from, inside);
   }
   let [from, at] = [0, 0];
   const { length } = textOfRuns(now.runs);
@@ -119,7 +117,10 @@ function within(
   }
 }
 
-function insert(types: readonly Y.XmlText[], place: number, runs: readonly Run[]): void {
+export const remove = (types: readonly Y.XmlText[], from: number, to: number): void =>
+  within(types, from, to, (type, start, length) => type.delete(start, length));
+
+export function insert(types: readonly Y.XmlText[], place: number, runs: readonly Run[]): void {
   let at = place;
   // At a boundary, append to the earlier text, where its author may still be typing.
   const type = types.find(({ length }) => at <= length || ((at -= length), false));

@@ -3,6 +3,7 @@
  * typed in the note, followed by the app's own metadata (`NoteHead`).
  */
 import { type Content, Element, type Piece, Text } from "../content/content.ts";
+import { frontMatterText } from "../content/merge-properties.ts";
 import { knownProperties, valuesIn } from "../note/properties.ts";
 import { propertiesLanguage } from "../note/source-syntax.ts";
 import { type Addresses, noteMarkdown } from "./note-markdown.ts";
@@ -50,7 +51,7 @@ export function noteFileText(note: NoteHead, content: Content, addresses: Addres
     .flatMap((piece) => {
       const yaml = propertiesIn(piece);
       return yaml && piece instanceof Element
-        ? withCurrentLinks(yaml, piece.attributes["targets"], addresses)
+        ? withCurrentLinks(frontMatterText(yaml), piece.attributes["targets"], addresses)
         : [];
     })
     .join("\n");

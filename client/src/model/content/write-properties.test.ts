@@ -1,0 +1,76 @@
+import { noteContent } from "@skein/shared/note/note-schema.ts";
+import fc from "fast-check";
+import { expect, it } from "vitest";
+import { parse as parseYaml } from "yaml";
+import * as Y from "yjs";
+import { editedNote, parseNote, printNote, textEdit } from "../../sdk/note-text.ts";
+import type { Content } from "./content.ts";
+import { LiveContent } from "./live-content.ts";
+
+const note = (yaml: string) => `---\n${yaml}\n---\n\nText\n`;
+const parse = (text: string) => parseNote(text, { find: () => undefined });
+const print = (content: Content) => printNote(content, { note: String, file: String });
+const yamlIn = (doc: Y.Doc) =>
+  /^---\n(.*)\n---\n\nText\n$/su.exec(print(new LiveContent(noteContent(doc)).content))?.[1];
+
+function save(doc: Y.Doc, yaml: string) {
+  const live = new LiveContent(noteContent(doc));
+  const [base, given] = [parse(print(live.content)), parse(note(yaml))];
+  const roundTrip = (content: Content) => parse(print(content));
+  const edit = { print, roundTrip, base, given, memberNames: [] };
+  live.put(live.content.length > 0 ? editedNote(live.content, edit) : given, undefined, textEdit);
+  expect(yamlIn(doc)).toBe(yaml);
+}
+
+/** Two devices each save their versions while offline. */
+function merged(base: string, ...sides: string[][]): Y.Doc {
+  const doc = new Y.Doc();
+  save(doc, base);
+  const updates = sides.map((versions, at) => {
+    const own = Object.assign(new Y.Doc(), { clientID: at + 1 });
+    Y.applyUpdate(own, Y.encodeStateAsUpdate(doc));
+    for (const yaml of versions) save(own, yaml);
+    return Y.encodeStateAsUpdate(own);
+  });
+  for (const update of updates) Y.applyUpdate(doc, update);
+  return doc;
+}
+
+it.each([
+  ["at: 01T10:00", "at: 02T11:15", "at: 03T09:40", "at: 03T09:40\n# at: 02T11:15"],
+  ["a: 1\ndue: 1", "a: 1\ndue: 2\nby: Cook", "a: 1\ndue: 3", "a: 1\ndue: 3\n# due: 2\nby: Cook"],
+  ["a: 1\nb: 1", "a: 2\nb: 1", "a: 1\nb: 2", "a: 2\nb: 2"],
+  ["a: 1\nt:\n  - x", "a: 1", "a: 1\nt:\n  - x\n  - y", "a: 1\nt:\n  - x\n  - y"],
+  ["t: [x]", "t: [x, y]", "t: [x, z]", "t: [x, y, z]"],
+  ["  a: 1", "  a: 2", "  a: 3", "  a: 3\n#   a: 2"],
+  ["{a: 1}", "{a: 2}", "{a: 3}", "{a: 3}\n# {a: 2}"],
+])("merges offline changes from %j to %j and %j by key", (base, one, other, wanted) => {
+  const doc = merged(base, [one], [other]);
+  expect(yamlIn(doc)).toBe(wanted);
+  save(doc, wanted.replace(/\d|x/u, "9"));
+});
+
+it("keeps front matter valid, and each new value under its key, after any offline edits", () => {
+  const yaml = (word: string) =>
+    fc
+      .shuffledSubarray(["a", "b", "c", "d"], { minLength: 1 })
+      .chain((keys) =>
+        fc.tuple(
+          ...keys.map((key) =>
+            fc
+              .constantFrom(" @old", " @new", " [@old, @new]", "\n- @new", "\n  k: @new", " |\n  @new")
+              .map((value) => `${key}:${value.replaceAll("@", key).replace("new", word)}`),
+          ),
+        ),
+      )
+      .map((entries) => entries.join("\n"));
+  const versions = fc.tuple(yaml("old"), yaml("draft"), yaml("one"), yaml("two"));
+  for (const [base, draft, one, two] of fc.sample(versions, { numRuns: 50, seed: 1 })) {
+    const text = yamlIn(merged(base, [draft, one], [two])) ?? "[";
+    for (const [key, value] of Object.entries(parseYaml(text) ?? {}))
+      expect(JSON.stringify(value), text).toMatch(
+        new RegExp(`^(?:[[\\]{},]|"k":|"${key}(?:old|one|two)(?:\\\\n)?")+$`, "u"),
+      );
+    for (const word of `${one} ${two}`.match(/\w(?:one|two)/gu) ?? []) expect(text).toContain(word);
+  }
+});
