@@ -85,7 +85,7 @@ it("keeps a file's name when only its folder changes, and gives a second folder 
   expect(fs.readdirSync(join(home, "second/Old")).sort()).toEqual([
     `${long} 1.md`,
     `${long} 2.md`,
-    "What now.md",
+    "What now?.md",
   ]);
 });
 

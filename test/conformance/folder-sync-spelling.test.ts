@@ -217,6 +217,40 @@ it("rewrites only the addresses when notes move or are renamed", async () => {
   expect(await a.space.readNote("Gate")).toBe(gate);
 });
 
+it("rewrites link definitions when their note or target moves", async () => {
+  const gate = (pic: string, plan: string) =>
+    `![The gate][pic]\n\nSee [the plan].[^1]\n\n[^1]: [[${plan}]]\n\n[pic]: ${pic} "Gate"\n[the plan]:\n  <../${plan}.md#top>\n\n\`\`\`\n[pic]: pic.png\n\`\`\`\n`;
+  const others = { "One/pic.png": "gate", "Two/Fence.md": "![](pic.png)", "Two/pic.png": "fence" };
+  const { a, b, both, live, id } = await twoFolders({
+    ...others,
+    "One/Gate.md": gate("pic.png", "Plan"),
+    "Plan.md": "plan",
+  });
+  await live.catalog.moveNote(id("Gate"), id("Two"), "last");
+  await live.renameNote(id("Plan"), "The year");
+  expect((await both()).filter((line) => /note|load/.test(line))).toEqual([]);
+  const wanted = {
+    ...others,
+    "Two/Gate.md": gate("../One/pic.png", "The year"),
+    "The year.md": "plan",
+  };
+  expect([a.files(), b.files()]).toEqual([wanted, wanted]);
+});
+
+it.skipIf(process.platform === "win32")("gives a second folder the names as typed", async () => {
+  const files = {
+    "Q: A?/What now?.md": "![](<at 10:30.png>)\n",
+    "Q: A?/at 10:30.png": "picture",
+    "Aux.md": "[[What now?]] and [it](Q%3A%20A%3F/What%20now%3F.md)\n",
+    'Etc/"So" <it> goes*...md': "text",
+  };
+  const { a, b, both, live, id } = await twoFolders(files);
+  expect(b.files()).toEqual(files);
+  await live.renameNote(id("Aux"), "~$ignored");
+  await both();
+  expect([a.files(), b.files()]).toEqual([files, files]);
+});
+
 it("leaves a link as typed whose name fits several notes equally", async () => {
   const namesakes = Array.from({ length: 8 }, (_, at) => [`${at}/Index.md`, `index ${at}`]);
   const files = Object.fromEntries([...namesakes, ["A.md", "See [[Index|it]]\n"]]) as Files;

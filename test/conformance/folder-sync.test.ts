@@ -120,12 +120,12 @@ it("gives every title a safe name, and stays out of hidden folders and links", a
   await live.createNote("In", await live.createFolder("Out"));
   await sync();
   expect([...new Disk(root).list().files.keys()].sort()).toEqual([
-    "CON_.md",
+    "CON.md",
     "Out 2/In.md",
     "Plan 2.md",
     "Plan.md",
     "Why?.md",
-    "a b.md",
+    "a:b..md",
     "git.md",
     "plan 3.md",
     "up.md",

@@ -9,7 +9,7 @@ import {
 import { objectChunkBytes } from "@skein/shared/crypto/sealed-object.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { Content } from "../../model/content/content.ts";
-import { fileNames, splitName } from "../../model/export/file-names.ts";
+import { splitName } from "../../model/export/file-names.ts";
 import type { Found } from "../../model/export/surroundings.ts";
 import { pictureKind, previewPixelsMax } from "../../model/files/picture-kind.ts";
 import { nameOf } from "../../model/import/vault-map.ts";
@@ -19,7 +19,7 @@ import { SkeinError } from "../../sdk/errors.ts";
 import { elementsIn } from "../../sdk/note-text.ts";
 import { attempt, commit, type Context } from "./context.ts";
 import { foundFile } from "./links.ts";
-import { fold, freePath, isNotePath, stepsTo, within } from "./paths.ts";
+import { fold, freePath, isNotePath, safeName, stepsTo, within } from "./paths.ts";
 import type { AttachmentRecord } from "./records.ts";
 
 /** @param before The previous target of the note's link to this file. */
@@ -155,7 +155,7 @@ export async function download(
 const passiveFile =
   /\.(?:a?png|avif|bmp|gif|heic|ico|jpe?g|svg|tiff?|webp|flac|m4a|mp3|ogg|opus|wav|mkv|mov|mp4|ogv|webm|pdf|epub|od[pst]|(?:doc|ppt|xls)x|csv|zip|base|canvas)$/iu;
 
-/** Undefined unless the path is free and safe on every system. Any member can choose both parts. */
+/** Undefined unless the path is free, safe and not ignored. Any member can choose both parts. */
 function originalPath(
   { attachments, listing, disk }: Context,
   directory: string | undefined,
@@ -164,12 +164,10 @@ function originalPath(
   if (directory === undefined || !passiveFile.test(name)) return undefined;
   const path = within(directory, name);
   const steps = stepsTo(path);
-  const isSafe = (part: string): boolean => {
-    const [title, ending] = splitName(part);
-    return fileNames()(title, "", ending) === part && !isNotePath(part);
-  };
+  const isSafe = (part: string): boolean => safeName(part, listing) === part && !isNotePath(part);
   if (steps.length > 12 || !path.split("/").every(isSafe) || /^skein private\//iu.test(path))
     return undefined;
+  if (listing.isIgnored(path)) return undefined;
   const folded = new Set(steps.map(fold));
   const others = [...listing.directories].filter((each) => each === path || !steps.includes(each));
   const taken = [

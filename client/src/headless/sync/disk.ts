@@ -37,6 +37,7 @@ export const asideOf = (staged: string): string => staged.replace(/tmp$/u, "old"
 export class Disk {
   readonly root: string;
   readonly #touched = new Set<string>();
+  #hasWindowsRules: boolean | undefined;
   #writers: { readonly atMs: number; readonly inodes: ReadonlySet<string> } | undefined;
 
   /** @param root without symbolic links. */
@@ -111,6 +112,7 @@ export class Disk {
       directories: new Set(),
       blocked: new Set([privateDirectory]),
       isIgnored: ignoring(this.#text(ignoreFile)),
+      hasWindowsRules: () => (this.#hasWindowsRules ??= this.#refusesWindowsNames()),
     };
     const queue = this.exists ? [""] : [];
     for (const directory of queue) {
@@ -293,6 +295,22 @@ export class Disk {
       }
     }
     this.#touched.clear();
+  }
+
+  /** FAT and some network drives refuse them on every system. */
+  #refusesWindowsNames(): boolean {
+    if (process.platform === "win32") return true;
+    // A dry run does not create `.skein`.
+    if (this.owner === undefined) return false;
+    const probe = this.resolve(`.skein/${randomUUID()}<>:"|?*.tmp`);
+    try {
+      fs.writeFileSync(probe, "", { flag: "wx" });
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).syscall !== "open") throw error;
+      return true;
+    }
+    fs.rmSync(probe);
+    return false;
   }
 
   /** Empty if the file is missing. */

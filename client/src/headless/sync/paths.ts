@@ -1,4 +1,4 @@
-/** Gives notes paths that are valid and distinct on every system. */
+/** Gives notes paths that are valid in their folder, and distinct also where case is ignored. */
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 import { fileNames } from "../../model/export/file-names.ts";
 import { nameOf } from "../../model/import/vault-map.ts";
@@ -19,13 +19,16 @@ export const stepsTo = (path: string): string[] =>
 /** Leaves room for a number and an ending in the 255 bytes that a name may have. */
 const nameBytesMax = 238;
 
-/** The title itself if every system allows it. */
-function safeName(title: string): string {
+type NameRules = Pick<Listing, "hasWindowsRules">;
+
+/** The title itself if it is a visible name that the folder allows. Without a folder, every system must allow it. */
+export function safeName(title: string, folder?: NameRules): string {
   const short = fileNames()(title);
-  const isAllowed =
-    !/[\p{Cc}\p{Cs}\p{Bidi_Control}<>:"/\\|?*]|[. ]$/u.test(title) &&
-    title.replaceAll(/\s+/gu, " ").startsWith(short);
-  return isAllowed && Buffer.byteLength(title) <= nameBytesMax ? title : short;
+  const isUnsafe = /^\.|^\s*$|[\p{Cc}\p{Cs}\p{Bidi_Control}/\\]/u.test(title);
+  if (isUnsafe || Buffer.byteLength(title) > nameBytesMax) return short;
+  const isPortable =
+    !/[<>:"|?*]|[. ]$/u.test(title) && title.replaceAll(/\s+/gu, " ").startsWith(short);
+  return isPortable || folder?.hasWindowsRules() === false ? title : short;
 }
 
 /** The path that an export, or version 0.3.0, gives a note. */
@@ -48,7 +51,8 @@ export const freePath = (
   title: string,
   ending: string,
   isTaken: (path: string) => boolean,
-): string => numberedPath(within(directory, safeName(title)), ending, isTaken);
+  folder?: NameRules,
+): string => numberedPath(within(directory, safeName(title, folder)), ending, isTaken);
 
 /** Some systems limit the length of a path. */
 const depthMax = 12;
@@ -74,7 +78,7 @@ export function directoriesFor(
       if (listing.directories.has(within(above, title))) return within(above, title);
       if (folders.length > depthMax) return above;
       // A directory that moves keeps its name.
-      const name = names.has(title) ? title : safeName(title);
+      const name = names.has(title) ? title : safeName(title, listing);
       const isTaken = (each: string): boolean => taken.has(fold(each)) || isNotePath(each);
       const path = numberedPath(within(above, name), "", isTaken);
       return getOrInsert(spellings, fold(path), () => path);

@@ -94,11 +94,13 @@ export function plan(observed: Observed): Step[] {
     count(from, -1);
     const directory = directoryOf(place.folders);
     const isUsed = (each: string): boolean => isTaken(each) || spellings.has(fold(each));
-    const path =
+    const wanted =
       place.title === old.title
         ? numberedPath(within(directory, titleOf(oldPath)), oldPath.slice(-".md".length), isUsed)
-        : freePath(directory, place.title, ".md", isUsed);
+        : freePath(directory, place.title, ".md", isUsed, listing);
+    const path = listing.isIgnored(wanted) ? from : wanted;
     count(path, 1);
+    if (path !== wanted) continue;
     located.set(id, path);
     if (turn < moved.length || path !== from) steps.push({ kind: "move file", id, path, place });
   }
@@ -110,7 +112,7 @@ export function plan(observed: Observed): Step[] {
     if (isTrashed || recorded.has(id)) continue;
     const directory = directoryOf(place.folders);
     const names = [within(directory, `${place.title}.md`), shortPath(directory, place.title)];
-    const free = freePath(directory, place.title, ".md", isTaken);
+    const free = freePath(directory, place.title, ".md", isTaken, listing);
     const path = names.find((each) => unknown.has(each)) ?? spellings.get(fold(free)) ?? free;
     if (listing.isIgnored(path)) continue;
     unknown.delete(path);

@@ -123,6 +123,8 @@ export interface Listing {
   readonly blocked: Set<string>;
   /** Also for a path that does not exist. A directory's path ends with a slash. */
   readonly isIgnored: (path: string) => boolean;
+  /** Whether the file system refuses the names that Windows forbids. */
+  readonly hasWindowsRules: () => boolean;
 }
 
 export interface Checkout {

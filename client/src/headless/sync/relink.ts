@@ -11,9 +11,9 @@ export const addressOf = (path: string): string =>
     /[()]/u.test(character) ? `%2${character === "(" ? 8 : 9}` : encodeURIComponent(character),
   );
 
-/** A name in `[[ ]]`, an address in `(< >)` or a bare one, each up to its anchor. */
+/** A name in `[[ ]]`, an address in `< >`, or a bare one in a link or a definition, each up to its anchor. */
 const addresses =
-  /(?<=\[\[)([^[\]\n|#]*[^[\]\n|#\\])|(?<=\]\(\s{0,9}<)([^<>\n#]+)|(?<=\]\(\s{0,9})(?!<)((?:[^\s()\\#]|\\.|\([^\s()]*\))+)/gu;
+  /(?<=\[\[)([^[\]\n|#]*[^[\]\n|#\\])|(?<=\][(:]\s{0,9}<)([^<>\n#]+)|(?<=\]\(\s{0,9})(?!<)(?:[^\s()\\#]|\\.|\([^\s()]*\))+|(?<=\]:\s{0,9})(?!<)(?:[^\s[\]\\#]|\\.)+/gu;
 
 /**
  * @param moved the new name or relative path for a link's key, or undefined if it stays.
@@ -26,7 +26,7 @@ export function relinked(
 ): string {
   const bodyStart = text.length - parseFrontMatter(text).body.length;
   const rewritten = (write: (next: string, probe: string, isName: boolean) => string | undefined) =>
-    text.replaceAll(addresses, (typed, name?: string, enclosed?: string, _?: string, at = 0) => {
+    text.replaceAll(addresses, (typed, name?: string, enclosed?: string, at = 0) => {
       const isName = name !== undefined;
       const address = encodeAddress(typed.replaceAll(/\\(?=[!-/:-@[-`{-~])/gu, ""));
       const to = at < bodyStart ? undefined : moved(linkKey(name?.trim() ?? address, isName));

@@ -58,7 +58,14 @@ it("keeps front matter valid, and each new value under its key, after any offlin
         fc.tuple(
           ...keys.map((key) =>
             fc
-              .constantFrom(" @old", " @new", " [@old, @new]", "\n- @new", "\n  k: @new", " |\n  @new")
+              .constantFrom(
+                " @old",
+                " @new",
+                " [@old, @new]",
+                "\n- @new",
+                "\n  k: @new",
+                " |\n  @new",
+              )
               .map((value) => `${key}:${value.replaceAll("@", key).replace("new", word)}`),
           ),
         ),
