@@ -251,6 +251,17 @@ it.skipIf(process.platform === "win32")("gives a second folder the names as type
   expect([a.files(), b.files()]).toEqual([files, files]);
 });
 
+it("gives a file its encoding when the note arrives before its text", async () => {
+  const { space, live, sync, read } = await syncedFolder();
+  const id = (await space.createNote("A")).id as DocumentId;
+  await sync();
+  const content = parseNote("One\n\nTwo\n", { find: () => undefined });
+  const form = new Map([["form", "efbbbf0d0a"]]);
+  await (await draftEdit(live, id, () => content, () => form))?.append();
+  await sync();
+  expect(read("A.md")).toBe("\uFEFFOne\r\n\r\nTwo\r\n");
+});
+
 it("leaves a link as typed whose name fits several notes equally", async () => {
   const namesakes = Array.from({ length: 8 }, (_, at) => [`${at}/Index.md`, `index ${at}`]);
   const files = Object.fromEntries([...namesakes, ["A.md", "See [[Index|it]]\n"]]) as Files;

@@ -12,7 +12,7 @@ import {
 } from "../model/content/content.ts";
 import { withJoinedLists } from "../model/content/joined-lists.ts";
 import { mergeWithMoves } from "../model/content/merge-moves.ts";
-import { frontMatterText, isProperties } from "../model/content/merge-properties.ts";
+import { frontMatterText, isProperties, withOneFrontMatter } from "../model/content/merge-properties.ts";
 import type { WriteOptions } from "../model/content/write-content.ts";
 import { type Addresses, noteMarkdown } from "../model/export/note-markdown.ts";
 import { readMarkdown } from "../model/export/read-markdown.ts";
@@ -39,7 +39,7 @@ export function parseNote(text: string, surroundings: Surroundings): Content {
 }
 
 export function printNote(note: Content, addresses: Addresses): string {
-  const content = note.map(withoutEndSpace);
+  const content = withOneFrontMatter(note).map(withoutEndSpace);
   const [first, ...others] = content;
   if (isProperties(first)) {
     const yaml = frontMatterText(plainText(first.children));
@@ -88,14 +88,19 @@ export interface NoteEdit extends Markdown {
 
 /** Applies the difference between two versions of a text, and nothing else, to a note. */
 export function editedNote(content: Content, edit: NoteEdit): Content {
-  const { given, base, memberNames } = edit;
-  if (isSame(base, given)) return content;
-  const written = withoutEmptyEnd(content);
+  if (isSame(edit.base, edit.given)) return content;
+  // New text goes before an empty last line. Two devices' texts would run together inside it.
+  const [base, text] = [upToLastText(edit.base), upToLastText(content)];
+  const given = base.length < edit.base.length ? upToLastText(edit.given) : edit.given;
+  const written = withOneFrontMatter(text);
   const current = asRead(written, base, edit);
   const wanted = withJoinedLists(mergeWithMoves(base, given, current), [given, current]);
-  const next = [...applyEdit(written, current, wanted), ...content.slice(written.length)];
-  return restoreMentions(content, next, memberNames);
+  const next = [...applyEdit(written, current, wanted), ...content.slice(text.length)];
+  return restoreMentions(content, next, edit.memberNames);
 }
+
+const upToLastText = (content: Content): Content =>
+  content.slice(0, content.findLastIndex((piece) => !isEmptyLine(piece)) + 1);
 
 /** Markdown omits the empty last paragraph, in which someone may be about to type. */
 export const withoutEmptyEnd = (content: Content): Content =>
@@ -108,7 +113,7 @@ export const withoutEmptyEnd = (content: Content): Content =>
 export function asRead(content: Content, text: Content, { print, roundTrip }: Markdown): Content {
   const [inText, inNote] = [text, content].map((each) => new Set(each.map(({ key }) => key)));
   let byPrint: ReadonlyMap<string, Piece> | undefined;
-  const blocks = content.flatMap((block) => {
+  const blocks = withOneFrontMatter(content).flatMap((block) => {
     if (inText?.has(block.key) || isEmptyLine(block)) return [block];
     byPrint ??= new Map(
       text.flatMap((each) => (inNote?.has(each.key) ? [] : [[print([each]), each]])),

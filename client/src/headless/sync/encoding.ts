@@ -1,13 +1,20 @@
 /** Reads a note's file, and writes it again with the same encoding and line endings. */
-import { textOfBytes } from "../../model/import/text-of-file.ts";
+import { strictly, textOfBytes } from "../../model/import/text-of-file.ts";
 import { SkeinError } from "../../sdk/errors.ts";
 import { alignLines } from "./align.ts";
 
 /** With LF line endings and no byte order mark. A guess could corrupt the file when it is written. */
 export function decodeFile(bytes: Uint8Array): string {
   const read = textOfBytes(bytes);
-  if (read !== undefined && read.guessed === undefined) return read.text;
+  if (read !== undefined && read.guessed === undefined && !isMixed(bytes)) return read.text;
   throw new SkeinError("invalid-input", "It is not UTF-8 or UTF-16 text. Save it as UTF-8.");
+}
+
+/** UTF-8 with UTF-16 appended, as PowerShell's `>>` leaves it, can pass for UTF-16 as a whole. */
+function isMixed(bytes: Uint8Array): boolean {
+  const end = bytes.indexOf(0) - 1;
+  const start = end > 0 ? strictly(bytes.subarray(0, end), "utf-8") : undefined;
+  return start !== undefined && !/(?![\t\n\r])\p{Cc}/u.test(start);
 }
 
 export function encodeLike(original: Uint8Array, text: string): Uint8Array {

@@ -46,7 +46,7 @@ export function savedEdit(
   };
   const isFirstText = !base && note.every(isEmptyLine);
   const isEmpty = given.every(isEmptyLine);
-  let content = isEmpty ? note : given;
+  let content = isEmpty ? note : [...given, ...note];
   if (base) content = editedNote(note, { ...markdown, memberNames, base: old.content, given });
   else if (!isFirstText && !isEmpty) {
     const current = asRead(withoutEmptyEnd(note), given, markdown);

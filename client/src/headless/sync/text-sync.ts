@@ -333,7 +333,9 @@ export class TextSync {
     }
     const action = file ? "update file" : "create file";
     if (context.isDryRun) return () => context.onChange(action, path);
-    const original = file?.bytes ?? sampleOf(shared.get(formKey));
+    // A note can arrive before its text and form.
+    const form = shared.get(formKey);
+    const original = file && (file.text.trim() || !form) ? file.bytes : sampleOf(form);
     const staged = await disk.stage(encodeLike(original, base.text), path);
     const { identity = "", modifiedMs: writtenMs } = disk.info(staged) ?? {};
     const [incoming, aside] = [{ staged, base, identity, writtenMs }, asideOf(staged)];

@@ -23,16 +23,29 @@ export function withMergedProperties(
   if (!mine || !theirs || new Set([base?.key, mine.key, theirs.key]).size < 3) return versions;
   const yaml = mergeYaml(base ? plainText([base]) : "", plainText([mine]), plainText([theirs]));
   if (yaml === undefined) return versions;
-  const links = [mine, theirs].flatMap((each) => stringOf(each.attributes["targets"]).split("\n"));
-  const targets = [...new Set(links.filter(Boolean))].join("\n");
-  const merged = new Element("codeBlock", { ...theirs.attributes, ...(targets && { targets }) }, [
-    new Text([{ text: yaml, marks: {} }]),
-  ]);
+  const merged = blockOf(yaml, [mine, theirs]);
   const replaced = (content: Content): Content => [
     ...(yaml === "" ? [] : [merged]),
     ...content.slice(isProperties(content[0]) ? 1 : 0),
   ];
   return [replaced(versions[0]), replaced(versions[1]), replaced(versions[2])];
+}
+
+function blockOf(yaml: string, sources: readonly Element[]): Element {
+  const links = sources.flatMap((each) => stringOf(each.attributes["targets"]).split("\n"));
+  const targets = [...new Set(links.filter(Boolean))].join("\n");
+  return new Element("codeBlock", { ...sources.at(-1)?.attributes, ...(targets && { targets }) }, [
+    new Text([{ text: yaml, marks: {} }]),
+  ]);
+}
+
+/** Two devices can each add a note's front matter at the same time. */
+export function withOneFrontMatter(content: Content): Content {
+  const blocks = isProperties(content[0]) ? content.filter(isProperties) : [];
+  if (blocks.length < 2) return content;
+  const yaml = blocks.map((block) => frontMatterText(plainText([block]))).join("\n");
+  if (entriesOf(yaml) === undefined) return content;
+  return [blockOf(yaml, blocks), ...content.filter((piece) => !isProperties(piece))];
 }
 
 /** Stored front matter with each key once. Two offline devices can each write the same key (`writeProperties`). */

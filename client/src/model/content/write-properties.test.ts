@@ -10,31 +10,36 @@ import { LiveContent } from "./live-content.ts";
 const note = (yaml: string) => `---\n${yaml}\n---\n\nText\n`;
 const parse = (text: string) => parseNote(text, { find: () => undefined });
 const print = (content: Content) => printNote(content, { note: String, file: String });
-const yamlIn = (doc: Y.Doc) =>
-  /^---\n(.*)\n---\n\nText\n$/su.exec(print(new LiveContent(noteContent(doc)).content))?.[1];
+const textIn = (doc: Y.Doc) => print(new LiveContent(noteContent(doc)).content);
+const yamlIn = (doc: Y.Doc) => /^---\n(.*)\n---\n\nText\n$/su.exec(textIn(doc))?.[1];
 
-function save(doc: Y.Doc, yaml: string) {
+function saveText(doc: Y.Doc, text: string, from = textIn(doc)) {
   const live = new LiveContent(noteContent(doc));
-  const [base, given] = [parse(print(live.content)), parse(note(yaml))];
+  const [base, given] = [parse(from), parse(text)];
   const roundTrip = (content: Content) => parse(print(content));
   const edit = { print, roundTrip, base, given, memberNames: [] };
   live.put(live.content.length > 0 ? editedNote(live.content, edit) : given, undefined, textEdit);
-  expect(yamlIn(doc)).toBe(yaml);
 }
 
 /** Two devices each save their versions while offline. */
-function merged(base: string, ...sides: string[][]): Y.Doc {
+function mergedTexts(base: string, ...sides: string[][]): Y.Doc {
   const doc = new Y.Doc();
-  save(doc, base);
+  saveText(doc, base);
   const updates = sides.map((versions, at) => {
     const own = Object.assign(new Y.Doc(), { clientID: at + 1 });
     Y.applyUpdate(own, Y.encodeStateAsUpdate(doc));
-    for (const yaml of versions) save(own, yaml);
+    for (const text of versions) {
+      saveText(own, text);
+      expect(textIn(own)).toBe(print(parse(text)));
+    }
     return Y.encodeStateAsUpdate(own);
   });
   for (const update of updates) Y.applyUpdate(doc, update);
   return doc;
 }
+
+const merged = (base: string, ...sides: string[][]) =>
+  mergedTexts(note(base), ...sides.map((versions) => versions.map(note)));
 
 it.each([
   ["at: 01T10:00", "at: 02T11:15", "at: 03T09:40", "at: 03T09:40\n# at: 02T11:15"],
@@ -47,7 +52,24 @@ it.each([
 ])("merges offline changes from %j to %j and %j by key", (base, one, other, wanted) => {
   const doc = merged(base, [one], [other]);
   expect(yamlIn(doc)).toBe(wanted);
-  save(doc, wanted.replace(/\d|x/u, "9"));
+  const edited = wanted.replace(/\d|x/u, "9");
+  saveText(doc, note(edited));
+  expect(yamlIn(doc)).toBe(edited);
+});
+
+it.each([
+  ["Body\n", "---\nt: [a]\n---\nBody\n", "---\nt: [b]\n---\nBody\n", "---\nt: [a, b]\n---\n\nBody\n"],
+  ["\n", "Call Ana\n", "Buy milk\n", "Call Ana\n\nBuy milk\n"],
+  ["\n", "---\na: 1\n---\nA.\n", "---\nb: 1\n---\nB.\n", "---\na: 1\nb: 1\n---\n\nA.\n\nB.\n"],
+])("merges the first front matter or text that two devices add to %j", (base, one, other, wanted) => {
+  const doc = mergedTexts(base, [one], [other]);
+  expect(textIn(doc)).toBe(wanted);
+  const edited = wanted.replace(/a(?=[,:\n])/u, "x");
+  saveText(doc, edited);
+  expect(textIn(doc)).toBe(edited);
+  const online = mergedTexts(base, [one]);
+  saveText(online, other, base);
+  expect(textIn(online).split(/\b/u).sort()).toEqual(wanted.split(/\b/u).sort());
 });
 
 it("keeps front matter valid, and each new value under its key, after any offline edits", () => {
