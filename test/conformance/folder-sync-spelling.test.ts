@@ -235,6 +235,10 @@ it("rewrites link definitions when their note or target moves", async () => {
     "The year.md": "plan",
   };
   expect([a.files(), b.files()]).toEqual([wanted, wanted]);
+  const edited = replaced(wanted, "See", "Read");
+  a.write("Two/Gate.md", edited["Two/Gate.md"] ?? "");
+  await both();
+  expect([a.files(), b.files()]).toEqual([edited, edited]);
 });
 
 it.skipIf(process.platform === "win32")("gives a second folder the names as typed", async () => {
@@ -257,7 +261,14 @@ it("gives a file its encoding when the note arrives before its text", async () =
   await sync();
   const content = parseNote("One\n\nTwo\n", { find: () => undefined });
   const form = new Map([["form", "efbbbf0d0a"]]);
-  await (await draftEdit(live, id, () => content, () => form))?.append();
+  await (
+    await draftEdit(
+      live,
+      id,
+      () => content,
+      () => form,
+    )
+  )?.append();
   await sync();
   expect(read("A.md")).toBe("\uFEFFOne\r\n\r\nTwo\r\n");
 });

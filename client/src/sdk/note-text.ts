@@ -12,7 +12,11 @@ import {
 } from "../model/content/content.ts";
 import { withJoinedLists } from "../model/content/joined-lists.ts";
 import { mergeWithMoves } from "../model/content/merge-moves.ts";
-import { frontMatterText, isProperties, withOneFrontMatter } from "../model/content/merge-properties.ts";
+import {
+  frontMatterText,
+  isProperties,
+  withOneFrontMatter,
+} from "../model/content/merge-properties.ts";
 import type { WriteOptions } from "../model/content/write-content.ts";
 import { type Addresses, noteMarkdown } from "../model/export/note-markdown.ts";
 import { readMarkdown } from "../model/export/read-markdown.ts";

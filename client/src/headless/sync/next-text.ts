@@ -12,7 +12,7 @@ import { asRead, withoutEmptyEnd } from "../../sdk/note-text.ts";
 import { type FolderLinks, foundIn, idOf } from "./links.ts";
 import { patchText } from "./patch-text.ts";
 import type { Base, NoteRecord } from "./records.ts";
-import { linkKey, relinked } from "./relink.ts";
+import { linkKey, relinked, withDefinitionsOf } from "./relink.ts";
 import { differences, sharedLink, withChanges } from "./shared-spelling.ts";
 import { spelled, type Spelling, spellingOf } from "./spelling.ts";
 
@@ -68,7 +68,9 @@ export class NextText {
       [...spellingChanges].filter(([key, value]) => value || !present.has(key)),
     );
     const spelling = withChanges(typed, taken);
-    const respelled = this.#relinked(spelled(plain, spelling));
+    const respelled = this.#relinked(
+      this.#withDefinitionsOf(spelled(plain, spelling), () => own ?? ""),
+    );
     const isRight = this.#isRight(respelled);
     if (isRight && (own === undefined || spellingChanges.size > 0)) return respelled;
     const patched = this.#patched(spellingChanges.size > 0 ? respelled : (own ?? respelled));
@@ -122,8 +124,24 @@ export class NextText {
   #expected(read: Content): string {
     const roundTrip = (block: Content): Content =>
       getOrInsert(this.#roundTrips, block[0], () => this.#read(this.#print(block)).content);
-    return this.#print(
-      asRead(this.#content, read, { print: (each) => this.#print(each), roundTrip }),
+    const print = (content: Content): string => this.#print(content);
+    const printed = print(asRead(this.#content, read, { print, roundTrip }));
+    return this.#withDefinitionsOf(printed, () => print(read));
+  }
+
+  /** Keeps the link definitions that have followed a move in `file`. */
+  #withDefinitionsOf(text: string, file: () => string): string {
+    const targetOf = (key: string): Found | undefined => {
+      const found = this.#find(key);
+      return found && this.#targets.get(idOf(found));
+    };
+    return withDefinitionsOf(
+      text,
+      file,
+      (from, to) =>
+        from !== to &&
+        targetOf(to) !== undefined &&
+        [undefined, targetOf(to)].includes(targetOf(from)),
     );
   }
 

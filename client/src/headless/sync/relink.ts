@@ -39,3 +39,27 @@ export function relinked(
   const keys = keysIn(probed);
   return rewritten((next, probe, isName) => (keys.has(linkKey(probe, isName)) ? next : undefined));
 }
+
+/** A fenced code block, or a link definition up to its address and that address. */
+const definitions = /^ *(`{3,}|~{3,})[^]*?^ *\1|^( {0,3}\[[^\]^][^\]]*\]:\s*)(<[^>\n]*>|\S+)/gmu;
+
+const keyOfAddress = (typed: string): string =>
+  linkKey(encodeAddress(typed.replaceAll(/^<|>$/gu, "")), false);
+
+/**
+ * A note stores link definitions as text, with the addresses that were typed. Gives those in `printed`
+ * the relative addresses that they have in `file`, where `hasMoved` accepts the two keys.
+ */
+export function withDefinitionsOf(
+  printed: string,
+  file: () => string,
+  hasMoved: (from: string, to: string) => boolean,
+): string {
+  if (!printed.includes("]:")) return printed;
+  const own = [...file().matchAll(definitions)];
+  return printed.replaceAll(definitions, (whole, _?: string, label?: string, from = "") => {
+    const to = own.find((match) => match[2] === label)?.[3];
+    if (to === undefined || /^<?[a-z][a-z\d+.-]*:/iu.test(from)) return whole;
+    return hasMoved(keyOfAddress(from), keyOfAddress(to)) ? `${label}${to}` : whole;
+  });
+}

@@ -58,19 +58,27 @@ it.each([
 });
 
 it.each([
-  ["Body\n", "---\nt: [a]\n---\nBody\n", "---\nt: [b]\n---\nBody\n", "---\nt: [a, b]\n---\n\nBody\n"],
+  [
+    "Body\n",
+    "---\nt: [a]\n---\nBody\n",
+    "---\nt: [b]\n---\nBody\n",
+    "---\nt: [a, b]\n---\n\nBody\n",
+  ],
   ["\n", "Call Ana\n", "Buy milk\n", "Call Ana\n\nBuy milk\n"],
   ["\n", "---\na: 1\n---\nA.\n", "---\nb: 1\n---\nB.\n", "---\na: 1\nb: 1\n---\n\nA.\n\nB.\n"],
-])("merges the first front matter or text that two devices add to %j", (base, one, other, wanted) => {
-  const doc = mergedTexts(base, [one], [other]);
-  expect(textIn(doc)).toBe(wanted);
-  const edited = wanted.replace(/a(?=[,:\n])/u, "x");
-  saveText(doc, edited);
-  expect(textIn(doc)).toBe(edited);
-  const online = mergedTexts(base, [one]);
-  saveText(online, other, base);
-  expect(textIn(online).split(/\b/u).sort()).toEqual(wanted.split(/\b/u).sort());
-});
+])(
+  "merges the first front matter or text that two devices add to %j",
+  (base, one, other, wanted) => {
+    const doc = mergedTexts(base, [one], [other]);
+    expect(textIn(doc)).toBe(wanted);
+    const edited = wanted.replace(/a(?=[,:\n])/u, "x");
+    saveText(doc, edited);
+    expect(textIn(doc)).toBe(edited);
+    const online = mergedTexts(base, [one]);
+    saveText(online, other, base);
+    expect(textIn(online).split(/\b/u).sort()).toEqual(wanted.split(/\b/u).sort());
+  },
+);
 
 it("keeps front matter valid, and each new value under its key, after any offline edits", () => {
   const yaml = (word: string) =>
