@@ -2,6 +2,8 @@
 import { spawnSync } from "node:child_process";
 import * as fs from "node:fs";
 import { join } from "node:path";
+import { setTimeout as pause } from "node:timers/promises";
+import { savingMs } from "@skein/client/headless/sync/disk.ts";
 import { expect, it } from "vitest";
 import { syncedFolder } from "../support/synced-folder.ts";
 
@@ -74,6 +76,18 @@ it("brings back what a stash or a reset takes of others' text, and lets the user
   fs.rmSync(at("New.md"));
   commit();
   expect(await sync()).toEqual(["trash note: New.md"]);
+});
+
+it("brings back what git takes, also if the editor reloads", async () => {
+  const { git, arrive, sync, files, space } = await repository();
+  await arrive();
+  for (const line of ["restore List.md", "stash"]) {
+    // A save within this time of a write is protected anyway.
+    await pause(savingMs);
+    expect(git(line)).toBe(0);
+    await sync({ editorReloads: true });
+    expect([files(), await space.readNote("List")]).toEqual([arrived, arrived["List.md"]]);
+  }
 });
 
 it.for(["root", "below the root", "linked worktree"] as const)(

@@ -269,3 +269,44 @@ it("keeps what arrived, and what another program appended, when an outdated edit
   await sync();
   await expectBoth("_one_ two theirs\n\nthree mine four\n\nappended\n");
 });
+
+it("keeps an earlier line when an outdated editor adds the same line as a member", async () => {
+  const [list, milk] = ["# Shopping\n\n- Kale\n", "- Buy more oat milk\n"];
+  const { sync, write, space, expectBoth } = await withNote(list);
+  for (const line of ["- Pick up the prescription\n", milk]) {
+    await space.updateNote("A", (text) => text + line);
+    await sync();
+  }
+  write("A.md", list + milk);
+  await sync();
+  await expectBoth(`${list}- Pick up the prescription\n${milk}`);
+});
+
+it("applies any edit to new text if the editor reloads, but no empty or racing save", async () => {
+  const { sync, write, writeLater, at, read, space, expectBoth } = await withNote("- [ ] Dig\n");
+  const save = (text: string) => {
+    writeLater("A.md", text);
+    return sync({ editorReloads: true });
+  };
+  for (const [theirs, mine] of [
+    ["- [x] Dig\n", "- [ ] Dig\n"],
+    ["- [ ] Dig in May\n", "- [ ] Dig in June\n"],
+    ["- [ ] Dig in June\n- [ ] Sow\n", "- [ ] Sow\n- [ ] Dig in June\n"],
+    ["- [ ] Sow\n- [ ] Dig in June\n- [ ] Weed\n", "- [ ] Sow\n- [ ] Dig in June\n"],
+  ] as const) {
+    await space.updateNote("A", theirs);
+    await sync();
+    expect((await save(mine)).join()).toContain("keep overwritten text: .trash/overwritten/A");
+    await expectBoth(mine);
+  }
+  const buffer = read("A.md");
+  await save("");
+  await expectBoth(buffer);
+  await space.updateNote("A", `${buffer}- [ ] Rake\n`);
+  await sync();
+  const { mtime } = fs.statSync(at("A.md"));
+  write("A.md", buffer);
+  fs.utimesSync(at("A.md"), mtime, new Date(mtime.getTime() + 1_000));
+  await sync({ editorReloads: true });
+  await expectBoth(`${buffer}- [ ] Rake\n`);
+});

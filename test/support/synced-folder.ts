@@ -93,11 +93,18 @@ function folderOn(
       fs.writeFileSync(at(path), bytes);
       fs.utimesSync(at(path), 1e9, 1e9);
     },
+    /** Dated as if the user had read the file for a minute. */
+    writeLater: (path: string, text: string) => {
+      const later = new Date(Date.now() + 60_000);
+      fs.writeFileSync(at(path), text);
+      fs.utimesSync(at(path), later, later);
+    },
     /** One run, from the stored records. Returns what it reported. */
     sync: async ({
       isDryRun = false,
       restores = false,
       adoptsBranch = false,
+      editorReloads = false,
       root: folder = root,
       isConfirmed = true,
       wrap = (kv: Kv) => kv,
@@ -109,6 +116,7 @@ function folderOn(
         space: runtimeOf(joined).space,
         disk: new Disk(folder),
         adoptsBranch,
+        editorReloads,
         isDryRun,
         patienceMs: 30_000,
         signal: new AbortController().signal,

@@ -34,9 +34,13 @@ type SyncFlags = Flags & {
   private?: true;
   restore?: true;
   adoptBranch?: true;
+  editorReloads?: true;
 };
 
 const watchingPatienceMs = 3_000;
+const twoSavesHint =
+  "To remove text that came back, save the file with it, then delete it and save with no other edit.";
+const optionHint = "If your editor always has the current file, pass --editor-reloads instead.";
 
 /** @param args begin with `sync`. */
 export function syncCommand(args: readonly string[]): Promise<void> {
@@ -51,6 +55,10 @@ export function syncCommand(args: readonly string[]): Promise<void> {
     .option("--private", `include private notes, in "${privateDirectory}"`)
     .option("--restore", "write missing files again instead of trashing their notes")
     .option("--adopt-branch", "sync the git branch that is checked out from now on")
+    .option(
+      "--editor-reloads",
+      "your editor always has the current file, so a save may delete or change text that has just arrived",
+    )
     .action(async (folder: string, flags: SyncFlags) => {
       const root = checkedRoot(folder, flags.data);
       const listens = !flags.once && !flags.dryRun;
@@ -91,7 +99,6 @@ async function syncSpaces(
   if (watches) for (const name of ["SIGINT", "SIGTERM"]) process.once(name, () => stop.abort());
   const print = (line: string): void => void process.stdout.write(`${printable(line)}\n`);
   const problems = new Map<string, string>();
-  let hasExplained = false;
   const failures: unknown[] = [];
   const fail = (error: unknown): void => {
     failures.push(error);
@@ -101,23 +108,40 @@ async function syncSpaces(
 
   const start = async (space: LiveSpace, directory: string): Promise<void> => {
     const remote = spaceFacade(app, space, life);
-    await refresh(remote, flags);
+    const disk = new Disk(new Disk(root).resolve(directory));
+    const removed = new AbortController();
+    const signal = AbortSignal.any([stop.signal, removed.signal]);
+    const unlessRemoved = (error: unknown): void => {
+      if (!space.isRemoved.get()) throw error;
+    };
+    // Removal from one audience does not stop the others.
+    const reportRemoval = (): void => {
+      if (!space.isRemoved.get()) return;
+      if (space === main) throw removalError(space, disk.root);
+      warn(removalError(space, disk.root).message, watches ? undefined : 1);
+    };
+    await refresh(remote, flags).catch(unlessRemoved);
+    if (space.isRemoved.get()) {
+      running.set(space.tag, Promise.resolve());
+      return reportRemoval();
+    }
     if (space.waitingForFirst.get())
       throw new SkeinError("unreachable", "The space has not arrived yet. Connect and try again.");
+    const stopListening = space.isRemoved.subscribe(() => space.isRemoved.get() && removed.abort());
     const options: SyncOptions = {
       space,
-      disk: new Disk(new Disk(root).resolve(directory)),
+      disk,
       isDryRun: flags.dryRun === true,
       adoptsBranch: flags.adoptBranch === true,
+      editorReloads: flags.editorReloads === true,
       patienceMs: watches ? watchingPatienceMs : flags.timeout * 1_000,
-      signal: stop.signal,
+      signal,
       write: (task) => life.write(() => inTurn(space, life, task)),
       onChange(action, path) {
         problems.delete(within(directory, path));
         print(`${action}: ${within(directory, path)}`);
-        if (action !== "keep changes that the save lacked" || hasExplained) return;
-        hasExplained = true;
-        print("To delete text that came back, save the file once with it, then delete it again.");
+        if (action === "keep changes that the save lacked")
+          print(flags.editorReloads ? twoSavesHint : `${twoSavesHint} ${optionHint}`);
       },
       onProblem(path, message) {
         const whole = within(directory, path);
@@ -135,12 +159,16 @@ async function syncSpaces(
       await sync.syncSome([], []);
     };
     const finish = async (): Promise<void> => {
-      if (watches) await watchFolder(sync, options, () => print(`Watching ${options.disk.root}`));
+      if (watches) await watchFolder(sync, options, () => print(`Watching ${disk.root}`));
       if (sync.hasDisplaced) await pause(savingMs).then(() => sync.syncSome([], []));
       const isOnline = space.sync.get().network.kind === "connected";
-      if (!flags.dryRun && (!watches || isOnline)) await confirm(untilSent(), "sent");
+      if (flags.dryRun || removed.signal.aborted) return;
+      if (!watches || isOnline) await confirm(untilSent(), "sent");
     };
-    running.set(space.tag, finish().catch(fail));
+    running.set(
+      space.tag,
+      finish().catch(unlessRemoved).then(reportRemoval).catch(fail).finally(stopListening),
+    );
   };
 
   try {
@@ -163,6 +191,14 @@ async function syncSpaces(
   await Promise.all(running.values());
   await state.close();
   if (failures.length > 0) throw failures[0];
+}
+
+function removalError({ core, name }: LiveSpace, root: string): SkeinError {
+  const alternative = core.record.get().removed?.by ? "" : ", or this device was revoked";
+  return new SkeinError(
+    "refused",
+    `You were removed from "${name.get()}"${alternative}. Its notes no longer sync. The files in ${root} stay.`,
+  );
 }
 
 /** An audience keeps its directory when it is renamed. */

@@ -12,6 +12,8 @@ export interface SyncOptions {
   readonly isDryRun: boolean;
   /** Sync the git branch that is checked out at the start, whichever was synced before. */
   readonly adoptsBranch?: boolean;
+  /** The user says that their editor always has the current file. */
+  readonly editorReloads?: boolean;
   /** How long a pass waits for attachments that nobody is sending. */
   readonly patienceMs: number;
   /** Ends a pass after its current batch. */

@@ -45,6 +45,18 @@ export class GitGuard {
     return (this.#hasMoved ||= JSON.stringify(repositoryOf(this.#root)) !== this.#checked);
   }
 
+  /** Whether git has written or staged this version of a file. `git restore` leaves no other trace. */
+  hasIndexed(path: string): boolean {
+    const repository = this.checkout && repositoryOf(this.#root);
+    const info = statSync(join(this.#root, path), { bigint: true, throwIfNoEntry: false });
+    if (!repository || !info) return false;
+    // An index entry has the modification time as 32-bit seconds and nanoseconds.
+    const time = Buffer.alloc(8);
+    const [seconds, rest] = [info.mtimeNs / 1_000_000_000n, info.mtimeNs % 1_000_000_000n];
+    time.writeBigUInt64BE(BigInt.asUintN(64, (seconds << 32n) + rest));
+    return read(join(repository.directory, "index")).includes(time);
+  }
+
   /**
    * Returns why the sync must pause, if it must.
    * @param synced as stored by the last complete pass.

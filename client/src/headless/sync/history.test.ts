@@ -16,7 +16,8 @@ function historyOf(texts: readonly string[]): History {
 }
 
 const bed = (number: number): string => `- [ ] Water the plants in bed ${number}`;
-const line = "The plumber comes on Thursday.";
+const line = "The plumber comes on Thursday to look at the shed.";
+const milk = "- Buy more oat milk";
 
 // The number is the version that the last text must be compared with.
 it.for([
@@ -28,6 +29,25 @@ it.for([
   ["has the line's words in two lines", 0, "a", `>a\n${bed(1)}`, `a\n${bed(2)}\n- Dig bed 1`],
   ["has another word in place of a new one", 0, "buy oak", ">buy ash", "buy elm"],
   ["shares one short line", 0, "a", ">a\n- milk\n- eggs", "a\n- milk"],
+  ...[
+    milk,
+    bed(1),
+    "- Buy milk\n- Buy eggs",
+    "- 2031-05-04 10:30 https://example.org/x/y/z?v=w is down",
+    "- 明天上午去超市买牛奶和鸡蛋",
+  ].map(
+    (same) =>
+      [`shares the later ${same}`, 0, "a", ">a\nb", `>a\nb\n${same}`, `a\n${same}`] as const,
+  ),
+  ["shares a line after another's save", 0, "a", ">a\nb", "a\nb", `>a\nb\n${milk}`, `a\n${milk}`],
+  [
+    "keeps several later lines",
+    2,
+    "a",
+    ">a\nb",
+    `>a\nb\n${milk}\n${bed(1)}`,
+    `a\n${milk}\n${bed(1)}`,
+  ],
   ["shares a tick", 0, bed(1), `>${bed(1).replace("[ ]", "[x]")}\nb`, bed(1).replace("[ ]", "[x]")],
   ["lacks a tick", 0, "- [ ] a\nb", ">- [x] a\nb", "- [ ] a\nb mine"],
   ["lacks new emphasis", 0, "a b\nc", ">a **b**\nc", "a b\nc mine"],
@@ -47,7 +67,7 @@ it.for([
     `>a\n${bed(1)}`,
     "a\n- [x] Water the plants in bed 1 now",
   ],
-  ["wraps a new line", 1, "a", `>a\n${line}`, "a\nThe plumber\ncomes on Thursday."],
+  ["wraps a new line", 1, "a", `>a\n${line}`, `a\n${line.replace(" comes", "\ncomes")}`],
   ["corrects one of two new sentences", 1, "a", `>a\n${line} Buy galss.`, `a\n${line} Buy glass.`],
   ["keeps a later update", 2, "a", ">a\nb", `>a\nb\n${line}`, `a\n${line}`],
   ["follows a save with no edit", 2, "a", `>a\n${line}`, `a\n${line}`, "a"],
@@ -64,6 +84,15 @@ it.for([
 it("takes no earlier save as evidence for what git wrote", () => {
   for (const saved of ["a\n- [ ] b", "a\n- [x] b"])
     expect(baseOfSave("a", historyOf(["a", ">a\n- [ ] b", saved]), true)?.text).toBe("a");
+});
+
+it("trusts an editor that reloads with every version that it had time to load", () => {
+  const history = historyOf(["a", ">a\nb", ">a\nb\nc"]);
+  const earlier = history.earlier?.map((each, at) => ({ ...each, atMs: 200 - at * 100 }));
+  const baseAt = (loadedMs: number, isByGit = false) =>
+    baseOfSave("a", { ...history, earlier }, isByGit, loadedMs)?.text;
+  expect([50, 150, 250].map((ms) => baseAt(ms))).toEqual(["a", "a\nb", "a\nb\nc"]);
+  expect(baseAt(250, true)).toBe("a");
 });
 
 it("never picks a version that is newer than the save's, however many were dropped", () => {

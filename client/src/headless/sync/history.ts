@@ -15,8 +15,8 @@ export type History = Pick<NoteRecord, "base" | "isSaved" | "earlier" | "pastTex
 
 const earlierMax = { versions: 16, characters: 1_000_000 };
 const pastTextsMax = 100;
-/** Two people can each add the same word or two at the same place. */
-const evidenceWords = 3;
+/** Two people can each add the same task or log line at the same place. */
+const evidenceWords = 10;
 
 export const digestOf = (text: string): string =>
   createHash("sha256").update(text).digest("base64").slice(0, 12);
@@ -71,8 +71,14 @@ interface Version extends Omit<Earlier, "atMs"> {
  * The version to compare a save with: the newest one from which it takes no received text, unless it shows that
  * its editor had loaded that text.
  * @param isByGit whether git may have written it. What the user saved before then says nothing about it.
+ * @param loadedMs a time at which the editor had the current file, if the user says that it reloads.
  */
-export function baseOfSave(text: string, history: History, isByGit = false): Base | undefined {
+export function baseOfSave(
+  text: string,
+  history: History,
+  isByGit = false,
+  loadedMs = -Infinity,
+): Base | undefined {
   const { base, isSaved, earlier = [] } = history;
   if (base === undefined || earlier.length === 0 || base.text === text) return base;
   const save = sentencesOf(text);
@@ -81,7 +87,12 @@ export function baseOfSave(text: string, history: History, isByGit = false): Bas
     sentences: sentencesOf(each.base.text),
   }));
   const sentencesAt = (at: number): Sentences => versions[at]?.sentences ?? [];
-  const loaded = newestLoaded(save, versions, isByGit);
+  // A version begins when the one before it ends, unless one between them was dropped.
+  const reloaded = versions.findLastIndex(
+    ({ followsGap }, at) =>
+      !followsGap && (earlier[earlier.length - at]?.atMs ?? Infinity) <= loadedMs,
+  );
+  const loaded = Math.max(newestLoaded(save, versions, isByGit), isByGit ? 0 : reloaded);
   const steps = new Map<number, readonly string[]>();
   const receivedAt = (at: number): readonly string[] =>
     getOrInsert(steps, at, () => {
@@ -110,16 +121,14 @@ export function withLaterLinks(from: Base | undefined, history: History): Base |
 
 /** The index of the newest version that the save's editor is known to have had. */
 function newestLoaded(save: Sentences, versions: readonly Version[], isByGit: boolean): number {
-  let hasTrace = false;
   return versions.findLastIndex((version, at) => {
     const previous = versions[at - 1];
     if (previous === undefined) return true;
     const quoted = quotedWords(save, version, versions.slice(0, at));
-    hasTrace ||= quoted > 0;
     if (quoted >= evidenceWords) return true;
     if (!version.isSaved || isByGit) return false;
     // It usually comes from the same editor as the save before it, so less evidence will do.
-    return hasTrace || onlyDeletes(save, previous.sentences, version.sentences);
+    return quoted > 0 || onlyDeletes(save, previous.sentences, version.sentences);
   });
 }
 
@@ -140,8 +149,14 @@ function quotedWords(save: Sentences, version: Version, older: readonly Version[
   const kept = additions(lastSave, sentences).filter(
     ({ sentence }) => !lacking.has(sentence) && !known.has(wording(sentence)),
   );
-  return kept.flatMap(({ tokens }) => tokens).filter(isWord).length;
+  return kept.reduce(
+    (sum, { sentence, tokens }) => sum + Math.min(tokens.filter(isWord).length, lengthOf(sentence)),
+    0,
+  );
 }
+
+/** In words. An address or a date counts as one, and so does a clause that is written without spaces. */
+const lengthOf = (sentence: string): number => sentence.split(/[\s，、]/u).filter(isWord).length;
 
 /** Without symbols and ticks, which two people often set alike. */
 const wording = (sentence: string): string =>

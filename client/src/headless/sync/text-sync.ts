@@ -12,7 +12,7 @@ import { SkeinError } from "../../sdk/errors.ts";
 import { elementsIn, parseNote } from "../../sdk/note-text.ts";
 import { download, upload } from "./attachments.ts";
 import { attempt, batchesOf, commit, type Context } from "./context.ts";
-import { asideOf, type TextFile } from "./disk.ts";
+import { asideOf, savingMs, type TextFile } from "./disk.ts";
 import { checkDisplaced, readRival, recoverWrite, written } from "./displaced.ts";
 import { encodeLike, formOf, sampleOf } from "./encoding.ts";
 import { baseOfSave, needsCopy, withEarlier, withLaterLinks, withSave } from "./history.ts";
@@ -205,7 +205,9 @@ export class TextSync {
         records.update(id, { identity, stamp });
       return { id, file };
     }
-    const from = baseOfSave(text, record, context.git.hasRewritten);
+    const isReloaded = context.editorReloads && !context.git.hasIndexed(path);
+    const loadedMs = isReloaded ? file.modifiedMs - savingMs : undefined;
+    const from = baseOfSave(text, record, context.git.hasRewritten, loadedMs);
     const form = from ? undefined : formOf(file.bytes);
     const { base, draft, merged } = await this.#draft(record, text, from, form);
     records.update(id, {

@@ -54,7 +54,13 @@ export async function watchFolder(
   );
   const timer = setInterval(rescan, rescanMs);
   const pollTimer = setInterval(() => (sync.hasDisplaced || sync.hasGitMoved) && wake(), savingMs);
+  let { mayWrite } = core;
   const stops = [
+    // A promoted reader's skipped edits can now be sent.
+    core.record.subscribe(() => {
+      if (core.mayWrite && !mayWrite) rescan();
+      ({ mayWrite } = core);
+    }),
     core.onApplied.on((entries) => entries.forEach(({ document }) => document && onNote(document))),
     core.onFilled.on(onNote),
     core.onMissed.on(rescan),
