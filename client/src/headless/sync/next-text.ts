@@ -132,7 +132,8 @@ export class NextText {
   /** Keeps the link definitions that have followed a move in `file`. */
   #withDefinitionsOf(text: string, file: () => string): string {
     const targetOf = (key: string): Found | undefined => {
-      const found = this.#find(key);
+      // An empty address leads to the note itself, wherever it is.
+      const found = key.length > 1 ? this.#find(key) : undefined;
       return found && this.#targets.get(idOf(found));
     };
     return withDefinitionsOf(
