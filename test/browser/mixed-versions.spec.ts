@@ -160,6 +160,7 @@ test.describe.configure({ mode: "default" });
 const checkouts = { current: join(import.meta.dirname, "../.."), "0.2.0": "", "0.3.0": "" };
 const releases = ["0.2.0", "0.3.0"] as const;
 test.beforeAll(async () => {
+  test.setTimeout(900_000);
   for (const release of releases)
     checkouts[release] = await buildRelease(checkouts.current, commits[release]);
 });
