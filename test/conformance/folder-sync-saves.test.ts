@@ -167,7 +167,7 @@ it("completes a move after a crash at any step", async () => {
   const { sync, space, files } = await withNote("a");
   let title = "A";
   for (const crashAt of [0, 1, 2, 3]) {
-    await space.renameNote(title, (title = `Step: ${crashAt}`));
+    await space.renameNote(title, (title = `Step/ ${crashAt}`));
     atSteps((step) => {
       if (step === crashAt) throw crash;
     });
