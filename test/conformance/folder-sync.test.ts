@@ -216,22 +216,24 @@ it("lets a sent edit beat a trashing that had not seen it, and no other", async 
 
 it("keeps a copy of others' text that a save removes", async () => {
   const { space, sync, write, read } = await withFiles({ "Work/A.md": "one two\n" });
-  for (const line of ["first", "the second line"]) {
+  const long = "the second line is too long for two people to type by chance";
+  for (const line of ["first", long]) {
     await space.updateNote("A", (text) => `${text}\n${line}\n`);
     await sync();
   }
-  write("Work/A.md", "one two mine\n\nthe second line\n");
+  write("Work/A.md", `one two mine\n\n${long}\n`);
   const report = ["keep overwritten text: .trash/overwritten/Work/A.md", "update note: Work/A.md"];
   expect(await sync({ isDryRun: true })).toEqual(report);
   expect(await sync()).toEqual(report);
-  expect(read(".trash/overwritten/Work/A.md")).toBe("one two\n\nfirst\n\nthe second line\n");
-  expect(await space.readNote("A")).toBe("one two mine\n\nthe second line\n");
+  expect(read(".trash/overwritten/Work/A.md")).toBe(`one two\n\nfirst\n\n${long}\n`);
+  expect(await space.readNote("A")).toBe(`one two mine\n\n${long}\n`);
 
-  await space.updateNote("A", (text) => `${text}\nthird\n`);
+  const third = "a third line also shows that this editor has loaded the file";
+  await space.updateNote("A", (text) => `${text}\n${third}\n`);
   await sync();
-  write("Work/A.md", "one\n\nthird\n");
+  write("Work/A.md", `one\n\n${third}\n`);
   expect(await sync()).toEqual(["update note: Work/A.md"]);
-  expect(await space.readNote("A")).toBe("one\n\nthird\n");
+  expect(await space.readNote("A")).toBe(`one\n\n${third}\n`);
 });
 
 it("keeps a link's label when its line changes, also after the target is trashed", async () => {
