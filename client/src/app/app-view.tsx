@@ -1,7 +1,4 @@
-/**
- * The root component. It renders the current route and any open dialog, and handles global keyboard
- * shortcuts. Dialogs are loaded on first use.
- */
+/** The root component: renders the route and any (lazily loaded) dialog, and handles shortcuts. */
 import { useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from "react";
 import { useHashLocation } from "wouter/use-hash-location";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
@@ -58,10 +55,7 @@ const Dialogs = later(async () => (await import("./dialogs.tsx")).Dialogs);
 
 export interface AppViewProps {
   readonly app: App;
-  /**
-   * The invite link that the page was opened with. It has already been removed from the address
-   * bar.
-   */
+  /** The invite link that the page was opened with, already removed from the address bar. */
   readonly invite: string | undefined;
   /** Content that another app shared with this one. */
   readonly shared?: Promise<Response> | undefined;
@@ -75,12 +69,11 @@ export function AppView({ app, invite, shared }: AppViewProps) {
   const isShown = useShown(app);
   const isAlone = useFirstFrame();
 
-  // Onboarding continues until it navigates away, even though the first space appears partway
-  // through.
+  // Onboarding continues until it navigates away, although the first space appears earlier.
   const [isOnboarding, setOnboarding] = useState(me === undefined || spaces.length === 0);
   /** The invite to use during onboarding. Later invites open a dialog instead. */
   const [link, setLink] = useState(
-    // A new user has no contacts yet, so a key comparison link is ignored.
+    // A new user has no contacts yet, so a link for verifying someone's keys is ignored.
     isOnboarding && invite !== undefined && !isComparison(invite) ? invite : undefined,
   );
   const [overlay, setOverlay] = useState<Overlay | undefined>(
@@ -217,7 +210,7 @@ function useSide(): readonly [Side | undefined, AppNavigation["setSide"]] {
   return [side, setSide];
 }
 
-/** Redirects every route in a guest space to the shared note. */
+/** In a guest space, which shares one note with outsiders, redirects every route to that note. */
 function useGuestPlace(app: App, place: Place): Place {
   const space = place.kind === "start" ? undefined : app.space(place.space);
   const note = useMaybeObservable(space?.guestNote);
@@ -231,10 +224,7 @@ const overlayOf = (link: string): Overlay => ({
   link,
 });
 
-/**
- * Whether the dialog names its own space, which may be a conversation rather than the displayed
- * space.
- */
+/** Whether the dialog names its own space, such as a conversation in the displayed space. */
 const hasOwnSpace = (overlay: Overlay) =>
   overlay.kind === "day" ||
   overlay.kind === "channel" ||
@@ -316,8 +306,7 @@ function useRestoreFocus(hasNoDialog: boolean): void {
     return () => document.removeEventListener("focusin", remember);
   }, []);
   useEffect(() => {
-    // The dialog's effects have been cleaned up, so nothing is inert. A component can still take
-    // the focus later.
+    // The dialog's effects are over, so nothing is inert. A component can still take the focus.
     if (hasNoDialog && document.activeElement === document.body) {
       before.current?.focus({ preventScroll: true });
     }
@@ -351,10 +340,7 @@ function useLinkedMessage(
   }, [app, path, go, setSide]);
 }
 
-/**
- * Reopens a space at the note or channel last viewed on this device, if the screen shows the list
- * and the content side by side.
- */
+/** Reopens a space at its last viewed note or channel, if the list is shown beside it. */
 function useLastPlace(place: Place, exists: boolean, go: AppNavigation["go"]): void {
   const started = useRef(new Set<string>());
   const document = documentOf(place);

@@ -1,7 +1,4 @@
-/**
- * Renders the dialog that an `Overlay` describes. This module is loaded lazily, because the first
- * paint does not need it.
- */
+/** Renders the dialog that an `Overlay` describes. Loaded lazily, after the first paint. */
 import { BackupDialog } from "../features/devices/backup-dialog.tsx";
 import { RecoveryWords } from "../features/devices/recovery-words.tsx";
 import { SignOutDialog } from "../features/devices/sign-out-dialog.tsx";

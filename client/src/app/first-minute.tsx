@@ -25,10 +25,7 @@ const LinkDevice = later(
 const Arriving = later(async () => (await import("../features/devices/arriving.tsx")).Arriving);
 
 export interface OnboardingProps {
-  /**
-   * The link that the user opened. An invite makes the second step start with joining; a device
-   * link starts device linking.
-   */
+  /** The link that the user opened: an invite to join with, or a link from another device. */
   readonly link: string | undefined;
   readonly onLinkDone: () => void;
 }

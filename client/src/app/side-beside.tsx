@@ -1,6 +1,4 @@
-/**
- * The side panel on wide screens. It is not a dialog, so it manages the focus and Escape itself.
- */
+/** The side panel on wide screens. It is not a dialog, so it handles focus and Escape itself. */
 import { type ReactNode, useEffect, useRef } from "react";
 import { type Side, useAppNavigation } from "../features/common/app-context.ts";
 import { isTyping } from "../ui/keys.ts";
@@ -45,8 +43,7 @@ export function SideBeside({
       onFocus={({ currentTarget, relatedTarget: from }) => {
         wasInside.current = true;
         if (!(from instanceof HTMLElement) || currentTarget.contains(from)) return;
-        // Remember the message rather than its button, which exists only while the message has the
-        // focus.
+        // Remember the message, since its button exists only while the message has the focus.
         opener.current = from.closest<HTMLElement>("[data-message]") ?? from;
       }}
       onKeyDown={({ key, target, currentTarget, nativeEvent }) => {

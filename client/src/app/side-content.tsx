@@ -1,7 +1,4 @@
-/**
- * The content of the side panel, and the sheet that holds it on narrow screens. This module is
- * loaded lazily.
- */
+/** The side panel's content, and the sheet that holds it on narrow screens. Loaded lazily. */
 import { useEffect } from "react";
 import { MessageInfoPanel } from "../features/chat/message-info.tsx";
 import { ThreadPanel } from "../features/chat/thread-panel.tsx";

@@ -1,6 +1,4 @@
-/**
- * The layout of a space: sidebar, main content and side panel. Phones get a single pane with tabs.
- */
+/** The layout of a space: sidebar, content and side panel, or one pane with tabs on phones. */
 import { useEffect, type ReactNode } from "react";
 import { FileText, MessageSquare, Settings, Users } from "lucide-react";
 import type { Space } from "../runtime/api/space.ts";
@@ -63,10 +61,7 @@ export interface SpaceViewProps {
   /** The space that holds the open document: `space` itself, or one of its conversations. */
   readonly open: Space;
   readonly place: Exclude<Place, { kind: "start" }>;
-  /**
-   * Whether to render only the main content. The sidebar reserves its width and is filled in the
-   * next frame.
-   */
+  /** Whether to render only the content. The sidebar stays empty until the next frame. */
   readonly isAlone: boolean;
 }
 
@@ -77,8 +72,7 @@ export function SpaceView({ space, open, place, isAlone }: SpaceViewProps) {
   const isGuest = useMaybeObservable(space.guestNote) !== undefined;
   useFocusOf(open, place);
   useEffect(() => {
-    // Preload these in case the network goes away. A failure is reported only when the user opens
-    // one.
+    // Preload these in case the network goes away. A failure is reported only on use.
     void app.shown.then(() => Promise.allSettled([loadSide(), loadPopovers()]));
   }, [app]);
   return (
@@ -214,8 +208,6 @@ function SidePart({
     </Failure>
   );
 }
-
-// Phones
 
 const tabs: readonly {
   readonly list: List;

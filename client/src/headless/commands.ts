@@ -89,14 +89,14 @@ async function send(words: readonly string[], flags: SendFlags): Promise<void> {
       space.send(flags.channel, text, { files, replyTo: flags.replyTo, key: flags.key });
     const message = await post().catch(async (error: unknown) => {
       if (!isNotFound(error)) throw error;
-      // The channel or the parent message may be newer than this folder.
+      // The channel or the parent message may be newer than this device's local data.
       await refresh(space, flags);
       return post();
     });
     process.stdout.write(`${message.id}\n`);
     const receipt = space.waitFor(message, flags.wait, deadline(flags)).catch((error: unknown) => {
       if (flags.key === undefined || !isNotFound(error)) throw error;
-      // The message first sent with this key has been deleted since.
+      // The message first sent with this idempotency key has been deleted since.
       return space.sync(deadline(flags));
     });
     await confirm(receipt, flags.wait);

@@ -1,7 +1,4 @@
-/**
- * Writes and finds exports on disk. An earlier export is replaced as a whole, and only once the new
- * one is complete.
- */
+/** Writes and finds exports of spaces. A new one replaces the old only once it is complete. */
 import { existsSync } from "node:fs";
 import { mkdir, readdir, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
@@ -9,10 +6,7 @@ import { privateFolder } from "../model/export/private-layout.ts";
 import { readSpaceFile, type SpaceFile, spaceFileName } from "../model/export/space-file.ts";
 import { ExportRefused, type ExportTarget } from "../runtime/api/transfer.ts";
 
-/**
- * The prefix of temporary folders, which are safe to delete. No space's folder begins with a dot
- * (`fileNames`).
- */
+/** The prefix of temporary folders, safe to delete. No space's folder begins with a dot. */
 const workingPrefix = ".skein-";
 
 /** Runs `write`, and returns the folder below `target` that holds the result. */

@@ -18,7 +18,7 @@ export function importSpace(
   options: ImportOptions,
   admit?: Admit,
 ): Promise<LiveSpace> {
-  // The importing peer goes away, so it must not be the primary owner.
+  // The importing device goes away, so it must not be the primary (highest-ranking) owner.
   const host = {
     createSpace: (name: string) => app.createSpace(name, { ranked: false, admit }),
     space: app.space.bind(app),
@@ -26,10 +26,7 @@ export function importSpace(
   return createFromSaved(host, file, (path) => sourceOf(folder, path), options);
 }
 
-/**
- * Opens a file of the export without loading it into memory. Returns undefined if the path or a
- * symlink leads outside the export.
- */
+/** Opens an exported file lazily. Undefined if the path or a symlink leads outside the export. */
 async function sourceOf(folder: string, path: string): Promise<Blob | undefined> {
   try {
     const file = await realpath(join(folder, ...path.split("/")));

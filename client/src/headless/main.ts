@@ -138,8 +138,7 @@ async function exportAll(
     const refusals: string[] = [];
     for (const space of spacesOf(app)) {
       const name = space.name.get();
-      // The catalog may lag behind the log if the peer was interrupted. Bring it up to date for
-      // reading only.
+      // The note list may lag behind the log after an interruption. Update it for reading only.
       if (isReader) space.catalog.lead(async () => true);
       const fetching = isReader ? {} : { bring: createFileDownloader() };
       const done = await writeExport<ExportedWithPrivate>(target, nameFor(name), (to) =>
@@ -166,10 +165,7 @@ async function exportAll(
   });
 }
 
-/**
- * Resolves once the conversations are listed. A direct conversation is listed only after its
- * messages have been read.
- */
+/** Resolves once conversations are listed. A direct one must first have its messages read. */
 async function conversationsOf(app: LiveApp): Promise<LiveSpace[]> {
   const inner = spacesOf(app).flatMap((space) => space.inner.all.get());
   const conversations = inner.flatMap(({ tag }) => app.space(tag) ?? []);
@@ -242,7 +238,7 @@ async function withDevice(
         `The peer in ${data} has not joined a space yet. Start it with --link and a full invite link.`,
       );
     }
-    // One relay only: the operators of others must not learn the token.
+    // Store the token for one relay only: the operators of others must not learn it.
     if (kind === "stay")
       await rememberToken(kv, relayOrigin(origin ?? "") ?? relay, process.env["SKEIN_SPACE_TOKEN"]);
     await task({ app: await device.start(relay), kv, isReader });

@@ -1,13 +1,11 @@
-/** `--move-to`: points a peer at a relay's new address when no owner's notice can reach it. */
+/** `skein peer --move-to`: switches to a relay's new address if no owner's notice can arrive. */
 import { codes } from "@skein/shared/protocol/codes.ts";
 import type { LiveSpace } from "../runtime/compose/space.ts";
 import { certificatesToBring, showToken } from "../runtime/core/relay-admission.ts";
 import type { RelayOrigin } from "../transport/address.ts";
 import type { PeerTask } from "./options.ts";
 
-/**
- * Returns an error message, or undefined on success. @param token The new relay's token, or empty.
- */
+/** Returns an error message, or undefined on success. `token` is the new relay's, or empty. */
 export async function moveSpaces(
   spaces: readonly LiveSpace[],
   { from, to }: Extract<PeerTask, { kind: "move" }>,

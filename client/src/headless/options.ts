@@ -6,14 +6,9 @@ import { type RelayOrigin, relayOrigin } from "../transport/address.ts";
 export interface PeerOptions {
   /** The peer's data folder. */
   readonly data: string;
-  /**
-   * The name that other members see. Undefined keeps the current one, initially the machine's name.
-   */
+  /** The name that members see. Undefined keeps the current one, at first the machine's. */
   readonly name: string | undefined;
-  /**
-   * If true, no member learns this machine's IP address. Undefined keeps the current setting,
-   * initially false.
-   */
+  /** Hides the IP address from members. Undefined keeps the current setting, at first false. */
   readonly relayOnly: boolean | undefined;
   readonly task: PeerTask;
 }

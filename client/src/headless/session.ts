@@ -1,4 +1,4 @@
-/** What the device commands share: their options, opening the folder, and reporting. */
+/** What commands such as `skein send` share: options, opening the data folder, and reporting. */
 import { setTimeout as pause } from "node:timers/promises";
 import { type Command, CommanderError, InvalidArgumentError } from "commander";
 import { SkeinError } from "../sdk/errors.ts";
@@ -49,10 +49,7 @@ export const command = (parent: Command, usage: string, description: string): Co
     .option("--space <space>", "name or id, if the device is in several")
     .option("--timeout <seconds>", "how long to wait for the folder or the relay", wholeNumber, 30);
 
-/**
- * @param listens Whether the command keeps running, so that senders' delivery receipts should wait
- * for it.
- */
+/** @param listens whether the command keeps running, so delivery receipts should wait for it. */
 export function inSpace(
   flags: Flags,
   task: (space: MemberSpace) => Promise<void>,
@@ -98,7 +95,7 @@ async function openWhenFree(
       if (signal.aborted || !(error instanceof SkeinError && error.code === "folder-in-use"))
         throw error;
     }
-    // Two commands that try at the same moment can both fail.
+    // Two commands that try to lock the folder at once can both fail, so wait a random time.
     await pause(folderPollMs * (0.5 + Math.random()));
   }
 }

@@ -1,7 +1,4 @@
-/**
- * Logs a peer's status for its operator, one line per event: connection changes, completed syncs
- * and problems. Brief changes are not logged.
- */
+/** Logs `skein peer`'s lasting connection changes, completed syncs and problems, one a line. */
 import type { Trouble } from "../runtime/api/app.ts";
 import type { Network } from "../runtime/api/sync.ts";
 import type { Observable } from "../platform/observable.ts";
@@ -61,7 +58,7 @@ export function watchSpaces(app: LiveApp, say: (line: string) => void): () => vo
 function watchSpace(space: LiveSpace, say: (line: string) => void): () => void {
   let isLogged = false;
   const tell = async (): Promise<void> => {
-    // The catalog can lag seconds behind the log on a busy machine.
+    // The list of notes and channels can lag seconds behind the log on a busy machine.
     await space.catalog.untilCurrent();
     const notes = counted(space.notes.get().length, "note");
     const channels = counted(space.channels.get().length, "channel");

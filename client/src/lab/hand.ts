@@ -1,6 +1,6 @@
 /**
- * Runs in a real tab opened by the sync lab. It performs the lab's commands in a dedicated space
- * and reports what the tab shows.
+ * Runs in a real tab opened by the lab, the app's sync demo. It performs the lab's commands in a
+ * dedicated space and reports what the tab shows.
  */
 import type * as Y from "yjs";
 import { concatBytes, toHex } from "@skein/shared/bytes/bytes.ts";
@@ -16,9 +16,7 @@ import { labDevice, type LabTabCommand, type LabTabMessage, labChannelName } fro
 
 const reportEveryMs = 400;
 const shownCharacters = 80;
-/**
- * The first tab creates the space. The others reload when they hear from it, or after this timeout.
- */
+/** The first tab creates the space. The others reload when it says so, or after this timeout. */
 const reloadAfterMs = 15_000;
 
 /** Puts this tab under the lab's control. `tab` is its number, from 1. */
@@ -121,7 +119,7 @@ async function hashOf({ note, channel }: Open): Promise<string> {
 
 const textIn = (doc: Y.Doc): string => paragraphsOf(doc).map(textOf).join(" ");
 
-/** Whether one page holds both this tab's lock and the leader's. */
+/** Whether this is the leader tab, which owns the network: it then holds both locks. */
 async function isLeading(mine: string): Promise<boolean> {
   const { held = [] } = await navigator.locks.query();
   const holderOf = (name: string) => held.find((lock) => lock.name === name)?.clientId;

@@ -1,6 +1,4 @@
-/**
- * Supplies the input for a simulated edit in the lab: text that the user typed, or random words.
- */
+/** The input for an edit in the lab (the sync simulator): typed text, or random words. */
 import type { Random } from "@skein/shared/env.ts";
 
 const words =

@@ -1,4 +1,4 @@
-/** The lab's list of notes, built on the app's Automerge catalog. */
+/** A list of notes for the lab (the sync simulator), on the app's own Automerge document. */
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { Writer } from "@skein/shared/bytes/writer.ts";
 import type { WritingActor } from "@skein/shared/crdt/engine/automerge-document.ts";

@@ -1,4 +1,4 @@
-/** The lab's chat channel. Like the app, it reads pages of messages from the device's database. */
+/** A chat channel for the lab (the sync simulator), read from a device's database in pages. */
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { draftPost } from "@skein/shared/chat/post.ts";
 import type { MessageRecord } from "@skein/shared/device/message-rows.ts";
@@ -8,7 +8,6 @@ import { between, randomWords } from "./idea.ts";
 import type { DocumentPorts, LabDocument, TextLine } from "./lab-document.ts";
 
 const channel = documentId(new Uint8Array(8).fill(0xc4));
-/** The number of recent messages shown. */
 const shownMax = 24;
 
 export class LabChannel implements LabDocument {

@@ -1,4 +1,4 @@
-/** The lab's controls for time, the selected devices, the network and the initial scenario. */
+/** The controls of the lab (the sync simulator): time, devices, network and initial scenario. */
 import {
   Copy,
   Download,
@@ -183,10 +183,7 @@ interface LabNetworkProps extends ChosenProps {
   readonly onLine: (line: string | undefined) => void;
 }
 
-/**
- * Network settings. They apply immediately to all connections, those of the selection, or one of
- * those.
- */
+/** Network settings, applied at once to all connections, the selection's, or one of those. */
 export function LabNetwork({ run, chosen, line, onLine }: LabNetworkProps) {
   const parties = useChosen({ run, chosen });
   const lines = useShown(run, (state) => state.lines);
@@ -278,7 +275,6 @@ function useNames(run: LabRun): (line: LineState) => string {
   return ({ parties }) => formatNames(parties.map((party) => names.get(party) ?? ""));
 }
 
-/** The label of each document kind. */
 const kindLabels: Readonly<Record<DocumentKind, string>> = {
   note: "a note (Yjs)",
   rich: "a note with bold text",

@@ -1,7 +1,4 @@
-/**
- * The interface of the document that a simulated replica has open. Each document kind implements
- * it.
- */
+/** The interface of each document kind that a device can open in the lab (the sync simulator). */
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { Random } from "@skein/shared/env.ts";
 import type { Kv } from "@skein/shared/device/kv.ts";
@@ -48,14 +45,10 @@ export interface DocumentPorts {
   readonly suite: VerifyingSuite;
   readonly space: NewSpace;
   readonly actor: Actor;
-  /** The device's index. */
   readonly index: number;
   readonly tab: Tab;
   readonly kv: Kv;
-  /**
-   * The random source for edits. It is separate from the network's, so network settings do not
-   * change the edits.
-   */
+  /** The random source for edits, separate so that network settings do not change them. */
   readonly dice: Random;
   /** Called after a local change that bypasses the log, with its size in bytes. */
   readonly onChanged: (bytes: number) => void;

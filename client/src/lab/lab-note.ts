@@ -1,4 +1,4 @@
-/** The lab's note: the editor's Yjs session with a simulated typist. */
+/** A note for the lab (the sync simulator): the editor's Yjs session with a simulated typist. */
 import * as Y from "yjs";
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { canonicalState } from "@skein/shared/crdt/engine/yjs-canonical.ts";
@@ -190,7 +190,6 @@ export class LabNote implements LabDocument {
 
 const wordsOf = (text: string): string[] => text.split(" ").filter((word) => word !== "");
 
-/** The offsets at which words start. */
 const wordStarts = (text: string): number[] => [
   0,
   ...[...text.matchAll(/ (?=\S)/g)].map(({ index }) => index + 1),

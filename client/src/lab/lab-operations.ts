@@ -1,6 +1,6 @@
 /**
- * Runs an operation-based CRDT in the lab. Operations travel in the log, which delivers each
- * exactly once and in causal order.
+ * Runs an operation-based CRDT in the lab (the sync simulator). Operations travel in each device's
+ * log, which delivers them exactly once and in causal order.
  */
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";

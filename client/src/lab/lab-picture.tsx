@@ -1,6 +1,6 @@
 /**
- * The lab's connection map, with frames in transit. A click cuts or restores a connection, or
- * selects a device.
+ * The connection map of the lab (the sync simulator), with network frames in transit. A click cuts
+ * or restores a connection, or selects a device.
  */
 import { memo, useEffect, useRef } from "react";
 import { Power, Server, Snowflake } from "lucide-react";

@@ -1,6 +1,6 @@
 /**
- * One simulated device's view of which devices are online. It wires up the app's gossip protocol as
- * client/src/runtime/peers/leader-presence.ts does, without typing or read indicators.
+ * One device's view of who is online, in the lab (the sync simulator). It wires up the app's gossip
+ * protocol as client/src/runtime/peers/leader-presence.ts does, without typing or read indicators.
  */
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import type { Suite } from "@skein/shared/crypto/suite.ts";
@@ -24,7 +24,6 @@ export interface LabPresencePorts {
   readonly env: Env;
   readonly suite: Suite;
   readonly tab: Tab;
-  /** Looks up a replica's public key. */
   readonly keyOf: (replica: ReplicaId) => Uint8Array | undefined;
   /** Called when `wakeAtMs` may have changed. */
   readonly onChanged: () => void;

@@ -1,6 +1,6 @@
 /**
- * The lab's relays: the production relay.ts, run as simulated processes that can stop and restart.
- * Several relays form a cluster that shares one store and a message bus.
+ * The relays (servers) of the lab, the sync simulator: the production relay.ts, run as processes
+ * that can stop and restart. Several form a cluster that shares one store and a message bus.
  */
 import type { Suite } from "@skein/shared/crypto/suite.ts";
 import type { Env } from "@skein/shared/env.ts";
@@ -195,9 +195,7 @@ interface Listener {
   readonly lost: () => void;
 }
 
-/**
- * One relay's end of the bus. Messages travel over simulated connections and are lost on a cut one.
- */
+/** One relay's end of the bus. Messages are lost if their simulated connection is cut. */
 class LabBus implements Bus {
   readonly health = { state: "up", sinceMs: 0 } as const;
   readonly #cluster: LabRelays;

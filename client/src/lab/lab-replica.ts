@@ -1,6 +1,6 @@
 /**
- * A simulated device: an in-memory database, one leader tab and its connections. It runs the
- * production core, composed as in client/src/runtime, with simulated time and network.
+ * A device in the lab (the sync simulator): an in-memory database, one tab and its connections. It
+ * runs the production core, composed as in client/src/runtime, with simulated time and network.
  */
 import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { SigningKey, SigningPair, Suite } from "@skein/shared/crypto/suite.ts";
@@ -62,9 +62,7 @@ export class LabReplica {
   readonly document: LabDocument;
   readonly presence: LabPresence | undefined;
   readonly links = new Set<Link>();
-  /**
-   * Incremented whenever the document may have changed, so that unchanged ones are not compared.
-   */
+  /** Incremented whenever the document may have changed, to skip needless comparisons. */
   version = 0;
   readonly #ports: ReplicaPorts;
   #pulling = false;

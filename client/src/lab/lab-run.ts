@@ -1,6 +1,4 @@
-/**
- * Advances a simulation in step with animation frames, with pause, single-step and speed controls.
- */
+/** Plays the lab (the sync simulator) by animation frame, with pause, single step and speed. */
 import { Cell, derived } from "../platform/observable.ts";
 import { type LabState, LabView } from "./lab-state.ts";
 import { type LabPlatform, LabWorld } from "./lab-world.ts";
@@ -17,10 +15,7 @@ const lateMs = 50;
 const workMsMax = 100;
 /** The most lag that is caught up, so that a long-hidden tab does not fast-forward. */
 const lagMsMax = 120;
-/**
- * How often texts and numbers are redrawn. The interval grows if drawing takes more than
- * `showShare` of the time.
- */
+/** The redraw interval. It grows if drawing takes more than `showShare` of the time. */
 const showEveryMs = 120;
 const showShare = 0.2;
 /** Time advances in slices of this length, with a convergence check after each. */

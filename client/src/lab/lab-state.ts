@@ -1,5 +1,5 @@
 /**
- * Computes the lab's view model: a snapshot of the simulation as plain data, shared by all views.
+ * The view model of the lab (the sync simulator): a snapshot as plain data, shared by all views.
  * Unchanged parts keep their identity, so that React can skip them.
  */
 import { seqOf, type VersionVector } from "@skein/shared/clock/version-vector.ts";

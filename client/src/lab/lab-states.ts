@@ -1,7 +1,7 @@
 /**
- * Runs a state-based CRDT in the lab. Each device publishes its whole state in a register, as with
- * delivery clocks and read marks. Only each register's newest version is stored and forwarded, and
- * recipients merge it into their own state.
+ * Runs a state-based CRDT in the lab (the sync simulator). Each device publishes its whole state in
+ * a register, a value of which only the newest version is stored and forwarded. Recipients merge it
+ * into their own state.
  */
 import { equalBytes, toHex } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
@@ -31,7 +31,6 @@ export class LabStates implements LabDocument {
   readonly #value: StateValue;
   readonly #merged = new Map<ReplicaId, Uint8Array>();
   #changes = 0;
-  /** Whether there are unpublished changes. */
   #hasUnpublished = false;
   #isPublishing = false;
 

@@ -1,4 +1,4 @@
-/** The lab's per-device views: content side by side, presence, and positions in each log. */
+/** Shows each device of the lab (the sync simulator): its content, presence and log positions. */
 import { Fragment, memo, useState } from "react";
 import { counted } from "../model/text/list-words.ts";
 import { TextField } from "../ui/field.tsx";

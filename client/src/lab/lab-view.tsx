@@ -1,6 +1,6 @@
 /**
- * The convergence lab: several simulated devices that run the production code in one page. Users
- * cut connections, freeze devices, write on both sides and watch the devices converge.
+ * The page of the lab, a simulator in which several devices run the production sync code. Users cut
+ * connections, freeze devices, write on both sides and watch the devices converge.
  */
 import { useEffect, useState } from "react";
 import { ArrowLeft } from "lucide-react";

@@ -1,7 +1,6 @@
 /**
- * The lab's simulation of one space: devices that run the production core, production relays, and
- * the connections between them. Time, randomness and delays derive from the scenario's seed, so
- * every run is reproducible.
+ * The core of the lab (the sync simulator): one space's devices, relays and connections, running
+ * production code. Time, randomness and delays derive from a seed, so every run is reproducible.
  */
 import type { SigningKey } from "@skein/shared/crypto/suite.ts";
 import { RelayLink } from "@skein/shared/device/link.ts";
@@ -226,12 +225,7 @@ export class LabWorld {
     return replica;
   }
 
-  // Actions
-
-  /**
-   * Schedules a step at a half millisecond. No other event falls there, so a replay keeps the
-   * order.
-   */
+  /** Schedules a step at a half millisecond, where no other event falls, to fix the order. */
   #plan(step: Step): void {
     this.schedule.after(step.atMs + 0.5 - this.nowMs, () => this.#do(step));
   }
@@ -403,8 +397,6 @@ export class LabWorld {
     };
     next();
   }
-
-  // Connections
 
   /** Reconnects immediately, without backoff. */
   #reconnect(line: Line): void {

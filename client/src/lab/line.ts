@@ -1,7 +1,7 @@
 /**
- * A simulated network connection between two parties in the lab. Skein's transports (WebSockets and
- * data channels) are ordered and reliable. Packet loss therefore delays a frame and all behind it,
- * and only frames on different connections are reordered. Duplicates come from senders that resend
+ * A connection between two parties (devices or relays) in the lab, the sync simulator. Skein's
+ * transports are ordered and reliable. Packet loss therefore delays a frame and all behind it, and
+ * only frames on different connections are reordered. Duplicates come from senders that resend
  * unacknowledged changes, which is simulated here too.
  */
 import type { Random } from "@skein/shared/env.ts";
@@ -14,7 +14,6 @@ export interface Network {
   readonly latencyMs: number;
   /** The maximum random delay added to each frame. */
   readonly jitterMs: number;
-  /** The percentage of packets that are lost. */
   readonly lossPercent: number;
   /** The percentage of frames with changes that are sent twice. */
   readonly twicePercent: number;
@@ -34,7 +33,6 @@ export interface Flight {
   readonly hasChanges: boolean;
 }
 
-/** One endpoint of a connection. */
 export interface End {
   readonly actor: Actor;
   receive(frame: Uint8Array): void;

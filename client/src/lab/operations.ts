@@ -1,6 +1,6 @@
 /**
- * Adapts the operation-based CRDTs to the lab, with random edits, encodings and display formats.
- * `states.ts` has the state-based counterparts.
+ * Adapts the operation-based CRDTs to the lab (the sync simulator), with random edits, encodings
+ * and display formats. `states.ts` has the state-based counterparts.
  */
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { decode, type Reader } from "@skein/shared/bytes/reader.ts";
@@ -15,7 +15,6 @@ import type { EditInput } from "./idea.ts";
 import type { OperationKind } from "./scenario.ts";
 import { inRows, inWords, type Shown } from "./shown-value.ts";
 
-/** An operation-based value in the lab. */
 export interface OperationValue {
   readonly shown: Shown;
   /** Encodes an edit without applying it. Returns undefined if there is nothing to do. */

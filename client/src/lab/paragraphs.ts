@@ -1,4 +1,4 @@
-/** Reads and writes a note's paragraphs without an editor. */
+/** Reads and writes a note's paragraphs without an editor, for the lab (the sync simulator). */
 import * as Y from "yjs";
 import { noteContent } from "@skein/shared/note/note-schema.ts";
 

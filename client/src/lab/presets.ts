@@ -1,6 +1,6 @@
 /**
- * The lab's preset scenarios. Each says what to watch (`look`), why it converges, and which paper
- * explains it.
+ * The preset scenarios of the lab (the sync simulator). Each says what to watch (`look`), why it
+ * converges, and which paper explains it.
  */
 import { type Scenario, standard } from "./scenario.ts";
 

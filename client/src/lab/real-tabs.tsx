@@ -1,7 +1,4 @@
-/**
- * The lab's "Open 4 tabs" section, which runs the real app in several tabs and shows whether they
- * agree.
- */
+/** "Open 4 tabs" in the lab (the sync demo): runs the real app in tabs and compares them. */
 import { useEffect, useState } from "react";
 import { Button } from "../ui/button.tsx";
 import { useObservable } from "../ui/observable.ts";

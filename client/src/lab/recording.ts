@@ -1,7 +1,6 @@
 /**
- * The keystrokes of two people who edited one text concurrently: part of *friendsforever*, an
- * editing trace by Joseph Gentle and friends (https://github.com/josephg/editing-traces, CC BY
- * 4.0).
+ * Real concurrent typing for the lab (the sync simulator): part of *friendsforever*, an editing
+ * trace by Joseph Gentle and friends (https://github.com/josephg/editing-traces, CC BY 4.0).
  */
 import recording from "./two-people.json" with { type: "json" };
 

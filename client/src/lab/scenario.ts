@@ -1,6 +1,6 @@
 /**
- * A lab scenario as plain data: the devices, network, document type and timed actions. A scenario
- * is deterministic, and this file encodes it as a link.
+ * A scenario for the lab (the sync simulator) as plain data: devices, network, document type and
+ * timed actions. It is deterministic, and this file encodes it as a link.
  */
 import type { Network } from "./line.ts";
 
@@ -39,9 +39,7 @@ export const isStateKind = (kind: DocumentKind): kind is StateKind =>
   !isOperationKind(kind) && !spaceKinds.some((each) => each === kind);
 
 export type Action =
-  /**
-   * Cuts or restores the connections between `of` and `from`. `from` defaults to all other parties.
-   */
+  /** Cuts or restores the connections between `of` and `from`, by default all other parties. */
   | { readonly kind: "cut" | "heal"; readonly of: Parties; readonly from?: Parties }
   | { readonly kind: "freeze" | "wake"; readonly of: Parties }
   /** Kills the parties' processes, or restarts them from their disks. */
@@ -102,10 +100,7 @@ export const standard: Scenario = {
 
 export const labPath = "/lab";
 
-/**
- * Encodes a scenario as a URL fragment. It has no `?`, which the router would treat as the page's
- * query.
- */
+/** Encodes a scenario as a URL fragment, without `?`, which the router treats as a query. */
 export function pathOfScenario(scenario: Scenario): string {
   const { seed, replicas, topology, document, network, writes, isTalkative, steps } = scenario;
   const query = new URLSearchParams({

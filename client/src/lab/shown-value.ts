@@ -1,4 +1,4 @@
-/** The display form of a small CRDT's value in the lab: rows of one or more strings. */
+/** How the lab (the sync simulator) displays a CRDT's value: rows of one or more strings. */
 import type { TextLine } from "./lab-document.ts";
 
 export type Shown = readonly (readonly string[])[];

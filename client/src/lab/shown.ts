@@ -1,4 +1,4 @@
-/** Connects the lab's state to React. */
+/** Connects the state of the lab (the sync simulator) to React. */
 import { useCallback, useSyncExternalStore } from "react";
 import type { LabRun } from "./lab-run.ts";
 import type { LabState } from "./lab-state.ts";

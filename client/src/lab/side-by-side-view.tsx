@@ -1,7 +1,4 @@
-/**
- * The lab's benchmark table, which compares operations, deltas and whole states, and Yjs with
- * Automerge.
- */
+/** The CRDT benchmark table of the lab (the sync demo). side-by-side.ts has the benchmarks. */
 import { useState } from "react";
 import { loadAutomerge } from "../runtime/catalog/automerge-wasm.ts";
 import { Button } from "../ui/button.tsx";

@@ -1,6 +1,6 @@
 /**
- * Benchmarks that replay one history in different ways: as operations, deltas and whole states, and
- * as text in Yjs and Automerge. Byte counts are payload only, without the entry's overhead.
+ * Benchmarks for the lab (the sync demo) that replay one history as operations, deltas and whole
+ * states, and as text in Yjs and Automerge. Byte counts are payload only, without log overhead.
  */
 import * as A from "@automerge/automerge/slim";
 import * as Y from "yjs";

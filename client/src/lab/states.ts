@@ -1,6 +1,6 @@
 /**
- * Adapts the state-based CRDTs of docs/design/crdts.md to the lab, with random edits and display
- * formats. Replicas exchange whole states.
+ * Adapts the state-based CRDTs of docs/design/crdts.md to the lab (the sync simulator), with random
+ * edits and display formats. Devices exchange whole states.
  */
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { keyOfId, type OpId } from "@skein/shared/crdt/crdt.ts";
@@ -22,7 +22,6 @@ import type { EditInput } from "./idea.ts";
 import type { StateKind } from "./scenario.ts";
 import { inRows, inWords, type Shown } from "./shown-value.ts";
 
-/** A state-based value in the lab. */
 export interface StateValue {
   readonly shown: Shown;
   /** The canonical encoding of the whole state. */

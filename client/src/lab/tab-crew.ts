@@ -1,7 +1,6 @@
 /**
- * Drives real tabs of the app from the lab. They write, reload and go offline, and the leader tab
- * is closed. Each tab reports its content (hand.ts), and this class collects the reports for
- * comparison.
+ * Drives real tabs of the app from the lab (the sync demo) and collects their reports (hand.ts).
+ * They write, reload and go offline, and the leader tab, which owns the network, is closed.
  */
 import type { Random } from "@skein/shared/env.ts";
 import { Cell } from "../platform/observable.ts";
@@ -55,10 +54,7 @@ export class TabCrew {
   readonly #ports: CrewPorts;
   readonly #channel = new BroadcastChannel(labChannelName);
   readonly #reports = new Map<number, { readonly word: LabTabReport; readonly atMs: number }>();
-  /**
-   * Until when to repeat "close" to a tab. It expires, because a lab in another page uses the same
-   * tab numbers.
-   */
+  /** Until when to repeat "close" to a tab. It expires, as another lab reuses the numbers. */
   readonly #closingUntilMs = new Map<number, number>();
   #openedAtMs = 0;
   /** Undefined while the tabs are opening. */

@@ -1,4 +1,4 @@
-/** The BroadcastChannel messages between the lab and the real tabs that it opens. */
+/** The BroadcastChannel messages between the lab (the sync demo) and the real tabs it opens. */
 
 /** The tabs' device, which has its own database and identity in this browser (`?replica=lab`). */
 export const labDevice = "lab";
@@ -6,7 +6,6 @@ export const labChannelName = "skein-lab-tabs";
 
 export type LabTabCommand = "write" | "say" | "reload" | "go offline" | "come online" | "close";
 
-/** A tab's report of its current state. */
 export interface LabTabReport {
   readonly kind: "shows";
   readonly tab: number;

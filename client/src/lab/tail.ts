@@ -1,7 +1,4 @@
-/**
- * Reads the updates that a simulated device has applied to a document from its database, as the app
- * does.
- */
+/** Reads a document's new updates from a device's database in the lab (the sync simulator). */
 import { ReadModels } from "@skein/shared/device/read-models.ts";
 import type { TailUpdate } from "@skein/shared/device/tail-rows.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
@@ -19,10 +16,7 @@ export class Tail {
     this.#document = document;
   }
 
-  /**
-   * The updates since the last call. Undefined if the device has reapplied all entries since then:
-   * call `all`.
-   */
+  /** The updates since the last call. Undefined if all entries were reapplied: call `all`. */
   async news(): Promise<readonly TailUpdate[] | undefined> {
     const { tag } = this.#ports.space;
     const after = await this.#models.updatesAfter(tag, this.#document, this.#upTo);

@@ -1,4 +1,4 @@
-/** The event trace of a lab simulation, which can be exported as JSON Lines. */
+/** The event trace of the lab (the sync simulator), which can be exported as JSON Lines. */
 
 export type Traced =
   | {

@@ -2,8 +2,8 @@ import type { VerifyingSuite } from "@skein/shared/log/suite.ts";
 import { bytesOfId, idBytes, type ReplicaId, replicaId } from "@skein/shared/id/id.ts";
 
 /**
- * The author id for edits to a small CRDT in the lab. It changes whenever the tab starts, so that a
- * restored or copied device does not reuse operation ids.
+ * The author id for CRDT edits in the lab (the sync simulator). It changes whenever the tab starts,
+ * so that a restored or copied device does not reuse operation ids.
  */
 export function writerId(suite: VerifyingSuite, replica: ReplicaId, nonce: Uint8Array): ReplicaId {
   const hash = suite.hash("lab/writer", bytesOfId(replica), nonce);

@@ -1,7 +1,4 @@
-/**
- * Implements the `Page` port with browser events: visibility, user activity, suspension and network
- * state.
- */
+/** Implements `Page` with browser events: visibility, activity, suspension and network state. */
 import { Cell, Events } from "./observable.ts";
 import { hasLeft, isSuspended, watchLifecycle } from "./page-lifecycle.ts";
 import type { Page } from "./ports.ts";
@@ -87,7 +84,7 @@ function conceal(): () => void {
   return end;
 }
 
-/** Ends every concealment. For a page that no longer renders the app. */
+/** Undoes every `conceal` call, for a page that no longer renders the app. */
 export function revealPage(): void {
   concealments.clear();
   document.body.style.display = "";

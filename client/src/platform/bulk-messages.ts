@@ -1,6 +1,6 @@
 /**
- * Messages between the page and the worker that verifies and decrypts entries in bulk. A whole run
- * takes one request and one reply, each with its bytes in one transferred buffer. Cloning a
+ * Messages between the page and the worker that verifies and decrypts log entries. A whole batch
+ * ("run") takes one request and one reply, each with its bytes in one transferred buffer. Cloning a
  * thousand small objects would cost the page as much as the worker saves.
  */
 import { Reader } from "@skein/shared/bytes/reader.ts";

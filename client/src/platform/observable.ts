@@ -1,12 +1,6 @@
-/**
- * The observables behind the runtime's API: settable cells, derived values, events and a coalescing
- * scheduler.
- */
+/** Observables for the runtime's API: cells, derived values, events and a coalescing scheduler. */
 
-/**
- * A changing value. `get` returns the same reference until it changes. Listeners receive no
- * argument.
- */
+/** A changing value. `get` returns the same reference until it changes. */
 export interface Observable<T> {
   get(): T;
   subscribe(listener: () => void): () => void;
@@ -58,10 +52,7 @@ export function derived<const Sources extends readonly Observable<unknown>[], T>
 ): Observable<T> {
   let inputs: readonly unknown[] = [];
   let value: { readonly of: T } | undefined;
-  /**
-   * The value that listeners were last notified of. A `get` may recompute `value` before a source
-   * notifies.
-   */
+  /** The value that listeners last heard of. A `get` may recompute `value` before that. */
   let notified: typeof value;
   const changes = new Events<void>();
   let listeners = 0;
@@ -108,10 +99,7 @@ export function derived<const Sources extends readonly Observable<unknown>[], T>
   };
 }
 
-/**
- * Maps a changing list to the current values of one observable per item. `pick` is called once per
- * item.
- */
+/** Maps a changing list to the values of one observable per item. `pick` runs once per item. */
 export function each<Item extends object, T>(
   list: Observable<readonly Item[]>,
   pick: (item: Item) => Observable<T>,

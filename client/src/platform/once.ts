@@ -1,7 +1,4 @@
-/**
- * A flag for a prompt that is shown once per device, or once per tab if localStorage is
- * unavailable.
- */
+/** A flag for a prompt that is shown once per device, or once per tab without localStorage. */
 export function oncePerDevice(key: string) {
   let isDone = false;
   return {

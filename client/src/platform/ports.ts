@@ -1,4 +1,4 @@
-/** Ports to the page, its storage and system notifications. */
+/** The interfaces through which the runtime uses the page, storage and system notifications. */
 import type { Observable } from "./observable.ts";
 import type { PushPort } from "./push-port.ts";
 
@@ -35,12 +35,8 @@ export interface StoragePort {
 /** System notifications and the badge on the app's icon. */
 export interface NotificationPort {
   permission(): Promise<NotifyPermission>;
-  /**
-   * Shows the browser's permission prompt. That requires a user gesture, and usually works only
-   * once.
-   */
+  /** Shows the permission prompt. That needs a user gesture, and usually works only once. */
   ask(): Promise<NotifyPermission>;
-  /** The notifications that are still displayed. */
   shown(): Promise<readonly SystemNotification[]>;
   /**
    * Shows a notification, replacing any with the same tag.

@@ -17,7 +17,7 @@ export interface PushDevice {
   /** The page's address without a fragment. */
   readonly page: string;
   readonly shows: PushDetail;
-  /** The secret of the block filters, and the ids of blocked members and their replicas. */
+  /** For hiding pushes: the block filters' secret, and blocked members' and replicas' ids. */
   readonly blocking?: { readonly secret: string; readonly ids: readonly string[] };
   /** By space tag. */
   readonly spaces: Readonly<Record<string, PushKeys>>;

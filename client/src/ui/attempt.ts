@@ -1,6 +1,4 @@
-/**
- * For work that a view starts without awaiting. If it fails, the user sees the message `failed`.
- */
+/** For work that a view starts without awaiting. If it fails, the user sees `failed`. */
 import { showNotice } from "./notices.tsx";
 
 export function attempt(work: Promise<unknown>, failed: string): void {

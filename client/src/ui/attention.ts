@@ -14,10 +14,7 @@ export const attention = new Cell(false);
 /** Like `attention`, for content in a sheet, which is itself an overlay. */
 export const attentionInSheet = new Cell(false);
 
-/**
- * Like `attention`, but without requiring input. A user who watches others type still receives
- * their cursors.
- */
+/** Like `attention`, but needing no input, so a user who only watches still gets cursors. */
 export const inFront = new Cell(false);
 
 function update(): void {
@@ -29,10 +26,7 @@ function update(): void {
 /** Whether the user is away from this window. Overlays do not count. */
 export const isElsewhere = (): boolean => !isActive;
 
-/**
- * Starts tracking. Call it once at start-up. @param active the page's activity, which presence and
- * notifications also use.
- */
+/** Call once at start-up. `active` is the page's activity, as for presence and notifications. */
 export function watchAttention(active: Observable<boolean>): void {
   const onActiveChange = () => {
     isActive = active.get();

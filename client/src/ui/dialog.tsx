@@ -7,10 +7,7 @@ import { Covers } from "./covers.tsx";
 import { isInOverlay } from "./keys.ts";
 import "./dialog.css";
 
-/**
- * Closes the dialog on Escape even if the focus has not entered it yet, or was on a removed
- * element.
- */
+/** Closes the dialog on Escape even if the focus is not in it yet, or its element was removed. */
 function useEscape(onClose: () => void): void {
   useEffect(() => {
     const press = ({ key, defaultPrevented }: KeyboardEvent) => {

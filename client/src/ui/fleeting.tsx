@@ -6,10 +6,7 @@ import { type ReactNode, type RefObject, useLayoutEffect, useRef } from "react";
 
 export interface FleetingProps {
   readonly children: ReactNode;
-  /**
-   * An earlier element that receives the focus. Defaults to the enclosing focusable element, then
-   * the previously focused one.
-   */
+  /** Gets the focus. Defaults to the enclosing focusable element, then the last focused one. */
   readonly heir?: RefObject<HTMLElement | null>;
 }
 

@@ -1,7 +1,4 @@
-/**
- * Picks a member's colour from the twelve hues in theme.css. It depends only on their id, so all
- * devices agree.
- */
+/** Picks one of theme.css's twelve hues from a member's id alone, so that all devices agree. */
 
 const hues = 12;
 

@@ -4,10 +4,7 @@
 const simple = /^[ -~\u00a0-\u024f]*$/;
 let graphemes: Intl.Segmenter | undefined;
 
-/**
- * The first letters of the first and last word, or the first two of a single word. "?" if there are
- * none.
- */
+/** The first letters of the first and last word, the first two of a single word, or else "?". */
 export function initials(name: string): string {
   const words = name
     .trim()

@@ -17,10 +17,7 @@ export function isTyping(target: EventTarget | null): boolean {
 export const isInOverlay = (target: EventTarget | null): boolean =>
   target instanceof Element && target.closest('[role="dialog"], [role="menu"]') !== null;
 
-/**
- * Whether the key belongs to an input method. Safari ends the composition first, and reveals it
- * only through key code 229.
- */
+/** Whether an input method owns the key. Safari reveals that only through key code 229. */
 export const isComposing = (event: KeyboardEvent): boolean =>
   // oxlint-disable-next-line typescript/no-deprecated -- nothing else says it (WebKit bug 165004)
   event.isComposing || event.keyCode === 229;

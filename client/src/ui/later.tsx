@@ -30,9 +30,7 @@ export function Meanwhile({ fallback, children }: MeanwhileProps) {
 /** React caches a rejected load forever. Each of these callbacks resets one failed load. */
 let failed: (() => void)[] = [];
 
-/**
- * Re-renders every `Meanwhile` when the load finishes. @param reset resets a failed load on retry.
- */
+/** Re-renders every `Meanwhile` when the load finishes. After a failure, a retry calls `reset`. */
 function trackLoad<T>(promise: Promise<T>, reset: () => void): Promise<T> {
   promise.then(
     // Defer, so that React's own callback on the promise runs first.
@@ -55,10 +53,7 @@ export function later<Props extends object>(
   };
 }
 
-/**
- * Creates a hook that suspends until `load` resolves. It loads once per owner. Use it inside a
- * `Meanwhile`.
- */
+/** Creates a hook that loads once per owner, and suspends until then. Use it in a `Meanwhile`. */
 export function laterOf<Owner extends object, T>(
   load: (owner: Owner) => Promise<T>,
 ): (owner: Owner) => T {

@@ -14,10 +14,7 @@ const regions = 'main, section, [role="dialog"], [role="log"], [data-region]';
 
 /** Starts watching. Returns a function that stops it. */
 export function watchLostFocus(): () => void {
-  /**
-   * Only keyboard users need this. For touch users, focusing a field would open the on-screen
-   * keyboard.
-   */
+  /** Only keyboard users need this. On touch, focusing a field would open the keyboard. */
   let isUsingKeyboard = false;
   /** The last focused element and its enclosing regions, recorded while it is still in the page. */
   let inOverlay: readonly HTMLElement[] = [];
@@ -30,8 +27,7 @@ export function watchLostFocus(): () => void {
     if ((inOverlay[0] ?? inPage[0])?.getClientRects().length) return;
     [...inOverlay, ...inPage, ...document.querySelectorAll("main")].some(takesFocus);
   };
-  // No event reports that an element was removed or hidden, and this observer costs nothing during
-  // typing.
+  // No event reports a removed or hidden element. This observer costs nothing during typing.
   const observer = new IntersectionObserver((changes) => {
     if (changes.at(-1)?.isIntersecting === false) void afterFrames(2).then(rescue);
   });

@@ -1,7 +1,4 @@
-/**
- * The logo: a skein of yarn, one thread twisted over and under itself. The app icons use the same
- * drawing.
- */
+/** The logo, also used for the app icons: a skein of yarn, twisted over and under itself. */
 export function Mark({ size = 32 }: { readonly size?: number }) {
   return (
     <svg className="mark" width={size} height={size} viewBox="0 0 64 64" aria-hidden="true">

@@ -1,7 +1,4 @@
-/**
- * Buttons that open a menu or panel. The popovers (popovers.tsx) load after the first paint, or on
- * first use if that is sooner.
- */
+/** Buttons that open a menu or panel. popovers.tsx loads after the first paint or on first use. */
 import { useRef, useState, type ReactNode, type RefObject } from "react";
 import { OpenerContext } from "./bare-button.tsx";
 import { Failure } from "./failure.tsx";

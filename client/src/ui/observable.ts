@@ -12,10 +12,7 @@ export function useObservable<T>(observable: Observable<T>): T {
   return useSyncExternalStore(subscribe, get, get);
 }
 
-/**
- * Selects part of an observable. The component re-renders only when that part changes by deep
- * equality.
- */
+/** Selects part of an observable, and re-renders only when that part changes by deep equality. */
 export function useShown<T, U>(observable: Observable<T>, select: (value: T) => U): U {
   const last = useRef<{ readonly value: U }>(undefined);
   const subscribe = useCallback(
@@ -54,10 +51,7 @@ export function useNow(everyMs: number): number {
   return nowMs;
 }
 
-/**
- * Becomes true after the component has been mounted for `afterMs`. Use it to avoid flashing a
- * loading state.
- */
+/** Becomes true `afterMs` after mounting. Use it to avoid flashing a loading state. */
 export function useLate(afterMs = 300): boolean {
   const [late, setLate] = useState(false);
   useEffect(() => {

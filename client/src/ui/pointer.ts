@@ -9,10 +9,7 @@ const pressable = "button:enabled, a[href]";
 const movesFocus = /^(?:Tab|F6|Arrow\w+|Home|End)$/u;
 let isPointing = false;
 
-/**
- * Whether a pointer caused the last focus change. `:focus-visible` forgets that at the first key
- * press.
- */
+/** Whether a pointer last moved the focus. `:focus-visible` forgets that at the first key. */
 export const wasFocusedByPointer = (): boolean => isPointing;
 
 /** Starts watching. Call it once at start-up. */

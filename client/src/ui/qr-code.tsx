@@ -5,10 +5,7 @@ import encodeQR from "qr";
 /** The quiet zone in modules, which scanners need to find the code. */
 const quiet = 3;
 
-/**
- * From this length on, a smaller code scans better from a screen than one with more error
- * correction.
- */
+/** From this length on, a smaller code scans better than one with more error correction. */
 const longText = 400;
 
 export function QrCode({ text, label }: { readonly text: string; readonly label: string }) {

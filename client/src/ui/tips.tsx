@@ -37,9 +37,7 @@ export function Tips() {
   );
 }
 
-/**
- * Calls `show` with the button whose tooltip should be visible. Returns a function that stops it.
- */
+/** Calls `show` with the button whose tooltip is due. Returns a function that stops it. */
 function followTips(show: (button: HTMLElement | undefined) => void): () => void {
   const listeners = new AbortController();
   const options = { signal: listeners.signal, capture: true };

@@ -1,4 +1,9 @@
-/** `/push`: devices register for Web Push, and ask the relay to notify other devices of a space. */
+/**
+ * The relay's `/push` routes. Devices register for Web Push, and a message's sender asks the relay
+ * to notify other devices of the space. Pushes to devices in use are held for a few seconds, so
+ * that the sender can withdraw them if the app delivers the message first. A withdrawal must repeat
+ * the request's `ticket`, a random secret, so that other members cannot cancel a push.
+ */
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { setTimeout as delay } from "node:timers/promises";
 import { toHex } from "@skein/shared/bytes/bytes.ts";
@@ -41,11 +46,11 @@ type Reply = readonly [status: number, text: string, retryAfterMs?: number];
 
 const methods = ["POST", "PUT", "PATCH", "DELETE"];
 const bodyBytesMax = 65_536;
-/** A device renews its subscriptions whenever the app starts. */
+/** How long a subscription lasts. A device renews it whenever the app starts. */
 const leaseMs = 90 * 86_400_000;
-/** Pauses between polls for an entry that is still in transit, perhaps to another relay. */
+/** Pauses between checks for a message's log entry, which may arrive after its push request. */
 const entryPausesMs = [20, 40, 80, 160, 300, 600, 1_200, 2_400, 5_200];
-/** Beyond either limit, senders do the waiting themselves. */
+/** Beyond these limits, a sender must delay its pushes or repeat its request itself. */
 const heldPushesMax = 10_000;
 const waitingRequestsMax = 256;
 
@@ -69,7 +74,7 @@ export class PushRoutes {
       address: newRate("push-requests", limits.pushRequestsPerMinute),
       space: newRate("push-space", limits.spacePushesPerMinute),
       device: newRate("push-device", limits.devicePushesPerMinute),
-      // A sender that lost the response asks again. If it reaches another relay, the device silences the repeat.
+      // Drops a sender's retry. If the retry reaches another relay, the device silences the repeat.
       message: memoryRate("push-message", 1),
     };
   }
@@ -199,7 +204,7 @@ export class PushRoutes {
     for (const { to, data } of held) {
       await this.held.hold(heldKeyOf(to), async () => {
         try {
-          // Most are withdrawn, so the space pays only for those that go out.
+          // Most are withdrawn, so only those that go out count towards the space's rate limit.
           if (!this.queue.isFull && (await this.#rates.space.take(space, 1)) === 0)
             await send(to, data);
         } catch (error) {
@@ -215,7 +220,7 @@ export class PushRoutes {
     return stored !== undefined && toHex(stored) === hash;
   }
 
-  /** Continues after the sender has hung up. */
+  /** Polls until the entry is stored, even after the sender has hung up. False on timeout. */
   async #awaitEntry(entry: PushRequest["entry"]): Promise<boolean> {
     if (this.#waitingRequests >= waitingRequestsMax) return false;
     this.#waitingRequests++;

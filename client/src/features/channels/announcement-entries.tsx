@@ -7,7 +7,7 @@ import { useSpace } from "../common/app-context.ts";
 import { useMayModerate } from "../common/moderating.tsx";
 import { requireModeration } from "../../runtime/api/moderation.ts";
 
-/** An owner's menu entry for who can post in a channel. */
+/** The menu entry with which an owner makes a channel announcement-only: only owners can post. */
 export function useAnnouncementEntries({
   id,
   name,

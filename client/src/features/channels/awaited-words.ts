@@ -1,7 +1,4 @@
-/**
- * Warns before leaving a conversation. A member who leaves can no longer send its keys to members
- * who have not received them.
- */
+/** Warns before leaving a conversation: the leaver can no longer send its keys to invitees. */
 import type { ConversationRow } from "../../runtime/api/chat.ts";
 import type { MemberRow } from "../../runtime/api/members.ts";
 import { formatNames } from "../../model/text/list-words.ts";

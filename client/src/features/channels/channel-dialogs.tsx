@@ -63,8 +63,7 @@ export function DescribeChannelDialog({
 }: CloseProps & { readonly channel: DocumentId }) {
   const space = useSpace();
   const isDirect = useObservable(space.conversation)?.kind === "direct";
-  // The values from when the dialog opened. Only edited fields are saved, so concurrent changes are
-  // not reverted.
+  // The values at opening. Only edited fields are saved, so concurrent changes survive.
   const [row] = useState(() => space.channels.get().find(({ id }) => id === channel));
   if (row === undefined) return null;
   const { name: before, topic: topicBefore = "" } = row;
@@ -90,7 +89,6 @@ export function DescribeChannelDialog({
 
 interface ChannelFormProps {
   readonly name: string;
-  /** Whether the name may be changed. */
   readonly isNamed?: boolean;
   /** Whether the channel is public, in which case its name must be unique in the space. */
   readonly isPublic: boolean;

@@ -10,26 +10,18 @@ import { useSpace, useAppNavigation, type AppNavigation } from "../common/app-co
 import { restoreChannel } from "../common/bring-back.ts";
 import { focusChannels } from "./focus-channels.ts";
 
-/**
- * Identifies a channel by ids, because getting the `Space` object would open an idle conversation.
- */
+/** Identifies a channel by ids, since getting its `Space` would load an unloaded conversation. */
 export interface ChannelTarget {
   readonly tag: SpaceTag;
   readonly id: DocumentId;
   readonly isCurrent: boolean;
 }
 
-/**
- * Whether the user may pin and archive. A conversation always allows it, because that affects only
- * the user's own list.
- */
+/** Whether the user may pin and archive. In a conversation that is personal, so always allowed. */
 export const mayMoveIn = ({ myRole, within }: Space): boolean =>
   myRole.get() !== "reader" || within !== undefined;
 
-/**
- * In an announcement-only channel, only owners can change the name, topic, retention and list
- * position.
- */
+/** In an announcement-only channel, only owners change the name, topic, retention and position. */
 export const isLockedFor = ({ myRole }: Space, { isAnnouncementOnly }: ChannelRow): boolean =>
   isAnnouncementOnly === true && myRole.get() !== "owner";
 
@@ -39,10 +31,7 @@ export interface ChannelActions {
   /** Undefined for the general channel, which cannot be archived, and for an archived channel. */
   readonly archive: (() => void) | undefined;
   readonly bringBack: () => void;
-  /**
-   * Hides the channel for this user only. Undefined for the general channel, and for conversations,
-   * where leaving is permanent.
-   */
+  /** Hides it for this user. Undefined for *general*, and conversations (left for good). */
   readonly leave: (() => void) | undefined;
 }
 

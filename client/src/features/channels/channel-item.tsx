@@ -18,7 +18,7 @@ export function ConversationIcon({ row }: { readonly row: ConversationRow }) {
   return <Avatar id={first.id} name={first.name} size={20} />;
 }
 
-/** Uses only the summary row, so that rendering does not open an idle conversation. */
+/** Uses only the summary row, so that rendering does not load the conversation. */
 export function ConversationItem({
   row,
   place,

@@ -5,8 +5,7 @@ import { wasFocusedByPointer } from "../../ui/pointer.ts";
 /** @param leaving an id that occurs in the link of the removed channel. */
 export function focusChannels(leaving: string): void {
   if (wasFocusedByPointer()) return;
-  // Prefer the header button. With another channel focused, a second Delete would archive that
-  // channel too.
+  // Prefer the header button: on another channel, a second Delete would archive that too.
   const other = `[aria-label="Channels"] :is(.list-head button, .row-link:not([href*="${leaving}"]))`;
   focusWhenFree(() => document.querySelector(other));
 }

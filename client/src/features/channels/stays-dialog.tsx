@@ -45,8 +45,7 @@ export function RetentionDialog({ channel, onClose }: RetentionDialogProps) {
     setBusy(true);
     const saved = () => {
       onClose();
-      // Turning expiry off removes the button beside the composer, so the focus cannot return to
-      // it.
+      // Turning expiry off removes the button beside the composer, which had the focus.
       if (isFromHint && days === 0 && !wasFocusedByPointer()) {
         focusWhenFree(() => document.querySelector(".composer-field"));
       }

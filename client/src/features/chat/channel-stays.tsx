@@ -1,7 +1,4 @@
-/**
- * Indicators for disappearing messages: a line where the setting changed, a mark on each expiring
- * message, and a hint by the composer.
- */
+/** Indicators for disappearing messages: in the list, on each message and by the composer. */
 import { Timer } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { ChannelStays } from "@skein/shared/space/catalog-view.ts";
@@ -17,10 +14,7 @@ export function useChannelRetention(channel: DocumentId): ChannelStays | undefin
   return useShown(useSpace().channels, (all) => all.find(({ id }) => id === channel)?.stays);
 }
 
-/**
- * The placeholder for a missing parent message. An expired message leaves no trace, so it looks the
- * same as one that has not synced.
- */
+/** Stands in for a missing parent message, which may have expired or not have synced yet. */
 export function MissingMessageText({ channel }: { readonly channel: DocumentId }) {
   return useChannelRetention(channel) === undefined
     ? "A message that is not on this device"
@@ -37,10 +31,7 @@ export function RetentionLine({ stays: { days, setBy } }: { readonly stays: Chan
   );
 }
 
-/**
- * Marks an expiring message. A message keeps the expiry that it was sent with, whatever the
- * channel's current setting.
- */
+/** Marks an expiring message. It keeps its expiry when the channel's setting changes. */
 export function Disappears() {
   return (
     <span className="message-time stays-sign">

@@ -63,8 +63,8 @@ export function ChannelView({ id }: { readonly id: DocumentId }) {
     return undefined;
   });
   const opened = channel.kind === "open" ? channel.value : undefined;
-  // A duplicate conversation can arrive while the user types. Keep the previous channel, and its
-  // composer, until the merged timeline is open.
+  // Two devices can create the same conversation, and the duplicate can arrive while the user
+  // types. Keep the previous channel, and its composer, until the merged timeline is open.
   const [last, setLast] = useState({ channel: opened, parts });
   if (opened !== undefined && opened !== last.channel) setLast({ channel: opened, parts });
   const openChannel = last.channel;
@@ -356,8 +356,7 @@ const Conversation = memo(function Conversation({
           )}
           {hasComposer ? (
             <Composer
-              // An edit gets a fresh composer with its own text. The draft returns when the edit
-              // ends.
+              // An edit gets a fresh composer with its own text. The draft returns afterwards.
               key={edited}
               channel={channel}
               name={name}

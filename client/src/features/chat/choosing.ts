@@ -1,7 +1,4 @@
-/**
- * Attaches picked, pasted or dropped files to a channel's draft. The file-handling code is loaded
- * with the first file.
- */
+/** Attaches picked, pasted or dropped files to a channel's draft, loading that code on demand. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { ChosenFiles } from "../files/chosen-files.ts";
 import type { App } from "../../runtime/api/app.ts";
@@ -14,10 +11,7 @@ import { openChannels } from "../common/open-channels.ts";
 import { beginWork } from "../common/work.ts";
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 
-/**
- * Attachments by channel. They outlive the composer, which unmounts when the user switches channel
- * or edits a message.
- */
+/** Attachments by channel. They outlive the composer, which an edit or navigation unmounts. */
 const byChannel = new Map<DocumentId, Cell<ChosenFiles | undefined>>();
 
 export function chosenIn(channel: DocumentId): Cell<ChosenFiles | undefined> {
@@ -91,10 +85,7 @@ function chosenFor(channel: DocumentId, open: () => ChosenFiles): ChosenFiles {
 
 const followed = new Set<DocumentId>();
 
-/**
- * Restores a channel's draft attachments from storage, then keeps them in sync with other tabs.
- * Repeated calls do nothing.
- */
+/** Restores a draft's attachments, and keeps them in sync with other tabs. Idempotent. */
 export async function followChosen(space: Space, channel: DocumentId): Promise<void> {
   const files = await space.files();
   if (followed.has(channel)) return;

@@ -52,9 +52,7 @@ const ChosenList = later(async () => (await import("../files/chosen-list.tsx")).
 const PollDialog = later(async () => (await import("./poll-dialog.tsx")).PollDialog);
 const VoiceDialog = later(async () => (await import("../files/voice-dialog.tsx")).VoiceDialog);
 
-/**
- * Channels in which a message is waiting for its attachments. The wait can outlast the composer.
- */
+/** Channels where a message waits for its attachments. The wait can outlast the composer. */
 const waitingForFiles = new Cell<ReadonlySet<DocumentId>>(new Set());
 
 function setWaiting(channel: DocumentId, isWaiting: boolean): void {
@@ -417,10 +415,7 @@ export function Composer({ channel, name, asked, onSent }: ComposerProps) {
   );
 }
 
-/**
- * Returns the text to leave in the field after `sent` was posted. If the user changed the sent part
- * meanwhile, all of the text stays.
- */
+/** The text to leave in the field after posting `sent`: all of it if the sent part was changed. */
 function typedAfter(sent: string, now: string): string {
   const rest = now.slice(sent.length);
   const isWordChanged = /\p{L}$/u.test(sent) && /^\p{L}/u.test(rest);
@@ -453,10 +448,7 @@ function postErrorText(result: Exclude<PostResult, { kind: "posted" }>): string 
 
 const hasMouse = (): boolean => matchMedia("(pointer: fine)").matches;
 
-/**
- * Focuses the field with the caret at the end. By default, a prefilled field has the caret at the
- * start.
- */
+/** Focuses the field with the caret at the end. A prefilled field has it at the start. */
 function focusEnd(field: HTMLTextAreaElement | null): void {
   field?.focus({ preventScroll: true });
   field?.setSelectionRange(field.value.length, field.value.length);

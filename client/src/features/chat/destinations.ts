@@ -3,7 +3,7 @@ import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { App } from "../../runtime/api/app.ts";
 
 export interface Destination {
-  /** A tag, because `App.space` would open an idle conversation. */
+  /** The space's id, because `App.space` would load an unloaded conversation. */
   readonly space: SpaceTag;
   readonly value: DocumentId;
   readonly label: string;

@@ -1,7 +1,4 @@
-/**
- * The quick reactions shown beside a message: the emoji that the user picked most recently on any
- * device.
- */
+/** The quick reactions beside a message: the emoji that the user last picked on any device. */
 import { isEmoji } from "@skein/shared/chat/amendment.ts";
 import { bareEmoji } from "@skein/shared/crdt/op/amendment.ts";
 import type { App } from "../../runtime/api/app.ts";
@@ -18,10 +15,7 @@ export function frequentEmoji(setting: string | undefined): readonly string[] {
   return each.slice(0, usual.length);
 }
 
-/**
- * Adds an emoji to the front. If it is already listed, the order is unchanged, so that buttons do
- * not move under the pointer.
- */
+/** Puts an emoji first, unless it is listed already: buttons must not move under the pointer. */
 export async function rememberEmoji(app: App, emoji: string): Promise<void> {
   const before = frequentEmoji(emojiSetting(app).get());
   if (before.map(bareEmoji).includes(bareEmoji(emoji))) return;

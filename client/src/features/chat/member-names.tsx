@@ -62,9 +62,7 @@ export function MemberNames({ id, label, names, roster, chosen, onChoose }: Memb
   );
 }
 
-/**
- * Distinguishes members with the same name. The avatar has the colour of that member's messages.
- */
+/** Tells members with the same name apart, by an avatar in the colour of their messages. */
 export function NamesakeHint({ roster, label }: Pick<MemberNamesProps, "roster" | "label">) {
   const hint = roster?.hint(label);
   const member = roster?.called(label)[0];

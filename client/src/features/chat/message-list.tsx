@@ -42,10 +42,7 @@ export interface MessageListProps {
   readonly sought: MessageJump | undefined;
 }
 
-/**
- * A request to jump to a message. It is an object so that a second jump to the same message is a
- * new value.
- */
+/** A request to jump to a message. An object, so that repeating a jump gives a new value. */
 export interface MessageJump {
   readonly message: string;
 }
@@ -55,9 +52,7 @@ const bottomPx = 48;
 /** How much of the already read messages is shown above the unread line. */
 const beforeUnreadPx = 64;
 const none: readonly number[] = [];
-/**
- * The time that a programmatic scroll needs to settle, because virtua measures rows along the way.
- */
+/** The time that a programmatic scroll needs to settle, as virtua measures rows on the way. */
 const placedAfterMs = 200;
 const newestNotRead = "The newest messages could not be loaded. Try again.";
 /** While at the bottom, more messages load when an end of the list is within this distance. */
@@ -89,15 +84,12 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
   const scroller = useRef<HTMLDivElement>(null);
   const list = useRef<VirtualizerHandle>(null);
   const atBottom = useRef(true);
-  /**
-   * The offset of the last programmatic scroll, or "pending" while waiting for a new row's height.
-   */
+  /** The offset of the last programmatic scroll, or "pending" until a new row is measured. */
   const autoScrollTop = useRef<number | "pending">(undefined);
   const { part, shift } = useMoves(rows, () =>
     atBottom.current ? undefined : list.current?.findItemIndex(list.current.scrollOffset),
   );
-  // Virtua measures from the top of the scroller. Without the header's height, it would omit
-  // visible rows.
+  // Virtua measures from the scroller's top, and omits visible rows without the header's height.
   const [abovePx, measureAbove] = useHeight();
   // A restored position may be the result of an earlier jump, so it is treated like one.
   const [leftAt] = useState(() => placeIn(channel.id)?.message);
@@ -144,8 +136,7 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
     return element === null ? undefined : watchPlace(channel, element, () => atBottom.current);
   }, [channel]);
 
-  // A different range of messages was loaded. Scroll to the bottom if it includes the newest
-  // message.
+  // Another range was loaded. Scroll to the bottom if it includes the newest message.
   useLayoutEffect(() => {
     if (part === 0) return;
     mayLoad.current = false;
@@ -248,9 +239,7 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
   // Tabbing into the list must not skip past unread messages.
   const activeKey = [active, away ? firstUnread : undefined].find(hasRow) ?? lastKey;
   const activeIndex = rows.findIndex(({ key }) => key === activeKey);
-  /**
-   * The message to focus once it is rendered. It is also the active row, which keeps it mounted.
-   */
+  /** The message to focus once rendered. It is also the active row, which keeps it mounted. */
   const [pendingFocus, setPendingFocus] = useState<string>();
   const focusRow = useCallback(
     (index: number, align: "nearest" | "center" = "nearest") => {
@@ -445,7 +434,7 @@ export function MessageList({ channel, name, conversation, sent, sought }: Messa
   );
 }
 
-/** In a merged timeline, a message's files, thread and actions belong to the space that stores it. */
+/** Duplicate conversations share a list, so this gives a row the space that stores its message. */
 function RowOfPart(props: React.ComponentProps<typeof MessageRow>): React.ReactNode {
   const [{ app }, shown] = [useAppNavigation(), useSpace()];
   const channel = props.channel.partOf?.(props.message.key);
@@ -511,10 +500,7 @@ function nextMessage(rows: readonly Row[], here: number, step: number): number {
   return here;
 }
 
-/**
- * Returns the index from which one `step` lands on a visible row, or `index` itself if that row is
- * visible.
- */
+/** The index from which one `step` lands on a visible row, or `index` if its row is visible. */
 function intoView(list: VirtualizerHandle, index: number, step: number): number {
   const first = list.findItemIndex(list.scrollOffset);
   const last = list.findItemIndex(list.scrollOffset + list.viewportSize - 1);

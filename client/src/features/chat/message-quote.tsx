@@ -51,7 +51,6 @@ function quotedText({ state, text }: Quote, channel: DocumentId): ReactNode {
   }
 }
 
-/** Returns the message's text, or its file names if it has no text. */
 export const textOrFileNames = ({ text, files }: Pick<Message, "text" | "files">): string =>
   text || files.map(({ name }) => plainName(name)).join(", ");
 

@@ -1,7 +1,4 @@
-/**
- * One message in the list, with its parent quote, text, files and reactions. The user's own
- * messages also show their delivery status.
- */
+/** One message in the list, with its quote, text, files, reactions and delivery status. */
 import { memo, useContext, useEffect, useId, useMemo, useRef, useState } from "react";
 import { reactionsBesideVotes } from "../../model/chat/poll-results.ts";
 import type { Message, OpenChannel } from "../../runtime/api/chat.ts";
@@ -63,8 +60,7 @@ export const MessageRow = memo(function MessageRow({
   const hasFocus = useRef(false);
   const hasMouse = useRef(false);
   useEffect(() => {
-    // If the focused menu or reaction was removed, focus the row so that the list's keys keep
-    // working.
+    // If the focused menu or reaction was removed, focus the row so the list's keys still work.
     if (hasFocus.current && document.activeElement === document.body) {
       element.current?.focus({ preventScroll: true });
     }
@@ -307,8 +303,7 @@ function TickButton({ channel, message, isStop }: TickButtonProps) {
     <BareButton
       className={`tick tick-${glyph.replace(" ", "-")}`}
       excludeFromTabOrder={!isStop}
-      // Use aria-label, since hidden text would be laid out for every own message and copied with a
-      // selection.
+      // Hidden text would be laid out for every own message and be copied, so use aria-label.
       aria-label={`${sentence.replace(/\.$/, "")}. Message info`}
       tip={{ words: sentence }}
       onPress={() => setSide({ kind: "message", message })}

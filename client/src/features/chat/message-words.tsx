@@ -20,10 +20,7 @@ import { parseUrl } from "../../platform/parse-url.ts";
 import { useRoster } from "../common/use-roster.ts";
 import "./message-words.css";
 
-/**
- * The members that messages can mention. The object stays the same until a member joins, leaves or
- * is renamed.
- */
+/** The members that messages can mention. Stable until one joins, leaves or is renamed. */
 export interface Mentionable {
   readonly names: readonly string[];
   readonly mine: string | undefined;

@@ -1,7 +1,6 @@
 /**
  * Decides when a message counts as read: after one uninterrupted second in view while the user is
- * attentive (see ui/attention.ts). Callers pass in the time, so the class can be tested without a
- * clock.
+ * attentive (ui/attention.ts). Callers pass in the time, so tests need no clock.
  */
 
 const readAfterMs = 1_000;

@@ -1,15 +1,11 @@
 /**
- * Reports messages that have been in view for a second. It feeds the rule in read-timer.ts from an
- * IntersectionObserver, the page's attention state and one timer. These run only while at least one
- * message is watched.
+ * Reports messages that have been in view for a second, by feeding read-timer.ts from an
+ * IntersectionObserver, the user's attention and one timer. These run only while needed.
  */
 import type { Observable } from "../../platform/observable.ts";
 import { ReadTimer } from "./read-timer.ts";
 
-/**
- * A message counts as in view when this fraction of it is visible, or when it fills half of the
- * list.
- */
+/** A message is in view when this fraction of it is visible, or when it fills half the list. */
 const visibleRatioMin = 0.6;
 /**
  * The observer fires only at these ratios. For a message of any height, one of them falls between

@@ -1,7 +1,4 @@
-/**
- * Tells an editor which of their changes to a channel were rejected because an owner had made it
- * announcement-only.
- */
+/** Lists a member's changes to a channel that failed because it had become announcement-only. */
 import { type ReactNode, useEffect, useState } from "react";
 import { formatNames } from "../../model/text/list-words.ts";
 import type { ChannelRow } from "../../runtime/api/chat.ts";

@@ -5,17 +5,11 @@ import type { Row } from "./rows.ts";
 export interface Moves {
   /** A key for the list. It is incremented when the rows change at both ends, as after a jump. */
   readonly part: number;
-  /**
-   * True if the rows changed above the viewport. The list then keeps its distance from the end
-   * instead of the start.
-   */
+  /** True if rows changed above the viewport. The list then keeps its distance from the end. */
   readonly shift: boolean;
 }
 
-/**
- * @param firstInView returns the index of the first visible row in the previous rows, or undefined
- * at the bottom.
- */
+/** @param firstInView the index of the first visible previous row, or undefined at the bottom. */
 export function useMoves(rows: readonly Row[], firstInView: () => number | undefined): Moves {
   const [seen, setSeen] = useState({ rows, part: 0, shift: false });
   if (seen.rows === rows) return seen;
@@ -34,10 +28,7 @@ export function useMoves(rows: readonly Row[], firstInView: () => number | undef
   return now;
 }
 
-/**
- * Returns how many rows were added above the first message at or after `from`, or undefined if that
- * message is gone.
- */
+/** Counts the rows added above the first message from `from` on. Undefined if it is gone. */
 function addedAbove(before: readonly Row[], now: readonly Row[], from: number | undefined) {
   if (from === undefined) return undefined;
   const was = before.findIndex(({ kind }, at) => at >= from && kind === "message");

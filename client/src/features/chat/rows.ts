@@ -56,10 +56,7 @@ export function rowsOf(
   return rows;
 }
 
-/**
- * Returns the index of the message that follows the change, or undefined if the change is outside
- * the loaded range.
- */
+/** The index of the message after the change. Undefined if that is outside the loaded range. */
 function placeOf(
   { atMs, isForEver, hasOlder, hasNewer }: RetentionChange,
   messages: readonly Message[],

@@ -26,10 +26,7 @@ export function useStrayKeys(field: RefObject<HTMLElement | null>): void {
   }, [field]);
 }
 
-/**
- * Whether the key types a character. Space (press or scroll) and "?" (list the shortcuts) are
- * excluded.
- */
+/** Whether the key types a character, other than Space (press or scroll) and "?" (help). */
 const isWriting = (event: KeyboardEvent): boolean =>
   /^(?:[^\s?]|Dead|Process)$/u.test(event.key) &&
   (!(event.ctrlKey || event.metaKey) || event.getModifierState("AltGraph"));

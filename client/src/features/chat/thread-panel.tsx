@@ -1,7 +1,4 @@
-/**
- * The side panel that shows a message with all its replies. Each one links to its position in the
- * channel.
- */
+/** The side panel with a message and all its replies, each linked to its place in the channel. */
 import { memo, useCallback } from "react";
 import { CornerDownLeft, Reply } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";

@@ -1,7 +1,4 @@
-/**
- * Tracks whether the line before the first unread message is above or below the viewport, until the
- * user has seen it.
- */
+/** Tracks whether the line above the first unread message is off screen, until it is seen. */
 import { type RefObject, useCallback, useEffect, useRef, useState } from "react";
 import type { VirtualizerHandle } from "virtua";
 import { attention } from "../../ui/attention.ts";
@@ -18,10 +15,7 @@ export interface UnreadLine {
   readonly away: "above" | "below" | undefined;
   /** Updates `away`. Call it after every scroll. */
   readonly look: () => void;
-  /**
-   * Returns how many pixels the line is above the viewport if it scrolled out while the user was
-   * not looking, otherwise 0.
-   */
+  /** Pixels that the line is above the viewport if it scrolled out unwatched, otherwise 0. */
   readonly missed: () => number;
 }
 

@@ -1,7 +1,4 @@
-/**
- * The bar above the composer that shows the message being replied to or edited, with a cancel
- * button.
- */
+/** The bar above the composer that shows, and can cancel, the current reply or edit. */
 import { X } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { Message } from "../../runtime/api/chat.ts";

@@ -1,6 +1,4 @@
-/**
- * The side panel with a note's open and resolved comment threads and the text that each refers to.
- */
+/** The side panel with a note's comment threads, and the text that each refers to. */
 import { useCallback, useContext, useEffect, useRef, useState } from "react";
 import { Check, MoreHorizontal, Pencil, RotateCcw, Trash2 } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
@@ -107,8 +105,7 @@ function Threads({ comments }: { readonly comments: NoteComments }) {
     setHandledRequest(sought);
     if (soughtThread.mark.isResolved) setShowsResolved(true);
   }
-  // Resolved threads with unread comments are shown, and they stay visible once the comments become
-  // read.
+  // Show resolved threads with unread comments, and keep them visible once those are read.
   const [keptVisible, setKeptVisible] = useState<ReadonlyMap<string, boolean>>(new Map());
   const keepVisible = (some: readonly CommentThread[], isVisible: boolean) =>
     setKeptVisible(
@@ -190,10 +187,7 @@ function Threads({ comments }: { readonly comments: NoteComments }) {
   );
 }
 
-/**
- * The fields for new comments: one for the selected text and one per draft on a range, or else one
- * for the whole note.
- */
+/** The fields for new comments: for the selection and each drafted range, or the whole note. */
 function NewComments({ comments }: { readonly comments: NoteComments }) {
   const { note, drafts } = comments;
   const range = useObservable(commentedRange);
@@ -353,10 +347,7 @@ function Comment({ comments, thread, message, watch }: CommentProps) {
   const mayModerate = useMayModerate();
   const { drafts, channel } = comments;
   const draft = draftName.edit(channel.nameOf(message.key) ?? message.key);
-  /**
-   * "before" means that an unfinished edit was restored from a draft, so the field does not take
-   * the focus.
-   */
+  /** "before" is an unfinished edit restored from a draft, which does not take the focus. */
   const [editing, setEditing] = useState<"now" | "before" | undefined>(
     drafts.of(draft) === "" ? undefined : "before",
   );

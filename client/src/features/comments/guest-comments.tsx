@@ -1,6 +1,6 @@
 /**
- * Links from a note's comments to the comments on its guest copies. Guest comments stay on the copy
- * until the guest link ends.
+ * Links from a note's comments to those on its guest copies, the copies that outsiders open through
+ * a guest link. Guests' comments stay on the copy until the link ends.
  */
 import { type ReactNode, useCallback } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";

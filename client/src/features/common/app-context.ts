@@ -1,7 +1,4 @@
-/**
- * The React contexts that every view can use: the app, the current space, and functions to navigate
- * and to open dialogs and panels.
- */
+/** React contexts for every view: the app, the current space, navigation, dialogs and panels. */
 import { createContext, useContext } from "react";
 import type { DeviceId, DocumentId, MemberId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { App } from "../../runtime/api/app.ts";
@@ -78,12 +75,9 @@ export type Overlay =
   /** Shows the result of scanning a member's safety code. */
   | { readonly kind: "compared"; readonly link: string }
   | { readonly kind: "publish"; readonly note: DocumentId }
-  /**
-   * Syncs without a relay by exchanging codes. `code` is the other device's code, if already known.
-   */
+  /** Syncs without a relay by exchanging codes. `code` is the other device's, if known. */
   | { readonly kind: "by hand"; readonly space: SpaceTag; readonly code?: string };
 
-/** The side panel to show. */
 export type Side =
   | { readonly kind: "members" }
   | { readonly kind: "sync" }

@@ -1,6 +1,4 @@
-/**
- * Decides which channels and conversations are listed under *Archived* instead of in the sidebar.
- */
+/** Decides which channels and conversations are listed under *Archived*, not in the sidebar. */
 import type { ChannelRow, ConversationRow } from "../../runtime/api/chat.ts";
 
 type Row = Pick<ConversationRow, "archived"> & Partial<Pick<ChannelRow, "notify">>;

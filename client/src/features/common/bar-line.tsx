@@ -1,10 +1,7 @@
 import type { ReactNode } from "react";
 import { Fleeting } from "../../ui/fleeting.tsx";
 
-/**
- * One notice in the bar above the main content. When one of its buttons removes it, the focus
- * returns to where it was.
- */
+/** A notice in the bar above the content. If its button removes it, the focus goes back. */
 export function BarLine({
   weight = "calm",
   children,

@@ -12,10 +12,7 @@ export function takeFresh(note: DocumentId): boolean {
   return true;
 }
 
-/**
- * Creates and opens a note in a conversation or, with `me`, among the user's private notes in that
- * space.
- */
+/** Creates and opens a note in a conversation or, with "me", among the user's private notes. */
 export function newNoteFor({ app, go }: AppNavigation, tag: SpaceTag, audience?: "me"): void {
   const create = async (): Promise<void> => {
     const space = audience === "me" ? await app.onlyMe?.(tag) : tag;

@@ -1,7 +1,4 @@
-/**
- * Wraps an observable with the hysteresis of steady.ts. Its timer runs only while there are
- * subscribers.
- */
+/** Delays an observable's changes (steady.ts) to avoid flicker. It runs only while subscribed. */
 import type { Observable } from "../../platform/observable.ts";
 import { settlesAtMs, steady, type Steady, type SteadyRules } from "./steady.ts";
 

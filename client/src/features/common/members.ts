@@ -5,10 +5,7 @@ import { useShown } from "../../ui/observable.ts";
 
 export type ShownMember = Omit<MemberRow, "devices">;
 
-/**
- * Drops the fields that change on every keystroke by any member (device sync state and last-seen
- * time), to avoid re-rendering.
- */
+/** Drops sync state and last-seen time, which would cause a render on anyone's every keystroke. */
 const shown = (members: readonly MemberRow[]): readonly ShownMember[] =>
   members.map((member) => ({
     ...member,

@@ -1,6 +1,4 @@
-/**
- * Hooks and components for moderation: deletion by owners, announcement-only channels and blocking.
- */
+/** Moderation in views: deletion by owners, announcement-only channels and blocking. */
 import { type ReactNode, useState } from "react";
 import type { DocumentId, MemberId } from "@skein/shared/id/id.ts";
 import type { Message } from "../../runtime/api/chat.ts";
@@ -9,10 +7,7 @@ import { BareButton } from "../../ui/bare-button.tsx";
 import { useMaybeObservable, useObservable, useShown } from "../../ui/observable.ts";
 import { useSpace } from "./app-context.ts";
 
-/**
- * Whether the user can moderate. False in a conversation, although every participant is an owner
- * there.
- */
+/** Whether the user can moderate. False in a conversation, although everyone is an owner there. */
 export function useMayModerate(): boolean {
   const space = useSpace();
   return useObservable(space.myRole) === "owner" && space.within === undefined;

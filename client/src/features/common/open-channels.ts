@@ -1,7 +1,4 @@
-/**
- * The channels that are currently displayed. The side panel uses this to show details of their
- * messages.
- */
+/** The displayed channels, in which the side panel looks up the details of a message. */
 import type { OpenChannel } from "../../runtime/api/chat.ts";
 import { Cell } from "../../platform/observable.ts";
 

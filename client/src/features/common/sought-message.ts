@@ -1,7 +1,4 @@
-/**
- * A request from elsewhere in the app to jump to a message. The channel view consumes it once the
- * channel is open.
- */
+/** A request to jump to a message. The channel view consumes it once the channel is open. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { Cell } from "../../platform/observable.ts";
 

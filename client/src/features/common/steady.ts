@@ -44,9 +44,7 @@ export function steady<T>(
   return { ...before, untrueSinceMs };
 }
 
-/**
- * Returns when to call `steady` again if nothing changes, or undefined if the state has settled.
- */
+/** When to call `steady` again if nothing changes. Undefined if the state has settled. */
 export function settlesAtMs<T>(state: Steady<T>, rules: SteadyRules<T>): number | undefined {
   const sinceMs = state.untrueSinceMs ?? state.offSinceMs;
   return sinceMs === undefined ? undefined : sinceMs + rules.holdMs;

@@ -1,7 +1,4 @@
-/**
- * Returns a function that gives the display name of a document: a channel, a conversation, a note
- * or a note's comments.
- */
+/** Returns a function that names a channel, a conversation, a note or a note's comments. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { Space } from "../../runtime/api/space.ts";
 import { useObservable } from "../../ui/observable.ts";

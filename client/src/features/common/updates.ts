@@ -26,10 +26,7 @@ export function watchUpdates(): void {
   else addEventListener("load", start, { once: true });
 }
 
-/**
- * Registers the service worker. The first install downloads the app, and is retried with backoff if
- * the network fails.
- */
+/** Registers the service worker. Its first download is retried with backoff on network errors. */
 async function installed(): Promise<ServiceWorkerRegistration> {
   for (let waitMs = installAgainMs.first; ; waitMs = Math.min(2 * waitMs, installAgainMs.max)) {
     try {

@@ -4,7 +4,7 @@ import { type ChannelPart, partsOf } from "../../runtime/api/conversations.ts";
 import { useShown } from "../../ui/observable.ts";
 import { useApp, useSpace } from "./app-context.ts";
 
-/** The shown channel and its duplicates. The list stays the same object until they change. */
+/** The shown channel and any duplicates that devices created concurrently, as a stable list. */
 export function useParts(id: DocumentId): readonly ChannelPart[] {
   const [app, space] = [useApp(), useSpace()];
   const tags = useShown(space.conversation, (row) => row?.parts?.map((part) => part.space).join());

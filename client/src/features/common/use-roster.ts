@@ -3,10 +3,7 @@ import { Roster } from "../../model/chat/roster.ts";
 import { useShown } from "../../ui/observable.ts";
 import { useSpace } from "./app-context.ts";
 
-/**
- * Returns the roster of current and former members. The object stays the same until a member joins,
- * leaves or is renamed.
- */
+/** The current and former members. The object is stable until one joins, leaves or is renamed. */
 export function useRoster(): Roster {
   const space = useSpace();
   const members = useShown(space.members, (rows) => {

@@ -1,7 +1,4 @@
-/**
- * Actions on messages and channels that several views share: reply, edit, delete, mark read or
- * unread, and open a thread.
- */
+/** Actions that several chat views share: reply, edit, delete, mark (un)read and open a thread. */
 import { createContext, useContext } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { Message, OpenChannel } from "../../runtime/api/chat.ts";
@@ -15,7 +12,7 @@ import { openChannels } from "./open-channels.ts";
 import { forgetPlace } from "./reading-place.ts";
 import { type ChannelPart, openTimeline } from "../../runtime/api/conversations.ts";
 
-/** The composer's mode: "answer" (reply) or "edit". */
+/** The composer's mode. "answer" is a reply. */
 export type WritingKind = "answer" | "edit";
 
 export interface Conversing {
@@ -61,9 +58,7 @@ export function markUnread(channel: OpenChannel, message: Message): void {
   announce("Marked unread from this message");
 }
 
-/**
- * Marks a channel unread from the newest message by another member. The channel need not be open.
- */
+/** Marks a channel, open or not, unread from the newest message by another member. */
 export function markNewestUnread(
   space: Space,
   id: DocumentId,
@@ -106,10 +101,7 @@ function inChannel(
   attempt(opened(), "That could not be saved.");
 }
 
-/**
- * Starts a reply to, or an edit of, the named message. If that discards an unfinished edit, a
- * notice offers to resume it.
- */
+/** Starts a reply or an edit. If that discards an unfinished edit, a notice offers it back. */
 export function startReplyOrEdit(channel: OpenChannel, kind: WritingKind, message: string): void {
   const { edit } = channel.draft.get();
   if (kind === "edit" && edit?.message === message) return;
@@ -126,7 +118,6 @@ export function startReplyOrEdit(channel: OpenChannel, kind: WritingKind, messag
   });
 }
 
-/** Opens a message's thread in the side panel. */
 export function showThread(
   channel: OpenChannel,
   message: string,

@@ -1,7 +1,4 @@
-/**
- * The first page on a newly linked device. It waits for the user's spaces to sync and opens the
- * first one that arrives.
- */
+/** The first page on a newly linked device. It opens the first of the user's spaces to sync. */
 import { useEffect, useState } from "react";
 import type { Observable } from "../../platform/observable.ts";
 import { useAppNavigation } from "../common/app-context.ts";

@@ -1,4 +1,4 @@
-/** Explains whether a device can be fully revoked. */
+/** Explains whether a device can be fully revoked, given its access to the recovery words. */
 import type { Custody, OwnDevice } from "../../runtime/api/devices.ts";
 
 export const wrongRecoveryWordsText =
@@ -17,9 +17,7 @@ export const custodyText = ({ custody, isForgetting }: OwnDevice): string =>
     ? `Deletes your recovery words once it is ${custody === undefined ? "updated and " : ""}online`
     : byCustody[custody ?? "older"];
 
-/**
- * Describes the risk that remains after revoking the device, or returns undefined if there is none.
- */
+/** Describes the risk that remains after revoking the device. Undefined if there is none. */
 export function remainingRisk(custody: Custody | undefined): string | undefined {
   if (custody === "none") return undefined;
   return custody === "passphrase"

@@ -1,7 +1,4 @@
-/**
- * The user's devices in Settings: their names and online status, and actions to link, sign out and
- * revoke devices.
- */
+/** The user's devices in Settings, with their status and actions to link, sign out and revoke. */
 import { useEffect, useState } from "react";
 import type { Observable } from "../../platform/observable.ts";
 import { useAppNavigation } from "../common/app-context.ts";

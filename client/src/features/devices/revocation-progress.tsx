@@ -1,7 +1,4 @@
-/**
- * Shows a device's recent changes for review before it is revoked, and the progress of the
- * revocation afterwards.
- */
+/** Shows a device's recent changes before it is revoked, and the revocation's progress after. */
 import { type ReactNode, useEffect, useMemo, useState } from "react";
 import type { DeviceId } from "@skein/shared/id/id.ts";
 import type { DeviceAct } from "../../runtime/api/revocation.ts";

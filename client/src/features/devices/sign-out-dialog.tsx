@@ -1,7 +1,4 @@
-/**
- * Confirms signing out another of the user's devices, and explains what that does not protect
- * against.
- */
+/** Confirms signing out another of the user's devices, and explains the limits of that. */
 import { useState } from "react";
 import { type Overlay, useAppNavigation } from "../common/app-context.ts";
 import { Button } from "../../ui/button.tsx";

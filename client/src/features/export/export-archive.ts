@@ -11,9 +11,7 @@ interface Entry {
   readonly lastModified: Date;
 }
 
-/**
- * @param folder the top-level folder in the archive, so that unpacking it creates a single folder.
- */
+/** @param folder the archive's only top-level folder. */
 export async function exportArchive<T>(
   folder: string,
   write: (target: ExportTarget) => Promise<T>,

@@ -66,8 +66,7 @@ export function ExportDialog({ conversation, afterwards, onClose }: ExportDialog
         },
         {
           bring: createFileDownloader(),
-          // Delete the local copy of a file that was downloaded only for the export, if a relay has
-          // it.
+          // Delete a file that was downloaded only for the export, if a relay has it.
           after: (files, object) => files.free([object]),
         },
       ),

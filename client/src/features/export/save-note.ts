@@ -68,10 +68,7 @@ const fileNamesIn = (nodes: readonly SavedNode[]): string[] =>
 export const addressOfNote = (space: Space, id: string): string =>
   `${location.origin}${location.pathname}#${pathOf({ kind: "note", space: space.tag, note: id as DocumentId })}`;
 
-/**
- * Markdown for the clipboard. Links to notes use the `note:` scheme, which Skein recognises on
- * paste.
- */
+/** Markdown for the clipboard. Note links use the `note:` scheme, which Skein reads on paste. */
 export async function copiedMarkdown(space: Space, id: DocumentId): Promise<string> {
   const { title, content, files } = await read(space, id);
   return noteMarkdown(title, content, {
@@ -182,10 +179,7 @@ export async function savedPage(space: Space, id: DocumentId): Promise<SavedAs> 
   return { name, blob: new Blob([text], { type: "text/html" }), missing };
 }
 
-/**
- * Returns a data URL, but only for image formats that browsers display and that cannot contain
- * scripts.
- */
+/** Returns a data URL, but only for displayable image formats that cannot contain scripts. */
 async function imageDataUrl(blob: Blob): Promise<string | undefined> {
   const kind = pictureKind(new Uint8Array(await blob.slice(0, headBytes).arrayBuffer()));
   if (kind === undefined) return undefined;

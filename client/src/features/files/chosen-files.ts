@@ -61,10 +61,7 @@ export class ChosenFiles {
     this.#channel = channel;
   }
 
-  /**
-   * Syncs the list with the stored draft, after a reload or after another tab added, removed or
-   * sent files.
-   */
+  /** Syncs the list with the stored draft, after a reload or a change in another tab. */
   async bringBack(): Promise<void> {
     const before = readyIn(this.all.get());
     const drafted = await this.#files.draft(this.#channel);
@@ -100,8 +97,7 @@ export class ChosenFiles {
     bytesMax: number,
     onSettled?: (file: File, problem?: string) => void,
   ): void {
-    // Files are rejected either immediately or while being read. Show the first reason of each
-    // kind.
+    // Files are rejected at once or while being read. Show the first reason of each kind.
     const reasons: { atOnce?: string; later?: string } = {};
     const refused: string[] = [];
     const refuse = (when: keyof typeof reasons, file: File, why: string) => {
@@ -184,8 +180,7 @@ export class ChosenFiles {
 
   #begin(file: File, onFailed: (why: string) => void): Promise<boolean> {
     const id = this.#next++;
-    // A sort key that orders the file after those from before a reload and before those added
-    // later.
+    // A sort key that places the file after those from before a reload, and before later ones.
     const place = Date.now() + id;
     const name = fileNameOf(file.name);
     const { size } = file;

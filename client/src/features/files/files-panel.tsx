@@ -1,7 +1,4 @@
-/**
- * The side panel with a channel's files, newest first. Images are shown in a grid and other files
- * in a list.
- */
+/** The side panel with a channel's files, newest first: images in a grid, others in a list. */
 import { useCallback, useEffect, useState } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { messageJumpRequest } from "../common/sought-message.ts";
@@ -121,10 +118,7 @@ function FileLists({ channel, onListed }: FileListsProps): React.ReactNode {
   );
 }
 
-/**
- * Returns a function that jumps to a file's message, even if a note has been opened beside the
- * panel.
- */
+/** Returns a function that jumps to a file's message, even if a note is open instead. */
 function useJumpToMessage(): (listed: ListedFile) => void {
   const space = useSpace();
   const { go, setSide } = useAppNavigation();

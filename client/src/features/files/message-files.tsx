@@ -55,10 +55,7 @@ interface FileProps {
 
 /** The maximum thumbnail size, which leaves room for text on any screen. */
 const [widthMax, heightMax] = [320, 280];
-/**
- * The minimum thumbnail size, so that it can be seen and pressed. A long, thin image is cropped to
- * its middle.
- */
+/** The smallest thumbnail that can be seen and pressed. Thin images are cropped to the middle. */
 const [widthMin, heightMin] = [48, 24];
 
 function sizeOf({ width, height }: Preview) {

@@ -1,7 +1,4 @@
-/**
- * The image viewer. It shows an image fitted to the window or at actual size, and its preview until
- * the download finishes.
- */
+/** The image viewer, fitted or at actual size. It shows the preview until the download ends. */
 import { Download, ZoomIn, ZoomOut } from "lucide-react";
 import type { AttachedFile } from "@skein/shared/chat/file.ts";
 import { Button } from "../../ui/button.tsx";

@@ -9,15 +9,10 @@ import { showNotice } from "../../ui/notices.tsx";
 import { plainName } from "../../model/files/file-words.ts";
 import type { SpaceFiles } from "../../runtime/api/files.ts";
 
-/**
- * The delay before the object URL is revoked, because browsers start the download asynchronously.
- */
+/** The delay before the object URL is revoked, since a download starts asynchronously. */
 const freeAfterMs = 60_000;
 
-/**
- * Cancel functions for files that will be saved once they are fetched. They are stored here because
- * a file's row may unmount first.
- */
+/** Cancels saves that wait for a download. Kept here, because a file's row may unmount first. */
 const awaited = new Map<BlobId, () => void>();
 
 /** Saves a file, fetching it first if it is not on this device. */

@@ -117,9 +117,7 @@ async function listOf(space: Space) {
   return { files, read };
 }
 
-/**
- * @param freed for each space, the names of the removed files, or undefined if no relay replied.
- */
+/** @param freed the names of each space's removed files, or undefined if no relay replied. */
 function freedText(
   asked: readonly LocalFile[],
   freed: readonly (readonly string[] | undefined)[],

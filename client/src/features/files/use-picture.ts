@@ -40,10 +40,7 @@ export function usePicture(files: SpaceFiles, object: ObjectRef, pixelsMax?: num
   return { place, picture: read?.address, isNone: read !== undefined && !read.address };
 }
 
-/**
- * Returns an object URL that the caller must revoke, or undefined if the file is missing or not an
- * image.
- */
+/** Returns an object URL for the caller to revoke. Undefined if missing or not an image. */
 export async function pictureAt(
   files: SpaceFiles,
   object: ObjectRef,

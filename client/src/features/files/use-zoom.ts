@@ -5,10 +5,7 @@
 import { type MouseEvent, useEffect, useRef, useState } from "react";
 import { flushSync } from "react-dom";
 
-/**
- * `whole` means that zooming is unavailable: the image already fits, or only its preview has
- * loaded.
- */
+/** `whole` means no zooming: the image already fits, or only its preview has loaded. */
 type Size = "whole" | "shrunk" | "actual";
 
 /** @param picture the URL of the full image, once it has loaded. */

@@ -1,7 +1,4 @@
-/**
- * Records a voice message. Closing the dialog in any way except Discard attaches the recording to
- * the draft.
- */
+/** Records a voice message. Closing the dialog, except by Discard, attaches it to the draft. */
 import { type ReactNode, useEffect, useRef, useState } from "react";
 import type { Work } from "../../runtime/api/work.ts";
 import { Button } from "../../ui/button.tsx";

@@ -54,7 +54,6 @@ interface Row {
   readonly kind: string;
   readonly icon: ReactNode;
   readonly run: () => void;
-  /** The content to render for the row. */
   readonly words?: ReactNode;
 }
 
@@ -63,9 +62,7 @@ interface Entry extends Findable, Omit<Row, "words"> {
   readonly tags?: readonly string[];
 }
 
-/**
- * The maximum number of name matches. Typing another character is faster than scrolling further.
- */
+/** The most name matches. Typing another character is faster than scrolling further. */
 const shownMax = 40;
 /** The maximum number of name matches once text is typed, to leave room for full-text results. */
 const namesMax = 8;

@@ -22,9 +22,7 @@ export interface TextSearchResult {
   readonly found: FoundTexts | undefined;
 }
 
-/**
- * Returns the latest result, which may be for an earlier query. Undefined before the first result.
- */
+/** Returns the latest result, possibly for an earlier query. Undefined before the first. */
 export function useFoundTexts(typed: string): TextSearchResult | undefined {
   const space = useSpace();
   const [result, setResult] = useState<TextSearchResult>();
@@ -75,9 +73,7 @@ export function Excerpt({ text, typed }: { readonly text: string; readonly typed
   );
 }
 
-/**
- * Explains why the results may be incomplete, and names the documents that were not fully searched.
- */
+/** Explains why results may be incomplete, and names the documents not fully searched. */
 export function SearchLimits({ found }: { readonly found: FoundTexts | undefined }) {
   const space = useSpace();
   const channels = useObservable(space.channels);

@@ -1,7 +1,4 @@
-/**
- * The side panel with a note's version history. The user can see who wrote each version and when,
- * view it, and restore it.
- */
+/** The side panel that lists a note's versions, with authors and times, to view or restore. */
 import { useCallback, useState } from "react";
 import { Bookmark, ChevronLeft } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";

@@ -1,7 +1,4 @@
-/**
- * Renders a version's content with insertions and deletions marked. It imitates the editor's
- * appearance without using the editor.
- */
+/** Renders a note version as the editor would, with insertions and deletions marked. */
 import { type ReactNode, useState } from "react";
 import type { Attributes } from "../../model/content/content.ts";
 import { isAllowedAttribute } from "../../model/note/attributes.ts";
@@ -19,9 +16,7 @@ export interface ShownTextProps {
   readonly folds: boolean;
 }
 
-/**
- * The number of unchanged blocks shown around a change, and the minimum number worth collapsing.
- */
+/** The unchanged blocks shown around a change, and the fewest that are worth collapsing. */
 const besideMax = 1;
 const foldedMin = 3;
 

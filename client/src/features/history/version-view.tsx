@@ -123,10 +123,7 @@ interface ComparedProps {
   readonly history: NoteHistory;
   readonly look: ViewMode;
   readonly version: string | undefined;
-  /**
-   * The version to compare with: the previous or the newest. Undefined if there is no previous
-   * version.
-   */
+  /** The version to compare with: the previous (undefined if there is none) or the newest. */
   readonly other: string | undefined;
 }
 

@@ -174,10 +174,7 @@ async function hasKeepNotes({ files }: Vault, signal: AbortSignal): Promise<bool
   return false;
 }
 
-/**
- * Describes what the import left out, for a user whose dialog was closed. Undefined if it is
- * complete.
- */
+/** Describes what the import left out, if anything, for a user whose dialog was closed. */
 function missingAfter(state: State): string | undefined {
   switch (state.kind) {
     case "asking":

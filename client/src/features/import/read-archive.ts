@@ -30,8 +30,7 @@ import { notesOfSpace } from "../../model/import/space-export.ts";
 import { strictly } from "../../model/import/text-of-file.ts";
 import { guessNameEncoding } from "../../model/import/zip-names.ts";
 
-// Use the browser's own decompression. The page's content security policy forbids workers from
-// `blob:` URLs.
+// Use the browser's decompression: the content security policy forbids `blob:` workers.
 configure({ useWebWorkers: false, useCompressionStream: true });
 
 /** No real collection of notes is larger, and just listing more files would take minutes. */
@@ -47,10 +46,7 @@ export class NoArchive extends Error {
   override readonly name = "NoArchive";
 }
 
-/**
- * Reads the folder, files or archives that the user picked. Rejects with `NoArchive` if an archive
- * is unreadable.
- */
+/** Reads the picked folder, files or archives. Rejects with `NoArchive` for an unreadable one. */
 export async function readChosen(chosen: readonly File[]): Promise<Vault> {
   const { files, leftOut, name, privateParts = [] } = withoutConversations(chosenVault(chosen));
   const archives = files.filter(({ path }) => isArchive(path));

@@ -1,7 +1,4 @@
-/**
- * Notifies the user when a join request is approved or declined. During onboarding, an approved
- * space opens automatically.
- */
+/** Reports approved and declined join requests. During onboarding, it opens the approved space. */
 import { useEffect, useRef } from "react";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { App } from "../../runtime/api/app.ts";

@@ -1,7 +1,4 @@
-/**
- * The lock screen of a device that has a passphrase. It can show nothing about the user's data,
- * which is still encrypted.
- */
+/** The lock screen of a device with a passphrase. The user's data is still encrypted here. */
 import { useEffect, useState } from "react";
 import { Button } from "../../ui/button.tsx";
 import { TextField } from "../../ui/field.tsx";

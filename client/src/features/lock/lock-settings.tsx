@@ -1,7 +1,4 @@
-/**
- * The device passphrase section of Settings: the idle timeout, and buttons to lock now or change
- * the passphrase.
- */
+/** The passphrase section of Settings: the idle timeout, locking now, and changing it. */
 import { useApp, useAppNavigation } from "../common/app-context.ts";
 import { attempt } from "../../ui/attempt.ts";
 import { Button } from "../../ui/button.tsx";

@@ -48,10 +48,7 @@ export function MentionsPanel({ note }: { readonly note: DocumentId }) {
   );
 }
 
-/**
- * Lists links from notes with a different audience. They come from this device's index of that
- * audience, so nobody outside it sees them.
- */
+/** Lists links from notes with other readers. The index is local, so no outsider sees them. */
 function FromAudience({
   note,
   name,

@@ -1,7 +1,4 @@
-/**
- * The tags under a note's title, which all members share. Clicking one searches for notes with that
- * tag.
- */
+/** The shared tags under a note's title. Clicking one searches for notes with that tag. */
 import { useState } from "react";
 import { Plus, X } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";

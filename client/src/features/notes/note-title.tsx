@@ -1,4 +1,4 @@
-/** The field for a note's title, which is saved in the catalog and not with the note's text. */
+/** The field for a note's title, which is saved in the space's note list, not with the text. */
 import { useCallback, useEffect, useRef, useState } from "react";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { takeFresh } from "./tree/new-note.ts";

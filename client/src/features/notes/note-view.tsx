@@ -1,6 +1,4 @@
-/**
- * The page of one note: its header with sync status and present members, its title and the editor.
- */
+/** The page of one note: a header with sync status and present members, title and editor. */
 import { useCallback, useEffect, useMemo, useRef, useState } from "react";
 import {
   BookOpen,
@@ -118,10 +116,7 @@ function ExistingNote({ id }: { readonly id: DocumentId }) {
   );
 }
 
-/**
- * The "still syncing" notice. It is a separate component so that sync progress does not re-render
- * an open note.
- */
+/** A separate component, so that sync progress does not re-render an open note. */
 function SyncingNotice() {
   const { coming } = useObservable(useSpace().sync);
   const late = useLate(1_500);
@@ -400,7 +395,7 @@ function Opened({ note, row, me }: OpenedProps) {
   const isGuest = useIsGuestSpace();
   const trashed = row?.trashed === true;
   const isJustRead = useObservable(inReadingView).has(note.id);
-  // A host edits the original, which overwrites the guests' copy.
+  // A member who shared the note by guest link edits the original, which overwrites this copy.
   const isHost = isGuest && space.within !== undefined;
   const readOnly = isHost || newer || hasUnknownContent || trashed || !mayWrite || isJustRead;
   const onStranger = useCallback(() => setHasUnknownContent(true), []);
@@ -471,10 +466,7 @@ function Opened({ note, row, me }: OpenedProps) {
   );
 }
 
-/**
- * Names the members who changed the note since the user last saw it, and offers to show the
- * changes.
- */
+/** Names who changed the note since the user last saw it, and offers to show the changes. */
 function ChangedWhileAway({ note }: Pick<OpenedProps, "note">) {
   const { setSide } = useAppNavigation();
   const members = useMembers();

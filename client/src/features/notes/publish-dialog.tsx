@@ -64,8 +64,6 @@ export function PublishDialog({ note, onClose }: PublishDialogProps) {
   );
 }
 
-// Before publishing
-
 const keep = () => {};
 
 function Offer({ note }: { readonly note: DocumentId }) {
@@ -171,8 +169,6 @@ function Consent({
   );
 }
 
-// While published
-
 interface PublishedProps {
   readonly note: DocumentId;
   readonly published: PublishedNote;
@@ -272,8 +268,6 @@ const addressText = ({ server, room, token }: RoomAddress): string =>
     ...(token === undefined ? [] : [`Token: ${token}`]),
     "Field: default",
   ].join("\n");
-
-// Stopping
 
 interface StopProps {
   readonly note: DocumentId;

@@ -1,6 +1,4 @@
-/**
- * Status messages and connection instructions for a note that is published to external Yjs editors.
- */
+/** Status messages and connection instructions for a note published to external Yjs editors. */
 import type { MemberRow } from "../../runtime/api/members.ts";
 import type { CarrierState, PublishedNote, RoomAddress } from "../../runtime/api/notes.ts";
 import type { ShapeName } from "../../ui/shape.tsx";
@@ -12,9 +10,7 @@ export interface PublishingStatus {
   readonly needsPerson: boolean;
 }
 
-/**
- * Describes which device publishes the note, and whether edits currently sync in both directions.
- */
+/** Describes which device publishes the note, and whether edits now sync in both directions. */
 export function publishingStatus(
   { by }: PublishedNote,
   carrier: CarrierState | undefined,

@@ -7,10 +7,7 @@ import { RememberedIds } from "../../ui/remembered-ids.ts";
 /** The note in which author highlighting is on. */
 export const authorsShownIn = new Cell<DocumentId | undefined>(undefined);
 
-/**
- * The notes that the user has put in reading view, to avoid accidental edits. Stored in this
- * browser.
- */
+/** The notes put in reading view to avoid accidental edits. Stored in this browser. */
 const readingViewIds = new RememberedIds(justReadKey);
 
 export const inReadingView: Observable<ReadonlySet<string>> = readingViewIds.ids;

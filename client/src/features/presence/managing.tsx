@@ -1,7 +1,4 @@
-/**
- * Owners' controls for other members: menu entries, the list of removed members, and the removal
- * confirmation.
- */
+/** Owners' controls for other members: menu entries, removed members, and confirming a removal. */
 import { UserMinus } from "lucide-react";
 import { useState } from "react";
 import type { MemberId } from "@skein/shared/id/id.ts";
@@ -22,10 +19,7 @@ const roles: readonly Role[] = ["owner", "editor", "reader"];
 
 const notSaved = "That could not be saved on this device. Please try again.";
 
-/**
- * Returns the owner-only groups of a member's menu. It is empty for non-owners and in direct
- * conversations.
- */
+/** The owner-only groups of a member's menu. Empty for non-owners and in direct conversations. */
 export function useManaging({ id, name, role }: MemberRow): readonly (readonly MenuEntry[])[] {
   const { show } = useAppNavigation();
   const space = useSpace();

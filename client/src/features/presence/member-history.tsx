@@ -1,7 +1,4 @@
-/**
- * A dialog that shows owners who joined and left the space, who invited or removed them, and where
- * each device wrote.
- */
+/** Shows owners who joined and left, who invited or removed them, and where each device wrote. */
 import { useEffect, useState } from "react";
 import type {
   DeviceTrace,

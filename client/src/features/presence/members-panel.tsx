@@ -119,10 +119,7 @@ export function MembersPanel() {
   );
 }
 
-/**
- * Warns that a member has the name of an earlier one. It may be the same person with new keys, or
- * an impersonator.
- */
+/** Warns of a name that an earlier member has: the same person with new keys, or an impostor. */
 function Namesake({ member }: { readonly member: MemberRow }) {
   const { show } = useAppNavigation();
   const text = namesakeWarning(member);

@@ -24,10 +24,7 @@ const pathLabels = {
   "other devices": "through other devices",
 } as const;
 
-/**
- * Describes how the devices are connected, naming each kind of connection once. Empty if none is
- * connected.
- */
+/** Names each kind of connection that the devices use, once. Empty if none is connected. */
 export function connectionPathText(devices: readonly Pick<DeviceRow, "path">[]): string {
   const paths = new Set(devices.flatMap(({ path }) => path ?? []));
   return [...paths].map((path) => pathLabels[path]).join(" and ");

@@ -1,6 +1,6 @@
 /**
- * The members panel's section about the primary owner: problems with the role, and buttons to
- * request or approve it.
+ * The members panel's section about the primary (highest-ranking) owner: problems with the role,
+ * and buttons to request or approve it.
  */
 import type { ReactNode } from "react";
 import type { MemberId } from "@skein/shared/id/id.ts";

@@ -1,7 +1,4 @@
-/**
- * The home page of a space, shown when nothing is open. It lists unread activity and suggests next
- * steps.
- */
+/** A space's home page, shown when nothing is open: unread activity and suggested next steps. */
 import { FileText, Hash } from "lucide-react";
 import { useSpace, useAppNavigation } from "../common/app-context.ts";
 import { Button } from "../../ui/button.tsx";

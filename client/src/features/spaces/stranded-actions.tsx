@@ -1,6 +1,6 @@
 /**
- * Recovery from a fork that cannot be repaired automatically. The user must export the space before
- * deleting the local copy.
+ * Recovery from a fork (two conflicting versions of a device's log) that cannot be repaired
+ * automatically. The user must export the space before deleting the local copy.
  */
 import { type ReactNode, useState } from "react";
 import type { SpaceTag } from "@skein/shared/id/id.ts";

@@ -1,7 +1,4 @@
-/**
- * A dialog for entering the operator's token, which a private relay requires before it accepts new
- * spaces.
- */
+/** Asks for the operator's token, which a private relay requires before it accepts new spaces. */
 import { useState } from "react";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { TokenAnswer } from "../../runtime/api/app.ts";

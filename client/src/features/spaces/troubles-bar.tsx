@@ -1,6 +1,4 @@
-/**
- * The bar above the main content that shows errors and notices. They are never shown as pop-ups.
- */
+/** The bar above the main content that shows errors and notices, which are never pop-ups. */
 import { useEffect, useState, type ReactNode } from "react";
 import { MonitorSmartphone, X } from "lucide-react";
 import type { Trouble } from "../../runtime/api/app.ts";
@@ -27,10 +25,7 @@ import "./troubles-bar.css";
 /** The maximum number of problems shown at once. Only the newest of each kind is considered. */
 const shownMax = 2;
 
-/**
- * The bar inside a space. It adds notices about that space, and can open the sync panel for
- * details.
- */
+/** The bar inside a space. It adds that space's notices, and can open the sync panel. */
 export function ProblemsBar({
   isTalking,
   open,
@@ -159,10 +154,7 @@ function MissedLine() {
   );
 }
 
-/**
- * Warns that an owner is deleting the space. It cannot be dismissed, so that the deletion surprises
- * nobody.
- */
+/** Warns that an owner is deleting the space. It cannot be dismissed, so nobody is surprised. */
 function SpaceDeletionLine() {
   const { show } = useAppNavigation();
   const space = useSpace();

@@ -1,7 +1,4 @@
-/**
- * Formats the result of comparing devices, as a sentence and as a report that contains no content,
- * names or keys.
- */
+/** Formats a comparison of devices as a sentence, and a report without content, names or keys. */
 import type { Comparison } from "../../runtime/api/sync.ts";
 import { counted } from "../../model/text/list-words.ts";
 

@@ -49,20 +49,14 @@ const devicesMax = 12;
 const width = 280;
 /** The label width with twelve devices. */
 const nameWidthMin = 52;
-/**
- * The space needed above an avatar's centre (half the avatar and its ring) and below it (including
- * the name).
- */
+/** The room above an avatar's centre (half of it, and its ring) and below (with the name). */
 const [above, below] = [20, 36] as const;
 /** The preferred distance between neighbours on the circle. */
 const apart = 72;
 const radiusMin = 56;
 const radiusMax = (width - nameWidthMin) / 2;
 
-/**
- * Places this device first, then the others in member order. Devices of unknown members are
- * omitted.
- */
+/** Places this device first, then the others in member order. Omits those of unknown members. */
 export function connectionGraph(
   members: readonly MemberRow[],
   connections: readonly DeviceConnections[],
@@ -125,10 +119,7 @@ export function connectionGraph(
   return { width, height, nameWidth, relay, devices, lines: [...lines.values()] };
 }
 
-/**
- * Returns the devices that will probably be shown, for the layout before any connections are
- * reported.
- */
+/** The devices that will probably be shown, for the layout before connections are reported. */
 export function expectedConnections(members: readonly MemberRow[]): readonly DeviceConnections[] {
   return members
     .flatMap(({ devices }) => devices)

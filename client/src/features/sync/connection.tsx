@@ -1,6 +1,4 @@
-/**
- * The sync panel's section for the relay and direct connections, with the "Work offline" switch.
- */
+/** The sync panel's section for the relay, direct connections and the "Work offline" switch. */
 import { parseUrl } from "../../platform/parse-url.ts";
 import type { Network } from "../../runtime/api/sync.ts";
 import { useSpace, useAppNavigation } from "../common/app-context.ts";

@@ -1,4 +1,4 @@
-/** Interface text, grouping and ordering for the outbox. */
+/** Interface text, grouping and ordering for the outbox, the list of unsent changes. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { plainName } from "../../model/files/file-words.ts";
 import type { Network, OutboxItem } from "../../runtime/api/sync.ts";
@@ -16,7 +16,7 @@ const kindLabels: Readonly<Record<OutboxItem["kind"], string>> = {
   unreadable: "Damaged and cannot be sent",
 };
 
-/** More specific labels for amendments, so that the user knows which one they are cancelling. */
+/** Labels for edits, deletions, reactions and the like, to show what the user is cancelling. */
 const amendmentLabels: Readonly<Partial<Record<NonNullable<OutboxItem["does"]>, string>>> = {
   edit: "Edit",
   delete: "Message deletion",
@@ -33,26 +33,19 @@ const whatOf = ({ kind, does }: OutboxItem): string =>
 export const labelOf = (item: OutboxItem): string =>
   item.kind === "note" || item.label === "" ? whatOf(item) : item.label;
 
-/**
- * Returns the secondary text: how long the item has waited, and its kind if the label does not show
- * that.
- */
+/** The secondary text: how long the item has waited, and its kind if the label lacks that. */
 export function asideOf(item: OutboxItem, nowMs: number): string {
   const ago = formatTimeAgo(item.sinceMs, nowMs);
   const isKindObvious = item.kind === "message" || labelOf(item) === whatOf(item);
   return isKindObvious ? ago : `${whatOf(item)}, ${ago}`;
 }
 
-/** One line of the outbox. */
 export interface Line extends OutboxItem {
   /** The number of items that the line represents. */
   readonly count: number;
 }
 
-/**
- * Merges a note's edits into one line with the time of the oldest, because typing creates an entry
- * every few seconds.
- */
+/** Merges a note's edits, made every few seconds, into one line with the oldest one's time. */
 export function linesOf(items: readonly OutboxItem[]): readonly Line[] {
   const lines = Map.groupBy(items, ({ kind, document, key }) => (kind === "note" ? document : key));
   return [...lines.values()].flatMap(([first, ...more]) =>
@@ -65,10 +58,7 @@ interface Group<Item> {
   readonly items: readonly Item[];
 }
 
-/**
- * Groups items by conversation or note. Groups, and the items in each, stay in order from oldest to
- * newest.
- */
+/** Groups items by conversation or note. Groups and their items stay oldest first. */
 export const groupsOf = <Item extends OutboxItem>(items: readonly Item[]): readonly Group<Item>[] =>
   [...Map.groupBy(items, ({ document }) => document)].map(([document, group]) => ({
     document,

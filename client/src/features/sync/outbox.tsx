@@ -228,10 +228,7 @@ async function writeAgain(
   await writing.finally(() => channel.close());
 }
 
-/**
- * Deletes a cancelled message's files after the undo period. If the tab closes first, they are
- * deleted a day later.
- */
+/** Deletes a cancelled message's files after the undo period, or a day later if the tab closes. */
 async function discardFiles(
   space: Space,
   document: DocumentId,

@@ -56,7 +56,6 @@ export function pillState(
 export const troublesOf = (space: SpaceTag, troubles: readonly Trouble[]): readonly Trouble[] =>
   troubles.filter((trouble) => !("space" in trouble) || trouble.space === space);
 
-/** Returns the pill's main text. */
 export function pillText(state: PillState, nowMs: number): string {
   switch (state.kind) {
     case "trouble":
@@ -126,9 +125,7 @@ function problemText(troubles: readonly Trouble[], network: Network): string | u
   return textByCode.get(network.code) ?? "the relay refused this device";
 }
 
-/**
- * Whether the problem stops this device's changes from reaching others, however often it retries.
- */
+/** Whether the problem stops this device's changes from reaching others, despite retries. */
 function blocksOwn(trouble: Trouble): boolean {
   if (trouble.kind === "damaged") return trouble.author === undefined && !trouble.sent;
   return trouble.kind === "fork" && trouble.author === undefined && !trouble.healed;

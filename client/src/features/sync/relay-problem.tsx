@@ -1,7 +1,4 @@
-/**
- * Explains why a connection failed. Browsers hide the cause of WebSocket errors, so this asks the
- * relay.
- */
+/** Explains a failed connection. Browsers hide WebSocket errors' causes, so it asks the relay. */
 import { useEffect, useState } from "react";
 import type { ConnectionProblem } from "@skein/shared/protocol/relay-reports.ts";
 import type { Network } from "../../runtime/api/sync.ts";

@@ -33,8 +33,7 @@ export function StateComparison() {
   useEffect(() => () => stop.current?.(), []);
   const isRunning = comparison?.isOver === false;
   useEffect(() => {
-    // Every tab that shows a running comparison keeps it running, because the tab that started it
-    // may close.
+    // Every tab that shows a comparison keeps it running, since the one that started it may close.
     if (!isRunning) return;
     stop.current?.();
     stop.current = space.compareStates(false);

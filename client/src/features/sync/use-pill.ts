@@ -1,4 +1,4 @@
-/** Returns the state of the sync pill, with hysteresis so that it does not flicker. */
+/** The state of the pill, the always visible sync status, delayed so that it does not flicker. */
 import { useMemo } from "react";
 import { derived, sameValue } from "../../platform/observable.ts";
 import { useSpace, useAppNavigation } from "../common/app-context.ts";

@@ -1,7 +1,4 @@
-/**
- * Returns the names of files whose upload is stalled for the given reason, in the space and its
- * conversations.
- */
+/** Names the files in a space and its conversations whose upload is stalled for this reason. */
 import { useEffect, useState } from "react";
 import type { StallReason } from "@skein/shared/device/file-transfers.ts";
 import { useApp, useSpace } from "../common/app-context.ts";

@@ -1,7 +1,4 @@
-/**
- * Helpers for turning a chat message into a task: the notes that it can go to, and who could then
- * read it.
- */
+/** Turns a chat message into a task: the notes that it can go to, and who could then read it. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { Roster } from "../../model/chat/roster.ts";
 import { type Content, Text } from "../../model/content/content.ts";
@@ -28,10 +25,7 @@ export interface TaskTarget {
   readonly isWider: boolean;
 }
 
-/**
- * Lists the possible target notes. The first is the default, and is either private or has the
- * message's own audience.
- */
+/** Lists the target notes. The first, the default, is private or has the message's own readers. */
 export async function taskTargets(app: App, from: Space): Promise<TaskTarget[]> {
   const outer = (from.within && app.space(from.within)) ?? from;
   const isWritable = (space: Space): boolean => space.myRole.get() !== "reader";
@@ -81,9 +75,7 @@ export async function hasOutsideReaders({ space, note }: TaskTarget): Promise<bo
   );
 }
 
-/**
- * Returns a warning about mentioned members who cannot read the target note, or an empty string.
- */
+/** Warns about mentioned members who cannot read the target note. Empty if there are none. */
 export function assigneeWarning(text: string, { space }: TaskTarget, roster: Roster): string {
   const readers = new Set<string>(space?.members.get().map(({ id }) => id));
   const names = [...new Set(assigneesOf({ parts: [{ text }] }, roster))].flatMap((id) => {
@@ -95,10 +87,7 @@ export function assigneeWarning(text: string, { space }: TaskTarget, roster: Ros
     : `${formatNames(names)} cannot read that note, and will not see the task.`;
 }
 
-/**
- * @param href the message's URL.
- * @param due the due date, or an empty string.
- */
+/** `href` is the message's URL. `due` is the due date, or empty. */
 export function taskLine(text: string, href: string, due: string, roster: Roster): Content {
   const runs = [
     { text: `${text.trim().toWellFormed()} (`, marks: {} },

@@ -1,4 +1,4 @@
-/** The rows of the Tasks view: tasks from every audience, by date. */
+/** The rows of the Tasks view: tasks from all shared and private notes, by date. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { Roster } from "../../model/chat/roster.ts";
 import { localDay } from "../../model/tasks/due-date.ts";
@@ -38,10 +38,7 @@ export async function taskRows(audiences: readonly NoteAudience[]): Promise<Obse
   }));
 }
 
-/**
- * Whether the task is assigned to the user. A task in a private note always is, whoever it
- * mentions.
- */
+/** Whether the task is the user's. One in a private note always is, whoever it mentions. */
 export const isMine = ({ task, isPrivate }: TaskRow, roster: Roster): boolean =>
   isPrivate || assigneesOf(task, roster).some((id) => roster.get(id)?.isMe);
 

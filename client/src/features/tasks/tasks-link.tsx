@@ -5,10 +5,7 @@ import { pathOf, type Place } from "../../model/places/place.ts";
 import { useShown } from "../../ui/observable.ts";
 import { useSpace } from "../common/app-context.ts";
 
-/**
- * With at least this many notes, tasks are indexed in the background. Smaller spaces are indexed
- * when the view opens.
- */
+/** From this many notes on, tasks are indexed in the background, not when the view opens. */
 const preparedNotesMin = 50;
 const prepareAfterMs = 3_000;
 

@@ -19,10 +19,7 @@ export function mentionsInOrder(
     .sort((a, b) => a.placeMs - b.placeMs);
 }
 
-/**
- * Returns the text that follows the author's name. A one-to-one conversation is named after that
- * author, so it says "to you".
- */
+/** The text after the author's name: "to you" in a one-to-one conversation, named after them. */
 export function mentionLocationText(
   name: string,
   conversation: Pick<ConversationRow, "kind" | "others" | "gone"> | undefined,

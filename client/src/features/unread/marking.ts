@@ -18,10 +18,7 @@ export class ReadMarker {
   readonly #news: Observable<readonly ChannelNews[]>;
   /** The newest message that the user jumped to. */
   #jumpedTo: Stamp | undefined;
-  /**
-   * The unread mentions at the time of the jump. They are saved because the Unread page searches
-   * further back than other views.
-   */
+  /** The unread mentions at the jump, kept since the Unread page looks further back. */
   #mentionsThen: readonly Mention[] = [];
   /** The names (stable ids) of the seen messages. */
   readonly #seen: Set<string | undefined>;
@@ -45,10 +42,7 @@ export class ReadMarker {
     for (const undo of this.#undo) undo();
   }
 
-  /**
-   * Records a jump, for example from a notification, a search result or a quote.
-   * @param message the message's name.
-   */
+  /** Records a jump to the named message, as from a notification, search result or quote. */
   ledTo(message: string): void {
     const stamp = stampOfName(message);
     if (stamp === undefined) return;
@@ -57,10 +51,7 @@ export class ReadMarker {
     this.#mentionsThen = this.#mentions();
   }
 
-  /**
-   * Records that a message was seen.
-   * @param message the message's key.
-   */
+  /** Records that the message with this key was seen. */
   saw(message: string): void {
     this.#seen.add(this.#channel.nameOf(message));
     this.#held.add(message);
@@ -90,7 +81,6 @@ export class ReadMarker {
       .filter((stamp) => compareStamps(stamp, ledTo) <= 0);
   }
 
-  /** Returns the channel's unread mentions. */
   #mentions(): readonly Mention[] {
     const news = this.#news.get().find(({ channel }) => channel === this.#channel.id);
     if (news?.isMore !== true) return news?.mentions ?? [];

@@ -1,9 +1,6 @@
 import type { ChannelNews, ConversationRow } from "../../runtime/api/chat.ts";
 
-/**
- * Combines the unread summaries of a merged conversation's parts into one item. Mentions are not
- * merged.
- */
+/** Combines the unread summaries of duplicate conversations into one. Mentions stay separate. */
 export function mergeNews(
   news: readonly ChannelNews[],
   conversations: readonly ConversationRow[],

@@ -1,7 +1,4 @@
-/**
- * The notification settings: whether this device notifies, whether it shows previews, and the quiet
- * hours.
- */
+/** The notification settings: whether this device notifies, previews, and quiet hours. */
 import { useEffect, useState } from "react";
 import {
   deviceKey,

@@ -1,4 +1,4 @@
-/** Finds the lines and tokens of one Markdown text in another that is spelled differently. */
+/** Matches up the lines and tokens of two Markdown texts that are formatted differently. */
 import { hunksOf } from "../../model/content/hunks.ts";
 import { likeness } from "../../model/content/places.ts";
 
@@ -49,7 +49,7 @@ export function alignLines(from: readonly string[], to: readonly string[]): Alig
     }
   }
   const places = [...align(left, right)];
-  // Pair rules and fences that have different blank lines around them in the two texts.
+  // Pair horizontal rules and code fences that have different blank lines around them.
   for (const hunk of hunksOf(left.map(comparable), right.map(comparable))) {
     const [here, there] = [rulesIn(left, hunk.from, hunk.to), rulesIn(right, hunk.at, hunk.until)];
     if (here.length === there.length)

@@ -1,4 +1,4 @@
-/** Uploads the files that notes link to, and downloads those attached in the space. */
+/** For `skein sync`: uploads local files that notes link to, and downloads notes' attachments. */
 import { openAsBlob } from "node:fs";
 import {
   type AttachedFile,
@@ -89,9 +89,9 @@ async function store({ space, disk, signal }: Context, path: string): Promise<At
 }
 
 /**
- * Gives each of a note's attachments a file. False if one is not available yet.
- * @param linked files that may already be copies of them.
- * @param directories where they are in the folders that they came from, by id.
+ * Writes a note's attachments to disk. False if one is not available yet.
+ * @param linked local files that may already be copies of them.
+ * @param directories by attachment id, its directory in the synced folder that it came from.
  */
 export async function download(
   context: Context,
@@ -148,14 +148,11 @@ export async function download(
   return isComplete;
 }
 
-/**
- * File types that are safe outside `attachments`. A program might execute or obey other types
- * there.
- */
+/** File types that are safe outside `attachments`, where a program might run or obey others. */
 const passiveFile =
   /\.(?:a?png|avif|bmp|gif|heic|ico|jpe?g|svg|tiff?|webp|flac|m4a|mp3|ogg|opus|wav|mkv|mov|mp4|ogv|webm|pdf|epub|od[pst]|(?:doc|ppt|xls)x|csv|zip|base|canvas)$/iu;
 
-/** Undefined unless the path is free, safe and not ignored. Any member can choose both parts. */
+/** Undefined unless the path is free, safe and not ignored: any member can choose it. */
 function originalPath(
   { attachments, listing, disk }: Context,
   directory: string | undefined,

@@ -1,4 +1,4 @@
-/** Merging when the version that a file was edited from is unknown. Pure. */
+/** Merges a Markdown file and a note without a common ancestor, for `skein sync`. Pure. */
 import {
   type Content,
   Element,
@@ -13,10 +13,7 @@ import { placesOf } from "../../model/content/places.ts";
 import { wordsOf } from "../../model/content/words.ts";
 import { comparable } from "./align.ts";
 
-/**
- * Merges a file and a note that were never synced. It keeps the content of both, and shared content
- * once.
- */
+/** Keeps the content of both, and shared content once. */
 export function union(file: Content, note: Content): Content {
   const [, mine, theirs] = withMergedProperties([], file, note);
   let next = 0;

@@ -1,4 +1,4 @@
-/** `skein sync FOLDER` (docs/folder-sync.md). */
+/** `skein sync FOLDER` syncs a space's notes with Markdown files (docs/folder-sync.md). */
 import { existsSync, mkdirSync, realpathSync, statSync } from "node:fs";
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
@@ -114,7 +114,7 @@ async function syncSpaces(
     const unlessRemoved = (error: unknown): void => {
       if (!space.isRemoved.get()) throw error;
     };
-    // Removal from one audience does not stop the others.
+    // Private notes are in separate spaces (audiences). Removal from one does not stop the others.
     const reportRemoval = (): void => {
       if (!space.isRemoved.get()) return;
       if (space === main) throw removalError(space, disk.root);
@@ -201,7 +201,7 @@ function removalError({ core, name }: LiveSpace, root: string): SkeinError {
   );
 }
 
-/** An audience keeps its directory when it is renamed. */
+/** The directory for a space of private notes. It stays the same when the space is renamed. */
 function directoryFor(root: string, tag: string, name: string, { dryRun }: SyncFlags): string {
   const parent = new Disk(new Disk(root).resolve(privateDirectory));
   if (!parent.exists && !dryRun) mkdirSync(parent.root);

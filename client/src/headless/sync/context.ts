@@ -1,4 +1,4 @@
-/** What the parts of one folder's sync share. */
+/** The options and state that the parts of `skein sync` share while syncing one directory. */
 import { KvFailure } from "@skein/shared/device/kv.ts";
 import type { LiveSpace } from "../../runtime/compose/space.ts";
 import type { Disk } from "./disk.ts";
@@ -14,7 +14,7 @@ export interface SyncOptions {
   readonly adoptsBranch?: boolean;
   /** The user says that their editor always has the current file. */
   readonly editorReloads?: boolean;
-  /** How long a pass waits for attachments that nobody is sending. */
+  /** How long a pass (one round of syncing) waits for attachments that nobody is sending. */
   readonly patienceMs: number;
   /** Ends a pass after its current batch. */
   readonly signal: AbortSignal;
@@ -32,7 +32,7 @@ export interface Context extends SyncOptions {
   listing: Listing;
 }
 
-/** Records must never be more durable than the files that they describe. */
+/** Stores the sync's records, after flushing the files that they describe. */
 export async function commit({ isDryRun, disk, records, attachments }: Context): Promise<void> {
   if (isDryRun) return;
   disk.flush();
@@ -40,7 +40,7 @@ export async function commit({ isDryRun, disk, records, attachments }: Context):
   await records.commit();
 }
 
-/** A problem with one file does not stop the others. */
+/** Runs a task for one file. A failure is reported, and does not stop the other files. */
 export async function attempt<Result>(
   { onProblem }: Context,
   path: string,

@@ -1,4 +1,7 @@
-/** All access to the synced folder. Paths are relative, and none may pass through a symbolic link. */
+/**
+ * File access for `skein sync`. Paths are relative to the synced folder, and may not pass through a
+ * symbolic link. Temporary files and the folder's own state are in `.skein`.
+ */
 import { createHash, randomUUID } from "node:crypto";
 import * as fs from "node:fs";
 import { open, writeFile } from "node:fs/promises";
@@ -19,12 +22,12 @@ export interface TextFile extends FileInfo {
   readonly text: string;
 }
 
-/** How long a file must rest before it is read. */
+/** How long a file must stay unchanged before it is read. */
 export const settleMs = 100;
 /** How long an editor may leave a file missing or cut short while it saves. */
 export const savingMs = 1_500;
 const readAttemptsMax = 30;
-/** Never part of the space, even in a copy that has lost its hidden files. */
+/** Holds private notes. It never syncs with the shared space, even if `.skein` in it is lost. */
 export const privateDirectory = "Skein private";
 const ownerPath = ".skein/owner";
 const statePath = ".skein/folder.json";
@@ -146,7 +149,7 @@ export class Disk {
     return listing;
   }
 
-  /** Waits until a save in progress has ended. @param before its last synced text. */
+  /** Waits until a save in progress has ended. `before` is the file's last synced text. */
   async read(path: string, before = ""): Promise<TextFile | undefined> {
     for (let attempt = 0; attempt < readAttemptsMax; attempt++) {
       const info = this.info(path);
@@ -190,14 +193,15 @@ export class Disk {
     return staged;
   }
 
-  /** Gives a file in `.skein` its name. False if the name is taken. */
+  /** Moves a file from `.skein` to `path`. False if that is taken. */
   place(source: string, path: string): boolean {
     return renameIfFree(this.#prepare(source), this.#prepare(path));
   }
 
   /**
-   * False if `path` is no longer as expected. A rename over it would destroy a save made after the check, so it
-   * moves to `asideOf(staged)`. Synchronous, because the path is empty between the two steps.
+   * Puts `staged` at `path`, or returns false if `path` has changed. The old file moves to
+   * `asideOf(staged)`, since a rename over it would destroy a save made after the check.
+   * Synchronous, because the path is empty between the two steps.
    */
   replace(staged: string, path: string, expected: FileInfo): boolean {
     const [from, to] = [this.#prepare(staged), this.#prepare(path)];
@@ -256,7 +260,7 @@ export class Disk {
 
   /** Whether a program can still write to a file that has been in `.skein` for at least `savingMs`. */
   hasWriter(aside: string): boolean {
-    // Nobody opens a file there, so a list that is younger than the file has all its writers.
+    // Nobody opens a file in `.skein`, so a list made after it moved there has all its writers.
     if (this.#writers === undefined || Math.abs(Date.now() - this.#writers.atMs) >= savingMs)
       this.#writers = { atMs: Date.now(), inodes: openForWriting(this.root) };
     return this.#writers.inodes.has(String(statOf(this.resolve(aside))?.ino));
@@ -274,7 +278,7 @@ export class Disk {
     return freePath(folderOf(`.trash/${path}`), ...splitName(nameOf(path)), isTaken);
   }
 
-  /** No committed record may name a staged file any more. */
+  /** Deletes the files made by `stage`. Call it only when no stored record refers to one. */
   clearStaged(): void {
     for (const name of fs.readdirSync(this.resolve(".skein")))
       if (name.endsWith(".tmp")) fs.rmSync(join(this.root, ".skein", name));
@@ -297,7 +301,7 @@ export class Disk {
     this.#touched.clear();
   }
 
-  /** FAT and some network drives refuse them on every system. */
+  /** FAT and some network drives refuse the names that Windows forbids, on every system. */
   #refusesWindowsNames(): boolean {
     if (process.platform === "win32") return true;
     // A dry run does not create `.skein`.
@@ -313,7 +317,6 @@ export class Disk {
     return false;
   }
 
-  /** Empty if the file is missing. */
   #text(path: string): string {
     const resolved = join(this.root, path);
     return fs.existsSync(resolved) ? decodeFile(fs.readFileSync(resolved)) : "";
@@ -359,7 +362,7 @@ export class Disk {
   }
 }
 
-/** Markers in a code block are more likely an example. */
+/** Counts git's conflict markers, except in code blocks, where they are likely an example. */
 const countConflicts = (text: string): number =>
   text.includes("<<<<<<< ")
     ? (text.replaceAll(/^(`{3,}|~{3,}).*?^\1/gmsu, "").match(/^<{7} .*?^={7}$.*?^>{7} /gmsu)
@@ -402,7 +405,7 @@ const infoOf = ({
   ctimeNs,
   mtimeMs,
 }: fs.BigIntStats): FileInfo => ({
-  // Inode numbers are reused at once.
+  // The time is needed because inode numbers are reused at once.
   identity: `${ino} ${birthtimeNs || mtimeNs}`,
   stamp: `${ino} ${size} ${mtimeNs} ${ctimeNs}`,
   size: Number(size),

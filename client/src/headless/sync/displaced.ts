@@ -1,4 +1,7 @@
-/** Files that the sync has moved aside to write their next version. A save can still end up in one. */
+/**
+ * `skein sync` moves a file aside before it writes the next version. An editor's save can still end
+ * up in that "displaced" file, so this merges such saves. A "base" is a file's last synced text.
+ */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { likeness } from "../../model/content/places.ts";
 import { wordSet } from "./align.ts";
@@ -9,7 +12,7 @@ import type { Displaced, NoteRecord } from "./records.ts";
 
 const likenessMin = 0.5;
 
-/** What changes in a record once the file has its incoming text. */
+/** The changes to a note's sync record once the text in `incoming` is in its file. */
 export const written = (record: NoteRecord): Partial<NoteRecord> => ({
   ...superseded(record),
   base: record.incoming?.base,
@@ -39,8 +42,8 @@ export async function recoverWrite(context: Context, record: NoteRecord): Promis
 }
 
 /**
- * Reads what was saved while the path was empty. Undefined unless it is a version of the old file: `>>` would
- * have started a new one. The base is then dropped, so that file and note are combined.
+ * Reads a file that was saved while the path was empty. If it does not resemble the old file, as
+ * after `>>`, returns undefined and drops the base, so that file and note are combined.
  */
 export async function readRival(
   context: Context,

@@ -3,7 +3,7 @@ import { strictly, textOfBytes } from "../../model/import/text-of-file.ts";
 import { SkeinError } from "../../sdk/errors.ts";
 import { alignLines } from "./align.ts";
 
-/** With LF line endings and no byte order mark. A guess could corrupt the file when it is written. */
+/** Returns text with LF and no byte order mark. Throws rather than guess, and corrupt a file. */
 export function decodeFile(bytes: Uint8Array): string {
   const read = textOfBytes(bytes);
   if (read !== undefined && read.guessed === undefined && !isMixed(bytes)) return read.text;
@@ -44,5 +44,5 @@ export const formOf = (bytes: Uint8Array): string =>
 
 const forms = /^(?:(?:efbbbf)?(?:0d|0a|0d0a)|fffe(?:0d00)?0a00|feff(?:000d)?000a)$/u;
 
-/** An original for `encodeLike`. UTF-8 with LF unless `form` is a result of `formOf`. */
+/** Makes sample bytes for `encodeLike` from a result of `formOf`, or else UTF-8 with LF. */
 export const sampleOf = (form = ""): Uint8Array => Buffer.from(forms.test(form) ? form : "", "hex");

@@ -1,4 +1,7 @@
-/** Syncs one space with one folder, a pass at a time (docs/design/folder-sync.md). */
+/**
+ * Syncs a space's notes with a directory of Markdown files (docs/design/folder-sync.md). Each
+ * "pass" compares both sides with the records: the stored path and last synced text of each note.
+ */
 import { mkdirSync } from "node:fs";
 import type { Kv } from "@skein/shared/device/kv.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
@@ -69,7 +72,7 @@ export class FolderSync {
       await recoverWrite(this.#context, record);
       if (moving) {
         const [from, to] = [listing.files.get(path), listing.files.get(moving.path)];
-        // The move ended when the file had both names.
+        // A crash interrupted the move while the file had both names.
         if (to && from?.stamp === to.stamp && disk.hasOtherName(path) && !isDryRun)
           disk.remove(path);
         const isMoved = to !== undefined && (from === undefined || to.identity === identity);
@@ -164,17 +167,17 @@ export class FolderSync {
     if (git.hasMoved()) await this.syncAll(false, due);
   }
 
-  /** Whether the next pass may pause or resume. */
+  /** Whether git has acted since the last check, so that the next pass may pause or resume. */
   get hasGitMoved(): boolean {
     return this.#context.git.hasMoved();
   }
 
-  /** Whether the next pass can learn that an edit has left this device. */
+  /** Whether an edit is not yet known to have left this device. The next pass checks again. */
   get hasUnsent(): boolean {
     return this.#unsent.size > 0;
   }
 
-  /** Whether a pass after `savingMs` has replaced files to check and delete. */
+  /** Whether replaced files were set aside, for a pass after `savingMs` to check and delete. */
   get hasDisplaced(): boolean {
     return this.#text.hasDisplaced;
   }
@@ -209,7 +212,7 @@ export class FolderSync {
     this.#isClaimed = true;
   }
 
-  /** Records change in memory only, so that the texts can be compared next. */
+  /** Reports a dry run's steps. Records change in memory only, so texts can be compared next. */
   #preview(steps: readonly Step[]): void {
     const { records, onChange } = this.#context;
     for (const step of steps) {

@@ -1,4 +1,7 @@
-/** Finds out from a repository's own files, without running git, whether the folder shows the user's notes. */
+/**
+ * Detects when `skein sync` must pause because git is changing the synced folder, or has another
+ * branch checked out. It reads the repository's files and never runs git.
+ */
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { dirname, join, relative, resolve, sep } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
@@ -28,19 +31,16 @@ export class GitGuard {
   readonly #root: string;
   #checked: string | undefined;
   #hasMoved = false;
-  /** Undefined unless git tracks the folder. Store it after a complete pass. */
+  /** Git's position, if it tracks the folder. Store it after everything has been synced. */
   checkout: Checkout | undefined;
-  /** Whether git may have changed or removed files since the last complete pass. */
+  /** Whether git may have changed or removed files since everything was last synced. */
   hasRewritten = false;
 
   constructor(root: string) {
     this.#root = root;
   }
 
-  /**
-   * Whether git has done anything since `check`. If so, files read since then may show a
-   * half-finished operation.
-   */
+  /** Whether git has acted since `check`, so that files may show a half-finished operation. */
   hasMoved(): boolean {
     return (this.#hasMoved ||= JSON.stringify(repositoryOf(this.#root)) !== this.#checked);
   }
@@ -57,10 +57,7 @@ export class GitGuard {
     return read(join(repository.directory, "index")).includes(time);
   }
 
-  /**
-   * Returns why the sync must pause, if it must.
-   * @param synced as stored by the last complete pass.
-   */
+  /** Returns why the sync must pause, if it must. `synced` is the last stored `checkout`. */
   async check(synced: Checkout | undefined, adoptsBranch: boolean): Promise<string | undefined> {
     let now = repositoryOf(this.#root);
     // Editors run `git status`, which takes the lock for a moment.
@@ -99,7 +96,7 @@ function repositoryOf(root: string): Repository | undefined {
   for (; !existsSync(join(top, ".git")); top = dirname(top))
     if (dirname(top) === top) return undefined;
   let directory = join(top, ".git");
-  // In a linked worktree or a submodule, it is a file that names the directory.
+  // In a linked worktree or a submodule, `.git` is a file that names the directory.
   if (statSync(directory).isFile())
     directory = resolve(top, read(directory).toString().replace("gitdir:", "").trim());
   const has = (name: string): boolean => existsSync(join(directory, name));
@@ -118,6 +115,6 @@ function repositoryOf(root: string): Repository | undefined {
 function isTracked({ directory, prefix }: Repository): boolean {
   if (prefix === "") return true;
   const index = read(join(directory, "index"));
-  // Version 4 abbreviates paths.
+  // Index format 4 abbreviates paths, so they cannot be searched.
   return index[7] === 4 || index.includes(`${prefix}/`);
 }

@@ -1,4 +1,8 @@
-/** The versions that a file has had, and which one a save was made from (docs/design/folder-sync.md#outdated-saves). */
+/**
+ * Keeps a synced file's recent versions, each saved by the user or written by `skein sync`, and
+ * infers which one a new save was edited from: its base. An editor may save over text that it never
+ * loaded, which must not count as deleting it (docs/design/folder-sync.md#outdated-saves).
+ */
 import { createHash } from "node:crypto";
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 import type { Base, Earlier, NoteRecord } from "./records.ts";
@@ -15,7 +19,7 @@ export type History = Pick<NoteRecord, "base" | "isSaved" | "earlier" | "pastTex
 
 const earlierMax = { versions: 16, characters: 1_000_000 };
 const pastTextsMax = 100;
-/** Two people can each add the same task or log line at the same place. */
+/** The words that prove an editor had a version. Two people can type the same shorter line. */
 const evidenceWords = 10;
 
 export const digestOf = (text: string): string =>
@@ -40,7 +44,7 @@ export function withEarlier(earlier: readonly Earlier[], newest: Earlier): Earli
     .toSpliced(dropped, 1);
 }
 
-/** What changes in a record when the file gets another version. */
+/** The changes to a file's history when its current version is replaced. */
 export function superseded({ base, isSaved, earlier = [], pastTexts = [] }: History): History {
   return {
     earlier: base && withEarlier(earlier, { base, isSaved, atMs: Date.now() }),
@@ -68,10 +72,10 @@ interface Version extends Omit<Earlier, "atMs"> {
 }
 
 /**
- * The version to compare a save with: the newest one from which it takes no received text, unless it shows that
- * its editor had loaded that text.
- * @param isByGit whether git may have written it. What the user saved before then says nothing about it.
- * @param loadedMs a time at which the editor had the current file, if the user says that it reloads.
+ * The version to compare a save with: the newest one whose text from other devices the save does
+ * not undo, unless the save shows that its editor had loaded that text.
+ * @param isByGit whether git may have written the file. Earlier saves then say nothing about it.
+ * @param loadedMs a time at which the editor had the current file, if the user says it reloads.
  */
 export function baseOfSave(
   text: string,
@@ -127,12 +131,12 @@ function newestLoaded(save: Sentences, versions: readonly Version[], isByGit: bo
     const quoted = quotedWords(save, version, versions.slice(0, at));
     if (quoted >= evidenceWords) return true;
     if (!version.isSaved || isByGit) return false;
-    // It usually comes from the same editor as the save before it, so less evidence will do.
+    // A save usually comes from the same editor as the one before it, so less evidence will do.
     return quoted > 0 || onlyDeletes(save, previous.sentences, version.sentences);
   });
 }
 
-/** Whether the save adds no word to `saved`, and keeps what that changed in `previous`. */
+/** Whether the save adds no word to `saved`, and keeps the changes from `previous` to `saved`. */
 const onlyDeletes = (save: Sentences, previous: Sentences, saved: Sentences): boolean =>
   !additions(saved, save).some(({ tokens }) => tokens.some(isWord)) &&
   !undoes(save, previous, saved);
@@ -158,7 +162,7 @@ function quotedWords(save: Sentences, version: Version, older: readonly Version[
 /** In words. An address or a date counts as one, and so does a clause that is written without spaces. */
 const lengthOf = (sentence: string): number => sentence.split(/[\s，、]/u).filter(isWord).length;
 
-/** Without symbols and ticks, which two people often set alike. */
+/** A sentence without symbols and task ticks, which two people often set alike. */
 const wording = (sentence: string): string =>
   tokensOf(sentence.replace(/\[x\]/iu, "")).filter(isWord).join(" ");
 
@@ -196,7 +200,10 @@ function undoes(
 const essenceOf = ({ tokens }: Addition): readonly string[] =>
   tokens.some(isWord) ? tokens.filter(isWord) : tokens;
 
-/** Whether a save of the current version cuts most of it off, or removes words that the sync wrote last. */
+/**
+ * Whether to back up the file's old text: the save truncates most of it, or removes words that the
+ * sync wrote last.
+ */
 export function needsCopy(text: string, { base, isSaved, earlier = [] }: History): boolean {
   if (base === undefined) return false;
   if (text.length < base.text.length / 2 && base.text.startsWith(text.trimEnd())) return true;

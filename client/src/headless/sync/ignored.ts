@@ -1,4 +1,4 @@
-/** Decides which paths the sync leaves alone. */
+/** Decides which paths in its folder `skein sync` ignores. */
 import ignore from "ignore";
 import { stepsTo } from "./paths.ts";
 import type { Listing } from "./records.ts";

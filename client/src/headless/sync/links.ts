@@ -1,4 +1,7 @@
-/** Converts between a note and its file's text, with links that lead to the folder's files. */
+/**
+ * Converts between a note and its Markdown file for `skein sync`. Notes link by id and files by
+ * name or path. A link's "key" is `[name` for a wiki link, or `(address` for a Markdown link.
+ */
 import { posix } from "node:path";
 import { type Content, isSame, plainText } from "../../model/content/content.ts";
 import type { Found } from "../../model/export/surroundings.ts";
@@ -32,7 +35,7 @@ export const foundIn = (links: Links | undefined, key: string): Found | undefine
   return typeof link === "object" ? link : undefined;
 };
 
-/** Describes the folder as it was when this was created. */
+/** Resolves links against the synced folder as it was when this object was created. */
 export class FolderLinks {
   readonly #context: Context;
   readonly #map: VaultMap<Item>;
@@ -72,7 +75,7 @@ export class FolderLinks {
     return record?.gone ? undefined : record?.path;
   }
 
-  /** Makes attachments that have just been given a path known. */
+  /** Adds attachments that have just been given a path to the index. */
   include(files: readonly string[]): void {
     for (const path of files.flatMap((id) => this.#context.attachments.get(id)?.path ?? []))
       if (!this.#map.has(path)) this.#map.add({ path, isNote: false, aliases: [] });
@@ -96,7 +99,7 @@ export class FolderLinks {
     return key.startsWith("(./") && !path.startsWith("../") ? `./${path}` : path;
   }
 
-  /** @param previous the file's version before this one. */
+  /** Builds the record of a synced text. `previous` is that of the file's version before it. */
   baseOf(text: string, links: Links, path: string, previous: Partial<Base> = {}): Base {
     const exact = [...links.keys()].filter((key) => {
       const found = foundIn(links, key);
@@ -112,7 +115,7 @@ export class FolderLinks {
     };
   }
 
-  /** What another folder needs to write the same text. @param content the parsed text. */
+  /** The formatting that another synced folder needs to write the same text (spelling.ts). */
   spellingOf({ text, links, exact }: Base, content: Content, record: NoteRecord): Spelling {
     const targets = [...links].flatMap(([key, link]) => {
       if (typeof link === "string" || (link.kind === "note" && key.startsWith("["))) return [];
@@ -212,7 +215,7 @@ export class FolderLinks {
     });
   }
 
-  /** @param links of the file, in which a link that is text in the note may have a target. */
+  /** Prints and reparses content. `links` are the file's, and resolve what is text in the note. */
   roundTrip(content: Content, record: NoteRecord, links?: Links): Content {
     const printed = new Map<string, Found>();
     const text = this.print(content, record, printed);

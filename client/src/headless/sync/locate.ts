@@ -1,4 +1,4 @@
-/** Finds each note's file, also after it was renamed or moved. */
+/** Finds each note's file for `skein sync`, even after a move: by inode, path or similar text. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { likeness } from "../../model/content/places.ts";
 import { nameOf } from "../../model/import/vault-map.ts";
@@ -9,7 +9,7 @@ import type { Listing, NoteRecord } from "./records.ts";
 const likenessMin = 0.5;
 const comparisonsMax = 250_000;
 
-/** @param texts of the files that are not found by identity or path. */
+/** @param texts the content, by path, of the files that match no record by inode or path. */
 export function locateFiles(
   records: readonly NoteRecord[],
   { files }: Listing,

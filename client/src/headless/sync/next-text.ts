@@ -1,4 +1,7 @@
-/** Finds the text that a note's file should have: one that reads as the note, and is spelled as it was typed. */
+/**
+ * Computes the text that `skein sync` writes to a note's file. It must parse to the note's content
+ * and keep the "spelling": how people formatted the Markdown, here or in other synced folders.
+ */
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 import { type Content, Element, type Piece, plainText } from "../../model/content/content.ts";
 import { hunksOf } from "../../model/content/hunks.ts";
@@ -23,9 +26,9 @@ export class NextText {
   readonly #shared: Spelling;
   /** Notes that the file has Markdown links to. */
   readonly #byPath = new Set<string>();
-  /** The links in `#wanted`. */
+  /** The links in `#wanted`, the note in Skein's default formatting. */
   readonly #printed = new Map<string, Found>();
-  /** The links in the text that `#spelled` starts from. */
+  /** The links in the text that `spelled` starts from. */
   readonly #named = new Map<string, Found>();
   readonly #targets: ReadonlyMap<string, Found>;
   readonly #wanted: string;
@@ -99,7 +102,7 @@ export class NextText {
     );
   }
 
-  /** Whether a text reads as the note does, or as the printed note would. */
+  /** Whether a text parses to the note's content, directly or after the note is printed. */
   #isRight(text: string): boolean {
     if (text === this.#wanted) return true;
     const { content } = this.#read(text);

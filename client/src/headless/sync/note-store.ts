@@ -1,4 +1,7 @@
-/** Reads notes, and edits them in two steps so that an edit can be journalled before it enters the log. */
+/**
+ * Reads and edits notes for `skein sync`. An edit is drafted first and appended to the device's log
+ * later, so that it can be recorded in between for crash recovery.
+ */
 import { createHash } from "node:crypto";
 import { NoteAuthors } from "@skein/shared/device/authored-updates.ts";
 import { stores } from "@skein/shared/device/stores.ts";
@@ -93,7 +96,7 @@ export function draftEdit(
   });
 }
 
-/** The part of an interrupted edit that did not reach the log. */
+/** Drafts the part of an interrupted edit that did not reach the log. */
 export function draftRest(
   space: LiveSpace,
   id: DocumentId,
@@ -119,7 +122,7 @@ export function draftRest(
   return draftEdit(space, id, change, () => changes);
 }
 
-/** Outside `content`, so that no copy or export of the note has it and older versions ignore it. */
+/** The note's Markdown formatting. Outside `content`, so copies, exports and old apps skip it. */
 const spellingRoot = (doc: Y.Doc): Y.Map<unknown> => doc.getMap("spelling");
 
 const spellingIn = (doc: Y.Doc): Spelling =>

@@ -1,4 +1,4 @@
-/** Collects what the plan needs to know about the folder and the space. */
+/** Reads the files on disk and the space's notes, from which `skein sync` plans its steps. */
 import { setTimeout as pause } from "node:timers/promises";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { NoteTree } from "@skein/shared/space/note-tree.ts";
@@ -83,7 +83,7 @@ export async function observe(context: Context, restores: boolean): Promise<Obse
   };
 }
 
-/** A file counts as deleted once it has stayed away and no more are disappearing. */
+/** Lists the files, waiting until missing ones have stayed away and no more are disappearing. */
 async function listAtRest(context: Context, restores: boolean): Promise<Map<DocumentId, string>> {
   const { disk, space } = context;
   const records = context.records.all();

@@ -1,4 +1,4 @@
-/** Applies a change of a note to its file, and leaves the rest of the file as it was typed. */
+/** Applies a note's change to its Markdown file, and keeps the rest of the file as typed. */
 import { hunksOf } from "../../model/content/hunks.ts";
 import { align, alignLines, comparable, prefixOf } from "./align.ts";
 
@@ -61,7 +61,7 @@ function sectionsOf({ typed, before, after }: Section): Section[] {
   }));
 }
 
-/** From the smallest change to the safest. */
+/** The ways to rewrite a section, from the smallest change to the safest. */
 function optionsFor(section: Section, index: number): Lines[] {
   if (section.before.join("\n") === section.after.join("\n")) return [section.typed];
   const patches = [true, false].flatMap((byWords) =>
@@ -70,7 +70,7 @@ function optionsFor(section: Section, index: number): Lines[] {
   return [...patches, reprinted(section), [...(index > 0 ? [""] : []), ...reprinted(section)]];
 }
 
-/** Link definitions are in no note, and other sections may use them. */
+/** Uses Skein's formatting, but keeps link definitions, which other sections may use. */
 function reprinted({ typed, before, after }: Section): Lines {
   const definitions = typed.filter(
     (line) => /^ {0,3}\[[^^\]][^\]]*\]:/u.test(line) && !before.includes(line),

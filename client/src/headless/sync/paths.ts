@@ -1,4 +1,4 @@
-/** Gives notes paths that are valid in their folder, and distinct also where case is ignored. */
+/** Chooses file paths for notes that are valid on disk, and distinct even ignoring case. */
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 import { fileNames } from "../../model/export/file-names.ts";
 import { nameOf } from "../../model/import/vault-map.ts";
@@ -57,7 +57,7 @@ export const freePath = (
 /** Some systems limit the length of a path. */
 const depthMax = 12;
 
-/** Returns the directory for a chain of folder titles. A directory that exists keeps its spelling. */
+/** Maps a chain of note folder titles to a directory. An existing one keeps its exact name. */
 export function directoriesFor(
   records: readonly NoteRecord[],
   listing: Listing,

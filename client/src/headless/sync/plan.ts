@@ -1,4 +1,7 @@
-/** Decides which notes and files to create, move and delete. Pure. */
+/**
+ * Decides which notes and Markdown files `skein sync` creates, moves and deletes, by comparing both
+ * with the records of the last sync. Pure.
+ */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { hasReceived } from "./history.ts";
 import { isLeftAlone } from "./ignored.ts";
@@ -30,9 +33,9 @@ export interface Observed {
   readonly texts: ReadonlyMap<string, string>;
   /** Notes without a file that have changed since they had one. */
   readonly edited: ReadonlySet<DocumentId>;
-  /** Trashed by a device that had not received the file's last edit. */
+  /** Notes trashed by a device that had not received their file's last edit. */
   readonly trashedUnseen: ReadonlySet<DocumentId>;
-  /** In the trash because they moved to another audience. They are never restored. */
+  /** Notes in the trash because they moved to another space. They are never restored. */
   readonly movedAway: ReadonlySet<DocumentId>;
   readonly erased: ReadonlySet<DocumentId>;
   /** Git may be what removed the missing files. */
@@ -134,7 +137,7 @@ function decide(
   const { id, path, place, base, gone, unsent } = record;
   const note = notes.get(id);
   if (erased.has(id)) return file === undefined ? "forget" : "trash file";
-  // Its creation was interrupted, or the list of notes is still arriving.
+  // The note's creation was interrupted, or the list of notes is still arriving.
   if (note === undefined) return base === undefined ? "forget" : undefined;
   if (note.isTrashed) {
     if (file === undefined && !gone) return "trash file";

@@ -1,9 +1,12 @@
-/** What the sync remembers between runs (docs/design/folder-sync.md). */
+/**
+ * What `skein sync` stores between runs about each note and its Markdown file. "The folder" is the
+ * synced directory on disk (docs/design/folder-sync.md).
+ */
 import type { DocumentId, ReplicaId } from "@skein/shared/id/id.ts";
 import type { Found } from "../../model/export/surroundings.ts";
 
 export interface Place {
-  /** Titles, from the top. */
+  /** The titles of the note's ancestors in the note tree, outermost first. */
   readonly folders: readonly string[];
   readonly title: string;
 }
@@ -21,7 +24,7 @@ export interface Base {
   readonly aliases: readonly string[];
   /** The links that are relative paths, and must stay so when a file moves. Version 0.3 did not record them. */
   readonly exact?: ReadonlySet<string> | undefined;
-  /** The note's shared spelling, as far as the text has taken it. */
+  /** The formatting shared between folders (spelling.ts), as far as the text has adopted it. */
   readonly spelling?: ReadonlyMap<string, string> | undefined;
   /** Version 0.3 synced the file, so other folders may spell its passages differently. */
   readonly hasOwnSpelling?: boolean | undefined;
@@ -37,12 +40,12 @@ export interface Earlier {
   readonly followsGap?: boolean;
 }
 
-/** The replaced file itself. */
+/** A replaced file, kept at `aside` in case an editor still writes to it. */
 export interface Displaced extends Earlier {
   readonly aside: string;
 }
 
-/** An edit on its way into the log. */
+/** An edit to a note, recorded before it is appended to the device's log. */
 export interface Outgoing {
   readonly snapshot: Uint8Array;
   readonly client: number;
@@ -71,7 +74,7 @@ export interface NoteRecord {
   readonly writtenMs?: number | undefined;
   /** Versions that an editor or git may still have, newest first. */
   readonly earlier?: readonly Earlier[] | undefined;
-  /** Digests of more of them, by which an unedited file in a copy of the folder is recognised. */
+  /** Digests of past versions, to recognise an unedited file in a copy of the folder. */
   readonly pastTexts?: readonly string[] | undefined;
   readonly displaced?: readonly Displaced[] | undefined;
   readonly lastEdit?: LastEdit | undefined;
@@ -86,7 +89,7 @@ export interface NoteRecord {
   /** `deleted` in the folder, or `trashed` in the space. */
   readonly gone?: "deleting" | "deleted" | "trashed" | undefined;
   readonly outgoing?: Outgoing | undefined;
-  /** The file has this base once `staged` is in place. */
+  /** A write in progress. The file has this base once the temporary `staged` is in place. */
   readonly incoming?:
     | {
         readonly staged: string;

@@ -1,4 +1,4 @@
-/** Changes the addresses of links in Markdown as typed, and nothing around them. Pure. */
+/** Rewrites the link addresses in a Markdown text, and changes nothing around them. Pure. */
 import { encodeAddress } from "../../model/export/wiki-links.ts";
 import { parseFrontMatter } from "../../model/import/front-matter.ts";
 

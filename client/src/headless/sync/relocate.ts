@@ -1,4 +1,4 @@
-/** Recognises a folder that this device has synced at another path, and takes over its records. */
+/** Detects that a folder of `skein sync` was moved or copied, and adopts its stored records. */
 import type { Kv } from "@skein/shared/device/kv.ts";
 import { folderOf } from "../../model/import/vault-map.ts";
 import { attempt, commit, type Context } from "./context.ts";
@@ -10,7 +10,7 @@ import { isNotePath, titleOf } from "./paths.ts";
 import type { Listing, NoteRecord } from "./records.ts";
 import { rootsOf, tablesOf } from "./state.ts";
 
-/** Call it only if the folder's owner is this device. */
+/** Call it only if this device was the last to sync the folder. */
 export async function relocate(context: Context, kv: Kv): Promise<void> {
   const { disk, records, attachments, listing, space, isDryRun } = context;
   let from = disk.state.root;
@@ -28,7 +28,7 @@ export async function relocate(context: Context, kv: Kv): Promise<void> {
   if (isDryRun) return;
   await commit(context);
   await disk.writeState({ ...disk.state, root: disk.root });
-  // The original may be on a drive that is not mounted now.
+  // Keep the old records if the original may still exist, perhaps on an unmounted drive.
   if (isCopy || countFiles(old.records.all(), listing, "same") === 0) return;
   for (const table of [old.records, old.attachments]) {
     table.replaceAll([]);

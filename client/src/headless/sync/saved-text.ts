@@ -1,4 +1,7 @@
-/** The edit that a saved file makes to its note: the difference between two versions of its text. */
+/**
+ * Turns a save of a synced Markdown file into an edit of its note, by diffing it against its base,
+ * the text that it was edited from. "Spelling" is the file's formatting (spelling.ts).
+ */
 import { type Content, isSame } from "../../model/content/content.ts";
 import { documentOf } from "../../model/export/note-markdown.ts";
 import { nodesOf } from "../../model/export/space-file.ts";
@@ -65,7 +68,7 @@ export function savedEdit(
     if (isUnedited) return { changes: new Map(), base: { ...saved, spelling: seen } };
     let before: Spelling = new Map();
     if (base) before = links.spellingOf(base, old.content, record);
-    // A file that joins a note keeps its spelling, and shares only that of the passages that it adds.
+    // A file newly paired with a note shares the spelling of only the passages that it adds.
     else if (!isFirstText) before = restricted(after, passagesOf(note));
     const hasOwnSpelling = base?.hasOwnSpelling === true;
     const changes = new Map(changesOf({ before, after, seen, hasOwnSpelling }, shared));

@@ -1,6 +1,6 @@
 /**
- * Decides which Markdown formatting choices (a file's "spelling", see spelling.ts) a folder shares
- * with other folders, and which it adopts. Pure.
+ * Decides which of a Markdown file's formatting choices (its "spelling", see spelling.ts) `skein
+ * sync` stores in the note for other synced folders, and which it adopts. Pure.
  */
 import { digestOf, isPlain, listIn, shapesIn, similarKeys, type Spelling } from "./spelling.ts";
 
@@ -56,7 +56,7 @@ export interface Save {
   readonly after: Spelling;
   /** The shared spelling that `before` was written with. */
   readonly seen: Spelling;
-  /** See `Base`. */
+  /** Version 0.3 synced the file, so other folders may spell its passages differently. */
   readonly hasOwnSpelling: boolean;
 }
 

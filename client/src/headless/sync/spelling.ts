@@ -1,6 +1,7 @@
 /**
- * How a text was typed, as edits to the way Skein prints it (docs/design/folder-sync.md#spelling). The edits
- * refer to the note's words by position, so a spelling holds none of them. Pure.
+ * A "spelling" is how a Markdown file was typed, as edits to Skein's printed form of its note. They
+ * refer to the note's words by position, so a spelling holds none of them. Pure. See
+ * docs/design/folder-sync.md#spelling.
  */
 import { createHash } from "node:crypto";
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
@@ -16,7 +17,7 @@ export type Spelling = ReadonlyMap<string, string>;
 interface Passage {
   readonly key: string;
   readonly tokens: readonly string[];
-  /** One of 32 characters for each token: enough to follow an edit, too little to tell a word. */
+  /** A five-bit hash of each token: enough to follow an edit, too little to reveal a word. */
   readonly shape: string;
   readonly firstLine: number;
 }
@@ -159,7 +160,7 @@ export function spelled(printed: string, spelling: Spelling, followsEdits = true
   return /^\uFEFF|[\r\0]/u.test(text) || !text.isWellFormed() ? printed : text;
 }
 
-/** Leaves out the edits whose tokens have gone. */
+/** Applies a spelling's edits to a passage, except those whose tokens have gone. */
 function edited(
   { tokens, shape }: Passage,
   [oldShape, ...edits]: Entry,

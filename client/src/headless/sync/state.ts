@@ -1,4 +1,4 @@
-/** Stores the records of synced folders in the device folder. */
+/** Stores what `skein sync` knows about its files, in SQLite in the device's data folder. */
 import { chmodSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
@@ -13,7 +13,7 @@ const stores = ["notes", "attachments"] as const;
 type Store = (typeof stores)[number];
 const formatVersion = 1;
 
-/** The caller must hold the device folder. */
+/** The caller must hold the lock on `data`, the device's data folder. */
 export function openState(data: string): SqliteDisk {
   const path = join(data, "sync.db");
   const database = new DatabaseSync(path);

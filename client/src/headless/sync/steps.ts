@@ -1,4 +1,7 @@
-/** Carries out a plan. Each step is either safe to plan again after a crash, or recorded before it starts. */
+/**
+ * Creates, moves and trashes notes and files as `skein sync` has planned (plan.ts). Each step is
+ * either safe to plan again after a crash, or recorded before it starts.
+ */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { parseFrontMatter } from "../../model/import/front-matter.ts";
 import { folderOf, nameOf } from "../../model/import/vault-map.ts";
@@ -23,7 +26,7 @@ export class StepRunner {
   readonly #observed: Observed;
   readonly #text: TextSync;
   readonly #folders = new Map<string, Folder>([["", { id: undefined, titles: [] }]]);
-  /** New notes and folders that are not in the catalog yet. */
+  /** New notes and folders that are not in the catalog (the space's note tree) yet. */
   readonly #plans: NotePlan[] = [];
   /** Directories that notes have left. */
   readonly #left = new Set<string>();
@@ -138,7 +141,7 @@ export class StepRunner {
     for (const [depth, folder] of above.entries()) {
       if (!tree.get(folder)?.trashed) continue;
       const directory = directories[depth];
-      // Restoring it must bring nothing else back.
+      // Restoring the folder must bring nothing else back.
       const isEmpty = tree.childrenOf(folder).every(({ trashed }) => trashed);
       if (!isEmpty || directory === undefined || this.#folders.has(directory)) break;
       if (tree.get(folder)?.kind !== "folder") break;
@@ -213,7 +216,7 @@ export class StepRunner {
   async #trashFile({ id }: NoteRecord, path: string, hasFile: boolean): Promise<boolean> {
     const { records, disk, listing } = this.#context;
     if (hasFile && this.#observed.movedAway.has(id)) {
-      // The note's new audience collects late edits from the original.
+      // The note moved to another space, which collects late edits from this original.
       records.update(id, { path });
       await this.#text.sync([id]);
     }
@@ -236,7 +239,7 @@ export class StepRunner {
   }
 }
 
-/** Undefined for a step that changes only records. */
+/** The path to print for a step. Undefined if the step changes only the sync's records. */
 export function labelOf(step: Step, { records }: Context): string | undefined {
   if (step.kind === "create note") return step.path;
   if (

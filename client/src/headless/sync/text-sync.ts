@@ -1,4 +1,7 @@
-/** Merges each file's edits into its note, and then the note's into the file. */
+/**
+ * The text half of `skein sync`: merges each Markdown file's edits into its note (push), and then
+ * the note's into the file (pull). A record's "base" is the file's last synced text.
+ */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { tagsMax } from "@skein/shared/space/catalog-view.ts";
 import { type Content, isEqual } from "../../model/content/content.ts";
@@ -42,7 +45,7 @@ export class TextSync {
   readonly #context: Context;
   #links: FolderLinks;
   #bring = createFileDownloader();
-  /** Notes with displaced files. */
+  /** Notes whose replaced file was set aside, and may still receive a save (displaced.ts). */
   readonly #displaced = new Set<DocumentId>();
 
   constructor(context: Context) {
@@ -50,10 +53,7 @@ export class TextSync {
     this.#links = new FolderLinks(context, new Map());
   }
 
-  /**
-   * Rebuilds the link index. Call it when paths have changed. @param texts The text of each new
-   * file, by path.
-   */
+  /** Rebuilds the link index after paths have changed. `texts` has each new file, by path. */
   relink(texts: ReadonlyMap<string, string>): void {
     const aliases = Array.from(
       texts,
@@ -78,7 +78,7 @@ export class TextSync {
     });
   }
 
-  /** Completes edits that a crash interrupted, and the records of version 0.3. */
+  /** Completes edits that a crash interrupted, and upgrades the records of version 0.3. */
   async recover(): Promise<void> {
     const { records, space, isDryRun } = this.#context;
     for (const { id, path, outgoing } of isDryRun ? [] : records.all()) {
@@ -184,7 +184,7 @@ export class TextSync {
     if (record.outgoing || space.deletedNotes.get().has(id)) return undefined;
     const file = await disk.read(path, record.base?.text);
     if (file === undefined) return record.base ? undefined : { id, file };
-    // It was renamed into place after the folder was listed.
+    // The file was renamed into place after the folder was listed.
     if (file.identity !== context.listing.files.get(path)?.identity) return undefined;
     if (context.git.hasMoved()) return undefined;
     const { text, identity } = file;
@@ -335,7 +335,7 @@ export class TextSync {
     }
     const action = file ? "update file" : "create file";
     if (context.isDryRun) return () => context.onChange(action, path);
-    // A note can arrive before its text and form.
+    // A note can arrive before its text and its form (encoding and line ending).
     const form = shared.get(formKey);
     const original = file && (file.text.trim() || !form) ? file.bytes : sampleOf(form);
     const staged = await disk.stage(encodeLike(original, base.text), path);

@@ -1,4 +1,8 @@
-/** Finds out whether the device that trashed a note had received this folder's last edit of it. */
+/**
+ * When `skein sync` finds that the note of a Markdown file is in the trash, this finds out whether
+ * the trashing device had received the file's last edit. If not, the caller restores the note. A
+ * "gesture" is one user action in the catalog, the document that holds the note tree.
+ */
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 import { authoredChanges } from "@skein/shared/device/authored-updates.ts";
@@ -12,7 +16,7 @@ import type { LastEdit, Position } from "./records.ts";
 const recentGestures = 20;
 const entriesReadMax = 2_000;
 
-/** Caches what it reads, so use one per pass. */
+/** Caches what it reads, so create a new one each time the files and notes are compared. */
 export class Trashings {
   readonly #space: LiveSpace;
   readonly #gestures = new Map<number, Promise<readonly NoteGesture[]>>();
@@ -23,7 +27,7 @@ export class Trashings {
     this.#space = space;
   }
 
-  /** Whether the note, or a folder above it, was trashed after the edit had arrived there. */
+  /** Whether the note or an ancestor in the tree was trashed by a device that had `edit`. */
   async follow(id: DocumentId, edit: LastEdit): Promise<boolean> {
     const tree = this.#space.tree.get();
     for (let at: DocumentId | undefined = id; at !== undefined; at = tree.parentOf(at)) {
@@ -32,7 +36,7 @@ export class Trashings {
       if (gesture === undefined) return true;
       const position = (await (this.#positions ??= this.#readPositions())).get(gesture.hash);
       const depends = position && (await this.#dependsOn(position, edit));
-      // The catalog's times are whole seconds.
+      // If the logs cannot tell, compare clocks. The catalog's times are whole seconds.
       if (depends ?? gesture.timeMs + 1_000 > edit.atMs) return true;
     }
     return false;
@@ -62,10 +66,7 @@ export class Trashings {
     return positions;
   }
 
-  /**
-   * Whether the entry at `start` causally follows `edit`. Undefined if the entries in between are
-   * pruned, erased or too many.
-   */
+  /** Whether entry `start` causally follows `edit`. Undefined if entries are gone or too many. */
   async #dependsOn(start: Position, edit: Position): Promise<boolean | undefined> {
     const logs = Map.groupBy(this.#space.core.vector.get().keys(), prefixOf);
     const lamportMin = (await this.#read(edit))?.lamport ?? 0;

@@ -1,4 +1,4 @@
-/** Runs a pass whenever files or notes change. */
+/** Keeps `skein sync` running: syncs whenever a file on disk or a note changes. */
 import { once } from "node:events";
 import { relative, sep } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
@@ -8,7 +8,7 @@ import { isHidden, savingMs, settleMs } from "./disk.ts";
 import type { FolderSync } from "./folder-sync.ts";
 import { ignoreFile } from "./ignored.ts";
 
-/** Retries what failed, and finds changes that the system did not report. */
+/** A full scan this often retries failures, and finds changes that the system did not report. */
 const rescanMs = 60_000;
 
 /** Runs until the signal aborts. */
@@ -56,7 +56,7 @@ export async function watchFolder(
   const pollTimer = setInterval(() => (sync.hasDisplaced || sync.hasGitMoved) && wake(), savingMs);
   let { mayWrite } = core;
   const stops = [
-    // A promoted reader's skipped edits can now be sent.
+    // When a read-only member gains write access, their skipped edits can be sent.
     core.record.subscribe(() => {
       if (core.mayWrite && !mayWrite) rescan();
       ({ mayWrite } = core);

@@ -1,14 +1,11 @@
-/** Finds the files that programs have open for writing. */
+/** Finds files that are open for writing, so that `skein sync` does not delete one mid-save. */
 import { spawnSync } from "node:child_process";
 import { lstatSync, readdirSync, readlinkSync, statSync } from "node:fs";
 import { join } from "node:path";
 
 const lsofTimeoutMs = 5_000;
 
-/**
- * Returns inode numbers, covering at least the files in `.skein`. Empty on Windows, which refuses
- * to rename such a file.
- */
+/** Returns inodes, at least for `.skein`. Empty on Windows, which cannot rename open files. */
 export function openForWriting(root: string): Set<string> {
   if (process.platform === "win32") return new Set();
   return new Set(process.platform === "linux" ? fromProc(root) : fromLsof(root));

@@ -10,7 +10,7 @@ export interface TextQuery {
   /** Only messages by these members. If undefined, all messages and notes. */
   readonly from: readonly MemberId[] | undefined;
   readonly in: readonly DocumentId[] | undefined;
-  /** Trashed documents to exclude, which would otherwise use up the result limit. */
+  /** Trashed documents to exclude, which would otherwise count towards `foundMax`. */
   readonly without?: ReadonlySet<DocumentId>;
   /** Only messages from before this time. */
   readonly beforeMs: number | undefined;
@@ -36,7 +36,7 @@ export interface Names {
   readonly documents: readonly (Named<DocumentId> & { readonly tags?: readonly string[] })[];
 }
 
-/** The result limits. Adding a word helps more than a longer list. */
+/** The most results shown. Users find more by narrowing the query than by scrolling. */
 export const foundMax = { note: 10, message: 50 } as const;
 
 const filter = /(?<!\S)(from|in|before|has|tag):( (?!\w+:))?(?:"([^"]*)"?|(\S*))/giu;
@@ -53,7 +53,7 @@ export function textQuery(typed: string, { members, documents }: Names): TextQue
   let beforeMs: number | undefined;
   let [hasLink, hasFile] = [false, false];
   let tags: readonly SoughtTag[] | undefined;
-  /** Applies a filter, or returns false for an invalid value. `mustName` needs an exact name. */
+  /** Applies a filter, or returns false if it is invalid. `mustName` requires an exact name. */
   const narrow = (kind: string, value: string, mustName: boolean): boolean => {
     switch (kind) {
       case "from": {
@@ -95,7 +95,7 @@ export function textQuery(typed: string, { members, documents }: Names): TextQue
     filter,
     (whole, kind: string, space?: string, quoted?: string, plain?: string) => {
       const value = quoted ?? plain ?? "";
-      // After a space, this may be the next search word, with the filter's value still to be typed.
+      // In `from: ana`, "ana" may be a search word, with the filter's value still to be typed.
       const isApart = space !== undefined;
       if (value === "" || narrow(kind.toLowerCase(), value, isApart)) return "";
       return isApart ? value : whole;

@@ -1,8 +1,7 @@
 /**
  * Writes and restores backups (docs/protocol.md section 14): one encrypted file with the keys and
- * database rows of all spaces. Restoring creates a new device of the same user, so the old device
- * can stay in use. For that reason the file omits device secrets and the head of the device's own
- * log.
+ * database rows of all the user's spaces. Restoring creates a new device, so the old one can stay
+ * in use. The file therefore omits device secrets and the signed head of the device's own log.
  */
 import { Reader } from "@skein/shared/bytes/reader.ts";
 import { Writer } from "@skein/shared/bytes/writer.ts";
@@ -56,8 +55,8 @@ interface SpaceHead {
   readonly within: SpaceTag | undefined;
   readonly keys: Uint8Array;
   /**
-   * The space's whole certificate chain, which an empty relay needs and `keys` may abridge. Older
-   * files lack it, and `links`.
+   * The space's whole chain of relay access certificates, which an empty relay needs and `keys` may
+   * abridge. Older files lack it, and `links`, the invite links that the device created.
    */
   readonly certificates?: readonly Uint8Array[];
   readonly links?: SpaceRecord["links"];
@@ -73,7 +72,10 @@ interface Head {
   readonly spaces: readonly SpaceHead[];
 }
 
-/** Undefined where the stored name will do. It uses only the record, which is all that a restore has. */
+/**
+ * Describes a direct conversation or guest link for the user. Other spaces go by `name`, and get
+ * undefined. It reads only the record, because a restore has nothing else.
+ */
 function titleOf({ kind, name, within }: SpaceRecord | SpaceHead): string | undefined {
   switch (kind) {
     case "direct":
@@ -96,8 +98,7 @@ export async function makeBackup(
     throw new Error("A backup needs the recovery words, which this device does not have.");
   const { kv, suite, env } = device;
   const records = await spaceRecords(kv).all();
-  // A space that is still being left or removed from this device may hold the only copy of some
-  // changes.
+  // Include spaces that are still being left or removed: they may hold the only copy of a change.
   const kept = records.filter(({ value }) => !isDeletedLocally(value));
   const file = await SealingFile.begin(suite, env.random, passphrase, cost);
   const head: Head = {
@@ -118,8 +119,8 @@ export async function makeBackup(
     const isWhole = await isIntactOrRepaired(device.store, tag, repairer);
     if (!isWhole) damaged.push({ kind: value.kind, name: value.name, title: titleOf(value) });
     const pieces = await rowsOf(kv, tag);
-    // The restored device will send the unsent entries, so they count as handed over. Errors are
-    // ignored, so that a backup still succeeds when the disk is full.
+    // The restored device will send the unsent entries, so they count as sent. Errors are ignored,
+    // so that a backup still succeeds when the disk is full.
     await markAllAsSent(kv, tag).catch(() => {});
     for (const piece of pieces) {
       await file.add(new Uint8Array(await piece.arrayBuffer()));
@@ -147,8 +148,7 @@ function rowsOf(kv: Kv, tag: SpaceTag): Promise<readonly Blob[]> {
       writer = new Writer(pieceBytes);
     };
     for (const store of scope) {
-      // In `registers`, this key holds the summary of an idle (not loaded) conversation, which is
-      // valid on this device only.
+      // In `registers`, this key holds a summary of an unloaded conversation, for this device only.
       const single = store === stores.registers ? undefined : await tx.get(store, tag);
       if (single !== undefined) writeValue(writer, [store, tag, single]);
       let from: Key | undefined = beginningWith(tag).from;
@@ -244,10 +244,7 @@ const clear = (kv: Kv): Promise<void> =>
     }
   });
 
-/**
- * Writes only while the device has no identity. Another tab may create one at any time, and its
- * data must not be overwritten.
- */
+/** Writes only while the device has no identity: another tab may create one at any time. */
 const writeIfUnused = (
   kv: Kv,
   scope: readonly string[],
@@ -260,7 +257,7 @@ const writeIfUnused = (
     change(tx);
   });
 
-/** Stores the identity as a new device, with a new replica in every space. */
+/** Stores the identity as a new device, with a new signing key and log (replica) per space. */
 async function storeRestoredIdentity(device: Device, { name, seed, spaces }: Head): Promise<void> {
   const { kv, suite } = device;
   const stored = { ...(await newPerson(device, name, seed)), isFurther: true };
@@ -286,7 +283,7 @@ async function storeRestoredIdentity(device: Device, { name, seed, spaces }: Hea
       replica: await newReplica(suite, identity, tag),
       admission: { kind: "named" },
       ...(certificates && { certificates }),
-      // If the relay is the same, the old device may still be renewing these links.
+      // Drop the invite links if the relay is the same: the old device may still renew them there.
       links: spaceKeys.addresses.includes(device.relay) ? [] : links,
       ...(within !== undefined && { within }),
     };

@@ -13,8 +13,8 @@ import { newReplica, type SpaceRecord, spaceRecords } from "../core/space-record
 import type { DeviceLock } from "../lock/device-lock.ts";
 
 /**
- * Changes nothing if another tab has restored the device, or has set up a new one. `cores` are the
- * loaded spaces, and `idle` the conversations that are stored but not loaded.
+ * Does nothing if another tab has restored the device or set up a new one. `cores` are the loaded
+ * spaces, and `idle` the conversations that are stored but not loaded.
  */
 export async function restoreErased(
   { name, platform, suite }: Device,

@@ -1,8 +1,8 @@
 /**
- * Pure functions over a space's stored keys (space-records.ts). Content keys encrypt entries, and
- * are usable as soon as a device has them. Access keys authenticate to a relay, with one
- * certificate per generation. The relay decides which are current, so newer ones (`ahead`) are
- * presented only when it asks for them.
+ * Pure functions over the keys in a space's stored record. Content keys encrypt entries, and are
+ * usable at once. Access keys authenticate to a relay (the sync server): each rotation makes new
+ * secret seeds and a certificate for them. The relay decides which are current, so newer ones
+ * (`ahead`) are presented only when it asks for them.
  */
 import { equalBytes, toHex } from "@skein/shared/bytes/bytes.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
@@ -34,10 +34,7 @@ export const shownKeys = ({ certificates, seeds, ahead }: SpaceRecord): AccessKe
     ? { certificates, seeds }
     : { certificates: certificates.slice(0, -ahead.certificates), seeds: ahead.seeds };
 
-/**
- * Parses a certificate into the form that `protocol/access.ts` expects. Throws if it is missing or
- * malformed.
- */
+/** Parses an access certificate and hashes it. Throws if it is missing or malformed. */
 export function knownCertificate(
   suite: VerifyingSuite,
   bytes: Uint8Array | undefined,
@@ -52,10 +49,7 @@ export function knownCertificate(
 export const hashOf = (suite: VerifyingSuite, bytes: Uint8Array | undefined): string =>
   toHex(knownCertificate(suite, bytes).hash);
 
-/**
- * The keys to give to a new member. After very many rotations, only the first and the newest are
- * included.
- */
+/** The keys for a new member: after very many rotations, only the first and the newest. */
 export const keysToHand = ({
   certificates,
   contentKeys,
@@ -64,17 +58,11 @@ export const keysToHand = ({
   contentKeys: firstAndNewest(contentKeys, contentKeysMax),
 });
 
-/**
- * The relay addresses that fit into an invite, best first. This device's inviter may have listed
- * more or longer ones.
- */
+/** The relay addresses that fit into an invite, best first. The stored list may not fit. */
 export const addressesToHand = (relays: readonly RelayOrigin[]): readonly RelayOrigin[] =>
   relays.filter(({ length }) => length <= addressBytesMax).slice(0, addressesMax);
 
-/**
- * Whether this device joined after so many rotations that it received only some of the content
- * keys.
- */
+/** Whether this device joined after so many rotations that it got only some content keys. */
 export const lacksOldKeys = (suite: VerifyingSuite, { certificates }: SpaceRecord): boolean =>
   certificates.length > 1 && knownCertificate(suite, certificates[1]).n > 1;
 
@@ -88,9 +76,7 @@ export interface IncomingKeys extends AccessKeys {
   readonly contentKeys: readonly Uint8Array[];
 }
 
-/**
- * Adds keys that the relay does not have yet. `isOurs` means that this device must deliver them.
- */
+/** Adds keys that the relay does not have yet. If `isOurs`, this device must deliver them. */
 export const withKeysAhead = (
   record: SpaceRecord,
   incoming: IncomingKeys,
@@ -107,10 +93,7 @@ export const withKeysAhead = (
   undelivered: isOurs ? (record.undelivered ?? 0) + incoming.certificates.length : undefined,
 });
 
-/**
- * Records that a relay has received the first `count` certificates. `seeds` belong to the last of
- * them.
- */
+/** Records that a relay has the first `count` certificates. `seeds` belong to the last one. */
 export function withDelivered(record: SpaceRecord, count: number, seeds: AccessSeeds): SpaceRecord {
   const later = record.certificates.length - count;
   // Other keys have replaced them in the meantime.
@@ -135,9 +118,9 @@ export const withKeysOfRelay = (
 });
 
 /**
- * Appends content keys without duplicates. The last key is used for writing. `K_0` derives register
- * names and stays first. If it is also the write key and there are others, it appears twice, so
- * that a recipient of the list knows the write key.
+ * Appends content keys without duplicates. The last is the one to encrypt with. The space's
+ * original key stays first, because the names of registers (devices' published values) derive from
+ * it. If it is also the key to encrypt with, it is repeated at the end of a longer list.
  */
 export function withContentKeys(record: SpaceRecord, incoming: readonly Uint8Array[]): SpaceRecord {
   const all = [...record.contentKeys, ...incoming];
@@ -149,7 +132,7 @@ export function withContentKeys(record: SpaceRecord, incoming: readonly Uint8Arr
   return { ...record, contentKeys: [first, ...others, ...again] };
 }
 
-/** Adds keys for decryption only. They may come from anyone, so the write key is unchanged. */
+/** Adds keys for decryption only. They may come from anyone, so the last key stays last. */
 export const withKeysToRead = (record: SpaceRecord, keys: readonly Uint8Array[]): SpaceRecord =>
   withContentKeys(record, [...keys, ...record.contentKeys.slice(-1)]);
 

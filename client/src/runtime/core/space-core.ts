@@ -1,7 +1,7 @@
 /**
  * The state of one space (a group's members, keys and content) in this tab, which all of its
- * services share. Each device appends to its own log in the space. The leader tab applies all logs
- * to the read models, the database rows that views render from.
+ * services share. Each device appends entries, numbered by seq, to its own log under a signing key
+ * (its replica). The leader tab applies all logs to the read models, the rows that views render.
  *
  * Invariants:
  * 1. Nothing is appended until the entry that identifies this device (*introduce*) is committed.
@@ -75,10 +75,7 @@ export interface ErasedEntry {
   readonly objects: readonly ObjectRef[];
 }
 
-/**
- * Snapshot parts arrive by the hundred (`onFilled`). Listeners that reload everything do so at most
- * this often.
- */
+/** The least time between full reloads while a snapshot's parts arrive by the hundred. */
 export const partsEveryMs = 1_000;
 
 export class SpaceCore {
@@ -87,21 +84,15 @@ export class SpaceCore {
   readonly identity: () => OwnIdentity;
   readonly documents: KnownDocuments;
   readonly keyring: Keyring;
-  /** Populated only in the leader tab. */
+  /** Content keys found in entries that are not applied yet. Filled only in the leader tab. */
   readonly handed = new HandedKeys();
   readonly sealer: EntrySealer;
-  /**
-   * The membership check that the replica runs before applying an entry. It is the same in every
-   * tab.
-   */
+  /** The membership check that runs before an entry is applied. It is the same in every tab. */
   readonly gate: Gate;
   readonly board: RegisterValues;
   readonly scope = new ReceiptScope();
   readonly rules: ChannelRules;
-  /**
-   * Lets messages paint before the members are loaded. Set only in the space whose channel the page
-   * was opened for.
-   */
+  /** Shows messages before members load. Set only in the space of the page's first channel. */
   readonly preview: SpacePreview | undefined;
   readonly catchUp: CatchUp = new CatchUp(this);
 
@@ -109,18 +100,15 @@ export class SpaceCore {
   readonly membership: Cell<Membership>;
   /** The seq of this device's last committed entry, from any tab. */
   readonly head = new Cell(0);
-  /**
-   * Set when the user removes the space from this device without waiting for unsent changes
-   * (`Space.giveUpUnsent`).
-   */
+  /** Set when the user removes the space from this device despite unsent changes. */
   readonly givesUp = new Cell(false);
   readonly vector = new Cell<VersionVector>(new Map());
   readonly sent = new Cell<SentMarks>({ sentTo: 0, storedTo: 0 });
   /** The ids of the user's attachments that only this device has in full. */
   readonly outgoing = new Cell<ReadonlySet<BlobId>>(new Set());
   /**
-   * Increments when `board` (the decrypted registers: each device's profile, clock and read marks)
-   * or `ledger` changes.
+   * Increments when `ledger` or `board` changes. `board` has the decrypted registers: values that
+   * each device publishes and overwrites, such as its profile, clock and read marks.
    */
   readonly registersVersion = new Cell(0);
 
@@ -134,20 +122,11 @@ export class SpaceCore {
   readonly onArriving = new Events<ReadyEntry>();
   /** Fires when entries have been applied to the read models. */
   readonly onApplied = new Events<readonly ReadyEntry[]>();
-  /**
-   * Fires when the applied state goes backwards, because a forked log was split and its entries are
-   * being reapplied.
-   */
+  /** Fires when entries are reapplied from an earlier state, because a forked log was split. */
   readonly onAnew = new Events<void>();
-  /**
-   * Fires when this tab missed a notification of applied entries. Listeners must reload from the
-   * read models.
-   */
+  /** Fires when this tab missed news of applied entries. Listeners must reload their rows. */
   readonly onMissed = new Events<void>();
-  /**
-   * Fires when an entry's content is erased, because it was cancelled before sending or has
-   * expired.
-   */
+  /** Fires when an entry's content is erased, because it was cancelled unsent or has expired. */
   readonly onHollow = new Events<ErasedEntry>();
   /** Fires when a snapshot part of this document has arrived. */
   readonly onFilled = new Events<DocumentId>();
@@ -155,24 +134,16 @@ export class SpaceCore {
   readonly onPast = new Events<DocumentId>();
   /** Fires when a file has been fully downloaded. */
   readonly onFile = new Events<BlobId>();
-  /**
-   * Fires with the error while the database refuses this device's entries, and with undefined once
-   * it recovers.
-   */
+  /** Fires with the error when the database refuses an entry, and with undefined on recovery. */
   readonly onTrouble = new Events<unknown>();
 
   /** Whether no relay or peer is connected, as far as this tab knows. */
   isAlone: () => boolean = () => false;
 
-  /**
-   * Resolves once the stored state is loaded and this device is introduced. A joiner introduces
-   * itself later.
-   */
+  /** Resolves once the state is loaded and, unless it is joining, this device is introduced. */
   readonly ready: Promise<void>;
 
-  /**
-   * For a conversation, returns the enclosing space if it is open. Member names come from there.
-   */
+  /** For a conversation, returns the enclosing space if it is open, which has the names. */
   outer: (() => SpaceCore | undefined) | undefined;
 
   readonly #records: SpaceRecords;
@@ -237,6 +208,7 @@ export class SpaceCore {
     this.gate = this.#members.gate;
     this.#registers = new SpaceRegisters(this, this.#members.rules);
     this.board = new RegisterValues(this.keyring);
+    // Revoked and read-only devices have no "voice": their verdicts on snapshots are ignored.
     this.board.hasVoice = (replica) => this.#members.hasVoice(replica);
     this.membership.subscribe(() => {
       if (this.#registers.receipts.noteOwn()) this.#registers.changed();
@@ -258,8 +230,6 @@ export class SpaceCore {
     this.#ownLog.close();
   }
 
-  // This device and its keys
-
   get replica(): ReplicaId {
     return this.sealer.replica;
   }
@@ -275,10 +245,7 @@ export class SpaceCore {
     return seeds.role !== "reader" && removed === undefined;
   }
 
-  /**
-   * True for a reader. False for a removed member, who cannot write either but sees a different
-   * message.
-   */
+  /** True for a read-only member, but not for a removed one, who sees a different message. */
   get mayOnlyRead(): boolean {
     return !this.mayWrite && this.record.get().removed === undefined;
   }
@@ -288,19 +255,13 @@ export class SpaceCore {
     return this.membership.get().members.get(this.me)?.hasLeft === true;
   }
 
-  /**
-   * Call this before revoking an owner's keys, so that relays get the new keys before anyone can
-   * read the removal.
-   */
+  /** Call before revoking an owner's keys, so that relays get new keys before the removal. */
   announceKeys(): void {
     this.device.tabs.post({ kind: "new keys", space: this.tag });
     this.onNewKeys.emit();
   }
 
-  /**
-   * Encrypts an ephemeral message for `to`, or for everyone online, with the nonce of this tab's
-   * writer session.
-   */
+  /** Encrypts an ephemeral (never stored) message for `to`, or for everyone online. */
   sealWhisper(
     plain: Uint8Array,
     to: ReplicaId | undefined,
@@ -318,11 +279,7 @@ export class SpaceCore {
     this.device.tabs.post({ kind: "records" });
   }
 
-  // Its log
-
-  /**
-   * The log that this device appends to: its replica's log, or its own branch if that has forked.
-   */
+  /** The log that this device appends to: its original one or, after a fork, its own branch. */
   get log(): ReplicaId {
     return this.#ownLog.log;
   }
@@ -332,7 +289,7 @@ export class SpaceCore {
     return this.#ownLog.pending;
   }
 
-  /** The nonce of this tab's writer session, from which its peer ids are derived. */
+  /** The random id of this tab's writing session, from which its CRDT client ids derive. */
   get nonce(): Uint8Array<ArrayBuffer> {
     return this.#ownLog.nonce;
   }
@@ -364,10 +321,7 @@ export class SpaceCore {
     return this.#ownLog.introduce();
   }
 
-  /**
-   * Switches appends to `log`, continuing the seq numbering. Sent marks are reset, because the
-   * earlier ones may describe another branch.
-   */
+  /** Continues in `log`, keeping the seq. Resets `sent`, which may describe another branch. */
   goesOnIn(log: ReplicaId): void {
     this.#ownLog.goesOnIn(log);
   }
@@ -377,8 +331,8 @@ export class SpaceCore {
   }
 
   /**
-   * Call it before `sentUpTo`, so that receipts are never shown without taking competing branches
-   * into account.
+   * Takes the leader tab's knowledge of forked logs, which decides the entries that a delivery or
+   * read receipt covers. Call it before `sentUpTo`, so that no receipt is shown without it.
    */
   learnScope(facts: ScopeFacts, sentTo = this.sent.get().sentTo): void {
     if (this.#registers.receipts.learnScope(facts, sentTo)) this.#registers.changed();
@@ -388,10 +342,7 @@ export class SpaceCore {
     this.#ownLog.sentUpTo(marks);
   }
 
-  /**
-   * Whether the log's first entry, which identifies this device, exists. Until then others do not
-   * treat it as a member.
-   */
+  /** Whether the log's first entry exists. Until then, others do not count this as a member. */
   get isIntroduced(): boolean {
     return this.head.get() > 0;
   }
@@ -401,15 +352,10 @@ export class SpaceCore {
     return admissionOperations(this);
   }
 
-  /**
-   * Resolves once a durable relay or peer that can forward them has this device's entries up to
-   * `seq`.
-   */
+  /** Resolves once a durable relay or peer has, and can forward, own entries up to `seq`. */
   untilSent(seq: number): Promise<void> {
     return until(this.sent, () => this.sent.get().storedTo >= seq);
   }
-
-  // Members
 
   /** The user's replicas, including this one. Their entries never count as unread. */
   ownReplicas(): ReadonlySet<ReplicaId> {
@@ -440,16 +386,12 @@ export class SpaceCore {
     return this.#members.nameOf(member);
   }
 
-  /**
-   * The membership that would result if `words`, removals and role changes in the replica's log,
-   * were applied.
-   */
+  /** The membership that would result from `words`: removals and role changes in that log. */
   supposing(replica: ReplicaId, words: readonly UnheardWord[]): Promise<Membership> {
     return this.#members.rules.supposing(replica, words);
   }
 
-  // Registers
-
+  /** Makes the registers of these topics readable, by deriving their opaque names. */
   know(topics: readonly RegisterTopic[]): Promise<void> {
     return this.#registers.know(topics);
   }
@@ -460,7 +402,7 @@ export class SpaceCore {
   }
 
   /**
-   * Signals a name change that no register of this space announces: the user's own, whose register
+   * Signals a name change that this space's registers do not show: the user's own, whose register
    * may be written much later, or one in the enclosing space.
    */
   namesChanged(): void {
@@ -479,8 +421,6 @@ export class SpaceCore {
     this.#registers.readRegisters();
   }
 
-  // Applied entries
-
   /** Displays an entry before it is stored, unless it already is. False if too many are pending. */
   arriving(entry: ReadyEntry): boolean {
     return this.#entries.arriving(entry);
@@ -491,8 +431,8 @@ export class SpaceCore {
   }
 
   /**
-   * Resolves once all displayed entries are stored, or after a second. Undefined if they already
-   * are.
+   * Incoming entries are displayed before they are stored. This resolves once those on screen are
+   * stored, or after a second, so that a new entry can follow them. Undefined if there are none.
    */
   untilSeen(): Promise<void> | undefined {
     return this.#entries.arrivals.untilSeen();
@@ -503,18 +443,12 @@ export class SpaceCore {
     return this.#entries.arrivals.untilKept(message);
   }
 
-  /**
-   * Resolves once this device's entries up to `seq` are in the read models, or after `msMax`, since
-   * there may be no leader.
-   */
+  /** Waits for own entries up to `seq` to be applied, at most `msMax`: there may be no leader. */
   untilApplied(seq: number, msMax?: number): Promise<void> {
     return untilApplied(this, seq, msMax);
   }
 
-  /**
-   * Waits for the document's next snapshot part, or for a change of leader, after which the caller
-   * must request it again.
-   */
+  /** Waits for the next snapshot part, or a change of leader: the caller must then ask again. */
   untilFilled(document: DocumentId): { readonly once: Promise<void>; readonly stop: () => void } {
     return untilFilled(this, document);
   }
@@ -529,12 +463,7 @@ export class SpaceCore {
     this.filled(document);
   }
 
-  // Files
-
-  /**
-   * Reloads `outgoing` from the database, since the uploading tab may die before it announces a
-   * finished upload.
-   */
+  /** Reloads `outgoing`, since an uploading tab may die before it announces that it is done. */
   readOutgoing(): Promise<void> {
     return this.#files.readOutgoing();
   }

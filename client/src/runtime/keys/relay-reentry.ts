@@ -1,7 +1,8 @@
 /**
- * Regains access after a relay refuses this device's keys. It presents newer keys if it has any,
- * and otherwise prepares a key request (`plea`) for an owner's device. `pleas` counts those
- * requests.
+ * Regains access after a relay (the sync server) refuses this device's keys. It presents newer keys
+ * if it has any, and otherwise prepares a key request (`plea`, counted by `pleas`) for an owner's
+ * device. `seen` maps the connection state to the one to display, which hides a refusal at first.
+ * Calling `onChanged` makes the caller pass the current state through `seen` again.
  */
 import { codes } from "@skein/shared/protocol/codes.ts";
 import { limits } from "@skein/shared/protocol/limits.ts";
@@ -14,10 +15,7 @@ import { type LeaderKeysOptions, keyRequestMsMax, never } from "./key-options.ts
 
 const firstKeyRequestMs = 1_000;
 const removedKeyRequestsMax = 3;
-/**
- * The most rotations of the user's personal space that a recovering device derives before a relay
- * first admits it.
- */
+/** The most key rotations that a recovering device derives before a relay first admits it. */
 const recoveryStepsMax = 1_000;
 const showRefusalAfterMs = 5_000;
 
@@ -66,7 +64,7 @@ export class RelayReentry {
     return Math.min(this.#reenterAtMs, this.#isRefusalHidden ? this.#showRefusalAtMs : never);
   }
 
-  /** @param taking resolves once the rotations received so far are processed. */
+  /** @param taking resolves once the key rotations received so far are processed. */
   async tick(taking: Promise<void>): Promise<void> {
     const isDue = this.#now >= this.#reenterAtMs;
     if (isDue) this.#reenterAtMs = never;
@@ -103,7 +101,7 @@ export class RelayReentry {
     await taking;
     if (!this.#isLockedOut || !this.#mayRequestKeys) return;
     if (this.shown !== this.#refused) {
-      // The relay may have refused the newer keys already, and will not report that again.
+      // The relay may have refused the newer keys too, and will not say so again. Rerun `seen`.
       this.#options.onChanged();
       return;
     }
@@ -115,8 +113,8 @@ export class RelayReentry {
       await core.changeRecord((record) => ({ ...record, ahead: undefined }));
       return;
     }
-    // The personal space's next keys can be derived. Presenting them too early would rotate the
-    // keys at the relay, so wait for a second refusal.
+    // The next keys of the user's personal (settings) space can be derived. Presenting them too
+    // early would rotate the keys at the relay, so wait for a second refusal.
     const isCertain = this.#isOutdated && this.#outdated === this.shown;
     // A relay that lies must not lead a working device so far ahead that its handshake shows no
     // known certificate.

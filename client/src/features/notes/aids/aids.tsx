@@ -161,9 +161,7 @@ function useTags(
   }, [editor, note, readOnly, space]);
 }
 
-/**
- * Handles the shortcuts for find, comment and moving blocks. Handled keys do not reach the editor.
- */
+/** Handles the shortcuts for find, comment and moving blocks, before they reach the editor. */
 function useNoteKeys(editor: Editor, onFind: () => void, onComment: () => void): void {
   const handlers = useRef({ onFind, onComment });
   useEffect(() => {

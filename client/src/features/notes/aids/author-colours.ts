@@ -35,10 +35,7 @@ const highlightNames = [
   ...lines.map((line) => highlightName("line", line)),
 ];
 
-/**
- * Maps authorship to editor ranges. Returns undefined while the editor's text differs in length
- * from `written`.
- */
+/** Maps authorship to editor ranges. Undefined while the text's length differs from `written`. */
 export function passagesOf(doc: Node, written: readonly WrittenBy[]): Passage[] | undefined {
   const passages: Passage[] = [];
   const left = written.map(([count, author]) => ({ count, author }));

@@ -1,7 +1,4 @@
-/**
- * The legend for author colours in a note. It also names the author at the caret and under the
- * mouse.
- */
+/** The legend for a note's author colours. It also names the author at the caret and the mouse. */
 import { useCallback, useEffect, useRef, useState } from "react";
 import type { Editor } from "@tiptap/core";
 import { X } from "lucide-react";

@@ -1,6 +1,4 @@
-/**
- * The block types offered in menus, with the commands that insert them or convert a block to them.
- */
+/** The block types offered in menus, with the commands that insert or convert to them. */
 import type { ReactNode } from "react";
 import { type Editor, findParentNode } from "@tiptap/core";
 import {
@@ -38,10 +36,7 @@ export interface BlockKind {
   readonly typed?: string;
   /** Converts the current block to this type, or inserts a new block after it. */
   readonly put: (editor: Editor) => void;
-  /**
-   * Whether the caret is in such a block. Omitted for types that existing text cannot be converted
-   * to.
-   */
+  /** Whether the caret is in such a block. Omitted if text cannot be converted to this type. */
   readonly isHere?: (editor: Editor) => boolean;
 }
 
@@ -177,10 +172,7 @@ const items = ["listItem", "taskItem"] as const;
 
 const isInList = (editor: Editor): boolean => items.some((item) => editor.isActive(item));
 
-/**
- * Lifts the block out of its lists and makes it a paragraph. Returns true so that it can be chained
- * with `&&`.
- */
+/** Lifts the block out of its lists as a paragraph. Returns true, for chaining with `&&`. */
 function toParagraph(editor: Editor): true {
   for (const item of items) {
     // Each call lifts one level. The loop ends if the item cannot be lifted.

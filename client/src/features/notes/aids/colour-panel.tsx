@@ -1,7 +1,4 @@
-/**
- * The picker for text and highlight colours. It applies to the selection, or to the text typed
- * next.
- */
+/** The picker for text and highlight colours, for the selection or the text typed next. */
 import type { Editor } from "@tiptap/core";
 import { IconButton } from "../../../ui/button.tsx";
 import { Toolbar } from "../../../ui/toolbar.tsx";

@@ -47,10 +47,7 @@ export function anchorAt(editor: Editor, range: TextRange, quote: string): Comme
   };
 }
 
-/**
- * Returns the range of the anchor's characters, or of their copies after a line split. Returns
- * undefined if they were deleted.
- */
+/** The range of the anchor's characters, or their copies after a split. Undefined if deleted. */
 export function anchoredRange(editor: Editor, place: CommentPlace): TextRange | undefined {
   const { doc, type, binding } = syncOf(editor);
   const [from, to] = [place.from, place.to].map((encoded): unknown => {

@@ -25,10 +25,7 @@ export function beginComment(editor: Editor, note: DocumentId): void {
 
 const paintAfterMs = 150;
 
-/**
- * Highlights unresolved comments and handles navigation between text and list. Returns a function
- * that stops it.
- */
+/** Highlights open comments and links them to the list. Returns a function that stops it. */
 export function markComments(editor: Editor, note: OpenNote): () => void {
   const { dom } = editor.view;
   let ranges: ReadonlyMap<string, TextRange> = new Map();
@@ -48,8 +45,7 @@ export function markComments(editor: Editor, note: OpenNote): () => void {
     const isActive = ([name]: readonly [string, TextRange]) => name === sought;
     const quiet = [...shown].filter((each) => !isActive(each)).map(([, range]) => range);
     const active = [...shown].filter(isActive).map(([, range]) => range);
-    // The selection disappears when focus moves to the comment box, so its range is highlighted
-    // too.
+    // The selection disappears when the comment box takes the focus, so highlight it too.
     const selected = begun?.note === note.id ? rangeOf(editor, begun.place) : undefined;
     if (selected !== undefined) active.push(selected);
     return new Map([

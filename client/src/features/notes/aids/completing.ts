@@ -1,7 +1,4 @@
-/**
- * Detects an autocomplete trigger before the caret (block, member, note, tag or emoji), and ranks
- * the matches.
- */
+/** Detects and ranks autocompletions before the caret: block, member, note, tag or emoji. */
 import type { EditorState } from "@tiptap/pm/state";
 import { folded } from "../../../model/text/fold.ts";
 
@@ -14,9 +11,7 @@ export interface Completing {
   readonly to: number;
 }
 
-/**
- * How many characters before the caret are examined: enough for the longest name and its trigger.
- */
+/** How far back from the caret to look: enough for the longest name and its trigger. */
 const lookbackChars = 80;
 
 const triggers: readonly (readonly [Completing["of"], RegExp])[] = [
@@ -46,10 +41,7 @@ export function completingIn({ selection }: EditorState): Completing | undefined
   return undefined;
 }
 
-/**
- * Filters and ranks items: prefix matches first, then matches at the start of a word, then
- * anywhere.
- */
+/** Filters and ranks items: matches at the start, then at a word's start, then anywhere. */
 export function rankMatches<T>(
   items: readonly T[],
   typed: string,

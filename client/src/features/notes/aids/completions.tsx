@@ -39,7 +39,6 @@ interface Entry {
 
 export interface CompletionsProps {
   readonly editor: Editor;
-  /** Member names. */
   readonly names: readonly string[];
   readonly roster?: Roster;
   readonly notes: readonly NoteRow[];
@@ -149,16 +148,10 @@ const labels = {
   emoji: "Emoji",
 } as const;
 
-/**
- * Tracks the active autocomplete. It starts on local typing and ends when the caret leaves the
- * query.
- */
+/** Tracks the autocomplete, from local typing until the caret leaves the query. */
 function useCompleting(editor: Editor): readonly [Completing | undefined, stop: () => void] {
   const [completing, set] = useState<Completing>();
-  /**
-   * The position of a trigger that the user dismissed. It stays closed while they continue typing
-   * there.
-   */
+  /** The position of a dismissed trigger, which stays closed while the user types on. */
   const left = useRef<number>(undefined);
   const now = useRef<Completing>(undefined);
   useEffect(() => {
@@ -169,8 +162,7 @@ function useCompleting(editor: Editor): readonly [Completing | undefined, stop: 
     };
     const follow = ({ transaction }: { readonly transaction: Transaction }) => {
       const isRemote = transaction.getMeta(ySyncPluginKey) !== undefined;
-      // Remote edits also change the text while the caret is after a trigger, and must not open the
-      // list.
+      // Remote edits can also change the text after a trigger, and must not open the list.
       const isTyped = transaction.docChanged && !isRemote && editor.view.hasFocus();
       if (isTyped || now.current !== undefined) become(completingIn(editor.state));
     };

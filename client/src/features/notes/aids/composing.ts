@@ -12,10 +12,7 @@ import type { OpenNote } from "../../../runtime/api/notes.ts";
 const restMsMax = 5_000;
 const plainWord =
   /^[\p{ASCII}\p{sc=Latin}\p{sc=Cyrillic}\p{sc=Greek}\p{sc=Arabic}\p{sc=Hebrew}]*$/u;
-/**
- * The delay after a composition ends. By then the editor has read the word, and the next Korean
- * syllable has started.
- */
+/** The wait after a composition, for the editor to read it and a Korean syllable to start. */
 const afterEndMs = 30;
 
 /** Returns a function that stops it. */

@@ -28,10 +28,7 @@ const charsMax = 20_000;
 /** The longest chain of copies that is followed. Real text is not split this often. */
 const chainMax = 1_000;
 
-/**
- * Encodes pieces as entries of the note's map, split so that each entry is within the limits that
- * peers accept.
- */
+/** Encodes pieces (copied ranges) as map entries, each within the limits that peers accept. */
 export function entriesOf(pieces: readonly CopiedRange[]): ReadonlyMap<string, number[]> {
   const entries = new Map<string, number[]>();
   let value: number[] = [];
@@ -87,10 +84,7 @@ export function itemOf({ store }: Y.Doc, { client, clock }: CharId): Y.Item | un
 
 export const isThere = (doc: Y.Doc, char: CharId): boolean => itemOf(doc, char)?.deleted === false;
 
-/**
- * Returns the text in which the character is visible, if any. A peer's record can name any item, so
- * the type is checked.
- */
+/** The text in which the character is visible, if any. A peer's record can name any Yjs type. */
 export function textWith(doc: Y.Doc, char: CharId): Y.XmlText | undefined {
   const item = itemOf(doc, char);
   const isLetter = item?.deleted === false && isText(item);
@@ -131,10 +125,7 @@ class RangeIndex {
     }
   }
 
-  /**
-   * Returns the pieces that overlap the range. @param onStep Called for each piece examined; false
-   * ends the search.
-   */
+  /** The pieces that overlap the range. `onStep` runs per piece examined, and false stops. */
   with({ client, clock }: CharId, length: number, onStep: () => boolean): readonly CopiedRange[] {
     const known = this.#byClient.get(client);
     if (known === undefined) return [];
@@ -207,10 +198,7 @@ export class Copies {
   /** Uses one step of the budget. Returns false when it is exhausted. */
   readonly step = (): boolean => this.#stepsLeft-- > 0;
 
-  /**
-   * Yields the characters of the pieces while the budget lasts, since a few bytes can name
-   * thousands.
-   */
+  /** Yields the pieces' characters while the budget lasts: a few bytes can name thousands. */
   *lettersOf(pieces: readonly Omit<CopiedRange, "copy">[]): Generator<CharId> {
     for (const piece of pieces) {
       for (let at = 0; at < piece.length; at++) {
@@ -220,9 +208,7 @@ export class Copies {
     }
   }
 
-  /**
-   * Returns the characters that were copied more than once. They are checked when a note is opened.
-   */
+  /** The characters that were copied more than once. They are checked when a note opens. */
   forks(): readonly CopiedRange[] {
     return this.#from.overlaps();
   }
@@ -232,10 +218,7 @@ export class Copies {
     return [this.#from, this.#to].some((each) => each.with(id, length, this.step).length > 0);
   }
 
-  /**
-   * Returns the character's original and all copies made from it, including the character itself.
-   * Sources come before their copies.
-   */
+  /** The character's original and all its copies, including itself. Sources come first. */
   of(char: CharId): readonly Copy[] {
     let root = char;
     // A peer's records may contain a cycle.

@@ -29,10 +29,7 @@ interface Missing {
   readonly after: string;
   /** The size of the deletion that removed it. */
   readonly size: number;
-  /**
-   * The highest number of other occurrences since the deletion. Moving one of them does not raise
-   * the count above this.
-   */
+  /** The most other occurrences since the deletion. Moving one of them cannot exceed this. */
   twins: number;
 }
 
@@ -44,10 +41,7 @@ interface Edit {
 }
 
 const contextLength = 40;
-/**
- * Shorter text can occur by chance, so it only counts as restored in a paste of the size that was
- * cut.
- */
+/** Shorter text can recur by chance, so it counts only in a paste of the size that was cut. */
 const distinctiveLength = 12;
 /** Pasting may wrap the text in further blocks. */
 const wrappingSize = 8;
@@ -182,10 +176,7 @@ function describe(
   return { text, ...contextOf(before, was), size: difference(before, after).size, twins: 0 };
 }
 
-/**
- * Finds the missing text if this edit reinserted it. @param isSameEdit Whether this edit also
- * deleted it.
- */
+/** Finds the missing text if this edit reinserted it. If `isSameEdit`, it also deleted it. */
 function findReturned(sought: Missing, edit: Edit, isSameEdit: boolean): TextRange | undefined {
   const { text } = sought;
   const found = occurrences(edit.after, text);

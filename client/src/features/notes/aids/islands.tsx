@@ -1,7 +1,4 @@
-/**
- * Renders the React content of note links and files into their editor nodes. See
- * model/note/islands.ts.
- */
+/** Renders note links and files with React, inside their editor nodes (model/note/islands.ts). */
 import { useLayoutEffect } from "react";
 import { createPortal } from "react-dom";
 import type { Editor } from "@tiptap/core";

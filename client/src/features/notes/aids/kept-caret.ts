@@ -1,4 +1,4 @@
-/** Keeps the caret with its text when a repair moves that text to another line. */
+/** Keeps the caret with its text when a concurrent line split moves that text (cut-lines.ts). */
 import type { Editor } from "@tiptap/core";
 import {
   absolutePositionToRelativePosition,
@@ -17,10 +17,7 @@ interface Binding {
 const bindingOf = (editor: Editor): Binding =>
   (ySyncPluginKey.getState(editor.state) as { readonly binding: Binding }).binding;
 
-/**
- * Call this before the move. It returns a function that restores the caret once the editor shows
- * the move.
- */
+/** Call before the move. The result restores the caret once the editor shows the move. */
 export function keepCaret(editor: Editor, doc: Y.Doc): (moved: readonly CopiedRange[]) => void {
   const at = caretOf(editor, doc);
   const text = at?.type;

@@ -24,10 +24,7 @@ export interface StrandedSearch {
   /** The Yjs texts to examine. */
   readonly texts: ReadonlySet<unknown>;
   readonly copies: Copies;
-  /**
-   * The characters that the latest change deleted. Text typed after them was written without
-   * knowledge of it.
-   */
+  /** The characters that the latest change deleted, unknown to whoever typed after them. */
   readonly gone: CharIdSet;
   /** Whether this session should move text written by the given Yjs client. */
   readonly isWanted: (client: number) => boolean;
@@ -41,16 +38,10 @@ export function hasStrandedText(doc: Y.Doc, left: StrandedSearch): boolean {
   );
 }
 
-/**
- * The most ranges moved at once. Each move scans a whole text, and peers control how many there
- * are.
- */
+/** The most ranges moved at once. Each scans a whole text, and peers control their number. */
 const movesMax = 1_000;
 
-/**
- * Moves the misplaced text, and returns the copies made. @param learn Adds each copy to
- * `left.copies`.
- */
+/** Moves the misplaced text, and returns the copies made. `learn` adds each to `left.copies`. */
 export function moveStrandedText(
   transaction: Y.Transaction,
   left: StrandedSearch,
@@ -97,10 +88,7 @@ function itemsIn(text: Y.XmlText): readonly Y.Item[] {
   return items;
 }
 
-/**
- * Returns the character in another line that this item should follow, or undefined if the item is
- * in the right place.
- */
+/** The character in another line that this item should follow. Undefined if it is in place. */
 function targetCharOf(
   doc: Y.Doc,
   item: Y.Item,
@@ -112,8 +100,7 @@ function targetCharOf(
   for (let at: CharId | null = item.origin; at !== null && copies.step();) {
     const before = itemOf(doc, at);
     if (before === undefined) return undefined;
-    // Once an item is deleted, it is no longer possible to tell whether it was a marker or a
-    // character.
+    // A deleted item no longer shows whether it was a marker or a character.
     if (!before.deleted) {
       if (!(before.content instanceof Y.ContentFormat)) return undefined;
       isBehindMark = true;
@@ -149,9 +136,7 @@ function timesIn(text: unknown, doc: Y.Doc, { id }: Y.Item, copies: Copies): num
   return times;
 }
 
-/**
- * Whether the item has another visible copy. One of the two will be deleted, so it is not moved.
- */
+/** Whether the item has another visible copy. One of them will be deleted, so it is not moved. */
 function isTwice(doc: Y.Doc, item: Y.Item, copies: Copies): boolean {
   if (!copies.has(item)) return false;
   const { client, clock } = item.id;

@@ -43,10 +43,7 @@ export function moveBlocks(editor: Editor, move: BlockMove): boolean {
   return false;
 }
 
-/**
- * Whether the children of `parent` can be moved on their own. Those of list items, toggles, tables
- * and rows cannot.
- */
+/** Whether children can move on their own: not those of list items, toggles, tables and rows. */
 const hasMovableChildren = (parent: Node): boolean =>
   !isItem(parent) && !["details", "table", "tableRow"].includes(parent.type.name);
 

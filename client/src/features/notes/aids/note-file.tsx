@@ -215,10 +215,7 @@ function PictureEdge({ name, preview, width, onDraw, onWidth }: PictureEdgeProps
 
 type Found = AttachedFile | keyof typeof lacks;
 
-/**
- * Returns undefined while the lookup runs. A missing file is looked up again, because its key can
- * arrive after the text.
- */
+/** Undefined during the lookup. It retries a missing file, whose key can arrive after the text. */
 function useAttached(files: SpaceFiles, attached: NoteFiles, name: string): Found | undefined {
   const [found, setFound] = useState<{ readonly name: string; readonly file: Found }>();
   useEffect(() => {

@@ -1,7 +1,4 @@
-/**
- * Attaches files referenced by pasted HTML that was copied from another space or a note with other
- * readers.
- */
+/** Attaches the files in HTML pasted from another space, or from a note with other readers. */
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import { plainName } from "../../../model/files/file-words.ts";
 import { formatNames } from "../../../model/text/list-words.ts";

@@ -12,7 +12,6 @@ import { attributeOf } from "./html-attribute.ts";
 import { copyPastedFiles } from "./paste-files.ts";
 import { storeNoteFile, type PuttingFiles } from "./put-files.ts";
 
-/** Matches an empty paragraph. */
 const emptyParagraph = String.raw`<p(?:\s[^<>]*)?>(?:\s|</?(?:span|a|b|i|strong|em|font)\b[^<>]*>)*</p>`;
 const besideFiles = new RegExp(
   String.raw`(?<!<li\b[^<>]*>)${emptyParagraph}(?=<div data-file)|(<div data-file[^>]*></div>)${emptyParagraph}`,
@@ -25,10 +24,7 @@ const itemBegins = /<li\b[^<>]*>(?:\s|<(?:span|a|b|i|strong|em|font)\b[^<>]*>)*$
 /** Matches the end of a block. Content after it needs its own paragraph. */
 const blockEnd = /<\/(?:p|h\d|[uo]l|div|table|blockquote|pre)>$/iu;
 
-/**
- * Stops at the next `<`. Otherwise thousands of unclosed tags would each be scanned to the end of
- * the text.
- */
+/** Stops at the next `<`, so that thousands of unclosed tags are not each scanned to the end. */
 const pictureTag = /<img\s(?:[^<>"']|"[^"]*"|'[^']*')*>/giu;
 
 /** Resolves with the HTML to insert, once its pictures and files are attached to the note. */

@@ -1,7 +1,4 @@
-/**
- * Serializes copied content as plain text for the clipboard, keeping the markers of lists, tasks
- * and quotes.
- */
+/** Converts copied content to plain text, keeping the markers of lists, tasks and quotes. */
 import type { Fragment, Node, ResolvedPos, Slice } from "@tiptap/pm/model";
 import { TextSelection } from "@tiptap/pm/state";
 import type { EditorView } from "@tiptap/pm/view";

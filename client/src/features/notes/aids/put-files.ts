@@ -1,7 +1,4 @@
-/**
- * Adds files to a note. As in chat, each file is first encrypted and stored locally, then
- * referenced in the text.
- */
+/** Adds files to a note. Each is encrypted and stored locally before the text refers to it. */
 import type { Editor } from "@tiptap/core";
 import { type AttachedFile, fileNameOf } from "@skein/shared/chat/file.ts";
 import { previewOf } from "../../../model/files/preview.ts";
@@ -66,10 +63,7 @@ export async function putFiles(
   }
 }
 
-/**
- * Stores and attaches a file without inserting a node. Rejects if storage is full or the file is
- * too large.
- */
+/** Stores and attaches a file without inserting a node. Rejects if it does not fit. */
 export async function storeNoteFile(
   { app, space, note }: Pick<PuttingFiles, "app" | "space" | "note">,
   file: File,

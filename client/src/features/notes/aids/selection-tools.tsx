@@ -44,10 +44,7 @@ export interface SelectionToolsProps {
   readonly onComment: () => void;
 }
 
-/**
- * Returns the name of the selection's block type. Pasted content can have heading levels that the
- * menu lacks.
- */
+/** Names the selection's block type, even a pasted heading level that the menu lacks. */
 function kindHere(editor: Editor): string {
   const known = blockKinds.findLast(({ isHere }) => isHere?.(editor) === true);
   const { level } = editor.getAttributes("heading") as { readonly level?: number };
@@ -168,10 +165,7 @@ function useSelecting(editor: Editor): boolean {
   return isSelecting;
 }
 
-/**
- * Whether the editor or one of its tools has the focus. Pressing a button briefly takes it from the
- * text.
- */
+/** Whether the editor or its tools have the focus. Pressing a button takes it from the text. */
 export function useFocus(editor: Editor): boolean {
   const [hasFocus, set] = useState(editor.isFocused);
   useEffect(() => {

@@ -13,10 +13,7 @@ import { writtenTags } from "../../../model/text/written-tags.ts";
 import { canPaint, keepPainted } from "./painting.ts";
 import { rangeOf, textsIn } from "./shown-text.ts";
 
-/**
- * Returns a line's text, with placeholders for content that cannot contain tags. Offsets are
- * preserved.
- */
+/** A line's text, with same-length placeholders for content that cannot contain tags. */
 function taggableText(line: Node): string {
   let words = "";
   line.forEach((part) => {
@@ -97,9 +94,7 @@ export function showTags(editor: Editor, follow: (tag: string) => void): () => v
   };
 }
 
-/**
- * The delay before a typed tag is added, so that a pause in mid-word does not add a partial tag.
- */
+/** The delay before a typed tag is added, so that a pause in mid-word adds no partial tag. */
 const applyAfterMs = 3_000;
 
 export interface TagsOfNote {

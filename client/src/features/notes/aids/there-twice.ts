@@ -1,9 +1,9 @@
 /**
- * Chooses which copy of a duplicated character survives. All peers that know the copies must choose
- * the same one, whatever else they know. A copy must also beat everything that its source beats.
- * Otherwise one peer could delete a rival in favour of the source, another delete the copy in
- * favour of the rival, and the source was already deleted when it was copied, so the character
- * would be lost.
+ * Concurrent line splits can copy a note's character twice (cut-lines.ts). This chooses the copy
+ * that survives. All peers that know the copies must choose the same one, whatever else they know.
+ * A copy must also beat everything that its source beats. Otherwise one peer could delete a rival
+ * in favour of the source (itself deleted when copied), another delete the copy in favour of the
+ * rival, and the character would be lost.
  */
 import * as Y from "yjs";
 import {
@@ -41,10 +41,7 @@ export function findDuplicates(
   return duplicates;
 }
 
-/**
- * Returns a function that picks the winner among a subset of a character's copies, as if all were
- * visible.
- */
+/** Returns a function that picks the winner among some copies, as if all were visible. */
 export function winnersIn(doc: Y.Doc) {
   const isBefore = documentOrder();
   return (all: readonly Copy[], isOfThem: (char: CharId) => boolean): CharId | undefined => {
@@ -73,10 +70,7 @@ function ranked(doc: Y.Doc, all: readonly Copy[], isBefore: Order): readonly Ran
 }
 
 interface Ranked extends LocatedChar {
-  /**
-   * How often, along its chain of copies, it was placed before its source, as when a split is
-   * undone.
-   */
+  /** How often its chain put a copy before its source, as undoing a split does. */
   readonly backs: number;
 }
 

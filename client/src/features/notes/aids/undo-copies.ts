@@ -39,10 +39,7 @@ export function addCopiesToUndoStep(
   // Yjs skips steps of which nothing is left, so continue until one has visible text.
   for (const step of (manager.undoing ? manager.undoStack : manager.redoStack).toReversed()) {
     const standing: CharId[] = [];
-    /**
-     * Characters inserted and deleted within the step. Yjs would restore them unless they are among
-     * its insertions.
-     */
+    /** Inserted and deleted within the step. Yjs restores these unless they are insertions. */
     const passed: CharId[] = [];
     let isAnyThere = false;
     Y.iterateDeletedStructs(transaction, step.insertions, (item) => {

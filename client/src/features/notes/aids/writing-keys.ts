@@ -1,7 +1,4 @@
-/**
- * Extra editor behaviour beyond the node extensions: key bindings, clicks below the text, and
- * plain-text copying.
- */
+/** Extra editor behaviour: key bindings, clicks below the text, and copying as plain text. */
 import type { Editor } from "@tiptap/core";
 import { keydownHandler } from "@tiptap/pm/keymap";
 import type { ResolvedPos } from "@tiptap/pm/model";
@@ -10,9 +7,7 @@ import { plainText } from "./plain-text.ts";
 
 const indent = "  ";
 
-/**
- * Returns a function that removes the bindings. @param onUp Called on Arrow Up in the first line.
- */
+/** Returns a function that removes the bindings. `onUp` handles Arrow Up in the first line. */
 export function addWritingKeys(editor: Editor, onUp: () => void): () => void {
   const handleKeyDown = keydownHandler({
     "Mod-Enter": tickOrFold,

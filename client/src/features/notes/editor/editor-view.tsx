@@ -1,6 +1,4 @@
-/**
- * The React view of the note editor. It is a separate bundle, loaded when the first note is opened.
- */
+/** The React view of the note editor, a separate bundle that loads with the first note. */
 import { useEffect, useRef, useState } from "react";
 import type { Editor } from "@tiptap/core";
 import type { Me } from "../../../runtime/api/app.ts";

@@ -1,6 +1,4 @@
-/**
- * Lists the Tiptap extensions of the note editor: the schema, editing behaviour and collaboration.
- */
+/** Lists the note editor's Tiptap extensions: schema, editing behaviour and collaboration. */
 import type { Extensions } from "@tiptap/core";
 import Collaboration from "@tiptap/extension-collaboration";
 import type * as Y from "yjs";

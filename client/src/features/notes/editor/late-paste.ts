@@ -120,10 +120,7 @@ async function putMarkdown(
   });
 }
 
-/**
- * Runs `put` with the paste's original range selected. If the user has moved the caret since, it is
- * restored afterwards.
- */
+/** Runs `put` with the paste's original range selected, then restores a caret that had moved. */
 async function inPlaceOf(
   editor: Editor,
   { selection, inNote }: PasteSelection,
@@ -155,10 +152,7 @@ function select({ state: { doc, tr }, view }: Editor, anchor: number, head: numb
   view.dispatch(tr.setSelection(TextSelection.between(doc.resolve(anchor), doc.resolve(head))));
 }
 
-/**
- * Starts a new paragraph below the current line, because blocks pasted into a line would merge with
- * it.
- */
+/** Starts a paragraph below the current line, which pasted blocks would otherwise merge with. */
 function beginLine(view: EditorView): void {
   const { state } = view;
   const { $from } = state.selection;

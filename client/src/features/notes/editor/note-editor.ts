@@ -28,7 +28,6 @@ export interface NoteEditorOptions {
   readonly onPictures?: PasteOptions["onPictures"];
   readonly onLatePaste?: PasteOptions["onLatePaste"];
   readonly pasteTarget?: PasteOptions["target"];
-  /** Called when the link shortcut is pressed. */
   readonly onLink: () => void;
   /** Called after each local edit. */
   readonly onEdit: () => void;
@@ -39,9 +38,7 @@ export interface NoteEditor {
   destroy(): void;
 }
 
-/**
- * Returns undefined if the content cannot be bound. The note can then only be shown as plain text.
- */
+/** Undefined if the content cannot be bound. The note can then only be shown as plain text. */
 export function noteEditor(options: NoteEditorOptions): NoteEditor | undefined {
   const { element, note, user, editable } = options;
   const fragment = note.doc.getXmlFragment(note.fragment);

@@ -210,10 +210,7 @@ function cleaned({ content, openStart, openEnd }: Slice): Slice {
 const pasteDepthMax = 16;
 const depthMax = 40;
 
-/**
- * Reduces blocks to their lines if they are nested too deeply, or are tables that would need too
- * many filler cells.
- */
+/** Reduces blocks to lines if they nest too deeply, or are tables with too many missing cells. */
 function flattened(slice: Slice): Slice {
   const { content: blocks } = slice.content;
   const isGrid = gapsIn(blocks) > pasteCellsMax;
@@ -290,10 +287,7 @@ function track(pasting: Promise<void>, { onLatePaste }: PasteOptions): void {
   else onLatePaste(pasting);
 }
 
-/**
- * Intercepts files and content that is large or has images. Returns false if ProseMirror should
- * handle the event.
- */
+/** Takes over files, images and large content. False if ProseMirror should handle the event. */
 function intercept(
   editor: Editor,
   data: DataTransfer | null,
@@ -339,7 +333,6 @@ function intercept(
   return true;
 }
 
-/** Moves the selection to the drop position. */
 function selectPlace(view: EditorView, at: number | undefined): void {
   if (at === undefined) return;
   const place = TextSelection.near(view.state.doc.resolve(at));

@@ -28,10 +28,7 @@ const unknownMarkName = "strangerMark";
  */
 const tableGapsMax = 20_000;
 
-/**
- * The placeholder for a block that this version does not know, or that concurrent edits made
- * invalid.
- */
+/** The placeholder for a block that is unknown here, or that concurrent edits made invalid. */
 export const UnknownNode = TiptapNode.create({
   name: unknownNodeName,
   group: "block",
@@ -114,10 +111,7 @@ export function makeSchemaTolerant(schema: Schema, onUnknown: () => void): void 
   };
 }
 
-/**
- * Reduces inline content to what its block allows. For example, one user made the line a code block
- * while another made it bold.
- */
+/** Reduces inline content to what its block allows, as when bold text became code concurrently. */
 function fitting(part: Node, type: NodeType): Node[] {
   if (type.contentMatch.matchType(part.type) !== null) {
     return [part.mark(type.allowedMarks(part.marks))];

@@ -40,9 +40,7 @@ export class TrackedPosition {
     this.#hold();
   };
 
-  /**
-   * @param side Whether the position stays before (-1) or after (1) text inserted exactly at it.
-   */
+  /** @param side whether it stays before (-1) or after (1) text inserted exactly at it. */
   constructor(editor: Editor, at: number, side: -1 | 1) {
     this.#editor = editor;
     this.#at = at;
@@ -85,10 +83,7 @@ export function placeInEditor(editor: Editor, inNote: unknown): number | null {
   return relativePositionToAbsolutePosition(doc, type, inNote, mapping);
 }
 
-/**
- * Estimates a position whose block a peer has deleted, using the unchanged start and end of the
- * document.
- */
+/** Estimates a position in a block that a peer deleted, from the document's unchanged ends. */
 export function besideChange(before: Node, after: Node, at: number): number {
   const start = before.content.findDiffStart(after.content);
   const end = before.content.findDiffEnd(after.content);

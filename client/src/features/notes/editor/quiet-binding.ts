@@ -102,9 +102,7 @@ export const QuietBinding = Extension.create({
   },
 });
 
-/**
- * Makes undo ignore content that someone has already removed, so that it does not use up a step.
- */
+/** Makes undo skip content that someone has already removed, so that it uses up no step. */
 function undoNothingTwice(view: EditorView): void {
   const { undoManager } = yUndoPluginKey.getState(view.state) as { undoManager: Y.UndoManager };
   undoManager.deleteFilter = (item) => !isHiddenShell(item);
@@ -118,10 +116,7 @@ function undoNothingTwice(view: EditorView): void {
 class RenderCache {
   readonly #binding: Binding;
   #arrangement: unknown;
-  /**
-   * Elements written by the local editor. It may show something that cannot be stored, such as a
-   * bold line break.
-   */
+  /** Locally written elements. They may show what cannot be stored, like a bold line break. */
   readonly #written = new Set<Y.XmlElement>();
 
   constructor(binding: Binding) {

@@ -1,7 +1,4 @@
-/**
- * The formatting toolbar above a note. Its actions are also available as Markdown or keyboard
- * shortcuts.
- */
+/** The formatting toolbar above a note. Its actions also have Markdown or keyboard shortcuts. */
 import type { ReactNode } from "react";
 import type { Editor } from "@tiptap/core";
 import { yUndoPluginKey } from "@tiptap/y-tiptap";
@@ -131,9 +128,7 @@ const tools: readonly (readonly Tool[])[] = [
   ],
 ];
 
-/**
- * Whether undo and redo are available. `editor.can()` would build all commands on every keystroke.
- */
+/** Whether undo and redo are available. `editor.can()` would build all commands per keystroke. */
 function stepsOf({ state }: Editor): { readonly undo: boolean; readonly redo: boolean } {
   const { undoManager } = yUndoPluginKey.getState(state) as { undoManager: Y.UndoManager };
   return { undo: undoManager.undoStack.length > 0, redo: undoManager.redoStack.length > 0 };

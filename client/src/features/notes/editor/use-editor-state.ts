@@ -1,7 +1,4 @@
-/**
- * A React hook that selects a value from the editor's state, and re-renders only when that value
- * changes.
- */
+/** A hook that selects a value from the editor's state, and re-renders only when it changes. */
 import { useRef, useSyncExternalStore } from "react";
 import type { Editor } from "@tiptap/core";
 

@@ -58,9 +58,7 @@ export function whereabouts(
   followFirstLines(blocks, places, joined, after);
   return { linesAt: (place) => joined.get(place) ?? [], blocks, lineIn };
 
-  /**
-   * Matches lines that a step deleted and reinserted, either elsewhere or joined to a neighbour.
-   */
+  /** Matches lines that a step deleted and reinserted, elsewhere or joined to a neighbour. */
   function findCut(): void {
     after.descendants((node, place) => {
       if (!node.isTextblock) return;

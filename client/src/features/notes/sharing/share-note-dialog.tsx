@@ -1,4 +1,4 @@
-/** Chooses a note's audience, and says what a move reveals and leaves behind. */
+/** Chooses who can read a note (its audience), and says what moving it reveals and leaves. */
 import { type ReactNode, useState } from "react";
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import { formatNames } from "../../../model/text/list-words.ts";

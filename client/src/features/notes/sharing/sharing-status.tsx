@@ -1,4 +1,4 @@
-/** What an open note shows about its audience and its moves. */
+/** Shows who can read the open note (its audience), and its moves between audiences. */
 import type { ReactNode } from "react";
 import { Lock, Share2 } from "lucide-react";
 import type { DocumentId } from "@skein/shared/id/id.ts";

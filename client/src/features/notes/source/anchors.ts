@@ -1,7 +1,4 @@
-/**
- * The heading, `^block` or task that a followed link points to. The editor scrolls to it once the
- * note is open.
- */
+/** The heading, `^block` or task of a followed link, to scroll to once the note is open. */
 import type { Editor } from "@tiptap/core";
 import type { Node } from "@tiptap/pm/model";
 import { Cell } from "../../../platform/observable.ts";

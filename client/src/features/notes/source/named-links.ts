@@ -10,7 +10,7 @@ import { findAliases } from "./aliases.ts";
 import { partsIn } from "./source-parts.ts";
 import { linkableNotes, linkTarget } from "../../../runtime/api/audiences.ts";
 
-/** How many catalog changes are searched for a former title. */
+/** How many changes of the note tree are searched for a former title. */
 const changesMax = 5_000;
 
 /** A link may give a path before the title. */
@@ -64,10 +64,7 @@ export async function noteNamed(
   return found && (linkTarget(outer, found)?.row.id ?? found);
 }
 
-/**
- * Stores the targets of links whenever this user edits properties. Returns a function that stops
- * it.
- */
+/** Stores link targets when this user edits properties. Returns a function that stops it. */
 export function storeLinkTargets(editor: Editor, space: Space, outer = space): () => void {
   const linkable = linkableNotes(space, outer);
   const store = ({ transaction }: { readonly transaction: Transaction }): void => {

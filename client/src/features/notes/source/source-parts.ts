@@ -1,4 +1,4 @@
-/** Finds the parts of a note's source text that are drawn, styled or followed. */
+/** Finds a note's formulas, diagrams, footnotes, properties and links that are stored as text. */
 import { Mark, type Node } from "@tiptap/pm/model";
 import { isLinkAddress } from "../../../model/note/links.ts";
 import {

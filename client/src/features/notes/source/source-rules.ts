@@ -5,10 +5,7 @@ import { ySyncPluginKey } from "@tiptap/y-tiptap";
 import { sourceLanguage } from "../../../model/note/source-syntax.ts";
 import { partsIn } from "./source-parts.ts";
 
-/**
- * Matches an inline formula or footnote reference, but not a second price or variable as in `$5-$`
- * and `$HOME/$`.
- */
+/** Matches a formula or footnote reference, but not `$5-$` or `$HOME/$`. */
 const inline =
   /(?<![\w$\\])(?:\$\$[^$`]+\$\$|\$(?![\s,;)])[^$`]*[^\s$`\\/(,:="_–-]\$)$|\[\^[^\s[\]]+\]$/u;
 const lookBehindChars = 500;

@@ -40,10 +40,7 @@ export function useSource(editor: Editor, space: Space, openNote: string): void 
   }, [editor, space, outer, openNote]);
 }
 
-/**
- * Makes a click or Alt+Enter follow a link, or jump between a footnote and its text. Returns a
- * function that stops it.
- */
+/** Makes a click or Alt+Enter follow a link or footnote. Returns a function that stops it. */
 function listen(editor: Editor, openNamed: (part: Part) => void): () => void {
   const { view } = editor;
   const moveTo = (at: number, direction: 1 | -1) => {

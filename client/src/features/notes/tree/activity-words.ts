@@ -1,7 +1,4 @@
-/**
- * Describes a change to the note tree as a phrase that follows a member's name: "moved “Beds” to
- * “Garden”".
- */
+/** Describes a change to the note tree, to follow a member's name: "moved “Beds” to “Garden”". */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { NoteGesture } from "@skein/shared/space/catalog-history.ts";
 import type { NoteTree } from "@skein/shared/space/note-tree.ts";

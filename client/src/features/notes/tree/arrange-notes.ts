@@ -1,7 +1,4 @@
-/**
- * Reorders notes and folders in the list by dragging or by keyboard. The listeners are on the list,
- * not on each row.
- */
+/** Reorders notes and folders by dragging or by keyboard, with listeners on the whole list. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { Space } from "../../../runtime/api/space.ts";
 import { announce } from "../../../ui/announce.tsx";

@@ -30,7 +30,6 @@ import { useNewNote } from "./new-note.ts";
 import { documentOf, placeOf } from "../../../model/places/place.ts";
 
 export interface NoteActions {
-  /** The display name. */
   readonly name: string;
   /** Undefined leaves the title unchanged. */
   readonly rename: (title: string | undefined) => void;

@@ -1,6 +1,4 @@
-/**
- * The sidebar tree of a space's notes and folders, with buttons to create them and a menu for each.
- */
+/** The sidebar tree of a space's notes and folders, with create buttons and a menu for each. */
 import { memo, useEffect, useRef, useState, type ReactNode, type RefObject } from "react";
 import {
   Archive,
@@ -49,7 +47,7 @@ interface Shown {
   readonly changed: ReadonlyMap<DocumentId, number>;
 }
 
-/** The space's notes, then those of each smaller audience. */
+/** The space's notes, then those of each smaller group of readers (audience). */
 export function NotesList(props: ListProps) {
   const [, ...others] = useObservable(noteAudiences(useSpace()));
   return (
@@ -66,10 +64,7 @@ export function NotesList(props: ListProps) {
 
 interface SectionProps extends ListProps {
   readonly audience?: string;
-  /**
-   * True if the section has no heading of its own. Private notes that two devices started
-   * independently share one.
-   */
+  /** Omits the heading. Private notes that two devices started independently share one. */
   readonly continues?: boolean;
 }
 
@@ -193,10 +188,7 @@ function PageLink({ place, list, icon, label }: PageLinkProps) {
   );
 }
 
-/**
- * Loads drag and keyboard reordering after the first paint. If that fails, notes can still be moved
- * from the menu.
- */
+/** Loads reordering after the first paint. If that fails, the menu can still move notes. */
 function useArranging(mayWrite: boolean): RefObject<HTMLUListElement | null> {
   const list = useRef<HTMLUListElement>(null);
   const space = useSpace();

@@ -21,10 +21,7 @@ export interface ImportedChat {
   readonly assumedDate?: string;
   /** The possible orders for `ambiguousDate` or `assumedDate`. */
   readonly dateOrders?: readonly DateOrder[];
-  /**
-   * Returns the messages, oldest first. File paths refer to the imported files. `order` matters
-   * only with `dateOrders`.
-   */
+  /** The messages, oldest first, with paths of imported files. `order` needs `dateOrders`. */
   readonly messages: (order: DateOrder) => readonly SavedMessage[];
 }
 

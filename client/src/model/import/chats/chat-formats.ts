@@ -1,4 +1,4 @@
-/** Recognises a chat by its content, whether or not Skein can import it. */
+/** Recognises which app a chat export is from by its content, even if Skein cannot import it. */
 import { isWhatsAppName } from "../detect-source.ts";
 import { fileHead, textBytesMax } from "../file-head.ts";
 import { isHiddenOrSystemFile, type VaultFile } from "../vault-file.ts";

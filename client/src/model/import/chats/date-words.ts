@@ -1,4 +1,4 @@
-/** The digits, day periods, eras and calendars of every language, taken from `Intl`. */
+/** The digits, day periods ("PM"), eras and calendars of all languages, to parse chat exports. */
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 
 let digits: ReadonlyMap<string, string> | undefined;

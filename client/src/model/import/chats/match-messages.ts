@@ -1,4 +1,4 @@
-/** Finds the messages of an export that an earlier import has written. It compares content, since WhatsApp has no ids. */
+/** Finds the messages of a chat export that were imported before, by content: ids may not exist. */
 
 export interface TimedText {
   readonly timeMs: number;
@@ -20,7 +20,7 @@ interface Row<Message = TimedText> {
   readonly timeMs: number;
   readonly header: string;
   readonly body: string;
-  /** The header and body together. */
+  /** The header (the line that names the author) and the body together. */
   readonly words: string;
 }
 
@@ -110,7 +110,7 @@ function zoneShifts(rows: readonly Row[], oldRows: readonly Row[]): number[] {
   for (const [words, { timeMs, body }] of firsts(rows)) {
     const laterMs = timeMs - (old.get(words)?.timeMs ?? Number.NaN);
     const shiftMs = Math.round(laterMs / stepMs) * stepMs;
-    // A whole day is a daily greeting, not a time zone.
+    // An offset of a whole day comes from a daily greeting, not from a time zone.
     if (Math.abs(shiftMs) < 24 * hourMs && Math.abs(laterMs - shiftMs) < minuteMs)
       votes.set(shiftMs, (votes.get(shiftMs) ?? 0) + (body.length < distinctiveChars ? 1 : 2));
   }

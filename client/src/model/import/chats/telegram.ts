@@ -1,4 +1,4 @@
-/** Telegram Desktop's JSON export, of one chat or of a whole account. */
+/** Reads Telegram Desktop's JSON export, of one chat or of a whole account. */
 import type { SavedFile, SavedMessage } from "../../export/space-file.ts";
 import { firstOf, type Json, listOf, recordOf, stringsIn } from "../json.ts";
 import { cleanPath, type VaultFile } from "../vault-file.ts";

@@ -1,4 +1,7 @@
-/** The timestamps of a WhatsApp export, which follow the phone's locale. They have no zone and are read as local. */
+/**
+ * Parses the timestamps of a WhatsApp export. They follow the phone's locale, and have no time
+ * zone, so they are read as local time.
+ */
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 import type { DateOrder } from "./chat-export.ts";
 import {
@@ -17,17 +20,17 @@ export interface Timestamp {
   readonly form: string;
   /** Three numbers in their written order, with slashes. */
   readonly date: string;
-  /** No locale writes a two-digit year first in `17.05.24`. */
+  /** Whether the date is like `17.05.24`, where no locale puts a two-digit year first. */
   readonly isDotted: boolean;
   readonly hour: number;
   readonly minute: number;
   readonly second: number;
-  /** Its day period, era and word for "at". */
+  /** The letters of its words, such as "PM", an era's name or "at". */
   readonly letters: string;
 }
 
 const datePart = String.raw`(?<a>\d{1,4})(?<mark>[./-] ?)(?<b>\d\d?)[./-](?<era>\D{0,12})(?<c>\d{1,4})`;
-/** Yoruba has no leading zero. */
+/** Minutes or seconds. The Yoruba locale omits the leading zero. */
 const sixty = String.raw`[0-5]\d|(?<=:)\d`;
 const timePart = String.raw`(?<hour>[01]?\d|2[0-4])(?:[:.：]| ?h ?|(?<unit> \p{Lo}[^\d ]{1,11} ))(?<minute>${sixty})(?:(?:[:.：]| min )(?<second>${sixty})(?: s\b)?)?`;
 const [dateFirst, timeFirst] = [
@@ -42,7 +45,7 @@ const [dateFirst, timeFirst] = [
 const separator = /\]\p{Cf}*:?\s?|\s\p{Cf}*[-–—]\p{Cf}*(?:\s|$)|:\s/gu;
 const charsMax = 100;
 
-/** Finds the form of a timestamp at the start of a line. `Timeline` decides whether its words belong in one. */
+/** Finds text shaped like a timestamp at a line's start. `Timeline` checks its words. */
 export function timestampOf(line: string): Timestamp | undefined {
   for (const { 0: end, index } of line.slice(0, charsMax).matchAll(separator)) {
     const plain = withLatinDigits(line.slice(0, index))
@@ -51,7 +54,7 @@ export function timestampOf(line: string): Timestamp | undefined {
     const groups = (dateFirst.exec(plain) ?? timeFirst.exec(plain))?.groups;
     if (groups === undefined) continue;
     const { a, b, c, mark, era, hour, minute, second, unit = "", x = "", y, z } = groups;
-    // A list item or a quotation within a message.
+    // Other characters before the date mean a list item or a quotation within a message.
     if (/[^\p{L}\p{M} .[]/u.test(x)) return undefined;
     return {
       length: index + end.length,
@@ -76,7 +79,7 @@ interface Reading {
   readonly isLikely: boolean;
 }
 
-/** Reads the timestamps of one chat together, since one alone tells neither its language nor its order. */
+/** Reads a chat's timestamps together: one alone shows neither language nor day/month order. */
 export class Timeline {
   /** The date orders that fit. With several the user has to choose, and with none reading fails. */
   readonly orders: readonly DateOrder[];
@@ -93,7 +96,8 @@ export class Timeline {
       new Map(Array.from(byLetters, ([key, { length }]) => [key, length])),
     );
     for (const [letters, same] of byLetters) {
-      // Beside a 24-hour clock, a word that this browser does not know cannot change the time.
+      // An hour above 12 proves a 24-hour clock, so these words cannot mean AM or PM. If most
+      // timestamps have them, accept them even if this browser does not know them.
       const isFiller = same.length * 2 > all.length && same.some(({ hour }) => hour > 12);
       if (isFiller && !this.#meanings.has(letters)) this.#meanings.set(letters, {});
     }
@@ -145,7 +149,8 @@ export class Timeline {
       if (order !== "year first" || isUsual || others.every((other) => spanMs < other.spanMs))
         return [{ order, isLikely: true }];
       if (others.some((other) => other.reversals < reversals)) return [];
-      // Nearly every 17/5/24 could be in 2017, but few chats ended that much earlier.
+      // Nearly every date like 17/5/24 can be read year first, as 2017. That is unlikely if the
+      // chat would then end three or more years earlier than in another order.
       return [{ order, isLikely: others.every((other) => other.lastMs - lastMs < threeYearsMs) }];
     });
   }

@@ -4,7 +4,7 @@ import { nameOf } from "../vault-map.ts";
 
 export interface Marker {
   readonly file: VaultFile;
-  /** The message without the marker. */
+  /** The message without the marker, the text that names the attachment. */
   readonly caption: string;
   /** The words after a name that is not within the brackets. A person could have typed them. */
   readonly label?: string;

@@ -1,4 +1,4 @@
-/** WhatsApp's "Export chat", from Android and iOS. */
+/** Reads the output of WhatsApp's "Export chat", from Android and iOS. */
 import type { SavedMessage } from "../../export/space-file.ts";
 import { isHiddenOrSystemFile, type Vault, type VaultFile } from "../vault-file.ts";
 import { folderOf, nameOf } from "../vault-map.ts";
@@ -102,7 +102,7 @@ async function readChat(
 
   const markers = read.flatMap(({ marker }) => marker ?? []);
   for (const marker of markers) context.use?.(marker.file);
-  // WhatsApp's own label is the most frequent. "rota.csv (the old one)" keeps its words.
+  // WhatsApp's label, like "(file attached)", is the most frequent. Others are typed text.
   const labels = Map.groupBy(markers, ({ label }) => label);
   const most = [...labels.values()].reduce((count, { length }) => Math.max(count, length), 0);
   return {
