@@ -263,6 +263,8 @@ export class World {
       }
       if (this.dice.chance(0.2)) await this.settle();
     }
+    // `checkKeys` expects the rotation to be complete, so it must not start later than in the app.
+    if (this.fault.steals === true) this.stage.turns = "app";
     await this.settle();
     await this.trust.checkOwners();
     await this.trust.checkKeys();

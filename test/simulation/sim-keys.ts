@@ -7,6 +7,8 @@ import { changeMember, leave, type MemberChange } from "@skein/client/runtime/ke
 import { HandedKeys } from "@skein/client/runtime/core/handed-keys.ts";
 import { shownKeys, withKeysToRead } from "@skein/client/runtime/core/key-record.ts";
 import { LeaderKeys } from "@skein/client/runtime/keys/leader-keys.ts";
+import type { LeaderPresence } from "@skein/client/runtime/peers/leader-presence.ts";
+import { PresentDevices } from "@skein/client/runtime/spaces/present-devices.ts";
 import { Cell, Events } from "@skein/client/platform/observable.ts";
 import type { SpaceCore } from "@skein/client/runtime/core/space-core.ts";
 import type { SpaceRecord } from "@skein/client/runtime/core/space-records.ts";
@@ -72,6 +74,11 @@ export class KeyStage {
   cheats: (log: ReplicaId) => boolean = () => false;
   /** The payloads of forged `epoch` operations that grant an existing content key, which the attacker holds. */
   readonly passedOn = new Set<Uint8Array>();
+  /**
+   * Who gets a turn to rotate. The app counts only current owners' unrevoked devices. Counting every holder of
+   * owner keys delays rotations, so that more changes overlap.
+   */
+  turns: "keyHolders" | "app" = "keyHolders";
   /** Are told when it is so. */
   readonly inPeace: (() => void)[] = [];
   #soon: (() => void)[] = [];
@@ -383,13 +390,21 @@ export class SimKeys {
   }
 
   #start(): LeaderKeys {
+    const facts = () =>
+      this.#relay.devices
+        .filter((other) => other !== this && other.isInside)
+        .map(({ holder }) => ({ replica: holder.replica, presence: "online" }));
+    const present = new PresentDevices(this.#core, { facts } as unknown as LeaderPresence);
     return new LeaderKeys({
       core: this.#core,
       recoverySuite: this.#stage.recoverySuite,
       parent: undefined,
       onAccess: () => (this.asks = true),
       reconsider: () => this.holder.reconsider(),
-      othersFirst: (but) => this.#relay.ownersBefore(this, but),
+      othersFirst: (but) =>
+        this.#stage.turns === "app"
+          ? present.ownersFirst(but)
+          : this.#relay.ownersBefore(this, but),
       ownersHere: () => {
         const { members } = this.#membership.get();
         const here = this.#relay.devices.filter(({ isInside, holder }) => {
