@@ -8,8 +8,14 @@ import { test } from "./harness/test.ts";
 const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
 
 const boxOf = (element: Locator) => element.evaluate((own) => own.getBoundingClientRect());
-const middleOf = async (element: Locator) =>
-  boxOf(element).then(({ top, height }) => Math.round(top + height / 2));
+/** Measures all at once, because text above them can change between two measurements. */
+async function expectOneRow(elements: Locator): Promise<void> {
+  await expect(elements.nth(1)).toBeVisible();
+  const middles = await elements.evaluateAll((all) =>
+    all.map((own) => own.getBoundingClientRect()).map(({ top, height }) => top + height / 2),
+  );
+  expect(Math.max(...middles) - Math.min(...middles)).toBeLessThan(1);
+}
 /** From the left edge of `around` to the element's text. */
 const indentOf = async (element: Locator, around: Locator) =>
   (await element.evaluate((own) => {
@@ -66,8 +72,7 @@ test("controls line up, and panels do not cover or outlive their subject", async
 
   await b.page.goto(a.page.url());
   await expect(b.composer).toBeVisible();
-  for (const button of await b.page.locator(".composer-box > button").all())
-    expect(await middleOf(button)).toBe(await middleOf(b.composer));
+  await expectOneRow(b.page.locator(".composer-box > button").or(b.composer));
   // The second time, the conversation is already open behind the sheet.
   for (let times = 0; times < 2; times++) {
     await b.page.getByRole("button", { name: /^Members/ }).tap();
@@ -81,10 +86,10 @@ test("controls line up, and panels do not cover or outlive their subject", async
   await alsoOn(browser, ben);
   await b.openSettings("Devices and recovery");
   const tabs = b.page.getByRole("tab");
-  expect(await middleOf(tabs.last())).toBe(await middleOf(tabs.first()));
+  await expectOneRow(tabs);
   await expect(tabs.last()).toBeInViewport({ ratio: 1 });
   const device = b.page.locator(".own-device", { hasText: "Revoke …" }).getByRole("button");
-  expect(await middleOf(device.last())).toBe(await middleOf(device.first()));
+  await expectOneRow(device);
 
   await a.page.goto(a.page.url().replace(/\/c\/.*/, "/tasks"));
   await a.page.reload();
