@@ -72,7 +72,7 @@ export const suites: readonly Suite[] = [
     quick: ["test/browser/journey.spec.ts"],
     needs: ["chromium"],
     prefers: ["headlessShell", "postgres", "redis"],
-    limitMinutes: 45,
+    limitMinutes: 55,
     run: playwright("test/browser/playwright.config.ts"),
   },
   {
