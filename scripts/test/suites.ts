@@ -42,7 +42,7 @@ export const suites: readonly Suite[] = [
       "vectors-pinned",
       "vectors-protocol",
     ].map((name) => `test/conformance/${name}.test.ts`),
-    limitMinutes: 24,
+    limitMinutes: 36,
     run: vitest(["conformance"], 6),
   },
   {

@@ -57,11 +57,11 @@ export function withDefinitionsOf(
 ): string {
   if (!printed.includes("]:")) return printed;
   const own = [...file().matchAll(definitions)];
-  return printed.replaceAll(definitions, (whole, _?: string, label?: string, from = "") => {
+  return printed.replaceAll(definitions, (whole, _?: string, label?: string, from?: string) => {
     // A label can be defined twice, so each definition is used once.
     const at = own.findIndex((match) => match[2] === label);
     const to = at < 0 ? undefined : own.splice(at, 1)[0]?.[3];
-    if (to === undefined || /^<?[a-z][a-z\d+.-]*:/iu.test(from)) return whole;
+    if (from === undefined || to === undefined || /^<?[a-z][a-z\d+.-]*:/iu.test(from)) return whole;
     return hasMoved(keyOfAddress(from), keyOfAddress(to)) ? `${label}${to}` : whole;
   });
 }

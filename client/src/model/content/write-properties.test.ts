@@ -104,8 +104,8 @@ it("keeps front matter valid, and each new value under its key, after any offlin
   const versions = fc.tuple(yaml("old"), yaml("draft"), yaml("one"), yaml("two"));
   for (const [base, draft, one, two] of fc.sample(versions, { numRuns: 50, seed: 1 })) {
     const text = yamlIn(merged(base, [draft, one], [two])) ?? "[";
-    for (const [key, value] of Object.entries(parseYaml(text) ?? {}))
-      expect(JSON.stringify(value), text).toMatch(
+    for (const [key, value] of Object.entries((parseYaml(text) ?? {}) as object))
+      expect(JSON.stringify(value), `In ${text}`).toMatch(
         new RegExp(`^(?:[[\\]{},]|"k":|"${key}(?:old|one|two)(?:\\\\n)?")+$`, "u"),
       );
     for (const word of `${one} ${two}`.match(/\w(?:one|two)/gu) ?? []) expect(text).toContain(word);
