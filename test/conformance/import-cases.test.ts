@@ -363,7 +363,7 @@ describe("sources", () => {
     expect(titles).toEqual(["2024-03-05", "plot/north"]);
     expect(north).toMatchObject({
       tags: ["beds"],
-      body: `- [ ] weed\n\n* Sandy here\n  ${anchor}\n`,
+      body: `- [ ] weed\n- Sandy here\n  ${anchor}\n`,
     });
     expect(note("2024-03-05").attrs("noteLink")).toMatchObject([
       { note: north.id },
