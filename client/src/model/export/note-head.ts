@@ -3,7 +3,6 @@
  * typed in the note, followed by the app's own metadata (`NoteHead`).
  */
 import { type Content, Element, type Piece, Text } from "../content/content.ts";
-import { frontMatterText } from "../content/merge-properties.ts";
 import { knownProperties, valuesIn } from "../note/properties.ts";
 import { propertiesLanguage } from "../note/source-syntax.ts";
 import { type Addresses, noteMarkdown } from "./note-markdown.ts";
@@ -51,7 +50,7 @@ export function noteFileText(note: NoteHead, content: Content, addresses: Addres
     .flatMap((piece) => {
       const yaml = propertiesIn(piece);
       return yaml && piece instanceof Element
-        ? withCurrentLinks(frontMatterText(yaml), piece.attributes["targets"], addresses)
+        ? withCurrentLinks(yaml.replace(/^\n+/u, ""), piece.attributes["targets"], addresses)
         : [];
     })
     .join("\n");
