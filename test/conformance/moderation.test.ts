@@ -291,6 +291,7 @@ it("refuses an editor's edits, pins, replies and files in an announcement channe
   const { id } = ana.channel;
   await ana.channel.post("AGM on 9 May");
   await ana.channel.pin(await keyOf(ana, "AGM on 9 May"), true);
+  await idle(ana, ben);
   await ben.channel.post("see you");
   await ben.channel.edit(await keyOf(ben, "see you"), "see you there");
   await idle(ana, ben);
