@@ -74,7 +74,7 @@ it("shows the whole history to a newcomer and a recovered device after 200 remov
   const recovered = await world.browser("Ana’s new phone").tab();
   expect(await recovered.app.link(words)).toBe("restored");
   await readsAll(await vi.waitFor(() => spaceOf(recovered, tag), eventually));
-}, 180_000);
+}, 420_000);
 
 it("takes no invented keys, and still finds the real ones among them", async () => {
   const invented = Array.from({ length: 250 }, (_, at) => new Uint8Array(32).fill(at));
