@@ -18,6 +18,22 @@ export const released: ReadonlyMap<string, readonly string[]> = new Map(
     }),
 );
 
+export const workspaces: readonly string[] = ["client", "server", "shared"];
+
+/** The `exports` map that a workspace must have, according to aliases.txt. */
+export function exportsOf(workspace: string): Record<string, string> {
+  const table = readFileSync(join(import.meta.dirname, "aliases.txt"), "utf8");
+  const map: Record<string, string> = { "./*.ts": "./src/*.ts" };
+  for (const line of table.split(/\r?\n/)) {
+    if (line === "" || line.startsWith("#")) continue;
+    const [, owner = "", old, current] = /^(\w+)\/(\S+) \1\/(\S+)$/.exec(line) ?? [];
+    if (!workspaces.includes(owner))
+      throw new Error(`aliases.txt: "${line}" must be two paths in one workspace`);
+    if (owner === workspace) map[`./${old}`] = `./src/${current}`;
+  }
+  return map;
+}
+
 const { resolve } = createRequire(join(root, "test/package.json"));
 
 export function compiledPath(file: string): string {
@@ -37,7 +53,7 @@ export function sourceOf(specifier: string, from: string): string | undefined {
   }
 }
 
-/** Where a released file is now. A workspace lists the files that have moved in its `exports`. */
+/** Where a released file is now. aliases.txt lists the files that have moved. */
 export function currentSource(path: string): string {
   const source = sourceOf(path, ".") ?? sourceOf(`@skein/${path.replace("/src/", "/")}`, ".");
   if (source === undefined) throw new Error(`${path} was released, so it must still resolve`);

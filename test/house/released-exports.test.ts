@@ -1,9 +1,15 @@
 /** The public surface: the frozen list of released modules, and the SDK's API report. */
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseSync, transformWithOxc } from "vite";
 import { expect, it } from "vitest";
-import { currentSource, released, sourceOf } from "../../scripts/package/layout.ts";
+import {
+  currentSource,
+  exportsOf,
+  released,
+  sourceOf,
+  workspaces,
+} from "../../scripts/package/layout.ts";
 import { root } from "../../scripts/workspace.ts";
 
 const read = (file: string) => readFileSync(join(root, file), "utf8");
@@ -25,6 +31,14 @@ it("every released import path resolves and exports the same names", () => {
     return names.filter((name) => !found.includes(name)).map((name) => `${path}: ${name}`);
   });
   expect(missing).toEqual([]);
+});
+
+it.each(workspaces)("the exports of %s are those of the alias table, and exist", (workspace) => {
+  const { exports } = JSON.parse(read(`${workspace}/package.json`)) as { exports: unknown };
+  const table = exportsOf(workspace);
+  expect(exports, "run node scripts/package/write-exports.ts").toEqual(table);
+  const targets = Object.values(table).map((path) => path.replace(/\*.*/, ""));
+  expect(targets.filter((path) => !existsSync(join(root, workspace, path)))).toEqual([]);
 });
 
 it("the SDK's declarations match its API report", async () => {
