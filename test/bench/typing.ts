@@ -16,7 +16,7 @@ import type { LiveSpace } from "@skein/client/runtime/compose/space.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import { relayOrigin } from "@skein/client/transport/address.ts";
 import { headlessLaunchOptions } from "../../scripts/chromium.ts";
-import { prefixed } from "../support/app-world.ts";
+import { prefixed } from "../support/app-browser.ts";
 import { openTab } from "../browser/harness/device.ts";
 import { RelayProcess } from "../browser/harness/relay-process.ts";
 import { Thread } from "./chat/watching.ts";

@@ -4,7 +4,8 @@ import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { LeaderFiles } from "@skein/client/runtime/files/leader-files.ts";
 import { ownSpaceKey } from "@skein/shared/space/own-space.ts";
 import { another, arrive, eventually, talking, textsIn } from "../support/app-people.ts";
-import { AppWorld, ObjectSocket } from "../support/app-world.ts";
+import { AppWorld } from "../support/app-world.ts";
+import { ObjectSocket } from "../support/object-socket.ts";
 import { pendingWork, untilIdle } from "../support/idle.ts";
 
 let world: AppWorld;

@@ -17,7 +17,8 @@ import {
   untilNewKeys,
   withoutRanks,
 } from "../support/app-people.ts";
-import { AppWorld, ObjectSocket, type RelayHost, type Tab } from "../support/app-world.ts";
+import { AppWorld, type RelayHost, type Tab } from "../support/app-world.ts";
+import { ObjectSocket } from "../support/object-socket.ts";
 import { alsoOn, linked } from "../support/second-device.ts";
 
 let world: AppWorld;

@@ -1,0 +1,66 @@
+import type { Connection } from "@skein/shared/sync/connection.ts";
+import type { RelayHost } from "./relay-host.ts";
+
+/** As much of a WebSocket as the transport uses. Frames take a turn of the event loop. */
+export class ObjectSocket extends EventTarget {
+  readonly OPEN = 1;
+  readyState = 0;
+  binaryType = "blob";
+  readonly #relay: RelayHost | undefined;
+  #connection: Connection | undefined;
+
+  constructor(relay: RelayHost | undefined) {
+    super();
+    this.#relay = relay;
+    setImmediate(() => this.#open());
+  }
+
+  send(frame: Uint8Array): void {
+    const bytes = frame.slice();
+    // What was sent before a close arrives before it.
+    setImmediate(() => {
+      if (this.readyState < 3) this.#connection?.receive(bytes);
+    });
+  }
+
+  close(): void {
+    if (this.readyState >= 2) return;
+    this.readyState = 2;
+    // After what was sent.
+    setImmediate(() => {
+      this.#connection?.wireClosed(1000, "");
+      this.#closed(1000);
+    });
+  }
+
+  deliver(frame: Uint8Array<ArrayBuffer>): void {
+    setImmediate(() => {
+      if (this.readyState !== 1) return;
+      this.dispatchEvent(new MessageEvent("message", { data: frame.buffer }));
+    });
+  }
+
+  closedByRelay(code: number): void {
+    setImmediate(() => setImmediate(() => this.#closed(code)));
+  }
+
+  breakOff(): void {
+    this.#connection?.wireClosed(1006, "");
+    this.#closed(1006);
+  }
+
+  #open(): void {
+    if (this.readyState !== 0) return;
+    this.readyState = 1;
+    this.#connection = this.#relay?.accept(this);
+    if (this.#connection === undefined) this.#closed(1006);
+    else this.dispatchEvent(new Event("open"));
+  }
+
+  #closed(code: number): void {
+    if (this.readyState === 3) return;
+    this.readyState = 3;
+    this.#relay?.forget(this);
+    this.dispatchEvent(Object.assign(new Event("close"), { code, reason: "" }));
+  }
+}
