@@ -1,8 +1,11 @@
 /** A command as a user types it, without the test run's npm and Skein variables. */
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
+import { readFile } from "node:fs/promises";
 import { delimiter } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
+
+const stopsWithinMs = 120_000;
 
 export class UserCommand {
   readonly child: ChildProcess;
@@ -51,8 +54,14 @@ export class UserCommand {
     return this.printed(/(?<=Skein is at )\S+/);
   }
 
-  stop(signal: NodeJS.Signals = "SIGTERM"): Promise<number | string> {
+  /** Sends the signal. Rejects, with what is known about the process, if it does not end. */
+  async stop(signal: NodeJS.Signals = "SIGTERM"): Promise<number | string> {
     this.child.kill(signal);
-    return this.closed;
+    const ended = await Promise.race([this.closed, sleep(stopsWithinMs, null, { ref: false })]);
+    if (ended !== null) return ended;
+    // On Linux, "ep_poll" means that a handle is still open, and "futex" a deadlock in native code.
+    const waitsIn = await readFile(`/proc/${this.child.pid}/wchan`, "utf8").catch(() => "unknown");
+    this.child.kill("SIGKILL");
+    throw new Error(`Still running after ${signal}, in ${waitsIn}:\n${this.stdout}${this.stderr}`);
   }
 }

@@ -71,7 +71,12 @@ function openPeerSocket(
       if (!isClosed) listener(...args);
     };
   channel.onOpen(unlessClosed(() => events.onOpen()));
-  channel.onClosed(unlessClosed(() => finish("the other device closed the channel")));
+  // The library keeps the process alive until it has called this listener, and calls it only once.
+  // Replacing the listener later could lose that call.
+  channel.onClosed(() => {
+    if (isClosed) connection.close();
+    else finish("the other device closed the channel");
+  });
   channel.onError(unlessClosed(() => finish("the channel failed")));
   channel.onBufferedAmountLow(unlessClosed(() => events.onDrained()));
   channel.onMessage(
@@ -159,7 +164,6 @@ function openPeerSocket(
       if (isClosed) return;
       isClosed = true;
       if (!channel.isOpen()) return connection.close();
-      channel.onClosed(() => connection.close());
       channel.close();
       setTimeout(() => connection.close(), closeWithinMs);
     },
