@@ -1,4 +1,5 @@
-/** Observables for the runtime's API: cells, derived values, events and a coalescing scheduler. */
+/** Observables for the runtime's API: cells, derived values and events. */
+import { CoalescedTask, Scheduler } from "./scheduler.ts";
 
 /** A changing value. `get` returns the same reference until it changes. */
 export interface Observable<T> {
@@ -189,52 +190,35 @@ export class Events<T> {
   }
 }
 
-/** Coalesces calls of `ask` into one asynchronous run of `task`. */
+/** @public The former interface of `CoalescedTask`, for programs written against earlier releases. */
 export class Soon {
-  /** Called when a run is scheduled or starts. Its result is called when that phase ends. */
   onWork?: () => () => void;
-  readonly #task: () => void;
-  readonly #schedule: (run: () => void) => void;
-  #scheduled = false;
+  #task: CoalescedTask;
 
   constructor(
     task: () => void,
     // Browsers throw if `queueMicrotask` is called as a method of another object.
     schedule: (run: () => void) => void = (run) => queueMicrotask(run),
   ) {
-    this.#task = task;
-    this.#schedule = schedule;
+    // The result is dropped, because a promise would make the runs serial.
+    this.#task = new CoalescedTask(schedule, () => {
+      task();
+    });
   }
 
   static after(delayMs: number, task: () => void): Soon {
-    return new Soon(task, (run) => setTimeout(run, delayMs));
+    return new Soon(task, (run) => new Scheduler().after(delayMs, run));
   }
 
   /** Like `after`, but runs never overlap: a request during one leads to another after it. */
   static serial(delayMs: number, task: () => Promise<void>): Soon {
-    let [isRunning, isDue] = [false, false];
-    const soon = Soon.after(delayMs, () => {
-      isDue = isRunning;
-      if (isRunning) return;
-      isRunning = true;
-      const end = soon.onWork?.();
-      void task().finally(() => {
-        isRunning = false;
-        if (isDue) soon.ask();
-        end?.();
-      });
-    });
+    const soon = new Soon(() => {});
+    soon.#task = new CoalescedTask(delayMs, task);
     return soon;
   }
 
   ask(): void {
-    if (this.#scheduled) return;
-    this.#scheduled = true;
-    const end = this.onWork?.();
-    this.#schedule(() => {
-      end?.();
-      this.#scheduled = false;
-      this.#task();
-    });
+    if (this.onWork) this.#task.onWork = this.onWork;
+    this.#task.request();
   }
 }

@@ -67,3 +67,9 @@ export interface SystemNotification {
   /** The last message it is about. */
   readonly newest: string;
 }
+
+/** Timers. A callback never runs synchronously. Each method returns a function that cancels it. */
+export interface Timers {
+  after(delayMs: number, run: () => void): () => void;
+  every(intervalMs: number, run: () => void): () => void;
+}

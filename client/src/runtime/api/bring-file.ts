@@ -1,6 +1,7 @@
 /** Downloads missing attachments one at a time, for a caller that is about to read them. */
 import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
 import type { SpaceFiles } from "./files.ts";
+import { Scheduler } from "../../platform/scheduler.ts";
 
 const lookEveryMs = 50;
 /** The longest wait to learn whether any peer has a file. */
@@ -16,6 +17,7 @@ export function createFileDownloader(
 ): (files: SpaceFiles, object: ObjectRef) => Promise<boolean> {
   let leftMs = patienceMs;
   return async (files, object) => {
+    const { scheduler = new Scheduler() } = files;
     const place = files.place(object);
     // Opening the file detects chunks that are missing from the disk.
     if (place.get().kind === "here") await files.open(object, "");
@@ -28,7 +30,7 @@ export function createFileDownloader(
         const isKnown = transfer?.stands !== undefined || waitedMs > answerMsMax;
         if (transfer === undefined || transfer.stands !== undefined) leftMs -= lookEveryMs;
         if (leftMs <= 0 && isKnown) return false;
-        await new Promise((done) => setTimeout(done, lookEveryMs));
+        if (!(await scheduler.sleep(lookEveryMs))) return false;
       }
     } finally {
       stopFetching();

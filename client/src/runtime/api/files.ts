@@ -6,6 +6,7 @@ import type { ObjectRef } from "@skein/shared/crypto/sealed-object.ts";
 import type { StallReason, Transfer } from "@skein/shared/device/file-transfers.ts";
 import type { StorageUsage } from "@skein/shared/protocol/relay-storage.ts";
 import type { Cell, Events, Observable } from "../../platform/observable.ts";
+import type { Scheduler } from "../../platform/scheduler.ts";
 
 export interface ListedFile {
   /** The channel or note that contains the file. */
@@ -40,6 +41,8 @@ export type FilePlace =
 export type RelayUsage = StorageUsage | "unsupported" | "unreachable";
 
 export interface SpaceFiles {
+  /** The tab's scheduler, so that waiting for a file ends when the tab closes. */
+  readonly scheduler?: Scheduler;
   /** Increments whenever the file lists may have changed. */
   readonly changes: Cell<number>;
   /** Fires when another tab changes a channel's draft, or the draft's files are sent. */

@@ -1,5 +1,6 @@
 /** Repeats a step of joining for as long as the relay asks this device to wait. */
 import type { InvitePreview, InviteRefusal } from "./invites.ts";
+import { Scheduler } from "../../platform/scheduler.ts";
 
 interface RetryOptions {
   /** Ends the waiting. The last refusal is then the result. */
@@ -21,11 +22,11 @@ export async function retryWhileBusy<Result extends string | InvitePreview | Inv
     onWait?.(waitMs);
     await new Promise<void>((resolve) => {
       const finish = (): void => {
-        clearTimeout(timer);
+        cancel();
         signal.removeEventListener("abort", finish);
         resolve();
       };
-      const timer = setTimeout(finish, waitMs);
+      const cancel = new Scheduler().after(waitMs, finish);
       signal.addEventListener("abort", finish);
     });
     onWait?.(undefined);

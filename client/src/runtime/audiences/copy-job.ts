@@ -2,12 +2,13 @@
  * Runs a task that copies between two notes in different spaces, whenever either changes. Only one
  * of the user's devices runs it, and only while in sync.
  */
-import { type Observable, Soon } from "../../platform/observable.ts";
+import type { Observable } from "../../platform/observable.ts";
 import { SharingRefused } from "../api/note-sharing.ts";
 import { supports } from "../core/features.ts";
-import { trackTask } from "../core/pending-work.ts";
 import type { LeaderStatus } from "../core/status.ts";
 import type { NoteSpace } from "./note-ref.ts";
+import { backoffMs } from "../../platform/scheduler.ts";
+import { schedulerOf } from "../core/device.ts";
 
 /** Batches typing, and lets the presence of the user's other devices arrive. */
 const runAfterMs = 400;
@@ -39,8 +40,9 @@ export function startCopyJob({
 }: JobOptions): () => void {
   const { device } = target.core;
   const subject = `copying notes ${target.tag}`;
-  let [isDue, isStopped, waitMs] = [true, false, retryMs.first];
-  let retry: ReturnType<typeof setTimeout> | undefined;
+  const scheduler = schedulerOf(device);
+  const retry = scheduler.timer();
+  let [isDue, isStopped, failures] = [true, false, 0];
   const mayRun = (): boolean =>
     isDue &&
     !isStopped &&
@@ -48,31 +50,31 @@ export function startCopyJob({
     (source.isRemoved.get() || isCurrent(status.get(), source)) &&
     isCurrent(status.get(), target) &&
     (isClaimed?.() === true || isElected(status.get(), target));
-  const task = Soon.serial(runAfterMs, async () => {
+  const runIfDue = async (): Promise<void> => {
     if (!mayRun()) return;
     isDue = false;
-    clearTimeout(retry);
+    retry.cancel();
     const outcome = await run().catch((error: unknown) => {
       if (!isStopped && !(error instanceof SharingRefused)) device.troubles.storage(subject, error);
       return false;
     });
     if (outcome !== false) {
       device.troubles.storage(subject, undefined);
-      waitMs = retryMs.first;
+      failures = 0;
     }
-    if (outcome !== true && !isStopped) retry = setTimeout(onChange, waitMs);
-    if (outcome === false) waitMs = Math.min(2 * waitMs, retryMs.max);
-  });
+    if (outcome !== true && !isStopped) retry.start(backoffMs(retryMs, failures), onChange);
+    if (outcome === false) failures++;
+  };
+  const task = scheduler.coalesce(runAfterMs, runIfDue, "copying notes");
   function onChange(): void {
     isDue = true;
-    task.ask();
+    task.request();
   }
-  trackTask(device, "copying notes", task);
-  const stops = [...watch(onChange), status.subscribe(() => mayRun() && task.ask())];
-  task.ask();
+  const stops = [...watch(onChange), status.subscribe(() => mayRun() && task.request())];
+  task.request();
   return () => {
     isStopped = true;
-    clearTimeout(retry);
+    retry.cancel();
     for (const stop of stops) stop();
   };
 }

@@ -30,6 +30,7 @@ import {
   watchDocument,
 } from "./records.ts";
 import { codes } from "@skein/shared/protocol/codes.ts";
+import { schedulerOf } from "../core/device.ts";
 
 const connectMsMax = 20_000;
 const closeMsMax = 20_000;
@@ -111,20 +112,15 @@ async function inviteGuests(space: NoteSpace, role: GuestRole): Promise<string> 
 }
 
 /** A private relay refuses a new space at first, until the parent space has vouched for it. */
-const untilConnected = ({ sync }: NoteSpace): Promise<void> =>
-  new Promise((resolve) => {
-    const timer = setTimeout(resolve, connectMsMax);
-    const isAnswered = (): boolean => {
-      const { network } = sync.get();
-      return (
-        network.kind === "connected" || (network.kind === "refused" && network.code === codes.quota)
-      );
-    };
-    void until(sync, isAnswered).then(() => {
-      clearTimeout(timer);
-      resolve();
-    });
-  });
+function untilConnected({ core, sync }: NoteSpace): Promise<void> {
+  const isAnswered = (): boolean => {
+    const { network } = sync.get();
+    return (
+      network.kind === "connected" || (network.kind === "refused" && network.code === codes.quota)
+    );
+  };
+  return schedulerOf(core.device).within(connectMsMax, until(sync, isAnswered));
+}
 
 const linkOf = async (source: NoteSpace, guests: NoteSpace): Promise<LinkRecord | undefined> =>
   (await readRecords(source.core)).links.find(({ space }) => space === guests.tag);
@@ -254,11 +250,7 @@ async function untilClosed(source: NoteSpace, guests: NoteSpace): Promise<void> 
   const check = (): void => {
     linkOf(source, guests).then((link) => link?.isClosed === true && resolve(), reject);
   };
-  const timer = setTimeout(resolve, closeMsMax);
   const stop = watchDocument(source.core, source.core.documents.settings, check);
   check();
-  await promise.finally(() => {
-    clearTimeout(timer);
-    stop();
-  });
+  await schedulerOf(source.core.device).within(closeMsMax, promise).finally(stop);
 }

@@ -4,10 +4,9 @@
  * original.
  */
 import { guestNoteId } from "../../model/note/derived-ids.ts";
-import { Cell, derived, type Observable, Soon } from "../../platform/observable.ts";
-import type { Device } from "../core/device.ts";
+import { Cell, derived, type Observable } from "../../platform/observable.ts";
+import { type Device, schedulerOf } from "../core/device.ts";
 import { hostsGuests } from "../core/space-kind.ts";
-import { trackTask } from "../core/pending-work.ts";
 import type { LeaderStatus } from "../core/status.ts";
 import { startCopyJob } from "./copy-job.ts";
 import { closeLink } from "./guest-links.ts";
@@ -28,6 +27,7 @@ import {
   type Records,
   watchDocument,
 } from "./records.ts";
+import type { CoalescedTask } from "../../platform/scheduler.ts";
 
 type Stop = () => void;
 
@@ -38,7 +38,7 @@ const undoMs = 60_000;
 export class LeaderCopies {
   readonly #held: NoteSpaces;
   readonly #status: Observable<LeaderStatus>;
-  readonly #update: Soon;
+  readonly #update: CoalescedTask;
   readonly #records = new WeakMap<NoteSpace, Promise<Records>>();
   readonly #running = new Map<string, Stop>();
   readonly #stop: Stop;
@@ -51,10 +51,13 @@ export class LeaderCopies {
     const report = (error?: unknown): void => {
       if (!this.#isClosed) device.troubles.storage("shared notes", error);
     };
-    this.#update = Soon.serial(updateAfterMs, () => this.#reconcile().then(report, report));
-    trackTask(device, "copying notes", this.#update);
-    this.#stop = held.all.subscribe(() => this.#update.ask());
-    this.#update.ask();
+    this.#update = schedulerOf(device).coalesce(
+      updateAfterMs,
+      () => this.#reconcile().then(report, report),
+      "copying notes",
+    );
+    this.#stop = held.all.subscribe(() => this.#update.request());
+    this.#update.request();
   }
 
   close(): void {
@@ -114,9 +117,9 @@ export class LeaderCopies {
     const stops = [
       watchDocument(space.core, space.core.documents.settings, () => {
         this.#records.delete(space);
-        this.#update.ask();
+        this.#update.request();
       }),
-      space.catalog.changed.subscribe(() => this.#hasMoves && this.#update.ask()),
+      space.catalog.changed.subscribe(() => this.#hasMoves && this.#update.request()),
     ];
     return () => stops.forEach((stop) => stop());
   }

@@ -3,14 +3,7 @@
  * readers, and edits that reached the original after a move.
  */
 import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
-import {
-  Cell,
-  derived,
-  each,
-  type Observable,
-  sameValue,
-  Soon,
-} from "../../platform/observable.ts";
+import { Cell, derived, each, type Observable, sameValue } from "../../platform/observable.ts";
 import {
   type GuestLink,
   type GuestRole,
@@ -20,7 +13,6 @@ import {
   SharingRefused,
 } from "../api/note-sharing.ts";
 import { outdatedDevices } from "../core/features.ts";
-import { trackTask } from "../core/pending-work.ts";
 import { type NoteRef, type NoteSpaces, parentOf } from "./note-ref.ts";
 import {
   type LinkRecord,
@@ -30,6 +22,8 @@ import {
   recordLink,
   watchDocument,
 } from "./records.ts";
+import type { CoalescedTask } from "../../platform/scheduler.ts";
+import { schedulerOf } from "../core/device.ts";
 
 /**
  * Longer than an automatic merge takes, so that the user is not asked about edits that are about to
@@ -49,7 +43,7 @@ export class LiveNoteSharing implements NoteSharing {
   readonly #edited = new Cell<{ readonly from: NoteRef; readonly move: DocumentId } | undefined>(
     undefined,
   );
-  readonly #soon = Soon.serial(refreshAfterMs, () => this.#refresh());
+  readonly #soon: CoalescedTask;
   readonly #watched = new Map<string, () => void>();
   #isClosed = false;
 
@@ -81,7 +75,11 @@ export class LiveNoteSharing implements NoteSharing {
       (edited) => edited && { space: edited.from.space.tag, note: edited.from.note },
       sameValue,
     );
-    trackTask(core.device, "note sharing", this.#soon);
+    this.#soon = schedulerOf(core.device).coalesce(
+      refreshAfterMs,
+      () => this.#refresh(),
+      "note sharing",
+    );
     this.#watch("records", (onChange) => watchDocument(core, core.documents.settings, onChange));
   }
 
@@ -142,7 +140,7 @@ export class LiveNoteSharing implements NoteSharing {
     if (!this.#isClosed && !this.#watched.has(key))
       this.#watched.set(
         key,
-        start(() => this.#soon.ask()),
+        start(() => this.#soon.request()),
       );
   }
 

@@ -1,8 +1,9 @@
 /** Implements `Space.guestLinks`. The records are read on first use, and followed from then on. */
-import { Cell, derived, type Observable, sameValue, Soon } from "../../platform/observable.ts";
+import { Cell, derived, type Observable, sameValue } from "../../platform/observable.ts";
 import type { NoteGuestLink } from "../api/note-sharing.ts";
-import { trackTask } from "../core/pending-work.ts";
 import type { SpaceCore } from "../core/space-core.ts";
+import type { CoalescedTask } from "../../platform/scheduler.ts";
+import { schedulerOf } from "../core/device.ts";
 
 const refreshAfterMs = 50;
 
@@ -10,14 +11,18 @@ export class SpaceGuestLinks implements Observable<readonly NoteGuestLink[] | un
   readonly #core: SpaceCore;
   readonly #read = new Cell<readonly NoteGuestLink[] | undefined>(undefined);
   readonly #links = derived([this.#read], (links) => links, sameValue);
-  readonly #soon = Soon.serial(refreshAfterMs, () => this.#refresh());
+  readonly #soon: CoalescedTask;
   #reading: Promise<unknown> = Promise.resolve();
   #stops: (() => void)[] | undefined;
   #isClosed = false;
 
   constructor(core: SpaceCore) {
     this.#core = core;
-    trackTask(core.device, "guest links", this.#soon);
+    this.#soon = schedulerOf(core.device).coalesce(
+      refreshAfterMs,
+      () => this.#refresh(),
+      "guest links",
+    );
   }
 
   get(): readonly NoteGuestLink[] | undefined {
@@ -25,7 +30,7 @@ export class SpaceGuestLinks implements Observable<readonly NoteGuestLink[] | un
   }
 
   subscribe(listener: () => void): () => void {
-    if (this.get() === undefined) this.#soon.ask();
+    if (this.get() === undefined) this.#soon.request();
     return this.#links.subscribe(listener);
   }
 
@@ -34,7 +39,7 @@ export class SpaceGuestLinks implements Observable<readonly NoteGuestLink[] | un
     const reading = this.#reading.then(async () => {
       const { readGuestLinks, watchDocument } = await import("./records.ts");
       const core = this.#core;
-      const ask = (): void => this.#soon.ask();
+      const ask = (): void => this.#soon.request();
       if (!this.#isClosed) {
         this.#stops ??= [
           watchDocument(core, core.documents.settings, ask),

@@ -6,10 +6,11 @@ import { dayMs } from "@skein/shared/crdt/op/expiry.ts";
 import type { Exchange } from "@skein/shared/sync/exchange.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import type { LeaderService } from "../core/leader-service.ts";
-import { trackWork } from "../core/pending-work.ts";
 import type { ApplyOptions } from "./apply-covered.ts";
 import { hasBase, logsToRescan, readBackfillState } from "./backfill-state.ts";
 import type { Backfill, Outcome } from "./backfill.ts";
+import { backoffMs } from "../../platform/scheduler.ts";
+import { schedulerOf } from "../core/device.ts";
 
 /** Long enough for the relay to list its logs again. Doubles with each failure. */
 const retryMs = 6_000;
@@ -79,15 +80,16 @@ export class LeaderBackfill implements LeaderService {
         task.failures = 0;
         this.#completedIn = relay;
       } else if (!relay.isClosed) {
-        task.dueMs = device.env.clock.now() + Math.min(dayMs, retryMs * 2 ** task.failures++);
+        task.dueMs =
+          device.env.clock.now() + backoffMs({ first: retryMs, max: dayMs }, task.failures++);
       }
       this.#options.onChanged();
     };
     this.#isBusy = true;
     const attempt = this.#attempt(relay, task.failures >= failuresMax);
-    trackWork(device, "fetching disappearing messages", attempt).then(end, (error: unknown) =>
-      end("failed", error),
-    );
+    schedulerOf(device)
+      .track("fetching disappearing messages", attempt)
+      .then(end, (error: unknown) => end("failed", error));
   }
 
   close(): void {

@@ -3,12 +3,14 @@ import { ownCopy } from "@skein/shared/device/copy.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
 import { type Entry, lastSeq, type Run } from "@skein/shared/log/entry.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
+import type { Scheduler } from "../../platform/scheduler.ts";
 
 /** A relay does not answer for entries that it lacks. */
 const silenceMsMax = 10_000;
 
 /** Undefined if the relay does not know the hash or does not answer. */
 export function fetchHash(
+  scheduler: Scheduler,
   session: Session,
   replica: ReplicaId,
   seq: number,
@@ -16,11 +18,11 @@ export function fetchHash(
   if (session.isClosed) return Promise.resolve(undefined);
   return new Promise((resolve) => {
     const end = (hash?: Uint8Array): void => {
-      clearTimeout(timer);
+      cancel();
       session.reader = undefined;
       resolve(hash && new Uint8Array(hash));
     };
-    const timer = setTimeout(end, silenceMsMax);
+    const cancel = scheduler.deadline(silenceMsMax, end);
     session.reader = {
       onClosed: end,
       onHashes(frame) {
@@ -41,6 +43,7 @@ export function fetchHash(
 
 /** The entries from `first` that arrived, up to `last`. The run's signature may belong to a later entry. */
 export function fetchEntries(
+  scheduler: Scheduler,
   session: Session,
   replica: ReplicaId,
   first: number,
@@ -54,11 +57,11 @@ export function fetchEntries(
     const entries: Entry[] = [];
     let received: Run | undefined;
     const end = (): void => {
-      clearTimeout(timer);
+      cancel();
       session.reader = undefined;
       resolve(received && { ...received, first, entries: entries.slice(0, last - first + 1) });
     };
-    let timer = setTimeout(end, silenceMsMax);
+    let cancel = scheduler.deadline(silenceMsMax, end);
     session.reader = {
       onClosed: end,
       takes(run) {
@@ -66,9 +69,9 @@ export function fetchEntries(
         // The run is a view of the transport's buffer.
         received = ownCopy(run, new WeakSet()) as Run;
         entries.push(...received.entries);
-        clearTimeout(timer);
+        cancel();
         if (lastSeq(run) >= last) end();
-        else timer = setTimeout(end, silenceMsMax);
+        else cancel = scheduler.deadline(silenceMsMax, end);
         return true;
       },
     };

@@ -27,6 +27,7 @@ import { Cell, type Observable } from "../../platform/observable.ts";
 import { Bridge, bridgeOrigin } from "./bridge.ts";
 import { bridgesOf, carrierKey, connectRoom, noCarrier } from "./room.ts";
 import { roomSocket } from "./room-socket.ts";
+import { Scheduler, type Timer } from "../../platform/scheduler.ts";
 
 /** The carrier's handle on the open note. */
 export interface CarriedNote {
@@ -46,6 +47,7 @@ export interface CarrierOptions {
   readonly env: Env;
   readonly newSocket: (address: string) => WebSocket;
   readonly onBug: (error: unknown) => void;
+  readonly scheduler?: Scheduler;
 }
 
 /** The minimum interval between merges, which batches keystrokes from both sides. */
@@ -64,14 +66,15 @@ export class Carrier {
   readonly #provider: WebsocketProvider;
   readonly #mark: string;
   readonly #bridges: Y.Map<unknown>;
-  #timer: ReturnType<typeof setTimeout> | undefined;
+  readonly #timer: Timer;
   #due: { readonly atMs: number; readonly task: () => void } | undefined;
   #nextMergeAtMs = 0;
   #closed = false;
 
   constructor(options: CarrierOptions) {
-    const { note, address, env, newSocket } = options;
+    const { note, address, env, newSocket, scheduler = new Scheduler() } = options;
     this.#options = options;
+    this.#timer = scheduler.timer();
     this.#mark = toHex(env.random.bytes(8));
     this.#bridges = bridgesOf(this.#room);
     this.#bridge = new Bridge(note.doc.getXmlFragment(note.fragment), this.#room);
@@ -80,6 +83,7 @@ export class Carrier {
         newSocket,
         onUpdate: (update) => this.#bridge.hear(update),
         untilSafe: () => note.untilSafe(),
+        scheduler,
       }),
     );
     // Shown in other editors' lists of participants.
@@ -193,7 +197,7 @@ export class Carrier {
     this.#due = { atMs: this.#options.env.clock.now() + waitMs, task };
     // Run immediately, but after the transaction that triggered it.
     if (waitMs <= 0) queueMicrotask(() => this.look());
-    else this.#timer = setTimeout(() => this.#run(), waitMs);
+    else this.#timer.start(waitMs, () => this.#run());
   }
 
   #run(): void {
@@ -203,7 +207,7 @@ export class Carrier {
   }
 
   #cancelScheduled(): void {
-    clearTimeout(this.#timer);
+    this.#timer.cancel();
     this.#due = undefined;
   }
 }

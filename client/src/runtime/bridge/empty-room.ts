@@ -3,6 +3,7 @@ import type * as Y from "yjs";
 import { newDocument } from "@skein/shared/crdt/engine/yjs-document.ts";
 import type { RoomAddress } from "../api/notes.ts";
 import { bridgesOf, carrierKey, commonOf, connectRoom, contentOf, noCarrier } from "./room.ts";
+import { Scheduler } from "../../platform/scheduler.ts";
 
 const answerWithinMs = 10_000;
 
@@ -13,9 +14,10 @@ const answerWithinMs = 10_000;
 export async function emptyRoom(
   address: RoomAddress,
   newSocket: (address: string) => WebSocket,
+  scheduler = new Scheduler(),
 ): Promise<boolean> {
   const fragments = (room: Y.Doc) => [contentOf(room), commonOf(room)];
-  const isReached = await withRoom(address, newSocket, (room) => {
+  const isReached = await withRoom(address, newSocket, scheduler, (room) => {
     room.transact(() => {
       bridgesOf(room).set(carrierKey, noCarrier);
       for (const fragment of fragments(room)) fragment.delete(0, fragment.length);
@@ -24,14 +26,14 @@ export async function emptyRoom(
   });
   if (!isReached) return false;
   // A new connection sees only what has arrived, but it can overtake the deletion.
-  return withRoom(address, newSocket, (room) => {
+  return withRoom(address, newSocket, scheduler, (room) => {
     return new Promise<boolean>((done) => {
       const check = (): void => {
         if (fragments(room).every(({ length }) => length === 0)) done(true);
       };
       room.on("update", check);
       check();
-      setTimeout(() => done(false), answerWithinMs);
+      scheduler.deadline(answerWithinMs, () => done(false));
     });
   });
 }
@@ -39,6 +41,7 @@ export async function emptyRoom(
 async function withRoom(
   address: RoomAddress,
   newSocket: (address: string) => WebSocket,
+  scheduler: Scheduler,
   task: (room: Y.Doc) => boolean | Promise<boolean>,
 ): Promise<boolean> {
   const room = newDocument();
@@ -46,7 +49,7 @@ async function withRoom(
   const isSynced = new Promise<boolean>((done) => {
     provider.on("sync", done);
     provider.on("closed", () => done(false));
-    setTimeout(() => done(false), answerWithinMs);
+    scheduler.deadline(answerWithinMs, () => done(false));
   });
   provider.connect();
   try {

@@ -8,6 +8,7 @@
  */
 import { decode } from "@skein/shared/bytes/reader.ts";
 import { isMalformed } from "@skein/shared/bytes/malformed.ts";
+import { Scheduler } from "../../platform/scheduler.ts";
 
 export interface RoomSocketOptions {
   readonly newSocket: (address: string) => WebSocket;
@@ -15,13 +16,14 @@ export interface RoomSocketOptions {
   readonly onUpdate: (update: Uint8Array) => void;
   /** Resolves when the note's current content is also stored on a relay or peer. */
   readonly untilSafe: () => Promise<void>;
+  readonly scheduler?: Scheduler;
 }
 
 const retryMs = 1_000;
 
 export function roomSocket(
   address: string,
-  { newSocket, onUpdate, untilSafe }: RoomSocketOptions,
+  { newSocket, onUpdate, untilSafe, scheduler = new Scheduler() }: RoomSocketOptions,
 ): WebSocket {
   const socket = newSocket(address);
   // Registered before the provider sets its own listener.
@@ -36,7 +38,7 @@ export function roomSocket(
         return await untilSafe();
       } catch {
         // The note's view already shows the save error. Retry until saving works.
-        await new Promise((resolve) => setTimeout(resolve, retryMs));
+        if (!(await scheduler.sleep(retryMs))) socket.close();
       }
     }
   };

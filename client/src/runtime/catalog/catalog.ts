@@ -31,10 +31,11 @@ import type { NoteRow, PublishedNote, NoteActivity } from "../api/notes.ts";
 import { numberedNames } from "../../model/chat/channel-names.ts";
 import { type CatalogRow, viewInRow } from "./catalog-row.ts";
 import type { CatalogEngine, ChannelWrite, CatalogEditFn } from "./catalog-engine.ts";
-import { Cell, derived, type Observable, sameValue, Soon } from "../../platform/observable.ts";
+import { Cell, derived, type Observable, sameValue } from "../../platform/observable.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { shownMs } from "../core/shown-ms.ts";
-import { trackTask } from "../core/pending-work.ts";
+import type { CoalescedTask } from "../../platform/scheduler.ts";
+import { schedulerOf } from "../core/device.ts";
 
 /** Changes within this interval are shown and stored as one batch. */
 const refreshEveryMs = 100;
@@ -70,7 +71,7 @@ export class SpaceCatalog {
   readonly #core: SpaceCore;
   readonly #view: Cell<CatalogView>;
   readonly #unsubscribers: (() => void)[];
-  readonly #refresh = Soon.serial(refreshEveryMs, () => this.#run());
+  readonly #refresh: CoalescedTask;
   #engine: Promise<CatalogEngine> | undefined;
   /** Callers of `untilCurrent` that wait for a refresh that has not started yet. */
   #waiting: (() => void)[] = [];
@@ -84,7 +85,7 @@ export class SpaceCatalog {
   #closed = false;
 
   constructor(core: SpaceCore) {
-    trackTask(core.device, "catalog", this.#refresh);
+    this.#refresh = schedulerOf(core.device).coalesce(refreshEveryMs, () => this.#run(), "catalog");
     this.#core = core;
     this.#view = new Cell(emptyCatalogView(core.documents.general));
     this.changed = this.#view;
@@ -144,7 +145,7 @@ export class SpaceCatalog {
     );
     const onChanged = (): void => {
       this.#mayLag = true;
-      this.#refresh.ask();
+      this.#refresh.request();
     };
     this.#unsubscribers = [
       core.onApplied.on((entries) => {
@@ -153,7 +154,7 @@ export class SpaceCatalog {
       }),
       core.onMissed.on(onChanged),
       core.device.tabs.on("catalog", ({ space }) => {
-        if (space === core.tag && this.#engine === undefined) this.#refresh.ask();
+        if (space === core.tag && this.#engine === undefined) this.#refresh.request();
       }),
     ];
     this.painted = this.#readRow().catch((error: unknown) => this.#failed(error));
@@ -359,14 +360,14 @@ export class SpaceCatalog {
    */
   lead(keep: StoreCatalogRow | undefined): void {
     this.#storeRow = keep;
-    if (keep !== undefined) this.#refresh.ask();
+    if (keep !== undefined) this.#refresh.request();
   }
 
   /** Resolves when the view includes every change that was applied before this call. */
   untilCurrent(): Promise<void> {
     return new Promise((resolve) => {
       this.#waiting.push(resolve);
-      this.#refresh.ask();
+      this.#refresh.request();
     });
   }
 
@@ -383,7 +384,7 @@ export class SpaceCatalog {
       .catch(() => {
         this.#mayLag = true;
         // A refresh reports the failure if it persists.
-        this.#refresh.ask();
+        this.#refresh.request();
       })
       .finally(() => {
         if (this.#catchingUp === running) this.#catchingUp = undefined;

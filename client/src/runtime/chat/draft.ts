@@ -10,7 +10,8 @@ import { besideDatabase, forgetBeside } from "../core/beside-database.ts";
 import { decodeDraft, encodeDraft } from "./draft-form.ts";
 import { Cell, derived } from "../../platform/observable.ts";
 import type { SpaceCore } from "../core/space-core.ts";
-import { scheduleWork } from "../core/pending-work.ts";
+import type { Timer } from "../../platform/scheduler.ts";
+import { schedulerOf } from "../core/device.ts";
 
 /** Discards drafted edits of these entries. Call it before erasing them: a draft has their text. */
 export async function forgetEdits(core: SpaceCore, entries: readonly OpenedEntry[]): Promise<void> {
@@ -63,7 +64,7 @@ export class StoredDraft {
   #writing = 0;
   /** This tab was active at the last change, so its draft is the newest of all tabs. */
   #isTyped = false;
-  #cancelSave: (() => void) | undefined;
+  readonly #save: Timer;
 
   /** One instance per channel and tab, since a message may commit after its channel closed. */
   static of(core: SpaceCore, channel: DocumentId): StoredDraft {
@@ -76,6 +77,7 @@ export class StoredDraft {
   private constructor(core: SpaceCore, channel: DocumentId) {
     this.#core = core;
     this.#channel = channel;
+    this.#save = schedulerOf(core.device).timer("draft");
   }
 
   async read(): Promise<void> {
@@ -92,8 +94,7 @@ export class StoredDraft {
   }
 
   change(change: Partial<Draft>): void {
-    this.#cancelSave?.();
-    this.#cancelSave = scheduleWork(this.#core.device, "draft", saveAfterMs, () => this.keep());
+    this.#save.start(saveAfterMs, () => this.keep());
     this.#isTyped = this.#core.device.platform.page.active.get();
     this.#text.set(encodeDraft({ ...this.now.get(), ...change }));
   }
@@ -120,7 +121,7 @@ export class StoredDraft {
 
   /** Stores the draft now. Sent text stays in it until committed, so a crash loses nothing. */
   keep(): void {
-    this.#cancelSave?.();
+    this.#save.cancel();
     if (this.#text.get() !== this.#stored && !this.#isBeingSent) this.#write();
   }
 

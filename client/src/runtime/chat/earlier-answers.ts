@@ -4,6 +4,7 @@
  */
 import { indexReplies } from "@skein/shared/device/answer-rows.ts";
 import type { SpaceCore } from "../core/space-core.ts";
+import { schedulerOf } from "../core/device.ts";
 
 const retryAfterMs = 30_000;
 
@@ -12,7 +13,7 @@ export function indexEarlierAnswers(core: SpaceCore): () => void {
   const { device, tag } = core;
   const report = (error: unknown) => device.troubles.storage(`answers ${tag}`, error);
   let isStopped = false;
-  let timer: ReturnType<typeof setTimeout> | undefined;
+  const retry = schedulerOf(device).timer();
   const step = async (): Promise<void> => {
     const { isDone, channels } = await indexReplies(device.kv, tag);
     if (isStopped) return;
@@ -24,12 +25,12 @@ export function indexEarlierAnswers(core: SpaceCore): () => void {
     void step().catch((error: unknown) => {
       if (isStopped) return;
       report(error);
-      timer = setTimeout(runStep, retryAfterMs);
+      retry.start(retryAfterMs, runStep);
     });
   runStep();
   return () => {
     isStopped = true;
-    clearTimeout(timer);
+    retry.cancel();
     report(undefined);
   };
 }

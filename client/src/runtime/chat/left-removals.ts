@@ -8,6 +8,7 @@ import { besideDatabase, forgetBeside, namesBeside } from "../core/beside-databa
 import type { Removals } from "./removals.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { deletionMark as mark, untilNoHold } from "../outbox/deletion-hold.ts";
+import { schedulerOf } from "../core/device.ts";
 
 /**
  * How long to leave a deletion to the tab that recorded it. Taking over too early would send a
@@ -55,14 +56,12 @@ export function watchLeftRemovals(
     }
   };
   check();
-  let timer: ReturnType<typeof setTimeout> | undefined;
+  const timer = schedulerOf(core.device).timer();
   const stop = core.device.tabs.on("removing", ({ space }) => {
-    if (space !== core.tag) return;
-    clearTimeout(timer);
-    timer = setTimeout(check, doneWithinMs);
+    if (space === core.tag) timer.start(doneWithinMs, check);
   });
   return () => {
     stop();
-    clearTimeout(timer);
+    timer.cancel();
   };
 }

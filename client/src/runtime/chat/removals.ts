@@ -4,12 +4,13 @@
  * cannot be undone.
  */
 import { Cell } from "../../platform/observable.ts";
+import { Scheduler, type Cancel } from "../../platform/scheduler.ts";
 
 /** Slightly longer than the *Undo* notice is shown. */
 const undoForMs = 8_500;
 
 interface Removal {
-  readonly timer: ReturnType<typeof setTimeout>;
+  readonly cancel: Cancel;
   readonly remove: Remove;
 }
 
@@ -19,6 +20,11 @@ export class Removals {
   /** The hidden messages, by name: the reference that is the same on every device. */
   readonly hidden = new Cell<ReadonlySet<string>>(new Set());
   readonly #removals = new Map<string, Removal>();
+  readonly #scheduler: Scheduler;
+
+  constructor(scheduler = new Scheduler()) {
+    this.#scheduler = scheduler;
+  }
 
   /**
    * Starts the undo period, after which `remove` deletes the message for everyone. Returns an undo
@@ -26,8 +32,8 @@ export class Removals {
    */
   begin(message: string, remove: Remove): () => boolean {
     if (!this.#removals.has(message)) {
-      const timer = setTimeout(() => this.#finish(message), undoForMs);
-      this.#removals.set(message, { timer, remove });
+      const cancel = this.#scheduler.after(undoForMs, () => this.#finish(message));
+      this.#removals.set(message, { cancel, remove });
       this.#hide(message);
     }
     return () => {
@@ -62,7 +68,7 @@ export class Removals {
 
   #end(message: string): Removal | undefined {
     const removal = this.#removals.get(message);
-    clearTimeout(removal?.timer);
+    removal?.cancel();
     this.#removals.delete(message);
     return removal;
   }

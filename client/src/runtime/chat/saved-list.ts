@@ -1,7 +1,7 @@
 /** The saved messages of a space and its conversations, read from their channels and kept current. */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { bookmarkKey, type MessagePlace } from "../../model/settings/bookmarks.ts";
-import { Cell, type Observable, Soon } from "../../platform/observable.ts";
+import { Cell, type Observable } from "../../platform/observable.ts";
 import type { App } from "../api/app.ts";
 import { type SavedList, type SavedRow, stampOfName } from "../api/chat.ts";
 import type { Space } from "../api/space.ts";
@@ -9,6 +9,7 @@ import type { SpaceCore } from "../core/space-core.ts";
 import { ChannelAmendments } from "../messages/channel-amendments.ts";
 import { MessageViews } from "../messages/message-views.ts";
 import type { Removals } from "./removals.ts";
+import { schedulerOf } from "../core/device.ts";
 
 interface Home extends Pick<Space, "conversations"> {
   readonly core: SpaceCore;
@@ -41,13 +42,13 @@ export function openSavedList(app: Owner, tag: SpaceTag): SavedList {
     });
     rows.set((await Promise.all(found)).flat());
   };
-  const soon = Soon.serial(rereadMs, () =>
+  const soon = schedulerOf(space.core.device).coalesce(rereadMs, () =>
     read().then(
       () => troubles.storage("saved messages", undefined),
       (error: unknown) => troubles.storage("saved messages", error),
     ),
   );
-  const ask = (): void => soon.ask();
+  const ask = (): void => soon.request();
   const undo = [app.bookmarks.subscribe(ask), space.conversations.subscribe(ask)];
   const watch = (home: Home): void => {
     const { core, removals } = home;

@@ -8,9 +8,11 @@ import { messagesOf } from "./channel.ts";
 import { ChannelAmendments } from "../messages/channel-amendments.ts";
 import type { Read } from "../messages/channel-reads.ts";
 import { MessageViews, nameOfStamp, rowOf } from "../messages/message-views.ts";
-import { Cell, derived, type Observable, Soon } from "../../platform/observable.ts";
+import { Cell, derived, type Observable } from "../../platform/observable.ts";
 import { partsEveryMs, type SpaceCore } from "../core/space-core.ts";
 import { ThreadSearch } from "./thread-search.ts";
+import type { CoalescedTask } from "../../platform/scheduler.ts";
+import { schedulerOf } from "../core/device.ts";
 
 export class LiveThread implements OpenThread {
   readonly messages: Observable<readonly Message[]>;
@@ -23,7 +25,7 @@ export class LiveThread implements OpenThread {
   readonly #names = new Set<string>();
   /** Covers every message that the thread has ever held. */
   readonly #namesByKey = new Map<string, string>();
-  readonly #readSoon: Soon;
+  readonly #readSoon: CoalescedTask;
   readonly #unsubscribe: () => void;
   /** Entries that were applied before the first read finished. */
   #early: ReadyEntry[] | undefined = [];
@@ -73,7 +75,7 @@ export class LiveThread implements OpenThread {
       const { troubles } = core.device;
       this.#readAgain().catch((error: unknown) => troubles.storage(`channel ${channel}`, error));
     };
-    this.#readSoon = Soon.after(partsEveryMs, readAgain);
+    this.#readSoon = schedulerOf(core.device).coalesce(partsEveryMs, readAgain);
     const undo = [
       () => (isOpen = false),
       core.onApplied.on((entries) => {
@@ -90,7 +92,7 @@ export class LiveThread implements OpenThread {
       }),
       core.onMissed.on(readAgain),
       core.onFilled.on((document) => {
-        if (document === channel) this.#readSoon.ask();
+        if (document === channel) this.#readSoon.request();
       }),
     ];
     this.#unsubscribe = () => undo.forEach((each) => each());
@@ -138,7 +140,7 @@ export class LiveThread implements OpenThread {
     const taken = this.#take(entries.flatMap((entry) => [...messagesOf(entry)]));
     // The presumed root may have just arrived and turned out to be a reply itself.
     const above = taken.flatMap((message) => this.#search.above(message) ?? []);
-    if (above.some((stamp) => !this.#names.has(nameOfStamp(stamp)))) this.#readSoon.ask();
+    if (above.some((stamp) => !this.#names.has(nameOfStamp(stamp)))) this.#readSoon.request();
   }
 
   /**

@@ -5,7 +5,7 @@ import type { App } from "../api/app.ts";
 import { DeviceBackups } from "../backup/device-backups.ts";
 import { AttentionReporter } from "../core/attention-desk.ts";
 import { DeviceSettingsRecord } from "../core/device-settings.ts";
-import type { Device } from "../core/device.ts";
+import { type Device, schedulerOf } from "../core/device.ts";
 import { LeaderLink } from "../core/leader-link.ts";
 import { NetworkSettings } from "../core/network-settings.ts";
 import { StorageWatch } from "../core/storage-state.ts";
@@ -49,8 +49,11 @@ export class AppServices {
       onOpened: () => this.attention.say(),
     });
     const settings = nested(this.held.personal, (personal) => personal?.all);
-    this.attention = new AttentionReporter(this.link, device.platform.page, () =>
-      this.held.all.get().map(({ tag }) => tag),
+    this.attention = new AttentionReporter(
+      this.link,
+      device.platform.page,
+      () => this.held.all.get().map(({ tag }) => tag),
+      schedulerOf(device),
     );
     const { held, link } = this;
     this.account = new Account(device, held, link, this.storage);
@@ -89,6 +92,8 @@ export class AppServices {
     this.role.close();
     this.device.tabs.close();
     this.device.kv.close();
+    // Last, because the services write their final state while they close.
+    schedulerOf(this.device).close();
   }
 
   #register<Service extends { close(): void }>(service: Service): Service {

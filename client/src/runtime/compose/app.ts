@@ -39,7 +39,7 @@ import type { Backup, BackupOptions } from "../api/transfer.ts";
 import type { WorkJournal } from "../api/work.ts";
 import { startConversation } from "../conversations/start-conversation.ts";
 import { assertName } from "../core/assert-name.ts";
-import type { Device, Platform } from "../core/device.ts";
+import { type Device, type Platform, schedulerOf } from "../core/device.ts";
 import { personalSpace } from "../core/space-directory.ts";
 import { untilWritten } from "../core/until-written.ts";
 import { askedRows } from "../invites/asked-rows.ts";
@@ -365,7 +365,8 @@ export class LiveApp implements App {
   /** Waits for pending writes, for at most `writtenWithinMs`. */
   untilWritten(): Promise<void> {
     for (const { removals } of this.#services.held.all.get()) removals.finish();
-    return untilWritten(this.#services.held.cores.get(), writtenWithinMs);
+    const { held, device } = this.#services;
+    return untilWritten(held.cores.get(), writtenWithinMs, schedulerOf(device));
   }
 
   unsavedText(): string {
@@ -377,7 +378,8 @@ export class LiveApp implements App {
     const isSaving = (): boolean =>
       !this.#services.lifecycle.isClosed &&
       this.#services.held.cores.get().some(({ pending }) => pending > 0);
-    void warnUntilSaved(this.#services.device.troubles, reopened, isSaving);
+    const { device } = this.#services;
+    void warnUntilSaved(device.troubles, reopened, isSaving, schedulerOf(device));
   }
 
   ownsDatabase(kv: Kv): Promise<boolean> {

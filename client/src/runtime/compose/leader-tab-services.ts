@@ -8,7 +8,7 @@ import { Alarm } from "../../transport/alarm.ts";
 import { HandingOver } from "../conversations/handing-over.ts";
 import { IdleWatches } from "../conversations/idle-watches.ts";
 import { DeviceSettingsRecord } from "../core/device-settings.ts";
-import type { Device } from "../core/device.ts";
+import { type Device, schedulerOf } from "../core/device.ts";
 import type { SpaceAwareness } from "../core/leader-link.ts";
 import { UserActivity } from "../core/onlookers.ts";
 import type { SpaceCore } from "../core/space-core.ts";
@@ -82,7 +82,7 @@ export class LeaderTabServices {
       },
     });
     this.attention = new TabAttention(this.spaces.all);
-    this.searches = this.#register(new Searches());
+    this.searches = this.#register(new Searches(schedulerOf(device)));
     this.watches = idle && this.#register(new IdleWatches(idle, transport));
     const settings = new DeviceSettingsRecord(device.kv);
     this.tokens = this.#register(

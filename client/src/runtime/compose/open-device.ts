@@ -15,6 +15,7 @@ import { webSuite } from "../crypto/web-suite.ts";
 import { DeviceLock } from "../lock/device-lock.ts";
 import type { AppOptions, LiveApp } from "./app.ts";
 import { trackTransactions } from "../core/pending-work.ts";
+import { Scheduler } from "../../platform/scheduler.ts";
 
 /** @param app undefined until the app has been created from the result. */
 export async function openDevice(
@@ -28,6 +29,7 @@ export async function openDevice(
   if (relay === undefined)
     throw new Error(`No relay address can be derived from the origin ${platform.origin}.`);
   const troubles = new Troubles(platform.env.clock);
+  const scheduler = new Scheduler(platform.timers);
   const [opening, suite] = await Promise.all([
     platform.openKv({
       name,
@@ -36,7 +38,7 @@ export async function openDevice(
       isIntact: async (kv) => app()?.ownsDatabase(kv) ?? true,
       onBlocked: () => {},
     }),
-    webSuite(platform.crypto, lazyBulk),
+    webSuite(platform.crypto, (plain) => lazyBulk(plain, scheduler)),
   ]);
   if (opening.kind !== "open") throw new CannotOpenDatabase(opening.kind, opening.detail);
   const {
@@ -47,13 +49,14 @@ export async function openDevice(
     platform,
     name,
     kv: opening.kv,
+    scheduler,
     unlock,
     onHide: () => options.onHide?.(),
     onLocked: () => void Promise.resolve(app()?.untilWritten()).then(options.onLocked),
     onErased: () => (options.onErased ?? options.onLocked)?.(),
     onUnsealed: (error) => troubles.storage("sealing", error),
   });
-  const kv = trackTransactions(lock.kv, () => device);
+  const kv = trackTransactions(lock.kv, scheduler);
   const tabs = new TabChannel({
     channel: platform.newChannel(name),
     id: toHex(platform.env.random.bytes(8)),
@@ -75,7 +78,8 @@ export async function openDevice(
     relay,
     shown: options.first?.shown ?? Promise.resolve(),
     previewed: options.first?.isChannel ? options.first.space : undefined,
-    typing: new TypingScheduler(platform.env.clock),
+    typing: new TypingScheduler(platform.env.clock, scheduler),
+    scheduler,
     onBug,
   };
   return { device, lock };

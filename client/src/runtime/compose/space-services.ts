@@ -32,6 +32,7 @@ import { lazyTasks } from "../tasks/lazy-tasks.ts";
 import { ReadMarks } from "../unread/read-marks.ts";
 import { ReadReporter } from "../unread/read-reporter.ts";
 import type { Settings } from "../unread/unread-flags.ts";
+import { schedulerOf } from "../core/device.ts";
 
 interface SpaceServicesOptions {
   readonly core: SpaceCore;
@@ -70,7 +71,7 @@ export class SpaceServices {
   readonly name: Observable<string>;
   readonly files: () => Promise<SpaceFiles>;
   readonly tasks: ReturnType<typeof lazyTasks>;
-  readonly removals = new Removals();
+  readonly removals: Removals;
   /** Asks the leader to fetch a document's snapshot parts first. */
   readonly want: (document: DocumentId) => void;
   readonly #registered: { close(): void }[] = [];
@@ -80,6 +81,7 @@ export class SpaceServices {
     const { tag, device } = core;
     const readMark = (document: DocumentId): VersionVector => this.marks.mark(document);
     this.core = this.#register(core);
+    this.removals = new Removals(schedulerOf(device));
     this.link = link;
     this.attention = attention;
     this.settings = settings;

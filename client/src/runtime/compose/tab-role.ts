@@ -5,7 +5,7 @@
 import type { App } from "../api/app.ts";
 import type { AttentionReporter } from "../core/attention-desk.ts";
 import type { DeviceSettingsRecord } from "../core/device-settings.ts";
-import type { Device } from "../core/device.ts";
+import { type Device, schedulerOf } from "../core/device.ts";
 import type { HeldSpaces } from "./held-spaces.ts";
 import type { LeaderLink } from "../core/leader-link.ts";
 import type { Leader, LeaderCopies, LeaderPush } from "./leader.ts";
@@ -80,6 +80,7 @@ export class TabRole {
       store,
       tabs,
       visible: platform.page.visible,
+      scheduler: schedulerOf(this.#device),
       onLead: (epoch) => this.#lead(epoch, durable),
       onFollow: () => this.#follow(),
       onTrouble: (error) => troubles.storage("leadership", error),
@@ -111,9 +112,9 @@ export class TabRole {
     this.#beginToLead(epoch, durable).catch((error: unknown) => {
       // The leader's code may have failed to load, so retry.
       this.#device.troubles.storage("leading", error);
-      setTimeout(() => {
+      schedulerOf(this.#device).after(leadRetryMs, () => {
         if (this.#epoch === epoch && !this.#closed) this.#lead(epoch, durable);
-      }, leadRetryMs);
+      });
     });
   }
 
@@ -168,9 +169,9 @@ export class TabRole {
    */
   #notify(epoch: number, onlookers: UserActivity): void {
     this.#beginToNotify(epoch, onlookers).catch(() => {
-      setTimeout(() => {
+      schedulerOf(this.#device).after(leadRetryMs, () => {
         if (this.#epoch === epoch && !this.#closed) this.#notify(epoch, onlookers);
-      }, leadRetryMs);
+      });
     });
   }
 

@@ -18,13 +18,12 @@ import {
 } from "@skein/shared/space/handover.ts";
 import { countOfKeys } from "@skein/shared/space/invite-bundle.ts";
 import { Allowance } from "@skein/shared/sync/allowance.ts";
-import type { Device } from "../core/device.ts";
+import { type Device, schedulerOf } from "../core/device.ts";
 import { copySeeds, fits } from "../invites/invites.ts";
 import { hashOf, keysToHand } from "../core/key-record.ts";
-import { type Observable, Soon } from "../../platform/observable.ts";
+import type { Observable } from "../../platform/observable.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { SpaceRecord } from "../core/space-records.ts";
-import { trackTask } from "../core/pending-work.ts";
 import { toHex } from "@skein/shared/bytes/bytes.ts";
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
 import type { OpId } from "@skein/shared/crdt/crdt.ts";
@@ -35,6 +34,7 @@ import { WaitingOffers } from "./waiting-offers.ts";
 import { loggedEpochs } from "../devices/personal-keys.ts";
 import { outdatedDevices } from "../core/features.ts";
 import { hostsGuests } from "../core/space-kind.ts";
+import type { CoalescedTask, Timer } from "../../platform/scheduler.ts";
 
 export interface HandingOverHost {
   readonly device: Device;
@@ -86,13 +86,18 @@ export class HandingOver {
   readonly #allowances = new Map<string, Allowance>();
   readonly #given = new WeakMap<SpaceCore, readonly Handover[]>();
   readonly #followed = new Map<SpaceCore, readonly (() => void)[]>();
-  readonly #check = Soon.serial(checkEveryMs, () => this.#run());
+  readonly #check: CoalescedTask;
   readonly #unfollow: () => void;
-  #poll: ReturnType<typeof setTimeout> | undefined;
+  readonly #poll: Timer;
   #closed = false;
 
   constructor(host: HandingOverHost) {
-    trackTask(host.device, "conversation keys", this.#check);
+    this.#check = schedulerOf(host.device).coalesce(
+      checkEveryMs,
+      () => this.#run(),
+      "conversation keys",
+    );
+    this.#poll = schedulerOf(host.device).timer();
     this.#host = host;
     this.#unfollow = host.cores.subscribe(() => this.#follow());
     this.#follow();
@@ -100,18 +105,18 @@ export class HandingOver {
 
   /** Schedules a check. Called when the leader has started a space. */
   look(): void {
-    this.#check.ask();
+    this.#check.request();
   }
 
   close(): void {
     this.#closed = true;
-    clearTimeout(this.#poll);
+    this.#poll.cancel();
     this.#unfollow();
     for (const undo of this.#followed.values()) for (const each of undo) each();
   }
 
   #follow(): void {
-    const ask = () => this.#check.ask();
+    const ask = () => this.#check.request();
     const reconsider = (): void => {
       for (const offers of this.#offers.values()) offers.invalidate();
       ask();
@@ -145,7 +150,7 @@ export class HandingOver {
       device.troubles.storage("handing over", error);
     }
     // Handle registers that arrived during this run.
-    if (this.#hasUnseenHandovers()) this.#check.ask();
+    if (this.#hasUnseenHandovers()) this.#check.request();
   }
 
   #hasUnseenHandovers(): boolean {
@@ -193,8 +198,7 @@ export class HandingOver {
       return this.#host.enter(tag, { ...entrance, relays }, readmission);
     });
     if (!waiting.awaitsDeletion) return;
-    clearTimeout(this.#poll);
-    this.#poll = setTimeout(() => this.look(), deletionPollMs);
+    this.#poll.start(deletionPollMs, () => this.look());
   }
 
   #mayRead({ tag }: SpaceCore, member: MemberId): boolean {

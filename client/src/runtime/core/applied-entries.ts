@@ -7,9 +7,10 @@ import type { AppliedState, ReadyEntry } from "@skein/shared/device/store.ts";
 import { Arrivals } from "./arrivals.ts";
 import type { SpaceCore } from "./space-core.ts";
 import type { SpaceMembers } from "./space-members.ts";
+import { schedulerOf } from "./device.ts";
 
 export class AppliedEntries {
-  readonly arrivals = new Arrivals(() => this.#checkArrivals());
+  readonly arrivals: Arrivals;
   readonly #core: SpaceCore;
   readonly #members: SpaceMembers;
   readonly #stopHiding: () => void;
@@ -18,6 +19,7 @@ export class AppliedEntries {
 
   constructor(core: SpaceCore, members: SpaceMembers) {
     const { device } = core;
+    this.arrivals = new Arrivals(() => this.#checkArrivals(), schedulerOf(device));
     this.#core = core;
     this.#members = members;
     members.onBranch.on((signer) =>

@@ -11,6 +11,7 @@ import { equalBytes } from "@skein/shared/bytes/bytes.ts";
 import { covers } from "@skein/shared/clock/version-vector.ts";
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import type { ReplicaId } from "@skein/shared/id/id.ts";
+import { Scheduler, type Cancel } from "../../platform/scheduler.ts";
 
 /** The longest that the user's own message waits for incoming ones to be stored. */
 const waitMsMax = 1_000;
@@ -25,13 +26,15 @@ interface LogPosition {
 export class Arrivals {
   #entries: readonly ReadyEntry[] = [];
   /** The entries that the user's own messages still wait for, with their timeouts. */
-  readonly #awaited = new Map<ReadyEntry, ReturnType<typeof setTimeout>>();
+  readonly #awaited = new Map<ReadyEntry, Cancel>();
   #waiting: (() => void)[] = [];
   readonly #onLate: () => void;
+  readonly #scheduler: Scheduler;
 
   /** @param onLate called if an entry has not been reported as stored within `waitMsMax`. */
-  constructor(onLate: () => void) {
+  constructor(onLate: () => void, scheduler = new Scheduler()) {
     this.#onLate = onLate;
+    this.#scheduler = scheduler;
   }
 
   get isFull(): boolean {
@@ -50,7 +53,7 @@ export class Arrivals {
       this.#wake();
       this.#onLate();
     };
-    this.#awaited.set(entry, setTimeout(late, waitMsMax));
+    this.#awaited.set(entry, this.#scheduler.deadline(waitMsMax, late));
   }
 
   /**
@@ -102,7 +105,7 @@ export class Arrivals {
 
   #forget(entries: readonly ReadyEntry[]): void {
     for (const entry of entries) {
-      clearTimeout(this.#awaited.get(entry));
+      this.#awaited.get(entry)?.();
       this.#awaited.delete(entry);
     }
     this.#wake();

@@ -8,6 +8,7 @@ import type { LeaderLink } from "./leader-link.ts";
 import { sameValue } from "../../platform/observable.ts";
 import type { Attention } from "./tabs.ts";
 import type { Page } from "../../platform/ports.ts";
+import { Scheduler, type Timer } from "../../platform/scheduler.ts";
 
 /** The typing state ends after this long without a keystroke. */
 const typingForMs = 4_000;
@@ -19,28 +20,33 @@ export class AttentionReporter {
   readonly #link: LeaderLink;
   readonly #page: Page;
   readonly #cleanups: (() => void)[];
-  readonly #heartbeat: ReturnType<typeof setInterval>;
   #focus: { readonly space: SpaceTag; readonly document: DocumentId } | undefined;
   #typingIn: DocumentId | undefined;
-  #typingTimer: ReturnType<typeof setTimeout> | undefined;
+  readonly #typingTimer: Timer;
   readonly #reported = new Map<SpaceTag, Attention>();
   readonly #spaces: () => readonly SpaceTag[];
 
-  constructor(link: LeaderLink, page: Page, spaces: () => readonly SpaceTag[]) {
+  constructor(
+    link: LeaderLink,
+    page: Page,
+    spaces: () => readonly SpaceTag[],
+    scheduler = new Scheduler(),
+  ) {
     this.#link = link;
     this.#page = page;
     this.#spaces = spaces;
+    this.#typingTimer = scheduler.timer();
     this.#cleanups = [
       page.active.subscribe(() => this.say()),
       page.visible.subscribe(() => this.say()),
       page.onHide(() => this.say()),
       link.onLeader.on(() => this.sayAll()),
       page.onLeave(() => link.wish({ kind: "gone" })),
+      scheduler.every(heartbeatMs, () => {
+        this.#reported.clear();
+        if (page.visible.get()) this.say();
+      }),
     ];
-    this.#heartbeat = setInterval(() => {
-      this.#reported.clear();
-      if (page.visible.get()) this.say();
-    }, heartbeatMs);
   }
 
   setFocus(space: SpaceTag, document: DocumentId | undefined): void {
@@ -55,13 +61,12 @@ export class AttentionReporter {
       if (this.#typingIn === document) this.#stopTyping();
       return this.say();
     }
-    clearTimeout(this.#typingTimer);
     this.#typingIn = document;
     this.#focus ??= { space, document };
-    this.#typingTimer = setTimeout(() => {
+    this.#typingTimer.start(typingForMs, () => {
       this.#stopTyping();
       this.say();
-    }, typingForMs);
+    });
     this.say();
   }
 
@@ -91,13 +96,12 @@ export class AttentionReporter {
   }
 
   close(): void {
-    clearInterval(this.#heartbeat);
-    clearTimeout(this.#typingTimer);
+    this.#typingTimer.cancel();
     for (const cleanup of this.#cleanups) cleanup();
   }
 
   #stopTyping(): void {
-    clearTimeout(this.#typingTimer);
+    this.#typingTimer.cancel();
     this.#typingIn = undefined;
   }
 }

@@ -6,6 +6,7 @@ import type { Exchange } from "@skein/shared/sync/exchange.ts";
 import { Cell, type Observable } from "../../platform/observable.ts";
 import type { SpaceCore } from "./space-core.ts";
 import type { LeaderStatus } from "./status.ts";
+import { schedulerOf } from "./device.ts";
 
 /**
  * Receivers defer an entry whose Lamport time exceeds this number times the count of entries that
@@ -82,10 +83,8 @@ export class CatchUp {
 
   /** Waits up to `listingMsMax` for a connecting relay or peer to report which entries it has. */
   async untilListed(): Promise<void> {
-    for (let waitedMs = 0; waitedMs < listingMsMax; waitedMs += pollMs) {
-      if (!this.#isOnline || this.knowsHistory) return;
-      await new Promise((done) => setTimeout(done, pollMs));
-    }
+    const isListed = (): boolean => !this.#isOnline || this.knowsHistory;
+    await schedulerOf(this.#core.device).poll(pollMs, isListed, listingMsMax);
   }
 
   /**

@@ -7,6 +7,7 @@ import { type Kv, KvFailure } from "@skein/shared/device/kv.ts";
 import type { SpaceCore } from "./space-core.ts";
 import { spaceRecords } from "./space-records.ts";
 import type { Troubles } from "./troubles.ts";
+import { Scheduler } from "../../platform/scheduler.ts";
 
 const pollMs = 50;
 let losses = 0;
@@ -15,12 +16,13 @@ export async function warnUntilSaved(
   troubles: Troubles,
   reopened: Promise<void>,
   isSaving: () => boolean,
+  scheduler = new Scheduler(),
 ): Promise<void> {
   // The next loss may come before this one is over.
   const source = `database ${losses++}`;
   troubles.writing(source, "the database connection was lost");
   await reopened;
-  while (isSaving()) await new Promise((resolve) => setTimeout(resolve, pollMs));
+  await scheduler.poll(pollMs, () => !isSaving());
   troubles.writing(source, undefined);
 }
 

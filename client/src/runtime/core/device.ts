@@ -16,7 +16,7 @@ import type { RegisterPace } from "@skein/shared/device/register-pace.ts";
 import type { SnapshotPolicy } from "@skein/shared/device/snapshot/policy.ts";
 import type { Opening, OpeningOptions } from "../../storage/idb-kv.ts";
 import type { NewPeerSocket } from "../../transport/peer-socket.ts";
-import type { Marks, Page, StoragePort, NotificationPort } from "../../platform/ports.ts";
+import type { Marks, Page, StoragePort, NotificationPort, Timers } from "../../platform/ports.ts";
 import type { Replica } from "@skein/shared/replica.ts";
 import type { CopyCoordinator } from "./copy-coordinator.ts";
 import type { SpaceCore } from "./space-core.ts";
@@ -24,6 +24,7 @@ import type { PersonalSettings } from "./settings.ts";
 import type { SpaceRecord } from "./space-records.ts";
 import type { Trait } from "./programs.ts";
 import type { SpaceTag } from "@skein/shared/id/id.ts";
+import { Scheduler } from "../../platform/scheduler.ts";
 
 export interface Device {
   /** The database name, from which lock and channel names are derived. */
@@ -44,8 +45,20 @@ export interface Device {
   /** The space whose channel the page was opened for. */
   readonly previewed?: SpaceTag | undefined;
   readonly typing: TypingScheduler;
+  /** Closed with the tab. Read it through `schedulerOf`. */
+  readonly scheduler?: Scheduler;
   /** Reports a programming error. It is never presented as the user's fault. */
   readonly onBug: (error: unknown) => void;
+}
+
+const ownSchedulers = new WeakMap<Device, Scheduler>();
+
+/** A `Device` that a program built without a scheduler gets one on the system's timers. */
+export function schedulerOf(device: Device): Scheduler {
+  if (device.scheduler !== undefined) return device.scheduler;
+  const scheduler = ownSchedulers.get(device) ?? new Scheduler();
+  ownSchedulers.set(device, scheduler);
+  return scheduler;
 }
 
 export interface Platform {
@@ -68,6 +81,8 @@ export interface Platform {
   /** From `?replica=b` in the URL, which runs a separate device in the same browser. */
   readonly replica: string | undefined;
   readonly env: Env;
+  /** Defaults to the system's timers. */
+  readonly timers?: Timers;
   readonly crypto: Crypto;
   readonly locks: LockManager;
   readonly page: Page;

@@ -9,7 +9,7 @@ import type { FoundMentions } from "../api/notes.ts";
 import type { FoundTexts } from "../api/space.ts";
 import type { HandAnswer, Network } from "../api/sync.ts";
 import type { TextQuery } from "../../model/search/text-query.ts";
-import type { Device } from "./device.ts";
+import { type Device, schedulerOf } from "./device.ts";
 import { type Observable, Cell, Events } from "../../platform/observable.ts";
 import type { LeaderStatus } from "./status.ts";
 import type { Answer, LeaderRequest, RelayAnswer, RelayQuestion, LeaderCommand } from "./tabs.ts";
@@ -184,16 +184,15 @@ export class LeaderLink {
     const id = toHex(env.random.bytes(8));
     return new Promise((done) => {
       const finish = (answer: Answer) => {
-        clearTimeout(deadline);
         for (const each of cleanups) each();
         this.#pendingRequests.delete(askLeader);
         done(answer);
       };
       const askLeader = (leader: Leader): void => void leader.ask(question).then(finish);
       this.#pendingRequests.add(askLeader);
-      const deadline = setTimeout(() => finish(noLeaderAnswer), answerWithinMs);
       const ask = () => tabs.post({ kind: "ask", id, question });
       const cleanups = [
+        schedulerOf(this.#device).deadline(answerWithinMs, () => finish(noLeaderAnswer)),
         tabs.on("answer", (message) => {
           if (message.id === id) finish(message.answer);
         }),

@@ -18,6 +18,7 @@
 import type { DeviceStore } from "@skein/shared/device/store.ts";
 import type { Observable } from "../../platform/observable.ts";
 import type { TabChannel } from "./tabs.ts";
+import { Scheduler, type Cancel } from "../../platform/scheduler.ts";
 
 export interface LeadershipOptions {
   readonly locks: LockManager;
@@ -33,6 +34,7 @@ export interface LeadershipOptions {
    * undefined on success.
    */
   readonly onTrouble: (error: unknown) => void;
+  readonly scheduler?: Scheduler;
 }
 
 /** One ping per second. After three without a reply, the leader is considered gone. */
@@ -50,13 +52,15 @@ type State =
 
 export class Leadership {
   readonly #options: LeadershipOptions;
+  readonly #scheduler: Scheduler;
   readonly #cleanups: (() => void)[] = [];
   #state: State = { kind: "closed" };
   #unanswered = 0;
-  #pingTimer: ReturnType<typeof setInterval> | undefined;
+  #stopPinging: Cancel | undefined;
 
   constructor(options: LeadershipOptions) {
     this.#options = options;
+    this.#scheduler = options.scheduler ?? new Scheduler();
     const { tabs, visible } = options;
     this.#cleanups.push(
       tabs.on("ping", () => {
@@ -93,7 +97,7 @@ export class Leadership {
     const state = this.#state;
     if (state.kind === "closed") return;
     this.#state = { kind: "closed" };
-    clearInterval(this.#pingTimer);
+    this.#stopPinging?.();
     for (const cleanup of this.#cleanups) cleanup();
     if (state.kind === "following") state.pending.abort();
     else state.release();
@@ -144,9 +148,9 @@ export class Leadership {
       (error: unknown) => {
         if (!isMine()) return;
         this.#options.onTrouble(error);
-        setTimeout(() => {
+        this.#scheduler.after(claimRetryMs, () => {
           if (isMine()) this.#claim(release);
-        }, claimRetryMs);
+        });
       },
     );
   }
@@ -165,11 +169,11 @@ export class Leadership {
   /** Pings only while this tab is visible and another tab leads. */
   #watch(): void {
     const watches = this.#state.kind === "following" && this.#options.visible.get();
-    if (watches === (this.#pingTimer !== undefined)) return;
-    clearInterval(this.#pingTimer);
-    this.#pingTimer = undefined;
+    if (watches === (this.#stopPinging !== undefined)) return;
+    this.#stopPinging?.();
+    this.#stopPinging = undefined;
     this.#unanswered = 0;
-    if (watches) this.#pingTimer = setInterval(() => this.#ping(), pingIntervalMs);
+    if (watches) this.#stopPinging = this.#scheduler.every(pingIntervalMs, () => this.#ping());
   }
 
   #ping(): void {

@@ -7,11 +7,12 @@
  * The result resolves before the browser releases the lock, so the entry can be sent sooner.
  */
 import type { Lock } from "@skein/shared/device/writer.ts";
+import { Scheduler } from "../../platform/scheduler.ts";
 
 /** Several times the slowest commit observed on a busy disk. */
 const waitMsMax = 3_000;
 
-export function logLock(locks: LockManager, name: string): Lock {
+export function logLock(locks: LockManager, name: string, scheduler = new Scheduler()): Lock {
   return <T>(body: () => Promise<T>): Promise<T> =>
     new Promise((resolve, reject) => {
       let isRunning = false;
@@ -20,9 +21,9 @@ export function logLock(locks: LockManager, name: string): Lock {
         return body().then(resolve, reject);
       };
       const timeout = new AbortController();
-      const timer = setTimeout(() => timeout.abort(), waitMsMax);
+      const cancel = scheduler.after(waitMsMax, () => timeout.abort());
       const onGranted = () => {
-        clearTimeout(timer);
+        cancel();
         return run();
       };
       locks
@@ -30,7 +31,7 @@ export function logLock(locks: LockManager, name: string): Lock {
         .catch((error: unknown) => {
           // The lock was stolen while the body was running. The body's own result still decides.
           if (isRunning) return undefined;
-          clearTimeout(timer);
+          cancel();
           // The wait timed out, so steal the lock.
           if (timeout.signal.aborted) return locks.request(name, { steal: true }, run);
           throw error;

@@ -19,6 +19,8 @@ import { withSight } from "@skein/shared/space/membership-sight.ts";
 import { logLock } from "./log-lock.ts";
 import type { SpaceCore } from "./space-core.ts";
 import type { SentMarks } from "./status.ts";
+import type { Cancel, Scheduler } from "../../platform/scheduler.ts";
+import { schedulerOf } from "./device.ts";
 
 /** The retry delay after a database failure. Pending writes wait in memory. */
 const retryMs = 3_000;
@@ -30,7 +32,8 @@ export class OwnLog {
   #log: ReplicaId;
   /** The logs that this device wrote to before a fork. */
   readonly #formerLogs = new Set<ReplicaId>();
-  #retry: ReturnType<typeof setInterval> | undefined;
+  readonly #scheduler: Scheduler;
+  #stopRetrying: Cancel | undefined;
   #introduction: Promise<void> | undefined;
   #isLoaded = false;
   /** The number of appends that are waiting for this device's introduction entry. */
@@ -41,12 +44,13 @@ export class OwnLog {
   constructor(core: SpaceCore, lamportSeen: () => number) {
     const { device, tag, sealer } = core;
     this.#core = core;
+    this.#scheduler = schedulerOf(device);
     this.#log = sealer.replica;
     this.#writer = new Writer({
       env: device.env,
       sealer,
       store: device.store,
-      lock: logLock(device.platform.locks, `${device.name}/log/${tag}`),
+      lock: logLock(device.platform.locks, `${device.name}/log/${tag}`, this.#scheduler),
       mayBeTakenBack: () => core.isAlone(),
       untilSeen: () => (device.platform.page.visible.get() ? core.untilSeen() : undefined),
       lamportSeen,
@@ -127,8 +131,7 @@ export class OwnLog {
   async introduce(): Promise<void> {
     await this.#core.ready;
     while (this.#core.device.platform.staleCopy?.mayIntroduce?.(this.#core) === false) {
-      await new Promise((done) => setTimeout(done, introducePollMs));
-      if (this.#closed) return;
+      if (!(await this.#scheduler.sleep(introducePollMs)) || this.#closed) return;
     }
     if (this.#core.isIntroduced) return;
     this.#introduction ??= this.#untilDone(() => this.#introduce());
@@ -161,7 +164,7 @@ export class OwnLog {
 
   close(): void {
     this.#closed = true;
-    clearInterval(this.#retry);
+    this.#stopRetrying?.();
   }
 
   /** Retries until the step succeeds or the space is closed. */
@@ -173,8 +176,7 @@ export class OwnLog {
         return;
       } catch (error) {
         this.#reportError(error);
-        await new Promise((done) => setTimeout(done, retryMs));
-        if (this.#closed) return;
+        if (!(await this.#scheduler.sleep(retryMs)) || this.#closed) return;
       }
     }
   }
@@ -214,10 +216,10 @@ export class OwnLog {
     this.#core.device.troubles.writing(`log ${this.#core.tag}`, error);
     this.#core.onTrouble.emit(error);
     if (error === undefined) {
-      clearInterval(this.#retry);
-      this.#retry = undefined;
-    } else if (this.#retry === undefined && !this.#closed) {
-      this.#retry = setInterval(() => this.#writer.retry(), retryMs);
+      this.#stopRetrying?.();
+      this.#stopRetrying = undefined;
+    } else if (this.#stopRetrying === undefined && !this.#closed) {
+      this.#stopRetrying = this.#scheduler.every(retryMs, () => this.#writer.retry());
     }
   }
 }

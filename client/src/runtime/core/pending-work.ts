@@ -1,6 +1,7 @@
-/** Records the work that a tab has scheduled or started, so that tests can wait for its end. */
+/** Reports the work that a tab has scheduled or started, so that tests can wait for its end. */
 import type { Kv } from "@skein/shared/device/kv.ts";
-import type { Device } from "./device.ts";
+import { type Device, schedulerOf } from "./device.ts";
+import type { Scheduler } from "../../platform/scheduler.ts";
 
 /** Plain data, so that it can leave a browser page. */
 export interface WorkReport {
@@ -39,7 +40,7 @@ export function addWorkSource(device: Device, source: Source): () => void {
 export function workReportOf(device: Device): WorkReport {
   const parts = Array.from(sourcesByDevice.get(device) ?? [], (source) => source());
   return {
-    pending: parts.flatMap(({ pending = [] }) => pending),
+    pending: [...schedulerOf(device).pending, ...parts.flatMap(({ pending = [] }) => pending)],
     replicas: parts.flatMap(({ replicas = [] }) => replicas),
   };
 }
@@ -48,43 +49,12 @@ export function workReportOf(device: Device): WorkReport {
 export const namesWhere = (conditions: Readonly<Record<string, boolean>>): string[] =>
   Object.keys(conditions).filter((name) => conditions[name] === true);
 
-const beginWork = (device: Device, name: string): (() => void) =>
-  addWorkSource(device, () => ({ pending: [name] }));
-
-/** Pending until `work` settles. */
-export function trackWork<T>(device: Device, name: string, work: Promise<T>): Promise<T> {
-  return work.finally(beginWork(device, name));
-}
-
-/** Pending from each request of a `Soon` or `RetryingTask` until it has run. */
-export function trackTask(device: Device, name: string, task: { onWork?: () => () => void }): void {
-  task.onWork = () => beginWork(device, name);
-}
-
-/** A timeout that is pending until `task` has finished. The result cancels it. */
-export function scheduleWork(
-  device: Device,
-  name: string,
-  delayMs: number,
-  task: () => Promise<void> | void,
-): () => void {
-  const end = beginWork(device, name);
-  const timer = setTimeout(() => {
-    end();
-    void trackWork(device, name, Promise.resolve(task()));
-  }, delayMs);
-  return () => {
-    clearTimeout(timer);
-    end();
-  };
-}
-
 /** Reads count too, because a write often follows from one. */
-export function trackTransactions(kv: Kv, device: () => Device): Kv {
+export function trackTransactions(kv: Kv, scheduler: Scheduler): Kv {
   return {
-    read: (stores, body) => trackWork(device(), "database read", kv.read(stores, body)),
+    read: (stores, body) => scheduler.track("database read", kv.read(stores, body)),
     write: (stores, durability, body) =>
-      trackWork(device(), "database write", kv.write(stores, durability, body)),
+      scheduler.track("database write", kv.write(stores, durability, body)),
     close: () => kv.close(),
   };
 }

@@ -14,7 +14,7 @@ import {
 } from "@skein/shared/protocol/member-proof.ts";
 import { type RelayOrigin, spacesAddress } from "../../transport/address.ts";
 import { DeviceSettingsRecord } from "./device-settings.ts";
-import type { Device } from "./device.ts";
+import { type Device, schedulerOf } from "./device.ts";
 import { lacksOldKeys, shownKeys } from "./key-record.ts";
 import { type SpaceRecord, SpaceRecords } from "./space-records.ts";
 import type { RelayAnswer } from "./tabs.ts";
@@ -120,20 +120,20 @@ async function showMembership(
 }
 
 async function post(
-  { platform }: Device,
+  device: Device,
   relay: RelayOrigin,
   authorization: string,
   certificates: Uint8Array,
 ): Promise<RelayAnswer> {
   try {
-    const { status } = await platform.fetch(spacesAddress(relay), {
+    const { status } = await device.platform.fetch(spacesAddress(relay), {
       method: "POST",
       headers: { authorization, "content-type": "application/octet-stream" },
       body: certificates.slice(),
       credentials: "omit",
       referrerPolicy: "no-referrer",
       cache: "no-store",
-      signal: AbortSignal.timeout(answerWithinMs),
+      signal: schedulerOf(device).timeoutSignal(answerWithinMs),
     });
     // 404: the relay is open to everyone.
     if (status === 204 || status === 404) return { kind: "done", relay };

@@ -7,6 +7,7 @@ import type { Stamp } from "@skein/shared/crdt/crdt.ts";
 import { stores } from "@skein/shared/device/stores.ts";
 import type { MemberId, ReplicaId, SpaceTag } from "@skein/shared/id/id.ts";
 import type { SpaceCore } from "./space-core.ts";
+import { schedulerOf } from "./device.ts";
 
 export interface Outline {
   /** When the user joined. Earlier messages are never unread. */
@@ -67,7 +68,7 @@ export class SpacePreview {
       this.#core.namesChanged();
       return loaded;
     } finally {
-      setTimeout(this.#replaced.resolve, repaintMs);
+      schedulerOf(this.#core.device).deadline(repaintMs, this.#replaced.resolve);
     }
   }
 

@@ -8,11 +8,11 @@ import type { ReceiptPart } from "@skein/shared/gossip/receipt-part.ts";
 import type { RegisterName, ReplicaId } from "@skein/shared/id/id.ts";
 import type { StoredRegister } from "@skein/shared/log/store.ts";
 import type { MembershipGate } from "@skein/shared/space/membership-gate.ts";
-import { Soon } from "../../platform/observable.ts";
 import { SpaceReceipts } from "./space-receipts.ts";
 import type { SpaceCore } from "./space-core.ts";
-import { trackTask } from "./pending-work.ts";
 import { isAddressed } from "@skein/shared/log/addressed.ts";
+import type { CoalescedTask } from "../../platform/scheduler.ts";
+import { schedulerOf } from "./device.ts";
 
 const redrawDelayMs = 50;
 
@@ -39,11 +39,15 @@ export class SpaceRegisters {
   /**
    * Batches view updates, since all online devices acknowledge a message within a second or two.
    */
-  readonly #redrawReceipts = Soon.after(redrawDelayMs, () => this.changed());
+  readonly #redrawReceipts: CoalescedTask;
   #knowing: Promise<void> = Promise.resolve();
 
   constructor(core: SpaceCore, members: MembershipGate) {
-    trackTask(core.device, "showing receipts", this.#redrawReceipts);
+    this.#redrawReceipts = schedulerOf(core.device).coalesce(
+      redrawDelayMs,
+      () => this.changed(),
+      "showing receipts",
+    );
     this.#core = core;
     this.#members = members;
     this.receipts = new SpaceReceipts(core, () => this.#topics.values());
@@ -70,7 +74,7 @@ export class SpaceRegisters {
     // After being offline, a device receives all devices' receipts at once.
     const isReceipt = topic?.kind === "clock" || topic?.kind === "read";
     if (isReceipt && this.#core.memberOf(register.replica) !== this.#core.me)
-      this.#redrawReceipts.ask();
+      this.#redrawReceipts.request();
     else this.changed();
   }
 
@@ -78,13 +82,13 @@ export class SpaceRegisters {
     const topics = await this.#core.board.takeAddressed(register);
     if (topics.length === 0) return;
     for (const topic of topics) this.receipts.note(topic, register.replica);
-    this.#redrawReceipts.ask();
+    this.#redrawReceipts.request();
   }
 
   /** Handles delivery and read receipts that another device sent ahead of its registers. */
   heardReceipts(from: ReplicaId, parts: readonly ReceiptPart[]): void {
     const take = () => {
-      if (this.receipts.takeParts(from, parts)) this.#redrawReceipts.ask();
+      if (this.receipts.takeParts(from, parts)) this.#redrawReceipts.request();
     };
     take();
     if (!this.#core.ownReplicas().has(from)) return;

@@ -8,7 +8,7 @@ import { codes } from "@skein/shared/protocol/codes.ts";
 import type { Observable } from "../../platform/observable.ts";
 import type { RelayState, RelayTransport } from "../../transport/relay-transport.ts";
 import type { DeviceSettingsRecord } from "./device-settings.ts";
-import type { Device } from "./device.ts";
+import { type Device, schedulerOf } from "./device.ts";
 import {
   bringOwn,
   bringWithin,
@@ -20,6 +20,7 @@ import {
 import type { SpaceCore } from "./space-core.ts";
 import type { SpaceRecord } from "./space-records.ts";
 import type { RelayAnswer } from "./tabs.ts";
+import { backoffMs, type Cancel } from "../../platform/scheduler.ts";
 
 /** @public */
 export { showToken };
@@ -42,7 +43,7 @@ interface Attempt {
   shown?: Refusal | undefined;
   isAdmitted?: boolean;
   needsToken?: boolean;
-  timer?: ReturnType<typeof setTimeout>;
+  cancelRetry?: Cancel;
 }
 
 /** Another member may register the space at any time, and the relay does not announce that. */
@@ -150,7 +151,7 @@ export class SpaceTokens {
   }
 
   async #run(tag: SpaceTag, attempt: Attempt, round: number): Promise<void> {
-    const { transport, onChanged } = this.#options;
+    const { device, transport, onChanged } = this.#options;
     const { refusal } = attempt;
     // Storage errors are reported by the services that write.
     const answer = await this.#register(tag).catch(() => undefined);
@@ -159,8 +160,8 @@ export class SpaceTokens {
     attempt.isAdmitted = answer?.kind === "done";
     attempt.needsToken = answer?.kind === "refused" && answer.code === codes.unproven;
     if (!attempt.isAdmitted) {
-      const waitMs = Math.min(retryMs.first * 2 ** round, retryMs.max);
-      attempt.timer = setTimeout(() => void this.#run(tag, attempt, round + 1), waitMs);
+      const retry = (): void => void this.#run(tag, attempt, round + 1);
+      attempt.cancelRetry = schedulerOf(device).after(backoffMs(retryMs, round), retry);
     }
     attempt.shown =
       answer?.kind === "refused" && answer.code === codes.quota
@@ -192,7 +193,7 @@ export class SpaceTokens {
   }
 
   #forget(tag: SpaceTag): void {
-    clearTimeout(this.#attempts.get(tag)?.timer);
+    this.#attempts.get(tag)?.cancelRetry?.();
     this.#attempts.delete(tag);
   }
 

@@ -4,6 +4,7 @@
  */
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { SpaceCore } from "./space-core.ts";
+import { schedulerOf } from "./device.ts";
 
 /** The interval at which a waiter requests a snapshot part again. */
 const wantAgainMs = 5_000;
@@ -13,11 +14,12 @@ export async function untilApplied(core: SpaceCore, seq: number, msMax?: number)
   if (isApplied()) return;
   await new Promise<void>((done) => {
     const finish = () => {
-      clearTimeout(timer);
+      cancel?.();
       stop();
       done();
     };
-    const timer = msMax === undefined ? undefined : setTimeout(finish, msMax);
+    const cancel =
+      msMax === undefined ? undefined : schedulerOf(core.device).deadline(msMax, finish);
     const stop = core.vector.subscribe(() => {
       if (isApplied()) finish();
     });
@@ -35,11 +37,10 @@ export function untilFilled(
         if (filled === document) stop();
       }),
       core.onMissed.on(() => stop()),
+      // A new leader does not know what this tab is waiting for.
+      schedulerOf(core.device).deadline(wantAgainMs, () => stop()),
     ];
-    // A new leader does not know what this tab is waiting for.
-    const again = setInterval(() => stop(), wantAgainMs);
     stop = () => {
-      clearInterval(again);
       for (const each of cleanups) each();
       done();
     };

@@ -4,6 +4,7 @@
  * keystroke, when the next one is furthest away. Less urgent work waits for a pause.
  */
 import type { Clock } from "@skein/shared/env.ts";
+import { Scheduler } from "../../platform/scheduler.ts";
 
 const batchIntervalMs = 250;
 /** The user counts as typing for this long after the last keystroke. */
@@ -15,12 +16,14 @@ const drawnMs = 16;
 
 export class TypingScheduler {
   readonly #clock: Clock;
+  readonly #scheduler: Scheduler;
   #typedAtMs = Number.NEGATIVE_INFINITY;
   #nextSlot: Promise<void> | undefined;
   #onKey: (() => void) | undefined;
 
-  constructor(clock: Clock) {
+  constructor(clock: Clock, scheduler = new Scheduler()) {
     this.#clock = clock;
+    this.#scheduler = scheduler;
   }
 
   typed(): void {
@@ -49,7 +52,7 @@ export class TypingScheduler {
   async #pause(quietMs: number, withinMs: number): Promise<void> {
     for (let leftMs = withinMs; leftMs > 0 && this.#quietMs < quietMs;) {
       const waitMs = Math.min(leftMs, quietMs - this.#quietMs);
-      await after(waitMs);
+      if (!(await this.#scheduler.sleep(waitMs))) return;
       leftMs -= waitMs;
     }
   }
@@ -59,17 +62,19 @@ export class TypingScheduler {
   }
 
   async #waitForSlot(): Promise<void> {
-    await after(batchIntervalMs);
+    const scheduler = this.#scheduler;
+    await scheduler.sleep(batchIntervalMs);
     if (this.#quietMs < nextKeyMs) {
       const key = new Promise<void>((pressed) => (this.#onKey = pressed));
-      await Promise.race([key.then(() => after(drawnMs)), after(nextKeyMs)]);
+      await scheduler.within(
+        nextKeyMs,
+        key.then(() => scheduler.sleep(drawnMs)),
+      );
       this.#onKey = undefined;
     }
     this.#nextSlot = undefined;
   }
 }
-
-const after = (ms: number) => new Promise<void>((done) => setTimeout(done, ms));
 
 /** @public Former names, for programs written against earlier releases. */
 export { TypingScheduler as TypingTurns };

@@ -27,6 +27,7 @@ import {
 } from "../../platform/bulk-messages.ts";
 // oxlint-disable-next-line import/default -- Vite makes it of the query.
 import workerAddress from "../../worker/bulk-worker.ts?worker&url";
+import { Scheduler, type Cancel } from "../../platform/scheduler.ts";
 
 /** An idle worker wastes a few megabytes. */
 const idleMsMax = 60_000;
@@ -43,13 +44,15 @@ export class BulkThread implements Bulk {
   #isReady = false;
   #isBroken = false;
   #lastId = 0;
-  #idle: ReturnType<typeof setTimeout> | undefined;
+  readonly #scheduler: Scheduler;
+  #cancelIdle: Cancel | undefined;
 
   /**
    * @param suite the fallback for work that the worker does not do. It must have no `bulk` of its
    * own.
    */
-  constructor(suite: Suite, newWorker = startWorker) {
+  constructor(suite: Suite, newWorker = startWorker, scheduler = new Scheduler()) {
+    this.#scheduler = scheduler;
     this.#suite = suite;
     this.#newWorker = newWorker;
     this.#start();
@@ -88,7 +91,7 @@ export class BulkThread implements Bulk {
   }
 
   #ask(message: ToBulk): Promise<FromBulk | undefined> {
-    clearTimeout(this.#idle);
+    this.#cancelIdle?.();
     return new Promise((settle) => {
       this.#pending.set(message.id, settle);
       this.#worker?.postMessage(message, [message.bytes.buffer]);
@@ -127,12 +130,13 @@ export class BulkThread implements Bulk {
   }
 
   #resetIdleTimer(): void {
-    clearTimeout(this.#idle);
-    if (this.#pending.size === 0) this.#idle = setTimeout(() => this.#stop(), idleMsMax);
+    this.#cancelIdle?.();
+    if (this.#pending.size === 0)
+      this.#cancelIdle = this.#scheduler.deadline(idleMsMax, () => this.#stop());
   }
 
   #stop(): void {
-    clearTimeout(this.#idle);
+    this.#cancelIdle?.();
     this.#worker?.terminate();
     this.#worker = undefined;
     this.#isReady = false;

@@ -6,6 +6,7 @@ import { revokedDevices } from "@skein/shared/space/membership-revocation.ts";
 import type { PersonalSettings } from "../core/settings.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { OwnRevocations } from "./own-revocations.ts";
+import { schedulerOf } from "../core/device.ts";
 
 const waitMsMax = 20_000;
 
@@ -26,11 +27,7 @@ export async function awaitRevocations(
     );
     if (known.every(({ device }) => logged.some((each) => each.device === device))) resolve(true);
   };
-  const timer = setTimeout(resolve, waitMsMax, false);
   const stop = core.membership.subscribe(check);
   check();
-  return promise.finally(() => {
-    clearTimeout(timer);
-    stop();
-  });
+  return (await schedulerOf(core.device).within(waitMsMax, promise).finally(stop)) ?? false;
 }

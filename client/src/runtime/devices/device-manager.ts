@@ -24,6 +24,7 @@ import { reportedCustody } from "./own-devices.ts";
 import { isPersonalSafe, ownRevoked, rotateWithout, updateAdminKey } from "./personal-keys.ts";
 import { removeOther } from "./removal-lock.ts";
 import { setSigned } from "./signed-settings.ts";
+import { schedulerOf } from "../core/device.ts";
 
 interface Host {
   unlocked(secret: string | undefined): Promise<OwnIdentity>;
@@ -134,14 +135,16 @@ export class LiveDeviceManager implements DeviceManager {
    * relay is connected.
    */
   async #untilSynced(): Promise<boolean> {
-    const { tag, record } = this.#personal.core;
-    for (let waitedMs = 0; ; waitedMs += pollMs) {
+    const { device, tag, record } = this.#personal.core;
+    let isConnected = false;
+    const isSettled = (): boolean => {
       const { network, equal, missing } = this.#status.get().spaces.get(tag) ?? {};
-      const isConnected = network?.kind === "connected";
+      isConnected = network?.kind === "connected";
       const isSynced = equal === true && missing === 0 && record.get().ahead === undefined;
       const isComing = isConnected ? !isSynced : (network?.kind ?? "connecting") === "connecting";
-      if (!isComing || waitedMs >= syncWithinMs) return isConnected;
-      await new Promise((done) => setTimeout(done, pollMs));
-    }
+      return !isComing;
+    };
+    await schedulerOf(device).poll(pollMs, isSettled, syncWithinMs);
+    return isConnected;
   }
 }

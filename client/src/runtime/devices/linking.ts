@@ -28,7 +28,7 @@ import { newPerson } from "./beginnings.ts";
 import { memberOf } from "./custody.ts";
 import { custodyKey } from "./device-requests.ts";
 import type { PersonalSettings } from "../core/settings.ts";
-import type { Device } from "../core/device.ts";
+import { type Device, schedulerOf } from "../core/device.ts";
 import {
   identityRecords,
   type OwnIdentity,
@@ -109,7 +109,6 @@ class LiveLinking implements Linking {
   #finalRepeatsLeft = finalRepeats;
   #isRegistering = false;
   #isRefused = false;
-  #timer: ReturnType<typeof setInterval> | undefined;
 
   static async begin(place: LinkingPlace, at: MeetingPlace): Promise<LiveLinking> {
     const linking = new LiveLinking(place, at);
@@ -136,7 +135,7 @@ class LiveLinking implements Linking {
       onChanged: () => linking.#updateState(),
       onBug: device.onBug,
     });
-    linking.#timer = setInterval(() => linking.#tick(), resendEveryMs);
+    void linking.#resend();
     return linking;
   }
 
@@ -158,16 +157,16 @@ class LiveLinking implements Linking {
     this.#sendIfChanged();
   }
 
-  #tick(): void {
-    this.#party?.tick();
-    const kind = this.#party?.state.kind;
-    if ((kind === "linked" || kind === "ended") && this.#finalRepeatsLeft-- <= 0) {
-      clearInterval(this.#timer);
-      this.#meeting?.close();
-      return;
+  /** Repeats the current message until shortly after the end, or until the tab closes. */
+  async #resend(): Promise<void> {
+    while (await schedulerOf(this.#place.device).sleep(resendEveryMs)) {
+      this.#party?.tick();
+      const kind = this.#party?.state.kind;
+      if ((kind === "linked" || kind === "ended") && this.#finalRepeatsLeft-- <= 0) break;
+      this.#send();
+      this.#updateState();
     }
-    this.#send();
-    this.#updateState();
+    this.#meeting?.close();
   }
 
   /** Sends the current message immediately if it has changed. */
@@ -221,7 +220,8 @@ class LiveLinking implements Linking {
       const answer = identity && (await bringOwn(device, relay, space));
       this.#isRefused = answer?.kind === "refused";
       this.#meeting?.connectNow();
-      setTimeout(() => (this.#isRegistering = false), this.#isRefused ? askAgainMs : tryAgainMs);
+      const waitMs = this.#isRefused ? askAgainMs : tryAgainMs;
+      schedulerOf(device).after(waitMs, () => (this.#isRegistering = false));
     };
     bring().catch((error: unknown) => device.troubles.storage("linking", error));
   }

@@ -21,11 +21,11 @@ import {
 } from "@skein/shared/space/own-space.ts";
 import { isDeletedLocally, nextStep } from "@skein/shared/space/parting.ts";
 import { relayOrigin } from "../../transport/address.ts";
-import type { Device } from "../core/device.ts";
+import { type Device, schedulerOf } from "../core/device.ts";
 import type { OwnIdentity } from "../core/identity.ts";
 import { copySeeds, fits } from "../invites/invites.ts";
 import { addressesToHand, keysToHand, shownKeys, withKeysOfRelay } from "../core/key-record.ts";
-import { type Observable, sameValue, Soon } from "../../platform/observable.ts";
+import { type Observable, sameValue } from "../../platform/observable.ts";
 import { awaitsAddress, movedRecord } from "../relays/moved-record.ts";
 import { publishDeviceInfo } from "./own-devices.ts";
 import type { PersonalSettings } from "../core/settings.ts";
@@ -43,8 +43,8 @@ import { signOut } from "./signing-out.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { type SpaceRecord, SpaceRecords } from "../core/space-records.ts";
 import type { LeaderStatus } from "../core/status.ts";
-import { trackTask } from "../core/pending-work.ts";
 import { markIfNew } from "./own-revocations.ts";
+import type { CoalescedTask } from "../../platform/scheduler.ts";
 
 /** The setting that holds the user's display name for all their devices. */
 const nameKey = "name";
@@ -72,7 +72,7 @@ export class OwnSpaces {
   readonly #cores: Observable<readonly SpaceCore[]>;
   readonly #host: OwnSpacesHost;
   readonly #records: SpaceRecords;
-  readonly #check = Soon.serial(checkEveryMs, () => this.#run());
+  readonly #check: CoalescedTask;
   readonly #followed = new Map<SpaceCore, () => void>();
   readonly #unsubscribers: (() => void)[] = [];
   /** Spaces whose keys wait to be listed. */
@@ -81,7 +81,11 @@ export class OwnSpaces {
   #closed = false;
 
   constructor(device: Device, cores: Observable<readonly SpaceCore[]>, host: OwnSpacesHost) {
-    trackTask(device, "listing own spaces", this.#check);
+    this.#check = schedulerOf(device).coalesce(
+      checkEveryMs,
+      () => this.#run(),
+      "listing own spaces",
+    );
     this.#device = device;
     this.#cores = cores;
     this.#host = host;
@@ -101,7 +105,7 @@ export class OwnSpaces {
   }
 
   #follow(): void {
-    const ask = () => this.#check.ask();
+    const ask = () => this.#check.request();
     for (const core of this.#cores.get()) {
       if (this.#followed.has(core)) continue;
       const stops = [
@@ -120,7 +124,7 @@ export class OwnSpaces {
   }
 
   #retryWithheld(): void {
-    if (this.#withheld.size > 0) this.#check.ask();
+    if (this.#withheld.size > 0) this.#check.request();
   }
 
   async #run(): Promise<void> {

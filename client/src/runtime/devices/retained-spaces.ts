@@ -5,7 +5,7 @@
  */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
 import { isDeletedLocally } from "@skein/shared/space/parting.ts";
-import type { Device } from "../core/device.ts";
+import { type Device, schedulerOf } from "../core/device.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { recordAfter, type SpaceRecord, SpaceRecords } from "../core/space-records.ts";
 import { untilWritten } from "../core/until-written.ts";
@@ -15,10 +15,11 @@ const writtenWithinMs = 3_000;
 
 /** Closes and retains a space and its conversations. The caller reloads this tab's records. */
 export async function retainSpace(
-  { kv, env, tabs }: Device,
+  device: Device,
   cores: readonly SpaceCore[],
   tag: SpaceTag,
 ): Promise<void> {
+  const { kv, env, tabs } = device;
   const records = new SpaceRecords(kv);
   const untilMs = env.clock.now() + retentionMs;
   const retain = (record: SpaceRecord): SpaceRecord => {
@@ -26,7 +27,7 @@ export async function retainSpace(
     const gone = recordAfter(recordAfter(record, "listed as left"), "over");
     return { ...gone, retained: { untilMs, record } };
   };
-  await untilWritten(cores, writtenWithinMs);
+  await untilWritten(cores, writtenWithinMs, schedulerOf(device));
   const inner = (await records.all()).filter(({ value }) => value.within === tag);
   for (const key of [...inner.map((each) => each.key), tag]) await records.change(key, retain);
   tabs.post({ kind: "records" });

@@ -6,7 +6,7 @@
 import { outgoingFiles } from "@skein/shared/device/file-shelf.ts";
 import type { DeviceId } from "@skein/shared/id/id.ts";
 import type { Observable } from "../../platform/observable.ts";
-import type { Device } from "../core/device.ts";
+import { type Device, schedulerOf } from "../core/device.ts";
 import type { PersonalSettings } from "../core/settings.ts";
 import { cancelForgedSignOuts, mustSignOut } from "./device-requests.ts";
 import { reportedCustody } from "./own-devices.ts";
@@ -85,7 +85,7 @@ async function untilSent(
     const beganAtMs = clock.now();
     const there = status.get().spaces.get(core.tag);
     if (leftMs <= 0 || (there?.equal === true && (await areSent(device, cores())))) return true;
-    await new Promise((done) => setTimeout(done, pollEveryMs));
+    if (!(await schedulerOf(device).sleep(pollEveryMs))) return false;
     const stepMs = Math.max(0, clock.now() - beganAtMs);
     // Time asleep does not count, because there was no connection. Two long steps in a row are a
     // hidden tab's throttled timer, not sleep.

@@ -3,9 +3,9 @@
  * behind may have missed that a note was restored, or that the owner who deleted it was demoted.
  */
 import type { Observable } from "../../platform/observable.ts";
-import { trackTask } from "../core/pending-work.ts";
 import type { SpaceCore } from "../core/space-core.ts";
-import { RetryingTask } from "../push/retrying-task.ts";
+import type { RetryingTask } from "../../platform/scheduler.ts";
+import { schedulerOf } from "../core/device.ts";
 
 interface TaskOptions {
   /** Defaults to being in sync with any relay or peer. */
@@ -26,7 +26,7 @@ export function runDeletionTask(
 ): () => void {
   const { byNote, erased, refused, unfinished } = core.rules.deletions;
   let isBlocked = false;
-  const task: RetryingTask = new RetryingTask(async () => {
+  const task: RetryingTask = schedulerOf(core.device).retrying(async () => {
     unfinished.add(task);
     isBlocked = true;
     if (await core.device.store.isPartial(core.tag)) return true;
@@ -36,8 +36,7 @@ export function runDeletionTask(
     const isDone = await work(() => task.isClosed);
     if (isDone) unfinished.delete(task);
     return isDone;
-  });
-  trackTask(core.device, name, task);
+  }, name);
   const request = (): void => {
     if (byNote.get().size + refused.get().length > 0) task.request();
   };

@@ -58,7 +58,7 @@ async function isGoneAtRelay(
   // writer.
   const others = [...earliest].filter(([log]) => authorsIn(core).memberOf(log) !== by);
   for (const [replica, seq] of others.length > 0 ? others : earliest) {
-    const isErased = await isErasedAtRelay(sessions, { replica, seq, index: 0 });
+    const isErased = await isErasedAtRelay(core, sessions, { replica, seq, index: 0 });
     if (isErased !== true) return isErased;
   }
   return earliest.size > 0;

@@ -21,14 +21,7 @@ import type { BlobId, DocumentId } from "@skein/shared/id/id.ts";
 import { fileChunkIdOf } from "@skein/shared/log/blob.ts";
 import { changesFiles, filesIn, filesOf, filesWhere, hasAny, largestFiles } from "./file-lists.ts";
 import type { LeaderLink } from "../core/leader-link.ts";
-import {
-  Cell,
-  derived,
-  Events,
-  type Observable,
-  sameValue,
-  Soon,
-} from "../../platform/observable.ts";
+import { Cell, derived, Events, type Observable, sameValue } from "../../platform/observable.ts";
 import { partsEveryMs, type SpaceCore } from "../core/space-core.ts";
 import type {
   Readable,
@@ -39,6 +32,8 @@ import type {
   RelayUsage,
 } from "../api/files.ts";
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
+import type { Scheduler } from "../../platform/scheduler.ts";
+import { schedulerOf } from "../core/device.ts";
 
 /** @public */
 export type { Readable } from "../api/files.ts";
@@ -51,6 +46,7 @@ export class SpaceFiles implements SpaceFilesApi {
   readonly #link: LeaderLink;
   readonly #blobStore: DeviceFileStore;
   readonly #drafts: DraftFiles;
+  readonly scheduler: Scheduler;
   readonly changes = new Cell(0);
   readonly onDraft = new Events<DocumentId>();
   readonly onLeft = new Events<BlobId>();
@@ -61,6 +57,7 @@ export class SpaceFiles implements SpaceFilesApi {
   constructor(core: SpaceCore, link: LeaderLink) {
     this.#core = core;
     this.#link = link;
+    this.scheduler = schedulerOf(core.device);
     this.#blobStore = new DeviceFileStore(core.device.kv, core.tag);
     this.#drafts = new DraftFiles(core.device.kv, core.tag);
     // These subscriptions are never removed: a space lives as long as the tab.
@@ -85,8 +82,8 @@ export class SpaceFiles implements SpaceFilesApi {
     core.onApplied.on((entries) => {
       if (entries.some(changesFiles)) changed();
     });
-    const afterParts = Soon.after(partsEveryMs, changed);
-    core.onFilled.on(() => afterParts.ask());
+    const afterParts = this.scheduler.coalesce(partsEveryMs, changed);
+    core.onFilled.on(() => afterParts.request());
     core.onMissed.on(changed);
     core.rules.version.subscribe(changed);
     core.onHollow.on(({ objects }) => {

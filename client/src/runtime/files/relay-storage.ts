@@ -6,6 +6,7 @@ import { blobsOverHttp, Passes } from "../../transport/blobs-over-http.ts";
 import type { RelayUsage } from "../api/files.ts";
 import { shownKeys } from "../core/key-record.ts";
 import type { SpaceCore } from "../core/space-core.ts";
+import { schedulerOf } from "../core/device.ts";
 
 const timeoutMs = 30_000;
 /** A relay deletes a few blobs per request. What is left over waits for the next day. */
@@ -46,7 +47,7 @@ export async function relayStorage({ device, tag, record }: SpaceCore): Promise<
         headers: { authorization: await passes.current() },
         credentials: "omit",
         referrerPolicy: "no-referrer",
-        signal: AbortSignal.timeout(timeoutMs),
+        signal: schedulerOf(device).timeoutSignal(timeoutMs),
       });
     try {
       const response = await once();

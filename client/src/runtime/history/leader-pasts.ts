@@ -10,6 +10,7 @@ import type { ReplicaId } from "@skein/shared/id/id.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import type { HistoryExchange } from "./past-post.ts";
 import type { SpaceCore } from "../core/space-core.ts";
+import { schedulerOf } from "../core/device.ts";
 
 export interface LeaderHistoriesOptions {
   readonly core: SpaceCore;
@@ -120,7 +121,7 @@ export class LeaderHistories {
     for (;;) {
       const waitMs = idleAtMs() - core.device.env.clock.now();
       if (waitMs <= 0 || this.#isClosed) return;
-      await new Promise((done) => setTimeout(done, waitMs));
+      if (!(await schedulerOf(core.device).sleep(waitMs))) return;
     }
   }
 }

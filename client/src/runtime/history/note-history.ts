@@ -21,7 +21,7 @@ import { LiveContent } from "../../model/content/live-content.ts";
 import { merge } from "../../model/content/merge.ts";
 import { nodesOf, readNodes } from "../../model/export/space-file.ts";
 import type { OpenNotes } from "../notes/open-notes.ts";
-import { Cell, Soon } from "../../platform/observable.ts";
+import { Cell } from "../../platform/observable.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { shownMs } from "../core/shown-ms.ts";
 import { type PastText, type PastVersion, readNoteHistory, unknownStartMs } from "../notes/past.ts";
@@ -32,6 +32,8 @@ import type {
   Restored,
   NoteHistory as NoteHistoryApi,
 } from "../api/history.ts";
+import type { CoalescedTask } from "../../platform/scheduler.ts";
+import { schedulerOf } from "../core/device.ts";
 
 /** @public */
 export type { Author, NoteVersion, VersionContent, Restored } from "../api/history.ts";
@@ -56,7 +58,7 @@ export class NoteHistory implements NoteHistoryApi {
   readonly named = new Cell<readonly NoteVersion[]>([]);
   readonly #options: NoteHistoryOptions;
   readonly #unsubscribers: (() => void)[];
-  readonly #read = Soon.serial(readAfterMs, () => this.#readAgain());
+  readonly #read: CoalescedTask;
   #past: readonly PastVersion[] = [];
   #named: ReadonlyMap<string, FoundVersion<KeptOperation>> = new Map();
   #isClosed = false;
@@ -70,8 +72,9 @@ export class NoteHistory implements NoteHistoryApi {
 
   private constructor(options: NoteHistoryOptions) {
     this.#options = options;
+    this.#read = schedulerOf(options.core.device).coalesce(readAfterMs, () => this.#readAgain());
     const { core, note } = options;
-    const ask = () => this.#read.ask();
+    const ask = () => this.#read.request();
     this.#unsubscribers = [
       core.onApplied.on((entries) => {
         if (entries.some(({ document }) => document === note)) ask();

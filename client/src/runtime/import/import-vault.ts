@@ -24,6 +24,7 @@ import { folderOf, type Item, nameOf, withoutNotionId } from "../../model/import
 import type { SpaceFiles } from "../api/files.ts";
 import type { ImportOptions, ImportReport } from "../api/transfer.ts";
 import { getOrInsert } from "@skein/shared/bytes/maps.ts";
+import { schedulerOf } from "../core/device.ts";
 
 /** @public */
 export type { ImportOptions, ImportProgress, ImportReport } from "../api/transfer.ts";
@@ -140,6 +141,7 @@ class VaultImport {
     }
     this.#total = files.length * 2;
     await forEachConcurrently(
+      this.#place.core,
       files.filter(({ format }) => format !== undefined),
       async (file) => {
         this.#abort.signal.throwIfAborted();
@@ -161,7 +163,7 @@ class VaultImport {
     for (let at = 0; at < texts.length; at += catalogBatchSize) {
       const together = texts.slice(at, at + catalogBatchSize);
       const placed: PlacedText[] = [];
-      await forEachConcurrently(together, async (text) => {
+      await forEachConcurrently(this.#place.core, together, async (text) => {
         placed.push(await this.#placed(text));
       });
       await this.#write(placed);
@@ -201,21 +203,25 @@ class VaultImport {
     // Send notes before images, whose upload keeps the page busy for much longer.
     if (unqueued.length > 0) await files.say(unqueued, "later");
     const writing: Promise<void>[] = [];
-    await forEachConcurrently(texts, async ({ id, path, nodes, files: named }) => {
-      this.#abort.signal.throwIfAborted();
-      const content = contentOf(nodes);
-      const comments = this.#comments.get(path);
-      const saying = comments && { comments, notes: this.#notes, namesAuthors: true };
-      const said = saying && (await importSavedComments(core, id, saying));
-      const written = writeFirstText(core, peers, id, {
-        content,
-        files: named,
-        ...(said && { said }),
-      });
-      // The `Promise.all` below reports a failure.
-      written.catch(() => {});
-      writing.push(written);
-    });
+    await forEachConcurrently(
+      this.#place.core,
+      texts,
+      async ({ id, path, nodes, files: named }) => {
+        this.#abort.signal.throwIfAborted();
+        const content = contentOf(nodes);
+        const comments = this.#comments.get(path);
+        const saying = comments && { comments, notes: this.#notes, namesAuthors: true };
+        const said = saying && (await importSavedComments(core, id, saying));
+        const written = writeFirstText(core, peers, id, {
+          content,
+          files: named,
+          ...(said && { said }),
+        });
+        // The `Promise.all` below reports a failure.
+        written.catch(() => {});
+        writing.push(written);
+      },
+    );
     await Promise.all(writing);
     this.#abort.signal.throwIfAborted();
   }
@@ -439,6 +445,7 @@ function byPlace(a: Item, b: Item): number {
 
 /** Processes items with limited concurrency, yielding to the event loop after each. */
 async function forEachConcurrently<T>(
+  { device }: SpaceCore,
   items: readonly T[],
   work: (item: T) => Promise<void>,
 ): Promise<void> {
@@ -446,7 +453,7 @@ async function forEachConcurrently<T>(
   const worker = async () => {
     for (const item of left) {
       await work(item);
-      await new Promise((done) => setTimeout(done));
+      await schedulerOf(device).sleep(0);
     }
   };
   await Promise.all(Array.from({ length: concurrency }, worker));

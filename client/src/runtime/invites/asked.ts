@@ -22,13 +22,13 @@ import { type RelayOrigin, relayOrigin } from "../../transport/address.ts";
 import type { RelayTransport } from "../../transport/relay-transport.ts";
 import type { InviteRefusal } from "../api/invites.ts";
 import { allAsked } from "./asked-rows.ts";
-import type { Device } from "../core/device.ts";
+import { type Device, schedulerOf } from "../core/device.ts";
 import { requestLifeMs } from "./front-desk.ts";
 import type { OwnIdentity } from "../core/identity.ts";
 import { entranceOf, type Entrance, type FoundInvite, findInvite, refusal } from "./invites.ts";
-import { type Observable, Soon } from "../../platform/observable.ts";
+import type { Observable } from "../../platform/observable.ts";
 import type { PersonalSettings } from "../core/settings.ts";
-import { trackTask } from "../core/pending-work.ts";
+import type { CoalescedTask } from "../../platform/scheduler.ts";
 
 /** Stores a join request. The leader tab sends it. */
 export async function ask(
@@ -80,19 +80,23 @@ const readLinkEveryMs = 3_600_000;
 export class JoinRequester {
   readonly #options: JoinRequesterOptions;
   readonly #waiting = new Map<string, Waiting>();
-  readonly #refresh = Soon.serial(lookEveryMs, () => this.#run());
+  readonly #refresh: CoalescedTask;
   readonly #cleanups: (() => void)[];
   readonly #readAtMs = new Map<string, number>();
   #unfollow: () => void = () => {};
   #closed = false;
 
   constructor(options: JoinRequesterOptions) {
-    trackTask(options.device, "own join requests", this.#refresh);
+    this.#refresh = schedulerOf(options.device).coalesce(
+      lookEveryMs,
+      () => this.#run(),
+      "own join requests",
+    );
     this.#options = options;
-    const again = setInterval(() => {
-      if (this.#waiting.size > 0) this.#refresh.ask();
-    }, readLinkEveryMs);
-    this.#cleanups = [options.personal.subscribe(() => this.#follow()), () => clearInterval(again)];
+    const stopRereading = schedulerOf(options.device).every(readLinkEveryMs, () => {
+      if (this.#waiting.size > 0) this.#refresh.request();
+    });
+    this.#cleanups = [options.personal.subscribe(() => this.#follow()), stopRereading];
     this.#follow();
   }
 
@@ -105,7 +109,7 @@ export class JoinRequester {
 
   #follow(): void {
     this.#unfollow();
-    const ask = () => this.#refresh.ask();
+    const ask = () => this.#refresh.request();
     this.#unfollow = this.#options.personal.get()?.changed.subscribe(ask) ?? (() => {});
     ask();
   }
@@ -159,7 +163,7 @@ export class JoinRequester {
       space,
       pair,
       onBug,
-      onChanged: () => this.#refresh.ask(),
+      onChanged: () => this.#refresh.request(),
     });
     const answerSecret = await answerSecretOf(suite, asked);
     const { name, device: own, deviceCertificate } = me();
@@ -251,14 +255,14 @@ export class JoinRequester {
   async #leave(key: string, { room }: Waiting): Promise<void> {
     this.#waiting.delete(key);
     await room.put(requestTopic, noRequest);
-    setTimeout(() => {
+    schedulerOf(this.#options.device).after(cancelGraceMs, () => {
       if (this.#closed) return;
       const isBack = [...this.#waiting.values()].some(
         (each) => each.room.access.tag === room.access.tag,
       );
       if (!isBack) this.#options.transport.remove(room.access.tag);
       room.close();
-    }, cancelGraceMs);
+    });
   }
 }
 

@@ -25,13 +25,13 @@ import { type Invite, managesOwners } from "@skein/shared/space/membership.ts";
 import { understandSetting } from "@skein/shared/space/setting.ts";
 import { Anteroom } from "../../transport/anteroom.ts";
 import type { RelayTransport } from "../../transport/relay-transport.ts";
-import type { Device } from "../core/device.ts";
+import { type Device, schedulerOf } from "../core/device.ts";
 import { addressesToHand, keysToHand } from "../core/key-record.ts";
 import { codeOfGiven } from "./invite-rows.ts";
-import { type Observable, Soon } from "../../platform/observable.ts";
+import type { Observable } from "../../platform/observable.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { AskerFact, DeskFact } from "../core/status.ts";
-import { trackTask } from "../core/pending-work.ts";
+import type { CoalescedTask } from "../../platform/scheduler.ts";
 
 /** @public */
 export type { AskerFact, DeskFact } from "../core/status.ts";
@@ -67,12 +67,16 @@ export class JoinRequestInbox {
   readonly #options: JoinRequestInboxOptions;
   readonly #desks = new Map<InviteId, OpenAnteroom>();
   readonly #followed = new Map<SpaceCore, () => void>();
-  readonly #refresh = Soon.serial(lookEveryMs, () => this.#run());
+  readonly #refresh: CoalescedTask;
   readonly #unsubscribe: () => void;
   #closed = false;
 
   constructor(options: JoinRequestInboxOptions) {
-    trackTask(options.device, "join requests", this.#refresh);
+    this.#refresh = schedulerOf(options.device).coalesce(
+      lookEveryMs,
+      () => this.#run(),
+      "join requests",
+    );
     this.#options = options;
     this.#unsubscribe = options.cores.subscribe(() => this.#follow());
     this.#follow();
@@ -108,7 +112,7 @@ export class JoinRequestInbox {
         answerTopic(asker),
         await sealAnswer(suite, env.random, place, answerSecret, answer),
       );
-      this.#refresh.ask();
+      this.#refresh.request();
       return true;
     }
     return false;
@@ -123,7 +127,7 @@ export class JoinRequestInbox {
 
   #follow(): void {
     const cores = this.#options.cores.get();
-    const ask = () => this.#refresh.ask();
+    const ask = () => this.#refresh.request();
     for (const [core, cleanup] of this.#followed) {
       if (cores.includes(core)) continue;
       cleanup();
@@ -177,7 +181,7 @@ export class JoinRequestInbox {
           env,
           suite,
           onBug,
-          onChanged: () => this.#refresh.ask(),
+          onChanged: () => this.#refresh.request(),
           space: await anteroomOf(suite, desk.secret),
           pair: await suite.newSigningPair(),
         });

@@ -50,7 +50,7 @@ import {
 import type { InviteLink, InviteOptions, InvitePreview, InviteRefusal } from "../api/invites.ts";
 import type { Role } from "../api/members.ts";
 import type { HandAnswer } from "../api/sync.ts";
-import type { Device } from "../core/device.ts";
+import { type Device, schedulerOf } from "../core/device.ts";
 import { addressesToHand, keysToHand } from "../core/key-record.ts";
 import type { LeaderLink } from "../core/leader-link.ts";
 import type { SpaceCore } from "../core/space-core.ts";
@@ -425,11 +425,12 @@ function spaceOfCode(cores: readonly SpaceCore[], codeHash: Uint8Array): SpaceTa
 }
 
 async function request(
-  { platform, env, relay: own }: Device,
+  device: Device,
   relay: RelayOrigin,
   codeHash: Uint8Array,
   method: "GET" | "POST",
 ): Promise<Uint8Array | InviteRefusal> {
+  const { platform, env, relay: own } = device;
   try {
     const response = await platform.fetch(inviteAddress(relay, toHex(codeHash)), {
       method,
@@ -437,7 +438,7 @@ async function request(
       credentials: "omit",
       referrerPolicy: "no-referrer",
       cache: "no-store",
-      signal: AbortSignal.timeout(fetchWithinMs),
+      signal: schedulerOf(device).timeoutSignal(fetchWithinMs),
     });
     const seconds = Number(response.headers.get("retry-after"));
     // Jitter keeps a group of devices from retrying at the same moment.

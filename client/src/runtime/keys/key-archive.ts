@@ -20,13 +20,14 @@ import {
 } from "@skein/shared/space/key-pages.ts";
 import { isDeletedLocally } from "@skein/shared/space/parting.ts";
 import { contentKeyOf } from "@skein/shared/space/rotation.ts";
-import { type Events, Soon } from "../../platform/observable.ts";
+import type { Events } from "../../platform/observable.ts";
 import { hashOf, knownCertificate } from "../core/key-record.ts";
 import { keysAside } from "../core/keys-aside.ts";
 import type { LeaderService } from "../core/leader-service.ts";
-import { trackTask } from "../core/pending-work.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { readEpochs } from "./key-change.ts";
+import type { CoalescedTask } from "../../platform/scheduler.ts";
+import { schedulerOf } from "../core/device.ts";
 
 interface KeyArchiveOptions {
   readonly core: SpaceCore;
@@ -41,7 +42,7 @@ const lookAfterMs = 50;
 export class KeyArchive implements LeaderService {
   readonly #options: KeyArchiveOptions;
   readonly #onDue: () => void;
-  readonly #look = Soon.serial(lookAfterMs, () => this.#run());
+  readonly #look: CoalescedTask;
   readonly #cleanups: readonly (() => void)[];
   readonly #opened = new WeakMap<StoredRegister, ReadonlyMap<EpochId, Uint8Array>>();
   /** The archived keys as last published, concatenated. */
@@ -55,7 +56,7 @@ export class KeyArchive implements LeaderService {
     const { core, broadcast } = options;
     this.#options = options;
     this.#onDue = onDue;
-    trackTask(core.device, "key archive", this.#look);
+    this.#look = schedulerOf(core.device).coalesce(lookAfterMs, () => this.#run(), "key archive");
     const look = (): void => this.#requestLook();
     this.#cleanups = [
       core.record.subscribe(look),
@@ -87,7 +88,7 @@ export class KeyArchive implements LeaderService {
   }
 
   #requestLook(): void {
-    if (archivedCount(this.#options.core.record.get().contentKeys.length) > 0) this.#look.ask();
+    if (archivedCount(this.#options.core.record.get().contentKeys.length) > 0) this.#look.request();
   }
 
   get #isOver(): boolean {

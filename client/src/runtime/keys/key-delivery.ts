@@ -8,6 +8,8 @@ import { contentKeyOf, sealGrants, sealRotation } from "@skein/shared/space/rota
 import { hashOf, withDelivered } from "../core/key-record.ts";
 import { type LeaderKeysOptions, turnMs, soonMs, never } from "./key-options.ts";
 import { recoveryRecipients } from "./recovery-grants.ts";
+import type { Cancel } from "../../platform/scheduler.ts";
+import { schedulerOf } from "../core/device.ts";
 
 const deliverAgainMs = 10_000;
 /** The author of new keys delivers them within seconds, or may never reconnect to do so. */
@@ -25,7 +27,7 @@ export class KeyDelivery {
         readonly waiting: PromiseWithResolvers<void>;
         /** The wait ends when the relay has more certificates than this. */
         readonly known: number;
-        readonly timer: ReturnType<typeof setTimeout>;
+        readonly cancel: Cancel;
       }
     | undefined;
   /** The hash of the newest certificate that has already been waited for. */
@@ -55,10 +57,11 @@ export class KeyDelivery {
    */
   expectKeys(known = this.#options.core.record.get().certificates.length): void {
     if (this.#options.hasRelay?.() !== true) return;
-    clearTimeout(this.#relayFirst?.timer);
+    this.#relayFirst?.cancel();
     const waiting = this.#relayFirst?.waiting ?? Promise.withResolvers<void>();
-    const timer = setTimeout(() => this.release(), relayFirstMs);
-    this.#relayFirst = { waiting, known, timer };
+    const { device } = this.#options.core;
+    const cancel = schedulerOf(device).deadline(relayFirstMs, () => this.release());
+    this.#relayFirst = { waiting, known, cancel };
   }
 
   /**
@@ -79,9 +82,9 @@ export class KeyDelivery {
   release(): void {
     if (this.#relayFirst === undefined) return;
     const { core, hasRelay } = this.#options;
-    const { timer, waiting } = this.#relayFirst;
+    const { cancel, waiting } = this.#relayFirst;
     this.#relayFirst = undefined;
-    clearTimeout(timer);
+    cancel();
     // If the relay disconnected, it has not had its chance, so wait again next time.
     if (hasRelay?.() === true) {
       this.#wasFirst = hashOf(core.device.suite, core.record.get().certificates.at(-1));

@@ -21,6 +21,7 @@ import { keysAside } from "../core/keys-aside.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { releasedKeys } from "./released-keys.ts";
 import { revocationPlan } from "./revocation-plan.ts";
+import { backoffMs } from "../../platform/scheduler.ts";
 
 export interface LackingKeysOptions {
   readonly core: SpaceCore;
@@ -107,7 +108,7 @@ export class LackingKeys {
     this.#attempts++;
     if (epochs !== undefined && (await this.#storeNeeded(this.#derivable(epochs)))) return;
     if (await this.#storeNeeded(await this.#handed())) return;
-    this.#askAtMs = this.#now + Math.min(firstAskMs * 2 ** this.#attempts, askMsMax);
+    this.#askAtMs = this.#now + backoffMs({ first: firstAskMs, max: askMsMax }, this.#attempts);
     // Rotate through the logs, since anyone can add more undecryptable ones than a request holds.
     const from = ((this.#attempts - 1) % Math.ceil(locked.size / logsMax)) * logsMax;
     const logs = [...locked]

@@ -25,7 +25,6 @@ import { changeMember, handBack, readEpochs } from "./key-change.ts";
 import { hashOf, knownCertificate, shownKeys } from "../core/key-record.ts";
 import { keysAside } from "../core/keys-aside.ts";
 import { LackingKeys } from "./lacking-keys.ts";
-import { Soon } from "../../platform/observable.ts";
 import { answerKeyRequest } from "./pleas.ts";
 import { renewInvites, withdrawInvites, withdrawOwnInvites } from "../invites/renewed-invites.ts";
 import { SignedEpochs } from "./signed-epochs.ts";
@@ -42,9 +41,10 @@ import {
 import { KeyIntake } from "./key-intake.ts";
 import { KeyDelivery } from "./key-delivery.ts";
 import { RelayReentry } from "./relay-reentry.ts";
-import { trackTask, trackWork } from "../core/pending-work.ts";
 import type { RevocationDelivery } from "./revocation-delivery.ts";
 import { hasVoidRecipient, revocationPlan } from "./revocation-plan.ts";
+import type { CoalescedTask } from "../../platform/scheduler.ts";
+import { schedulerOf } from "../core/device.ts";
 
 /** @public */
 export type { LeaderKeysOptions } from "./key-options.ts";
@@ -76,7 +76,7 @@ export class LeaderKeys {
   readonly #goneOutside: DepartedMembers;
   readonly #allowance: Allowance;
   readonly #closings: Allowance;
-  readonly #look: Soon;
+  readonly #look: CoalescedTask;
   readonly #cleanups: (() => void)[];
   #epochs: Promise<Epochs> | undefined;
   /** Serializes the processing of rotations from relays. */
@@ -110,12 +110,13 @@ export class LeaderKeys {
     this.#goneOutside = new DepartedMembers(core, options.parent);
     this.#allowance = new Allowance(core.device.env, rotationRateLimit);
     this.#closings = new Allowance(core.device.env, rotationRateLimit);
-    this.#look = new Soon(
-      () => void trackWork(core.device, "keys", this.#run()),
-      options.soon ?? ((run) => setTimeout(run, lookEveryMs)),
+    const scheduler = schedulerOf(core.device);
+    this.#look = scheduler.coalesce(
+      options.soon ?? lookEveryMs,
+      () => void scheduler.track("keys", this.#run()),
+      "keys",
     );
-    trackTask(core.device, "keys", this.#look);
-    const look = () => this.#look.ask();
+    const look = () => this.#look.request();
     let contentKeys = countOfKeys(core.record.get());
     let shown = this.#reentry.shown;
     this.#cleanups = [
@@ -158,7 +159,7 @@ export class LeaderKeys {
       this.#reentry.pleas = 0;
       this.#reentry.plea = undefined;
       this.#delivery.retryNow();
-      this.#look.ask();
+      this.#look.request();
     }
     return this.#reentry.seen(network);
   }
@@ -231,7 +232,7 @@ export class LeaderKeys {
     const lacking = async () => this.#lacking.tick(await this.#epochs);
     lacking().catch((error: unknown) => this.#failed(error));
     this.#reentry.tick(this.#taking).catch((error: unknown) => this.#failed(error));
-    if (now >= this.wakeAtMs()) this.#look.ask();
+    if (now >= this.wakeAtMs()) this.#look.request();
     this.#goneOutside.tick(now);
   }
 
@@ -305,7 +306,7 @@ export class LeaderKeys {
       for (const operation of membershipOperations) epochs.hear(operation);
       return epochs;
     });
-    this.#look.ask();
+    this.#look.request();
   }
 
   async #run(): Promise<void> {
@@ -335,7 +336,7 @@ export class LeaderKeys {
     } finally {
       this.#running = false;
     }
-    if (this.#again) this.#look.ask();
+    if (this.#again) this.#look.request();
     this.#options.onDue();
   }
 

@@ -8,6 +8,8 @@ import type { MemberId } from "@skein/shared/id/id.ts";
 import { addWorkSource, namesWhere } from "../core/pending-work.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { setRole } from "./member-changes.ts";
+import type { Timer } from "../../platform/scheduler.ts";
+import { schedulerOf } from "../core/device.ts";
 
 const delayMs = 1_000;
 
@@ -15,12 +17,13 @@ export class LeaderRanks {
   readonly #core: SpaceCore;
   readonly #isInSync: () => boolean;
   readonly #undo: readonly (() => void)[];
-  #timer: ReturnType<typeof setTimeout> | undefined;
+  readonly #timer: Timer;
 
   /** @param isInSync a device that is behind could restate a role that has changed since. */
   constructor(core: SpaceCore, isInSync: () => boolean) {
     this.#core = core;
     this.#isInSync = isInSync;
+    this.#timer = schedulerOf(core.device).timer();
     this.#undo = [
       core.membership.subscribe(() => this.#schedule()),
       addWorkSource(core.device, () => ({
@@ -31,7 +34,7 @@ export class LeaderRanks {
   }
 
   close(): void {
-    clearTimeout(this.#timer);
+    this.#timer.cancel();
     for (const undo of this.#undo) undo();
   }
 
@@ -42,14 +45,13 @@ export class LeaderRanks {
   }
 
   #schedule(): void {
-    if (this.#timer !== undefined || this.#due() === undefined) return;
-    this.#timer = setTimeout(() => {
-      this.#timer = undefined;
+    if (this.#timer.isSet || this.#due() === undefined) return;
+    this.#timer.start(delayMs, () => {
       const id = this.#due();
       const member = id && this.#core.membership.get().members.get(id);
       if (member === undefined || !this.#isInSync()) return this.#schedule();
       // The log reports write errors, and the next membership change tries again.
       setRole(this.#core, member.id, member.role).catch(() => {});
-    }, delayMs);
+    });
   }
 }

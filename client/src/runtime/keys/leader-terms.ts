@@ -9,6 +9,8 @@ import { termsToKeep } from "@skein/shared/space/membership-terms.ts";
 import { foundingOf } from "../core/founding.ts";
 import { addWorkSource, namesWhere } from "../core/pending-work.ts";
 import type { SpaceCore } from "../core/space-core.ts";
+import type { Timer } from "../../platform/scheduler.ts";
+import { schedulerOf } from "../core/device.ts";
 
 const delayMs = 200;
 
@@ -16,7 +18,7 @@ export class LeaderTerms {
   readonly #core: SpaceCore;
   readonly #isInSync: () => boolean;
   readonly #undo: readonly (() => void)[];
-  #timer: ReturnType<typeof setTimeout> | undefined;
+  readonly #timer: Timer;
   #storing = 0;
 
   /**
@@ -26,12 +28,12 @@ export class LeaderTerms {
   constructor(core: SpaceCore, isInSync: () => boolean) {
     this.#core = core;
     this.#isInSync = isInSync;
+    this.#timer = schedulerOf(core.device).timer();
     this.#undo = [
       core.membership.subscribe(() => this.#schedule()),
       addWorkSource(core.device, () => ({
         pending: namesWhere({
-          "storing the primary owner":
-            this.#storing > 0 || (this.#timer !== undefined && isInSync()),
+          "storing the primary owner": this.#storing > 0 || (this.#timer.isSet && isInSync()),
         }),
       })),
     ];
@@ -39,26 +41,22 @@ export class LeaderTerms {
   }
 
   close(): void {
-    clearTimeout(this.#timer);
+    this.#timer.cancel();
     for (const undo of this.#undo) undo();
   }
 
   #schedule(): void {
     const { membership, record } = this.#core;
-    if (
-      this.#timer !== undefined ||
-      termsToKeep(membership.get(), record.get().terms) === undefined
-    )
+    if (this.#timer.isSet || termsToKeep(membership.get(), record.get().terms) === undefined)
       return;
-    this.#timer = setTimeout(() => {
-      this.#timer = undefined;
+    this.#timer.start(delayMs, () => {
       if (!this.#isInSync()) return this.#schedule();
       this.#storing++;
       // After a storage error, the next membership change or start tries again.
       void this.#store()
         .catch(() => {})
         .finally(() => this.#storing--);
-    }, delayMs);
+    });
   }
 
   async #store(): Promise<void> {

@@ -12,6 +12,7 @@ import { hashOf, shownKeys } from "../core/key-record.ts";
 import { deriveNextKeys } from "../devices/personal-keys.ts";
 import { encryptKeyRequest } from "./pleas.ts";
 import { type LeaderKeysOptions, keyRequestMsMax, never } from "./key-options.ts";
+import { backoffMs } from "../../platform/scheduler.ts";
 
 const firstKeyRequestMs = 1_000;
 const removedKeyRequestsMax = 3;
@@ -47,7 +48,9 @@ export class RelayReentry {
       this.#refused = this.shown;
       this.#reenterAtMs =
         this.#now +
-        (this.pleas === 0 ? 0 : Math.min(firstKeyRequestMs * 2 ** this.pleas, keyRequestMsMax));
+        (this.pleas === 0
+          ? 0
+          : backoffMs({ first: firstKeyRequestMs, max: keyRequestMsMax }, this.pleas));
       this.#options.onDue();
     }
     if (network.kind === "connected") this.#outSinceMs = never;

@@ -20,12 +20,12 @@ import type { RevokedDevice } from "@skein/shared/space/membership.ts";
 import { derived, nested, type Observable, sameValue } from "../../platform/observable.ts";
 import { advertiseFeatures } from "../core/features.ts";
 import { hostsGuests } from "../core/space-kind.ts";
-import { trackWork } from "../core/pending-work.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { changeAgainMs, never, soonMs } from "./key-options.ts";
 import type { PersonalSettings } from "../core/settings.ts";
 import { OwnRevocations } from "../devices/own-revocations.ts";
 import { olderDevices } from "./revocation-plan.ts";
+import { schedulerOf } from "../core/device.ts";
 
 interface DeliveryOptions {
   readonly core: SpaceCore;
@@ -98,7 +98,9 @@ export class RevocationDelivery {
       this.#isWriting = false;
       device.troubles.storage(`revocation ${tag}`, error);
     };
-    trackWork(device, "revoking a device", this.#publish(next)).then(() => report(), report);
+    schedulerOf(device)
+      .track("revoking a device", this.#publish(next))
+      .then(() => report(), report);
   }
 
   close(): void {

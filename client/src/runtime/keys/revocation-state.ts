@@ -6,13 +6,14 @@ import type { DeviceId, MemberId } from "@skein/shared/id/id.ts";
 import { devicesToDeny, protectionFrom } from "@skein/shared/space/denials.ts";
 import type { Epoch, Epochs } from "@skein/shared/space/epochs.ts";
 import type { RevokedDevice } from "@skein/shared/space/membership.ts";
-import { Cell, derived, type Observable, Soon } from "../../platform/observable.ts";
+import { Cell, derived, type Observable } from "../../platform/observable.ts";
 import type { RevocationState, SpaceRevocation } from "../api/revocation.ts";
 import { hashOf } from "../core/key-record.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { kindOf } from "../core/space-kind.ts";
 import { readEpochs } from "./key-change.ts";
 import { hasVoidRecipient, olderDevices, revocationPlan } from "./revocation-plan.ts";
+import { schedulerOf } from "../core/device.ts";
 
 const readAfterMs = 20;
 const watches = new WeakMap<SpaceCore, RevocationWatch>();
@@ -47,13 +48,13 @@ export class RevocationWatch {
       () => ({}),
     );
     const report = (error?: unknown): void => device.troubles.storage(`epochs ${tag}`, error);
-    const read = Soon.serial(readAfterMs, () =>
+    const read = schedulerOf(device).coalesce(readAfterMs, () =>
       readEpochs(core)
         .then((epochs) => this.#epochs.set(epochs))
         .then(report, report),
     );
     const refresh = (): void => {
-      if (devicesToDeny(membership.get()).length > 0) read.ask();
+      if (devicesToDeny(membership.get()).length > 0) read.request();
     };
     membership.subscribe(refresh);
     core.onMissed.on(refresh);

@@ -18,6 +18,8 @@ import type { OpenSpace } from "../core/open-space.ts";
 import type { LedSpace } from "./led-space.ts";
 import { addWorkSource, namesWhere } from "../core/pending-work.ts";
 import { pendingReadmissions } from "../conversations/readmissions.ts";
+import { backoffMs, type Cancel } from "../../platform/scheduler.ts";
+import { schedulerOf } from "../core/device.ts";
 
 interface SummaryOptions {
   readonly space: OpenSpace & { readonly isCounted: boolean };
@@ -39,7 +41,8 @@ export function maintainSummary(options: SummaryOptions): () => void {
   const contextNow = (): string =>
     outside.of(tag, core.record.get(), [...core.membership.get().members.keys()]);
   let context = contextNow();
-  let timer: ReturnType<typeof setTimeout> | undefined;
+  /** Cancels the latest attempt, and identifies it. */
+  let cancel: Cancel | undefined;
   let mayBeStored = true;
   // Later attempts can go on for as long as the device is offline, so they are not pending work.
   let isFirstAttempt = false;
@@ -52,21 +55,21 @@ export function maintainSummary(options: SummaryOptions): () => void {
     mayBeStored = summary !== undefined;
     return isStored && mayBeStored;
   };
-  const schedule = (afterMs: number): void => {
-    clearTimeout(timer);
-    isFirstAttempt = afterMs === quietMs.first;
-    const own = setTimeout(() => {
+  const schedule = (failures: number): void => {
+    cancel?.();
+    isFirstAttempt = failures === 0;
+    const own = schedulerOf(core.device).after(backoffMs(quietMs, failures), () => {
       // Without a summary the conversation is simply opened, so a failure needs no report.
-      void store(() => timer === own)
+      void store(() => cancel === own)
         .catch(() => false)
         .then((isDone) => {
-          if (timer === own) isFirstAttempt = false;
-          if (!isDone && timer === own) schedule(Math.min(2 * afterMs, quietMs.max));
+          if (cancel === own) isFirstAttempt = false;
+          if (!isDone && cancel === own) schedule(failures + 1);
         });
-    }, afterMs);
-    timer = own;
+    });
+    cancel = own;
   };
-  const changed = (): void => schedule(quietMs.first);
+  const changed = (): void => schedule(0);
   const cleanups = [
     addWorkSource(core.device, () => ({ pending: namesWhere({ summary: isFirstAttempt }) })),
     ...[core.vector, core.head, core.sent, core.outgoing, core.record, core.registersVersion].map(
@@ -82,8 +85,8 @@ export function maintainSummary(options: SummaryOptions): () => void {
   ];
   changed();
   return () => {
-    clearTimeout(timer);
-    timer = undefined;
+    cancel?.();
+    cancel = undefined;
     for (const each of cleanups) each();
   };
 }

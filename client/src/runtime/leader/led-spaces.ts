@@ -9,7 +9,7 @@ import type { Observable } from "../../platform/observable.ts";
 import type { PeerSpace } from "../../transport/peer-mesh.ts";
 import type { PeerTransport } from "../../transport/peer-transport.ts";
 import type { RelayTransport } from "../../transport/relay-transport.ts";
-import type { Device } from "../core/device.ts";
+import { type Device, schedulerOf } from "../core/device.ts";
 import { shownKeys } from "../core/key-record.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { LedSpace } from "./led-space.ts";
@@ -102,11 +102,10 @@ export class LedSpaces<Space extends LedSpace = LedSpace> {
   }
 
   async #until(isDone: () => boolean, msMax: number): Promise<void> {
-    const { clock } = this.#options.device.env;
-    const untilMs = clock.now() + msMax;
-    while (!this.#closed && clock.now() < untilMs && !isDone()) {
-      await new Promise((done) => setTimeout(done, pollMs));
-    }
+    const { device } = this.#options;
+    const untilMs = device.env.clock.now() + msMax;
+    const isOver = (): boolean => this.#closed || device.env.clock.now() >= untilMs || isDone();
+    await schedulerOf(device).poll(pollMs, isOver);
   }
 
   #closeRemoved(): void {
@@ -140,10 +139,10 @@ export class LedSpaces<Space extends LedSpace = LedSpace> {
         (prepared) => this.#start(prepared),
         (error) => {
           device.troubles.storage(`leading ${tag}`, error);
-          setTimeout(() => {
+          schedulerOf(device).after(beginAgainMs, () => {
             this.#beginning.delete(tag);
             if (!this.#closed) this.#beginAdded();
-          }, beginAgainMs);
+          });
         },
       );
     }

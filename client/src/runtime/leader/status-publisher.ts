@@ -1,17 +1,17 @@
 /** Computes the sync status of the device and publishes it to every tab. */
 import type { SpaceTag } from "@skein/shared/id/id.ts";
-import { Cell, sameValue, Soon } from "../../platform/observable.ts";
+import { Cell, sameValue } from "../../platform/observable.ts";
 import { relayName } from "../../transport/address.ts";
 import type { Network } from "../api/sync.ts";
 import type { IdleWatches } from "../conversations/idle-watches.ts";
-import type { Device } from "../core/device.ts";
-import { trackTask } from "../core/pending-work.ts";
+import { type Device, schedulerOf } from "../core/device.ts";
 import type { SpaceTokens } from "../core/space-tokens.ts";
 import type { LeaderStatus, SpaceStatus } from "../core/status.ts";
 import type { JoinRequestInbox } from "../invites/front-desk.ts";
 import type { LeaderRelays } from "../relays/leader-relays.ts";
 import type { LeaderNetwork } from "./leader-network.ts";
 import type { LedSpaces } from "./led-spaces.ts";
+import type { CoalescedTask } from "../../platform/scheduler.ts";
 
 const publishEveryMs = 50;
 
@@ -28,7 +28,7 @@ interface StatusSources {
 export class StatusPublisher {
   readonly status: Cell<LeaderStatus>;
   readonly #sources: StatusSources;
-  readonly #soon: Soon;
+  readonly #soon: CoalescedTask;
   #closed = false;
 
   /** Reads only `device` and `network` at once, so the other sources may be created later. */
@@ -40,15 +40,16 @@ export class StatusPublisher {
       spaces: new Map(),
       desks: new Map(),
     });
-    this.#soon = new Soon(
+    const scheduler = schedulerOf(device);
+    this.#soon = scheduler.coalesce(
+      (run) => scheduler.after(publishEveryMs, () => void device.typing.shortPause().then(run)),
       () => this.update(),
-      (run) => setTimeout(() => void device.typing.shortPause().then(run), publishEveryMs),
+      "publishing status",
     );
-    trackTask(device, "publishing status", this.#soon);
   }
 
   updateSoon(): void {
-    this.#soon.ask();
+    this.#soon.request();
   }
 
   update(): void {

@@ -20,6 +20,7 @@ import type { Marks } from "../../platform/ports.ts";
 import type { Platform } from "../core/device.ts";
 import type { LockedDoor } from "../api/devices.ts";
 import { LockTimer } from "./lock-timer.ts";
+import { Scheduler, type Timer } from "../../platform/scheduler.ts";
 
 /** @public */
 export type { LockedDoor } from "../api/devices.ts";
@@ -43,6 +44,7 @@ export interface DeviceLockOptions {
   readonly platform: Platform;
   readonly name: string;
   readonly kv: Kv;
+  readonly scheduler?: Scheduler;
   /** Shows the lock screen. Resolves once the device is unlocked. */
   readonly unlock: (door: LockedDoor) => Promise<void>;
   /** The screen must be cleared at once. `onLocked` or `onErased` follows. */
@@ -98,10 +100,12 @@ export class DeviceLock {
   #keys: readonly Uint8Array[] | undefined;
   #seal: RowSeal | undefined;
   readonly #timer: LockTimer;
+  /** Never closed: opening, locking and erasing take their full time even if the tab closes. */
+  readonly #waits: Scheduler;
   #isWaiting = false;
   /** Keys that come later may have waited in a suspended tab while the device was locked. */
   #acceptsKeysUntilMs = 0;
-  #asking: ReturnType<typeof setTimeout> | undefined;
+  readonly #asking: Timer;
 
   static async open(options: DeviceLockOptions): Promise<DeviceLock> {
     const lock = new DeviceLock(options);
@@ -110,10 +114,12 @@ export class DeviceLock {
   }
 
   private constructor(options: DeviceLockOptions) {
-    const { kv, platform, name } = options;
+    const { kv, platform, name, scheduler = new Scheduler(platform.timers) } = options;
     this.#options = options;
+    this.#waits = new Scheduler(platform.timers);
+    this.#asking = scheduler.timer();
     this.#rows = kv;
-    this.#timer = new LockTimer(platform, name, {
+    this.#timer = new LockTimer(platform, scheduler, name, {
       onActivity: (atMs) => this.#post({ kind: "touched", atMs }),
       onIdle: () => void this.lockNow(),
       onLockedElsewhere: () => this.#onMessage({ kind: "begin anew" }),
@@ -124,7 +130,7 @@ export class DeviceLock {
       write: (scope, durability, body) => this.#rows.write(scope, durability, body),
       close: () => {
         this.#timer.stop();
-        clearTimeout(this.#asking);
+        this.#asking.cancel();
         this.#channel.close();
         kv.close();
       },
@@ -251,10 +257,10 @@ export class DeviceLock {
     else {
       this.#isWaiting = true;
       this.#ask();
-      const isOpen = await Promise.race([
+      const isOpen = await this.#waits.within(
+        answersWithinMs,
         this.#opened.promise.then(() => true),
-        new Promise<boolean>((done) => setTimeout(done, answersWithinMs, false)),
-      ]);
+      );
       if (!isOpen) {
         await this.#options.unlock({
           open: (passphrase) => this.#unlock(passphrase),
@@ -292,7 +298,7 @@ export class DeviceLock {
       await platform.locks.request(this.#eraseLockName, async () => {
         this.#post({ kind: "erasing" });
         this.#rows = stalledKv;
-        await new Promise((done) => setTimeout(done, stopsWithinMs));
+        await this.#waits.sleep(stopsWithinMs);
         await kv.write(deviceStores, "strict", async (tx) => {
           for (const store of deviceStores) {
             tx.deleteRange(store, Number.NEGATIVE_INFINITY, ["\uffff"]);
@@ -331,8 +337,7 @@ export class DeviceLock {
       if (endsPush) await port?.push?.forget(this.#options.name);
     };
     // The service worker, which owns the notifications, may hang.
-    const late = new Promise((done) => setTimeout(done, clearsWithinMs));
-    await Promise.race([clear().catch(() => {}), late]);
+    await this.#waits.within(clearsWithinMs, clear()).catch(() => {});
   }
 
   async #use(keys: readonly Uint8Array[], isStillValid = (): boolean => true): Promise<void> {
@@ -415,8 +420,7 @@ export class DeviceLock {
       return this.#use(keys, () => this.#acceptsKeysUntilMs >= untilMs);
     }
     // Asks only after the other queued messages have been dropped too.
-    clearTimeout(this.#asking);
-    this.#asking = setTimeout(() => this.#ask(), answersWithinMs);
+    this.#asking.start(answersWithinMs, () => this.#ask());
   }
 
   async #readAgain(): Promise<void> {

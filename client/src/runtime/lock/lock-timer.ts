@@ -5,6 +5,7 @@
  * it paints.
  */
 import type { Platform } from "../core/device.ts";
+import type { Scheduler } from "../../platform/scheduler.ts";
 
 const checkEveryMs = 10_000;
 const locked = "locked";
@@ -17,14 +18,16 @@ interface LockTimerHost {
 
 export class LockTimer {
   readonly #platform: Platform;
+  readonly #scheduler: Scheduler;
   readonly #key: string;
   readonly #host: LockTimerHost;
   #stops: (() => void)[] = [];
   #idleMs = Infinity;
   #activeAtMs = 0;
 
-  constructor(platform: Platform, database: string, host: LockTimerHost) {
+  constructor(platform: Platform, scheduler: Scheduler, database: string, host: LockTimerHost) {
     this.#platform = platform;
+    this.#scheduler = scheduler;
     this.#key = `${database}/activity`;
     this.#host = host;
   }
@@ -39,9 +42,8 @@ export class LockTimer {
     const check = (): void => {
       if (this.check() && active.get()) this.#record();
     };
-    const timer = setInterval(check, checkEveryMs);
     this.#stops = [
-      () => clearInterval(timer),
+      this.#scheduler.every(checkEveryMs, check),
       ...[visible, active].map((source) => source.subscribe(() => source.get() && check())),
     ];
   }

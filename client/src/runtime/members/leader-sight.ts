@@ -6,7 +6,8 @@
  */
 import { unsaidSight } from "@skein/shared/space/membership-sight.ts";
 import type { SpaceCore } from "../core/space-core.ts";
-import { addWorkSource, namesWhere } from "../core/pending-work.ts";
+import type { Timer } from "../../platform/scheduler.ts";
+import { schedulerOf } from "../core/device.ts";
 
 const waitMsMin = 500;
 const waitMsForEachDevice = 50;
@@ -14,37 +15,26 @@ const waitMsForEachDevice = 50;
 export class SeenEntriesReporter {
   readonly #core: SpaceCore;
   readonly #unsubscribers: readonly (() => void)[];
-  #waiting: ReturnType<typeof setTimeout> | undefined;
+  readonly #waiting: Timer;
 
   constructor(core: SpaceCore) {
     this.#core = core;
+    this.#waiting = schedulerOf(core.device).timer("confirming a removal");
     const check = () => this.#schedule();
-    this.#unsubscribers = [
-      core.membership.subscribe(check),
-      core.vector.subscribe(check),
-      addWorkSource(core.device, () => ({
-        pending: namesWhere({ "confirming a removal": this.#waiting !== undefined }),
-      })),
-    ];
+    this.#unsubscribers = [core.membership.subscribe(check), core.vector.subscribe(check)];
     check();
   }
 
   close(): void {
-    clearTimeout(this.#waiting);
+    this.#waiting.cancel();
     for (const undo of this.#unsubscribers) undo();
   }
 
   #schedule(): void {
-    if (this.#waiting !== undefined || this.#unreported().length === 0) return;
+    if (this.#waiting.isSet || this.#unreported().length === 0) return;
     const devices = this.#core.membership.get().memberByReplica.size;
     const spread = 1 + this.#core.device.env.random.fraction();
-    this.#waiting = setTimeout(
-      () => {
-        this.#waiting = undefined;
-        this.#report();
-      },
-      spread * (waitMsMin + waitMsForEachDevice * devices),
-    );
+    this.#waiting.start(spread * (waitMsMin + waitMsForEachDevice * devices), () => this.#report());
   }
 
   #report(): void {

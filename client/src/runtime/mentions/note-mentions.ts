@@ -14,12 +14,14 @@ import type {
   NoteRow,
 } from "../api/notes.ts";
 import type { LeaderLink } from "../core/leader-link.ts";
-import { Cell, type Observable, Soon } from "../../platform/observable.ts";
+import { Cell, type Observable } from "../../platform/observable.ts";
 import type { OpenNotes } from "../notes/open-notes.ts";
 import { updateKind } from "../core/operation-kinds.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { titlePattern } from "../../model/text/words.ts";
 import { linkFirstMention } from "../../model/mentions/link-words.ts";
+import type { CoalescedTask } from "../../platform/scheduler.ts";
+import { schedulerOf } from "../core/device.ts";
 
 /** @public */
 export type { Mentions, LinkedMention } from "../api/notes.ts";
@@ -40,7 +42,7 @@ export class NoteMentions implements NoteMentionsApi {
   readonly mentions = new Cell<Mentions>({ kind: "looking" });
   readonly #options: NoteMentionsOptions;
   readonly #unsubscribers: readonly (() => void)[];
-  readonly #refresh = Soon.after(refreshAfterMs, () => void this.#query());
+  readonly #refresh: CoalescedTask;
   /** The title in the last query. */
   #title: string;
   #asked = 0;
@@ -48,6 +50,10 @@ export class NoteMentions implements NoteMentionsApi {
 
   constructor(options: NoteMentionsOptions) {
     this.#options = options;
+    this.#refresh = schedulerOf(options.core.device).coalesce(
+      refreshAfterMs,
+      () => void this.#query(),
+    );
     const { core, rows } = options;
     this.#title = this.#titleNow;
     this.#unsubscribers = [
@@ -55,11 +61,11 @@ export class NoteMentions implements NoteMentionsApi {
         const isText = entries.some(({ operations }) =>
           operations.some(({ kind }) => kind === updateKind),
         );
-        if (isText) this.#refresh.ask();
+        if (isText) this.#refresh.request();
       }),
-      core.onMissed.on(() => this.#refresh.ask()),
+      core.onMissed.on(() => this.#refresh.request()),
       rows.subscribe(() => {
-        if (this.#titleNow !== this.#title) this.#refresh.ask();
+        if (this.#titleNow !== this.#title) this.#refresh.request();
       }),
     ];
     void this.#query();
@@ -106,6 +112,6 @@ export class NoteMentions implements NoteMentionsApi {
     if (found !== undefined) this.mentions.set({ kind: "found", found });
     // If a refresh fails, the previous result is kept.
     else if (this.mentions.get().kind === "looking") this.mentions.set({ kind: "failed" });
-    if (found === undefined || found.isReading) this.#refresh.ask();
+    if (found === undefined || found.isReading) this.#refresh.request();
   }
 }

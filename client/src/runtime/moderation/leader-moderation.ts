@@ -8,15 +8,15 @@ import { readReviews } from "@skein/shared/device/erasure-queue.ts";
 import type { Session } from "@skein/shared/sync/session.ts";
 import { derived } from "../../platform/observable.ts";
 import type { LeaderService } from "../core/leader-service.ts";
-import { trackTask } from "../core/pending-work.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { allSupportModeration } from "../messages/deletion.ts";
-import { RetryingTask } from "../push/retrying-task.ts";
+import type { RetryingTask } from "../../platform/scheduler.ts";
+import { schedulerOf } from "../core/device.ts";
 
 export class LeaderModeration implements LeaderService {
   readonly #core: SpaceCore;
   readonly #sessions: () => Iterable<Session>;
-  readonly #task = new RetryingTask(() => this.#run());
+  readonly #task: RetryingTask;
   readonly #undo: readonly (() => void)[] = [];
   #isDue = true;
   #hasReviews = false;
@@ -25,8 +25,8 @@ export class LeaderModeration implements LeaderService {
   constructor(core: SpaceCore, sessions: () => Iterable<Session>) {
     this.#core = core;
     this.#sessions = sessions;
+    this.#task = schedulerOf(core.device).retrying(() => this.#run(), "moderation");
     if (core.record.get().kind !== "shared") return;
-    trackTask(core.device, "moderation", this.#task);
     const request = (): void => {
       this.#isDue = true;
       this.#task.request();

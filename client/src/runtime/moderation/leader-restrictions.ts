@@ -3,9 +3,9 @@
  * where in each log a restriction applies, and reverts non-owners' changes to the channel.
  */
 import type { SpaceCatalog } from "../catalog/catalog.ts";
-import { trackTask } from "../core/pending-work.ts";
 import type { SpaceCore } from "../core/space-core.ts";
-import { RetryingTask } from "../push/retrying-task.ts";
+import type { RetryingTask } from "../../platform/scheduler.ts";
+import { schedulerOf } from "../core/device.ts";
 
 export class LeaderRestrictions {
   readonly #task: RetryingTask;
@@ -16,13 +16,12 @@ export class LeaderRestrictions {
     const { rules, catchUp } = core;
     const isDue = (): boolean =>
       this.#isLeading && rules.restricted.size > 0 && rules.mayModerate && catchUp.isInSync.get();
-    this.#task = new RetryingTask(async () => {
+    this.#task = schedulerOf(core.device).retrying(async () => {
       if (!isDue()) return true;
       const { completeRestrictions } = await import("./owner-actions.ts");
       await completeRestrictions(core, catalog);
       return true;
-    });
-    trackTask(core.device, "announcement channels", this.#task);
+    }, "announcement channels");
     const request = (): void => {
       if (isDue()) this.#task.request();
     };

@@ -20,6 +20,7 @@ import type { SpaceCore } from "../core/space-core.ts";
 import { authorsIn, ChannelAmendments } from "../messages/channel-amendments.ts";
 import { allSupportModeration } from "../messages/deletion.ts";
 import { appendDeletions } from "./owner-actions.ts";
+import { schedulerOf } from "../core/device.ts";
 
 /** An abandoned device must not prevent erasure for good. */
 const waitForUpdatesMs = 30 * dayMs;
@@ -89,7 +90,7 @@ async function followUp(
   );
   const isDue =
     (rules.mayModerate && mayErase && amended.isRemovedByOwner) ||
-    (isByFormerOwner && (stored.text === "" || (await isErasedAtRelay(sessions, stored.id))));
+    (isByFormerOwner && (stored.text === "" || (await isErasedAtRelay(core, sessions, stored.id))));
   if (isDue === true) await appendDeletions(core, channel, [amended], true);
   return isDue !== undefined;
 }
@@ -99,12 +100,13 @@ async function followUp(
  * key. Undefined if it does not reply now.
  */
 export async function isErasedAtRelay(
+  { device }: SpaceCore,
   sessions: Sessions,
   { replica, seq }: OpId,
 ): Promise<boolean | undefined> {
   const relay = [...sessions()].find(({ withRelay, isFollowing }) => withRelay && isFollowing);
   if (relay === undefined || relay.reader !== undefined) return undefined;
   if (!relay.mayLend(replica, seq)) return false;
-  const run = await fetchEntries(relay, replica, seq, seq);
+  const run = await fetchEntries(schedulerOf(device), relay, replica, seq, seq);
   return run && run.entries[0]?.body.kind === "hollow";
 }

@@ -8,6 +8,7 @@ import type { VersionVector } from "@skein/shared/clock/version-vector.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { SpaceCatalog } from "../catalog/catalog.ts";
 import type { SpaceCore } from "../core/space-core.ts";
+import { schedulerOf } from "../core/device.ts";
 
 const firstAfterMs = 10_000;
 const intervalMs = 60_000;
@@ -24,21 +25,21 @@ export interface CompactionOptions {
 /** Returns a function that stops compaction. */
 export function compactWhileLeading(options: CompactionOptions): () => void {
   const { device, tag } = options.core;
-  let timer: ReturnType<typeof setTimeout>;
+  const timer = schedulerOf(device).timer();
   let isStopped = false;
   const schedule = (afterMs: number) => {
-    timer = setTimeout(() => {
+    timer.start(afterMs, () => {
       compactLongTails(options, () => isStopped)
         .catch((error: unknown) => device.troubles.storage(`compaction ${tag}`, error))
         .finally(() => {
           if (!isStopped) schedule(intervalMs);
         });
-    }, afterMs);
+    });
   };
   schedule(firstAfterMs);
   return () => {
     isStopped = true;
-    clearTimeout(timer);
+    timer.cancel();
     device.troubles.storage(`compaction ${tag}`, undefined);
   };
 }

@@ -7,6 +7,7 @@ import { isMalformed, type Malformed } from "@skein/shared/bytes/malformed.ts";
 import { decode } from "@skein/shared/bytes/reader.ts";
 import { applyAwarenessUpdate, Awareness, encodeAwarenessUpdate } from "y-protocols/awareness";
 import type * as Y from "yjs";
+import { Scheduler, type Timer } from "../../platform/scheduler.ts";
 
 /** At most 20 updates a second. */
 const sendEveryMs = 50;
@@ -29,15 +30,21 @@ export class Cursors {
   readonly awareness: Awareness;
   readonly #send: (update: Uint8Array) => void;
   readonly #isSaved: () => boolean;
-  #timer: ReturnType<typeof setTimeout> | undefined;
+  readonly #timer: Timer;
   /** The cursor is held back because it points into text that others do not have yet. */
   #isWaiting = false;
 
   /** @param isSaved whether everything typed so far is committed to the log. */
-  constructor(doc: Y.Doc, send: (update: Uint8Array) => void, isSaved: () => boolean) {
+  constructor(
+    doc: Y.Doc,
+    send: (update: Uint8Array) => void,
+    isSaved: () => boolean,
+    scheduler = new Scheduler(),
+  ) {
     this.awareness = new Awareness(doc);
     this.#send = send;
     this.#isSaved = isSaved;
+    this.#timer = scheduler.timer();
     this.awareness.on("update", ({ added, updated, removed }: Changes, origin: unknown) => {
       if (origin === remoteOrigin) return;
       const { clientID } = this.awareness;
@@ -87,21 +94,19 @@ export class Cursors {
 
   close(): void {
     this.awareness.destroy();
-    clearTimeout(this.#timer);
+    this.#timer.cancel();
   }
 
   #sendSoon(): void {
-    if (this.#isWaiting) return;
-    this.#timer ??= setTimeout(() => {
-      this.#timer = undefined;
+    if (this.#isWaiting || this.#timer.isSet) return;
+    this.#timer.start(sendEveryMs, () => {
       if (this.#isSaved()) this.#sendNow();
       else this.#isWaiting = true;
-    }, sendEveryMs);
+    });
   }
 
   #sendNow(): void {
-    clearTimeout(this.#timer);
-    this.#timer = undefined;
+    this.#timer.cancel();
     this.#isWaiting = false;
     const { awareness } = this;
     this.#send(encodeAwarenessUpdate(awareness, [awareness.clientID]));

@@ -2,8 +2,9 @@
  * The time of each note's last edit. It is read only while a view subscribes, to sort notes by it.
  */
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import { Cell, type Observable, sameValue, Soon } from "../../platform/observable.ts";
+import { Cell, type Observable, sameValue } from "../../platform/observable.ts";
 import type { SpaceCore } from "../core/space-core.ts";
+import { schedulerOf } from "../core/device.ts";
 
 /** Limits refreshes, so that the list does not reorder with every word typed. */
 const readEveryMs = 2_000;
@@ -26,11 +27,11 @@ export function noteTimes(core: SpaceCore): Observable<ReadonlyMap<DocumentId, n
       (error: unknown) => device.troubles.storage(`note times ${tag}`, error),
     );
   };
-  const soon = Soon.after(readEveryMs, readNow);
+  const soon = schedulerOf(device).coalesce(readEveryMs, readNow);
   return {
     get: () => times.get(),
     subscribe(listener) {
-      const undo = [times.subscribe(listener), core.onApplied.on(() => soon.ask())];
+      const undo = [times.subscribe(listener), core.onApplied.on(() => soon.request())];
       readNow();
       return () => {
         for (const each of undo) each();

@@ -27,7 +27,8 @@ import { isCutOff } from "../receipts/cut-off.ts";
 import { plainTextOf } from "../../model/content/plain-text.ts";
 import { warnIfInterrupted } from "../core/interrupted-write.ts";
 import type { SpaceCore } from "../core/space-core.ts";
-import { scheduleWork } from "../core/pending-work.ts";
+import type { Timer } from "../../platform/scheduler.ts";
+import { schedulerOf } from "../core/device.ts";
 
 /** This device's own entries are applied almost immediately as long as there is a leader tab. */
 const appliedMsMax = 1_500;
@@ -73,8 +74,8 @@ export class LiveNote {
   #pulling = false;
   #pullAgain = false;
   #isHeld = false;
-  #wake: ReturnType<typeof setTimeout> | undefined;
-  #cancelSeen: (() => void) | undefined;
+  readonly #wake: Timer;
+  readonly #markRead: Timer;
   #persisting: Promise<void> = Promise.resolve();
   #closing: Promise<void> | undefined;
   #cancelWarning: (() => void) | undefined;
@@ -115,6 +116,9 @@ export class LiveNote {
   private constructor(options: LiveNoteOptions, state: DocumentState) {
     const { core, document, peers } = options;
     const { suite, env, platform } = core.device;
+    const scheduler = schedulerOf(core.device);
+    this.#wake = scheduler.timer();
+    this.#markRead = scheduler.timer("marking a note as read");
     this.#options = options;
     this.id = document;
     this.files = new NoteFiles(core, document);
@@ -138,7 +142,7 @@ export class LiveNote {
     this.doc = isNewer || !core.mayWrite ? this.#session.readingView() : doc;
     // A read-only document still needs one of this tab's client ids for its cursor.
     if (this.doc !== doc && peer !== undefined) this.doc.clientID = peer.client;
-    this.#cursors = new Cursors(this.doc, options.onCursor, () => this.#session.saved);
+    this.#cursors = new Cursors(this.doc, options.onCursor, () => this.#session.saved, scheduler);
     this.awareness = this.#cursors.awareness;
     this.level = this.#levels();
     this.#unsubscribers.push(
@@ -262,12 +266,12 @@ export class LiveNote {
 
   async #close(): Promise<void> {
     const { peers } = this.#options;
-    this.#cancelSeen?.();
+    this.#markRead.cancel();
     for (const undo of this.#unsubscribers) undo();
     this.#cursors.close();
     if (this.doc !== this.#session.doc) this.doc.destroy();
     this.#session.close();
-    clearTimeout(this.#wake);
+    this.#wake.cancel();
     // If the database refuses writes, the edits stay queued in this tab and the user has been told.
     for (const _ of ["being written", "typed since"]) {
       if (this.trouble.get() !== undefined) return;
@@ -291,8 +295,7 @@ export class LiveNote {
         });
         return;
       case "wake":
-        clearTimeout(this.#wake);
-        this.#wake = setTimeout(() => this.#session.woke(), effect.at - env.clock.now());
+        this.#wake.start(effect.at - env.clock.now(), () => this.#session.woke());
         return;
       case "omitted":
         this.trouble.set({
@@ -407,13 +410,11 @@ export class LiveNote {
 
   /** Restarts the timer that marks the note as read while the user is viewing it. */
   #scheduleMarkRead(): void {
-    this.#cancelSeen?.();
+    this.#markRead.cancel();
     const { core, onSeen } = this.#options;
     const isSeen = this.#viewers > 0 && core.device.platform.page.active.get();
     if (this.#closing !== undefined || !isSeen) return;
-    this.#cancelSeen = scheduleWork(core.device, "marking a note as read", seenAfterMs, () =>
-      onSeen(new Map(this.#vector)),
-    );
+    this.#markRead.start(seenAfterMs, () => onSeen(new Map(this.#vector)));
   }
 
   #levels(): Observable<NoteLevel> {

@@ -20,6 +20,7 @@ import type { LeaderLink } from "../core/leader-link.ts";
 import { Cell, sameValue } from "../../platform/observable.ts";
 import type { OpenNotes } from "./open-notes.ts";
 import type { SpaceCore } from "../core/space-core.ts";
+import { schedulerOf } from "../core/device.ts";
 
 /**
  * The delay before retrying after yielding to another carrier, if the catalog still assigns the
@@ -101,9 +102,9 @@ export class PublishedNotes implements Publishing {
   }
 
   async empty(address: RoomAddress): Promise<boolean> {
-    const { platform } = this.#options.core.device;
+    const { device } = this.#options.core;
     const { emptyRoom } = await import("../bridge/empty-room.ts");
-    return emptyRoom(address, (to) => platform.newSocket(to));
+    return emptyRoom(address, (to) => device.platform.newSocket(to), schedulerOf(device));
   }
 
   settle(note: DocumentId, loss: Loss): void {
@@ -186,6 +187,7 @@ export class PublishedNotes implements Publishing {
         address,
         env,
         onBug,
+        scheduler: schedulerOf(core.device),
         newSocket: (to) => platform.newSocket(to),
       });
       carried.carrier = carrier;
@@ -207,12 +209,12 @@ export class PublishedNotes implements Publishing {
   }
 
   #tryAgain(id: DocumentId, carried: Carried): void {
-    setTimeout(() => {
+    schedulerOf(this.#options.core.device).after(retryAfterMs, () => {
       if (this.#carried.get(id) !== carried) return;
       this.#carried.delete(id);
       carried.close();
       this.#reconcile();
-    }, retryAfterMs);
+    });
   }
 
   #updateStates(): void {

@@ -4,6 +4,7 @@
  */
 import { namesBeside } from "../core/beside-database.ts";
 import type { SpaceCore } from "../core/space-core.ts";
+import { schedulerOf } from "../core/device.ts";
 
 /** The name prefix of pending deletions that are recorded in `localStorage`. */
 export const deletionMark = "deleted ";
@@ -36,14 +37,15 @@ export function holdSending(core: SpaceCore): () => void {
 /** @param includesNoted also waits for the deletions that closed pages left. */
 export async function untilNoHold(core: SpaceCore, includesNoted: boolean): Promise<void> {
   const { locks } = core.device.platform;
-  for (let waitedMs = 0; waitedMs < holdMsMax; waitedMs += pollMs) {
+  const isReleased = async (): Promise<boolean> => {
     const isFree = await locks.request(
       lockOf(core),
       { ifAvailable: true },
       (lock) => lock !== null,
     );
-    if (isFree && !(includesNoted && core.mayWrite && namesBeside(core, deletionMark).length > 0))
-      return;
-    await new Promise((done) => setTimeout(done, pollMs));
-  }
+    return (
+      isFree && !(includesNoted && core.mayWrite && namesBeside(core, deletionMark).length > 0)
+    );
+  };
+  await schedulerOf(core.device).poll(pollMs, isReleased, holdMsMax);
 }

@@ -21,6 +21,7 @@ import { announceErased } from "./hollow-entries.ts";
 import { openOwn } from "./own-entries.ts";
 import { stampOfName } from "../api/chat.ts";
 import { nameOfStamp } from "../messages/message-views.ts";
+import { schedulerOf } from "../core/device.ts";
 
 const pollMs = 20;
 const waitMsMax = 5_000;
@@ -29,7 +30,7 @@ const waitMsMax = 5_000;
 export async function moveEarlyPosts(core: SpaceCore): Promise<void> {
   const { device, tag, catchUp } = core;
   if ((await readUnsentMarker(device.kv, tag))?.from !== 1) return;
-  await until(() => core.pending === 0 && catchUp.knowsHistory);
+  await until(core, () => core.pending === 0 && catchUp.knowsHistory);
   const entries = await chatEntries(core);
   if (!entries.some(({ plain, seq }) => plain?.lamport === seq)) return;
   const last = entries.at(-1)?.seq ?? 0;
@@ -85,7 +86,7 @@ async function copy(core: SpaceCore, entries: OpenedEntry[]): Promise<Map<number
     // From here on, tabs address their changes to the copies.
     noteCopiedPosts(core, new Map(moves));
     core.device.tabs.post({ kind: "copied", space: core.tag, moves });
-    await until(() => core.pending === 0);
+    await until(core, () => core.pending === 0);
     await core.untilApplied(core.head.get(), waitMsMax);
     const done = new Set([...moves].flatMap(([from, to]) => [from, to.seq]));
     entries.push(...(await chatEntries(core)).filter((each) => !done.has(each.seq)));
@@ -109,8 +110,5 @@ async function chatEntries(core: SpaceCore): Promise<OpenedEntry[]> {
   );
 }
 
-async function until(isTrue: () => boolean): Promise<void> {
-  for (let waitedMs = 0; waitedMs < waitMsMax && !isTrue(); waitedMs += pollMs) {
-    await new Promise((done) => setTimeout(done, pollMs));
-  }
-}
+const until = ({ device }: SpaceCore, isTrue: () => boolean): Promise<boolean> =>
+  schedulerOf(device).poll(pollMs, isTrue, waitMsMax);

@@ -23,10 +23,11 @@ import { messagePlainText } from "../../model/chat/markdown.ts";
 import { plainName } from "../../model/files/file-words.ts";
 import type { OutboxItem } from "../api/sync.ts";
 import { updateKind } from "../core/operation-kinds.ts";
-import { type Cell, Soon } from "../../platform/observable.ts";
+import type { Cell } from "../../platform/observable.ts";
 import { openOwn } from "./own-entries.ts";
 import type { SpaceCore } from "../core/space-core.ts";
-import { trackTask, trackWork } from "../core/pending-work.ts";
+import type { CoalescedTask } from "../../platform/scheduler.ts";
+import { schedulerOf } from "../core/device.ts";
 
 /**
  * Only this many of the newest entries are listed, which covers hours of note editing. The
@@ -59,7 +60,7 @@ export class Outbox {
   /** By seq. Undefined for entries without content. */
   readonly #known = new Map<number, OutboxItem | undefined>();
   readonly #cleanups: (() => void)[];
-  readonly #look: Soon;
+  readonly #look: CoalescedTask;
   #isReading = false;
   /** Set if a cancellation or a backup may have made the current read stale. */
   #isStale = false;
@@ -71,11 +72,10 @@ export class Outbox {
   constructor(core: SpaceCore, waiting: Cell<Waiting>) {
     this.#core = core;
     this.#waiting = waiting;
-    this.#look = Soon.after(lookAfterMs, () => this.#read());
-    trackTask(core.device, "outbox", this.#look);
+    this.#look = schedulerOf(core.device).coalesce(lookAfterMs, () => this.#read(), "outbox");
     const ask = () => {
       this.#drop();
-      this.#look.ask();
+      this.#look.request();
     };
     let { storedTo } = core.sent.get();
     this.#cleanups = [
@@ -91,7 +91,7 @@ export class Outbox {
         this.#known.clear();
         this.#isStale = true;
         this.#oldTo = core.head.get();
-        this.#look.ask();
+        this.#look.request();
       }),
       core.onHollow.on(({ replica, seq }) => {
         if (replica !== core.log || seq < this.#first) return;
@@ -128,11 +128,12 @@ export class Outbox {
   #read(): void {
     if (this.#isReading || this.#closed) return;
     this.#isReading = true;
-    trackWork(this.#core.device, "outbox", this.#readMissing())
+    schedulerOf(this.#core.device)
+      .track("outbox", this.#readMissing())
       .catch((error: unknown) => this.#core.device.troubles.storage("outbox", error))
       .finally(() => {
         this.#isReading = false;
-        if (this.#nextMissing() !== undefined) this.#look.ask();
+        if (this.#nextMissing() !== undefined) this.#look.request();
       });
   }
 

@@ -3,9 +3,9 @@ import type { NoteTree } from "@skein/shared/space/note-tree.ts";
 import { Cell, derived, type Observable } from "../../platform/observable.ts";
 import type { OutboxItem, TakenBack } from "../api/sync.ts";
 import type { LeaderLink } from "../core/leader-link.ts";
-import { trackWork } from "../core/pending-work.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import type { Waiting } from "./outbox.ts";
+import { schedulerOf } from "../core/device.ts";
 
 export class SpaceOutbox {
   readonly waiting = new Cell<Waiting>({ items: [], silent: 0 });
@@ -19,7 +19,7 @@ export class SpaceOutbox {
     const { within } = core.record.get();
     this.#core = core;
     void Promise.all([core.ready, device.shown]).then(() =>
-      trackWork(device, "outbox", this.#watchOutbox()),
+      schedulerOf(device).track("outbox", this.#watchOutbox()),
     );
     const readOutgoing = () => {
       core.readOutgoing().then(

@@ -4,6 +4,7 @@
  */
 import type { Comparison } from "../api/sync.ts";
 import type { Observable } from "../../platform/observable.ts";
+import { Scheduler } from "../../platform/scheduler.ts";
 
 const askEveryMs = 1_000;
 
@@ -15,13 +16,14 @@ export function driveComparison(
   comparison: Observable<Comparison | undefined>,
   isNew: boolean,
   ask: (isNew: boolean) => void,
+  scheduler = new Scheduler(),
 ): () => void {
   // The previous result stays visible until the leader has started this comparison.
   const beforeAtMs = isNew ? comparison.get()?.atMs : undefined;
   ask(isNew);
-  const again = setInterval(() => ask(false), askEveryMs);
+  const stopAsking = scheduler.every(askEveryMs, () => ask(false));
   const stop = (): void => {
-    clearInterval(again);
+    stopAsking();
     undo();
   };
   const undo = comparison.subscribe(() => {

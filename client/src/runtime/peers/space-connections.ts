@@ -8,6 +8,7 @@ import type { LeaderLink } from "../core/leader-link.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { driveComparison } from "./comparison-drive.ts";
 import { watchEveryMs } from "./watch-interval.ts";
+import { schedulerOf } from "../core/device.ts";
 
 export class SpaceConnections {
   readonly connections: Observable<readonly DeviceConnections[]>;
@@ -48,17 +49,17 @@ export class SpaceConnections {
       if (visible.get()) this.#link.wish({ kind: "watch connections", space: this.#core.tag });
     };
     renew();
-    const again = setInterval(renew, watchEveryMs);
+    const stopRenewing = schedulerOf(this.#core.device).every(watchEveryMs, renew);
     const unsubscribe = visible.subscribe(renew);
     return () => {
-      clearInterval(again);
+      stopRenewing();
       unsubscribe();
     };
   }
 
   compareStates(isNew = true): () => void {
-    return driveComparison(this.comparison, isNew, (restarts) =>
-      this.#link.wish({ kind: "compare states", space: this.#core.tag, isNew: restarts }),
-    );
+    const ask = (restarts: boolean): void =>
+      this.#link.wish({ kind: "compare states", space: this.#core.tag, isNew: restarts });
+    return driveComparison(this.comparison, isNew, ask, schedulerOf(this.#core.device));
   }
 }

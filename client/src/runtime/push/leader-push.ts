@@ -14,16 +14,15 @@ import {
 import { derived, nested, type Observable, sameValue } from "../../platform/observable.ts";
 import type { PushDevice, PushKeys, PushPort } from "../../platform/push-port.ts";
 import type { App } from "../api/app.ts";
-import type { Device } from "../core/device.ts";
+import { type Device, schedulerOf } from "../core/device.ts";
 import type { OpenSpace } from "../core/open-space.ts";
 import type { PersonalSettings } from "../core/settings.ts";
 import type { LeaderStatus } from "../core/status.ts";
 import { blockedIds, ownPreferences, revokedWithPush, signOutsOnly } from "./own-preferences.ts";
 import { preferencesOf, subscribedSpaceOf } from "./recipients.ts";
 import { isTemporary, requestPush } from "./relay-request.ts";
-import { RetryingTask } from "./retrying-task.ts";
 import { PushSender } from "./sender.ts";
-import { trackTask } from "../core/pending-work.ts";
+import type { RetryingTask } from "../../platform/scheduler.ts";
 
 interface LeaderPushOptions {
   readonly device: Device;
@@ -42,9 +41,9 @@ const renewEveryMs = 3_600_000;
 
 export class LeaderPush {
   readonly #options: LeaderPushOptions;
-  readonly #publishing = new RetryingTask(() => this.#publish());
+  readonly #publishing: RetryingTask;
   /** A separate task, because publishing must not wait for the network. */
-  readonly #subscribing = new RetryingTask(() => this.#subscribe());
+  readonly #subscribing: RetryingTask;
   readonly #watched = new Map<OpenSpace, () => void>();
   /** Keyed by the subscription's secret. */
   readonly #renewedAtMs = new Map<string, number>();
@@ -55,10 +54,10 @@ export class LeaderPush {
 
   constructor(options: LeaderPushOptions) {
     const { app, spaces, personal, status, device } = options;
-    const { request } = this.#publishing;
     this.#options = options;
-    trackTask(device, "push preferences", this.#publishing);
-    trackTask(device, "push subscription", this.#subscribing);
+    this.#publishing = schedulerOf(device).retrying(() => this.#publish(), "push preferences");
+    this.#subscribing = schedulerOf(device).retrying(() => this.#subscribe(), "push subscription");
+    const { request } = this.#publishing;
     this.#undo = [
       spaces.subscribe(() => this.#watch()),
       nested(personal, (settings) => settings?.changed).subscribe(request),

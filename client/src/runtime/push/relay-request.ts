@@ -2,6 +2,7 @@
 import { Passes } from "../../transport/blobs-over-http.ts";
 import { shownKeys } from "../core/key-record.ts";
 import type { SpaceCore } from "../core/space-core.ts";
+import { schedulerOf } from "../core/device.ts";
 
 const timeoutMs = 15_000;
 /** Browsers fail `keepalive` requests beyond this much in flight. */
@@ -32,7 +33,7 @@ export async function requestPush(
       referrerPolicy: "no-referrer",
       // People close the app right after sending.
       keepalive,
-      signal: AbortSignal.timeout(timeoutMs),
+      signal: schedulerOf(device).timeoutSignal(timeoutMs),
     });
     await response.body?.cancel();
     return response;

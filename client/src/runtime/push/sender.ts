@@ -24,8 +24,8 @@ import { awaitingPush } from "../receipts/awaiting-push.ts";
 import { type PlannedPush, planPushes } from "./previews.ts";
 import { type Recipient, recipientsIn, subscribedSpaceOf } from "./recipients.ts";
 import { isTemporary, requestPush } from "./relay-request.ts";
-import { RetryingTask } from "./retrying-task.ts";
-import { trackTask, trackWork, workReportOf } from "../core/pending-work.ts";
+import type { RetryingTask } from "../../platform/scheduler.ts";
+import { schedulerOf } from "../core/device.ts";
 
 /** A device that is in use gets a push only if it does not confirm the message within this time. */
 const confirmWithinMs = 4_000;
@@ -54,7 +54,7 @@ export const hasUnsentPushes = async (core: OpenSpace["core"]): Promise<boolean>
 
 /** Whether closing the device now would delay a push until its next start. */
 export const isSendingPushes = ({ device }: OpenSpace["core"]): boolean =>
-  workReportOf(device).pending.includes(workName);
+  schedulerOf(device).pending.includes(workName);
 
 const batchesOf = <T>(all: readonly T[], size: number): T[][] =>
   Array.from({ length: Math.ceil(all.length / size) }, (_, at) =>
@@ -64,10 +64,7 @@ const batchesOf = <T>(all: readonly T[], size: number): T[][] =>
 export class PushSender {
   readonly #space: OpenSpace;
   readonly #status: () => SpaceStatus | undefined;
-  readonly #task = new RetryingTask(() => {
-    const seq = this.#lastOwnApplied;
-    return this.#run().finally(() => this.#releaseTicks(seq));
-  });
+  readonly #task: RetryingTask;
   readonly #undo: readonly (() => void)[];
   /** Own entries up to this sequence number have been handled. */
   #cursor: number | undefined;
@@ -87,8 +84,11 @@ export class PushSender {
   #ticket: string | undefined;
 
   constructor(space: OpenSpace, status: Observable<LeaderStatus>) {
-    trackTask(space.core.device, workName, this.#task);
     const { core } = space;
+    this.#task = schedulerOf(core.device).retrying(() => {
+      const seq = this.#lastOwnApplied;
+      return this.#run().finally(() => this.#releaseTicks(seq));
+    }, workName);
     this.#space = space;
     this.#status = () => status.get().spaces.get(core.tag);
     this.#undo = [
@@ -143,7 +143,7 @@ export class PushSender {
     if (!mayPush || seq <= core.sent.get().sentTo) return;
     const awaiting = awaitingPush(core);
     awaiting.set([...awaiting.get(), seq]);
-    setTimeout(() => this.#releaseTicks(seq), tickDelayMsMax);
+    schedulerOf(core.device).deadline(tickDelayMsMax, () => this.#releaseTicks(seq));
   }
 
   #releaseTicks(to: number): void {
@@ -179,7 +179,9 @@ export class PushSender {
       if (!(await this.#send(seq, now, toHold))) return false;
       if (toHold !== undefined && this.#relayHolds) {
         // The next message must not wait for this. A failure only costs a push, which its recipient silences.
-        trackWork(core.device, "withdrawing pushes", this.#withdraw(seq, later)).catch(() => {});
+        schedulerOf(core.device)
+          .track("withdrawing pushes", this.#withdraw(seq, later))
+          .catch(() => {});
       } else {
         if (seq > this.#awaitedTo) await this.#awaitConfirmation(later);
         this.#awaitedTo = seq;
@@ -253,11 +255,12 @@ export class PushSender {
 
   /** A hidden page may be suspended at any moment, so it waits only if the relay holds the pushes. */
   async #awaitConfirmation(pushes: readonly PlannedPush[], areHeld = false): Promise<void> {
-    const { visible } = this.#space.core.device.platform.page;
+    const { device } = this.#space.core;
+    const { visible } = device.platform.page;
     const untilMs = performance.now() + confirmWithinMs;
     while (performance.now() < untilMs && this.#isConnected && (areHeld || visible.get())) {
       if (pushes.every((push) => this.#isConfirmed(push))) return;
-      await new Promise((done) => setTimeout(done, pollMs));
+      if (!(await schedulerOf(device).sleep(pollMs))) return;
     }
   }
 

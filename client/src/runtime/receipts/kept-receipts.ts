@@ -2,10 +2,9 @@
  * Stores how far a space's messages have been delivered and read (receipt-rows.ts) as the leader
  * tab learns of it, so that receipts survive a reload.
  */
-import { Soon } from "../../platform/observable.ts";
 import { putReceiptRow } from "../core/receipt-rows.ts";
 import type { SpaceCore } from "../core/space-core.ts";
-import { trackTask } from "../core/pending-work.ts";
+import { schedulerOf } from "../core/device.ts";
 
 /** The minimum interval between writes. */
 const writeIntervalMs = 250;
@@ -21,15 +20,16 @@ export class ReceiptRowWriter {
     this.#core = core;
     this.#leaderEpoch = leaderEpoch;
     const { typing, platform } = core.device;
-    const soon = new Soon(
+    const scheduler = schedulerOf(core.device);
+    const soon = scheduler.coalesce(
+      (run) => scheduler.after(writeIntervalMs, () => void typing.shortPause().then(run)),
       () => this.#put(),
-      (run) => setTimeout(() => void typing.shortPause().then(run), writeIntervalMs),
+      "storing receipts",
     );
-    trackTask(core.device, "storing receipts", soon);
     this.#cleanups = [
       platform.page.onHide(() => this.#put()),
-      core.sent.subscribe(() => soon.ask()),
-      core.registersVersion.subscribe(() => soon.ask()),
+      core.sent.subscribe(() => soon.request()),
+      core.registersVersion.subscribe(() => soon.request()),
     ];
   }
 

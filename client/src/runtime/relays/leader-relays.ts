@@ -20,6 +20,8 @@ import type { SpaceCore } from "../core/space-core.ts";
 import { isOwner, type MoveNotice, readMoveNotice, writeMoveNotice } from "./move-notice.ts";
 import { movedRecord } from "./moved-record.ts";
 import { restoreInvites } from "./restore-invites.ts";
+import { backoffMs, type Cancel } from "../../platform/scheduler.ts";
+import { schedulerOf } from "../core/device.ts";
 
 export interface LeaderRelaysOptions {
   readonly cores: Observable<readonly SpaceCore[]>;
@@ -78,7 +80,7 @@ class RelayFollower {
   readonly #options: LeaderRelaysOptions;
   readonly #undo: (() => void)[];
   /** Jobs that are running, or waiting for a timer after a failure. */
-  readonly #busy = new Map<Job, ReturnType<typeof setTimeout> | undefined>();
+  readonly #busy = new Map<Job, Cancel | undefined>();
   readonly #failures = new Map<Job, number>();
   readonly #invitesChecked = new WeakSet<Session>();
   #notice: MoveNotice | undefined;
@@ -108,7 +110,7 @@ class RelayFollower {
   close(): void {
     this.#closed = true;
     for (const undo of this.#undo) undo();
-    for (const timer of this.#busy.values()) clearTimeout(timer);
+    for (const cancel of this.#busy.values()) cancel?.();
   }
 
   look(): void {
@@ -196,7 +198,7 @@ class RelayFollower {
       throw error;
     });
     if (notice?.to !== this.#notice?.to) {
-      clearTimeout(this.#busy.get("follow notice"));
+      this.#busy.get("follow notice")?.();
       this.#busy.delete("follow notice");
       this.#failures.delete("follow notice");
     }
@@ -271,10 +273,8 @@ class RelayFollower {
       const failures = this.#failures.get(job) ?? 0;
       this.#failures.set(job, isDone ? 0 : failures + 1);
       if (isDone) return release();
-      this.#busy.set(
-        job,
-        setTimeout(release, Math.min(retryMs.first * 2 ** failures, retryMs.max)),
-      );
+      const waitMs = backoffMs(retryMs, failures);
+      this.#busy.set(job, schedulerOf(this.core.device).after(waitMs, release));
       onChanged();
     };
     run().then(settle, (error: unknown) => settle(false, error));

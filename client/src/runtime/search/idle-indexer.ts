@@ -1,7 +1,8 @@
 /** Fills the search cache of a space's long channels while the user is idle. It keeps no text in memory. */
 import type { DocumentId } from "@skein/shared/id/id.ts";
-import { Soon } from "../../platform/observable.ts";
 import type { SpaceCore } from "../core/space-core.ts";
+import type { CoalescedTask } from "../../platform/scheduler.ts";
+import { schedulerOf } from "../core/device.ts";
 
 export interface IdleIndexerOptions {
   /** Awaited before each step. */
@@ -23,7 +24,7 @@ export interface IdleIndexerOptions {
 export class IdleIndexer {
   readonly #core: SpaceCore;
   readonly #options: IdleIndexerOptions;
-  readonly #check: Soon;
+  readonly #check: CoalescedTask;
   /** Each channel's length when it was last indexed. */
   readonly #counts = new Map<DocumentId, number>();
   readonly #stops: readonly (() => void)[];
@@ -33,13 +34,15 @@ export class IdleIndexer {
     this.#core = core;
     this.#options = options;
     // After a failure, the next search does the work and reports the error.
-    this.#check = Soon.serial(options.delayMs ?? 5_000, () => this.#indexAll().catch(() => {}));
+    this.#check = schedulerOf(core.device).coalesce(options.delayMs ?? 5_000, () =>
+      this.#indexAll().catch(() => {}),
+    );
     const restart = (): void => {
       this.#counts.clear();
-      this.#check.ask();
+      this.#check.request();
     };
     this.#stops = [
-      core.onApplied.on(() => this.#check.ask()),
+      core.onApplied.on(() => this.#check.request()),
       core.onFilled.on(restart),
       core.onAnew.on(restart),
     ];
@@ -69,7 +72,7 @@ export class IdleIndexer {
     if (this.#isClosed) return false;
     // History that is still arriving would invalidate the batches.
     const isBusy = this.#options.isSearching() || this.#core.catchUp.historyEnd > 0;
-    if (isBusy) this.#check.ask();
+    if (isBusy) this.#check.request();
     return !isBusy;
   }
 }

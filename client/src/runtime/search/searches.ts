@@ -10,6 +10,7 @@ import type { SpaceCore } from "../core/space-core.ts";
 import type { SpaceSearch } from "./space-search.ts";
 import { watchIdle } from "../../platform/user-idle.ts";
 import { IdleIndexer } from "./idle-indexer.ts";
+import { Scheduler, type Timer } from "../../platform/scheduler.ts";
 
 /** An index of a million messages takes about 100 MB. */
 const idleMsMax = 5 * 60_000;
@@ -18,8 +19,12 @@ export class Searches {
   readonly #bySpace = new Map<SpaceTag, Promise<SpaceSearch>>();
   readonly #user = watchIdle();
   readonly #indexers = new Map<SpaceCore, IdleIndexer>();
-  #idle: ReturnType<typeof setTimeout> | undefined;
+  readonly #idle: Timer;
   #closed = false;
+
+  constructor(scheduler = new Scheduler()) {
+    this.#idle = scheduler.timer();
+  }
 
   find(core: SpaceCore, query: TextQuery): Promise<FoundTexts | undefined> {
     return this.#ask(core, (search) => search.find(query));
@@ -50,8 +55,7 @@ export class Searches {
   /** Returns undefined on failure. The next query then rebuilds the index. */
   async #ask<T>(core: SpaceCore, ask: (search: SpaceSearch) => Promise<T>): Promise<T | undefined> {
     if (this.#closed) return undefined;
-    clearTimeout(this.#idle);
-    this.#idle = setTimeout(() => this.#drop(), idleMsMax);
+    this.#idle.start(idleMsMax, () => this.#drop());
     const opening = this.#bySpace.get(core.tag) ?? openSearch(core);
     this.#bySpace.set(core.tag, opening);
     try {
@@ -81,7 +85,7 @@ export class Searches {
   }
 
   #drop(): void {
-    clearTimeout(this.#idle);
+    this.#idle.cancel();
     this.keepOnly(new Set());
   }
 }

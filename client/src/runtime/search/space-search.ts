@@ -26,6 +26,7 @@ import { shownMs } from "../core/shown-ms.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { textToShow } from "../messages/mention-text.ts";
 import { lineageOf } from "../../model/note/derived-ids.ts";
+import { schedulerOf } from "../core/device.ts";
 
 /** The number of notes indexed per step. */
 const notesPerStep = 32;
@@ -143,7 +144,8 @@ export class SpaceSearch {
     this.#reading ??= this.#readAll().finally(() => {
       this.#reading = undefined;
     });
-    await waitBriefly(this.#reading);
+    // It may fail after the wait has ended. The next query reports that.
+    await schedulerOf(this.#core.device).within(waitMsMax, this.#reading);
   }
 
   get #progress(): number {
@@ -307,15 +309,4 @@ function firstLinkableMatch(
     if (!isTaken) return index;
   }
   return undefined;
-}
-
-/** Waits for `work`, but at most `waitMsMax`. */
-async function waitBriefly(work: Promise<void>): Promise<void> {
-  // It may fail after the wait has ended. The next query reports that.
-  work.catch(() => undefined);
-  let timer: ReturnType<typeof setTimeout> | undefined;
-  const enough = new Promise<void>((done) => {
-    timer = setTimeout(done, waitMsMax);
-  });
-  await Promise.race([work, enough]).finally(() => clearTimeout(timer));
 }

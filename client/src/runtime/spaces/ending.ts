@@ -9,9 +9,10 @@ import { Writer } from "@skein/shared/bytes/writer.ts";
 import { compareStamps } from "@skein/shared/crdt/crdt.ts";
 import { encodeSetting, understandSetting } from "@skein/shared/space/setting.ts";
 import type { SpaceEnding } from "../api/space.ts";
-import { Cell, Soon } from "../../platform/observable.ts";
+import { Cell } from "../../platform/observable.ts";
 import { shownMs } from "../core/shown-ms.ts";
 import type { SpaceCore } from "../core/space-core.ts";
+import { schedulerOf } from "../core/device.ts";
 
 const key = "ending";
 const format = 1;
@@ -29,22 +30,21 @@ export async function setSpaceEnding(core: SpaceCore, ends: boolean): Promise<vo
 
 export class Ending {
   readonly state = new Cell<SpaceEnding | undefined>(undefined);
-  readonly #core: SpaceCore;
   readonly #unsubscribers: (() => void)[];
-  readonly #reload = new Soon(() => {
-    const { troubles } = this.#core.device;
-    readEnding(this.#core).then(
-      (ending) => {
-        this.state.set(ending);
-        troubles.storage("ending", undefined);
-      },
-      (error: unknown) => troubles.storage("ending", error),
-    );
-  });
 
   constructor(core: SpaceCore) {
-    this.#core = core;
-    const reload = () => this.#reload.ask();
+    const { troubles } = core.device;
+    const read = (): void => {
+      readEnding(core).then(
+        (ending) => {
+          this.state.set(ending);
+          troubles.storage("ending", undefined);
+        },
+        (error: unknown) => troubles.storage("ending", error),
+      );
+    };
+    const task = schedulerOf(core.device).coalesce((run) => queueMicrotask(run), read);
+    const reload = () => task.request();
     this.#unsubscribers = [
       core.onMissed.on(reload),
       core.onApplied.on((entries) => {

@@ -13,6 +13,7 @@ import {
   spaceRecords,
 } from "../core/space-records.ts";
 import { placeKeysOf } from "../../platform/place-keys.ts";
+import { Scheduler } from "../../platform/scheduler.ts";
 
 const pollEveryMs = 1_000;
 
@@ -23,10 +24,10 @@ export async function untilFilesAreSent(
   kv: Kv,
   tag: SpaceTag,
   isGivenUp: (file: BlobId) => boolean = () => false,
+  scheduler = new Scheduler(),
 ): Promise<void> {
-  while (!(await outgoingFiles(kv, tag)).every(isGivenUp)) {
-    await new Promise((done) => setTimeout(done, pollEveryMs));
-  }
+  const areSent = async (): Promise<boolean> => (await outgoingFiles(kv, tag)).every(isGivenUp);
+  if (!(await scheduler.poll(pollEveryMs, areSent))) throw new Error("The tab was closed.");
 }
 
 /**

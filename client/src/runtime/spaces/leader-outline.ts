@@ -3,9 +3,10 @@
  * next start paints messages with it before the membership is loaded.
  */
 import { stores } from "@skein/shared/device/stores.ts";
-import { sameValue, Soon } from "../../platform/observable.ts";
+import { sameValue } from "../../platform/observable.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { type Outline, outlineKey } from "../core/space-preview.ts";
+import { schedulerOf } from "../core/device.ts";
 
 const refreshMs = 2_000;
 
@@ -23,10 +24,10 @@ export function maintainOutline(core: SpaceCore, membersMin = 32): { close(): vo
     // A failure only makes the next start slower.
     storeOutline(core, outline).catch(() => (stored = "unknown"));
   };
-  const soon = Soon.after(refreshMs, refresh);
+  const soon = schedulerOf(core.device).coalesce(refreshMs, refresh);
   const stops = [core.membership, core.registersVersion].map((source) =>
     source.subscribe(() => {
-      if (isLarge()) soon.ask();
+      if (isLarge()) soon.request();
     }),
   );
   refresh();

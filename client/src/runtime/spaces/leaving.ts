@@ -15,6 +15,7 @@ import { recordAfter } from "../core/space-records.ts";
 import type { LeaderStatus } from "../core/status.ts";
 import { untilWritten } from "../core/until-written.ts";
 import { hasLeftBy } from "../members/members.ts";
+import { schedulerOf } from "../core/device.ts";
 
 /** @public */
 export { hasLeftBy } from "../members/members.ts";
@@ -86,7 +87,9 @@ async function sendRemaining(core: SpaceCore, context: LeavingContext): Promise<
       (isShutOut(core, status) || (stands !== undefined && !transientStalls.has(stands)))
     );
   };
-  const untilFilesUploaded = () => untilFilesAreSent(core.device.kv, core.tag, isGivenUp);
+  const scheduler = schedulerOf(core.device);
+  const untilFilesUploaded = () =>
+    untilFilesAreSent(core.device.kv, core.tag, isGivenUp, scheduler);
   // Upload files first, because the keys are rotated as soon as an owner learns of the departure.
   if (isLeaving) await untilFilesUploaded();
   // Resolves when sending should be abandoned. A member who stays can reconnect and send later, but
@@ -109,7 +112,7 @@ async function sendRemaining(core: SpaceCore, context: LeavingContext): Promise<
     const head = core.head.get();
     isOver = await Promise.race([core.untilSent(head).then(() => false), shutOut]);
     await untilFilesUploaded();
-    await untilWritten([core], Number.POSITIVE_INFINITY);
+    await untilWritten([core], Number.POSITIVE_INFINITY, scheduler);
     isOver ||= core.head.get() === head;
   }
 }
@@ -141,7 +144,7 @@ async function untilLeftAsReader(core: SpaceCore, { status }: LeavingContext): P
   );
   do {
     await until(changes, isAnnounced);
-    await new Promise((done) => setTimeout(done, registerSendDelayMs));
+    await schedulerOf(core.device).sleep(registerSendDelayMs);
   } while (!isAnnounced());
 }
 

@@ -3,7 +3,7 @@ import type { SpaceTag } from "@skein/shared/id/id.ts";
 import type { DatabaseEnd } from "../../storage/idb-kv.ts";
 import type { DeviceBackups } from "../backup/device-backups.ts";
 import type { DeviceSettingsRecord } from "../core/device-settings.ts";
-import type { Device } from "../core/device.ts";
+import { type Device, schedulerOf } from "../core/device.ts";
 import type { OwnIdentity } from "../core/identity.ts";
 import type { LeaderLink } from "../core/leader-link.ts";
 import type { NetworkSettings } from "../core/network-settings.ts";
@@ -105,11 +105,11 @@ export class TabLifecycle {
     // Tells peers whether this device's storage is durable. They show "safe to close" based on
     // that, and a private window cannot always be detected, so it must be persistent too.
     role.begin(persistent && !isPrivate);
-    const looking = setInterval(() => {
+    const stopLooking = schedulerOf(device).every(checkStorageEveryMs, () => {
       if (platform.page.visible.get()) void storage.look();
       void role.endSpaces();
-    }, checkStorageEveryMs);
-    this.#unsubscribers.push(() => clearInterval(looking));
+    });
+    this.#unsubscribers.push(stopLooking);
     // The tab that created the identity was closed before it created the personal space, which
     // holds the user's settings.
     if (identity !== undefined && held.personal.get() === undefined) {

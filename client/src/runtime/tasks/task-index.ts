@@ -5,14 +5,14 @@ import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { NoteTree } from "@skein/shared/space/note-tree.ts";
 import type { Content } from "../../model/content/content.ts";
 import type { Task } from "../../model/tasks/task.ts";
-import { Cell, derived, type Observable, sameValue, Soon } from "../../platform/observable.ts";
+import { Cell, derived, type Observable, sameValue } from "../../platform/observable.ts";
 import type { SpaceTasks, TaskChange, TaskList, TaskResult } from "../api/tasks.ts";
 import { updateKind } from "../core/operation-kinds.ts";
-import { trackTask, trackWork } from "../core/pending-work.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { NoteFiles } from "../files/note-files.ts";
 import type { OpenNotes } from "../notes/open-notes.ts";
 import { type IndexedNote, lastUpdates, loadTasks, saveTasks } from "./stored-tasks.ts";
+import { schedulerOf } from "../core/device.ts";
 
 /** The batch size. `prepare` leaves fewer changed notes than this until the list is opened. */
 const batchNotes = 25;
@@ -53,14 +53,14 @@ export class TaskIndex implements SpaceTasks {
     this.#tree = tree;
     this.#open = open;
     this.#indexed = indexed;
-    const soon = Soon.serial(refreshEveryMs, async () => {
+    const refresh = async (): Promise<void> => {
       if (this.#watchers > 0) await this.#refresh();
-    });
-    trackTask(core.device, "task list", soon);
+    };
+    const soon = schedulerOf(core.device).coalesce(refreshEveryMs, refresh, "task list");
     const changed = (note?: DocumentId): void => {
       if (note === undefined) this.#isCompared = false;
       else this.#stale.add(note);
-      if (this.#watchers > 0) soon.ask();
+      if (this.#watchers > 0) soon.request();
       else this.#status.set({ state: "reading" });
     };
     // The index lives as long as the core, so these listeners need no removal.
@@ -134,7 +134,7 @@ export class TaskIndex implements SpaceTasks {
         this.#isCompared = false;
         this.#status.set({ state: "failed" });
       });
-    return trackWork(this.#core.device, "task list", this.#queue);
+    return schedulerOf(this.#core.device).track("task list", this.#queue);
   }
 
   async #compare(): Promise<void> {

@@ -16,6 +16,7 @@ import type {
   NotifyPermission,
   SystemNotification,
 } from "../../platform/ports.ts";
+import { Scheduler } from "../../platform/scheduler.ts";
 
 /** How long to wait for the worker, which is still being installed on a first visit. */
 const installedWithinMs = 10_000;
@@ -23,10 +24,8 @@ const installedWithinMs = 10_000;
 export function browserNotifications(): NotificationPort {
   const isSupported = "Notification" in globalThis && "serviceWorker" in navigator;
   /** Resolves with undefined if the browser refuses service workers, as in some private windows. */
-  const worker = async () => {
-    const late = new Promise<undefined>((done) => setTimeout(done, installedWithinMs));
-    return Promise.race([navigator.serviceWorker.ready, late]);
-  };
+  const worker = async () =>
+    new Scheduler().within(installedWithinMs, navigator.serviceWorker.ready);
   const permission = async (): Promise<NotifyPermission> => {
     if (!isSupported) return "missing";
     if (Notification.permission !== "granted") return Notification.permission;

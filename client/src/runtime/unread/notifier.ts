@@ -22,7 +22,7 @@ import type { DocumentId, SpaceTag } from "@skein/shared/id/id.ts";
 import { notificationText } from "../../model/chat/notification-words.ts";
 import { pathOf } from "../../model/places/place.ts";
 import type { SpaceSummary } from "../api/app.ts";
-import type { Device } from "../core/device.ts";
+import { type Device, schedulerOf } from "../core/device.ts";
 import { stampOfName } from "../messages/message-views.ts";
 import { newsIn } from "./new-messages.ts";
 import {
@@ -37,7 +37,7 @@ import type { OpenSpace } from "../core/open-space.ts";
 import type { LeaderStatus } from "../core/status.ts";
 import { putNotifiedState, readNotifiedState, type NotifiedState } from "./told-rows.ts";
 import type { NotificationPort, SystemNotification } from "../../platform/ports.ts";
-import { addWorkSource, namesWhere } from "../core/pending-work.ts";
+import type { Timer } from "../../platform/scheduler.ts";
 
 /** Messages that arrive within this interval share one notification. */
 const gatherMs = 1_000;
@@ -85,7 +85,7 @@ export class Notifier {
    * next message.
    */
   readonly #announcedRequests = new Set<string>();
-  #timer: ReturnType<typeof setTimeout> | undefined;
+  readonly #timer: Timer;
   #isChecking = false;
   #badge: number | undefined;
   #closed = false;
@@ -93,6 +93,7 @@ export class Notifier {
   constructor(options: NotifierOptions) {
     const { onlookers, notifies, spaces, summaries } = options;
     this.#options = options;
+    this.#timer = schedulerOf(options.device).timer("notifications");
     this.#initialSpaces = new WeakSet(spaces.get());
     const checkAll = () => spaces.get().forEach((space) => this.#requestCheck(space));
     this.#unsubscribers = [
@@ -101,14 +102,10 @@ export class Notifier {
       notifies.subscribe(() => {
         // Check immediately, so that a user who enables notifications and leaves is notified from
         // that moment on.
-        clearTimeout(this.#timer);
-        this.#timer = undefined;
+        this.#timer.cancel();
         for (const space of spaces.get()) this.#requestCheck(space, 0);
       }),
       onlookers.onCome.on(checkAll),
-      addWorkSource(options.device, () => ({
-        pending: namesWhere({ notifications: this.#timer !== undefined || this.#isChecking }),
-      })),
     ];
     this.#watch();
     this.#updateBadge();
@@ -116,7 +113,7 @@ export class Notifier {
 
   close(): void {
     this.#closed = true;
-    clearTimeout(this.#timer);
+    this.#timer.cancel();
     for (const undo of [...this.#unsubscribers, ...[...this.#watched.values()].flat()]) undo();
   }
 
@@ -166,15 +163,15 @@ export class Notifier {
   }
 
   #scheduleCheck(afterMs = this.#options.device.platform.notifyAfterMs ?? gatherMs): void {
-    if (this.#closed || this.#isChecking || this.#timer !== undefined) return;
-    this.#timer = setTimeout(() => {
-      this.#timer = undefined;
+    if (this.#closed || this.#isChecking || this.#timer.isSet) return;
+    this.#timer.start(afterMs, () => {
       this.#isChecking = true;
-      void this.#checkPending().finally(() => {
+      const checking = this.#checkPending().finally(() => {
         this.#isChecking = false;
         if (this.#pendingChecks.size > 0) this.#scheduleCheck();
       });
-    }, afterMs);
+      void schedulerOf(this.#options.device).track("notifications", checking);
+    });
   }
 
   async #checkPending(): Promise<void> {
@@ -214,7 +211,7 @@ export class Notifier {
     const isWanted = deviceNotifiesOf(this.#options.notifies.get()) !== "off";
     if (isWanted && !onlookers.areThere && isLookedAtElsewhere(space)) {
       // Messages that arrive meanwhile are beyond `applied`, so the next check handles them.
-      await new Promise((done) => setTimeout(done, readElsewhereMs));
+      await schedulerOf(device).sleep(readElsewhereMs);
       if (this.#closed || !this.#watched.has(space)) return;
     }
     const storedRow = await readNotifiedState(device.kv, leaderEpoch, tag);

@@ -10,10 +10,11 @@ import { dominates, mergeVectors, type VersionVector } from "@skein/shared/clock
 import type { ReadyEntry } from "@skein/shared/device/store.ts";
 import type { DocumentId } from "@skein/shared/id/id.ts";
 import type { ChannelNews } from "../api/chat.ts";
-import { Cell, sameValue, Soon } from "../../platform/observable.ts";
+import { Cell, sameValue } from "../../platform/observable.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { type Settings, UnreadFlags } from "./unread-flags.ts";
-import { trackTask } from "../core/pending-work.ts";
+import type { CoalescedTask } from "../../platform/scheduler.ts";
+import { schedulerOf } from "../core/device.ts";
 
 /** The highest unread count. Views show "more than" beyond it. */
 const unreadCountMax = 999;
@@ -38,7 +39,7 @@ export class ReadMarks {
   readonly #flags: UnreadFlags;
   readonly #seen = new Map<DocumentId, VersionVector>();
   readonly #unsubscribers: (() => void)[];
-  readonly #count: Soon;
+  readonly #count: CoalescedTask;
   /** The mark that each channel was last counted with. */
   readonly #counted = new Map<DocumentId, VersionVector>();
   /** Messages that need not be checked again, because they were written before the user joined. */
@@ -55,14 +56,15 @@ export class ReadMarks {
   constructor(core: SpaceCore, settings: Settings) {
     this.#core = core;
     this.#flags = new UnreadFlags(settings, core.tag, (channel) => this.#recount(channel));
-    this.#count = new Soon(
-      () => this.#countStale(),
+    const scheduler = schedulerOf(core.device);
+    this.#count = scheduler.coalesce(
       (run) => {
         const restMs = Math.min(restMsMax, backoffFactor * this.#tookMs);
-        setTimeout(run, Math.max(countAfterMs, restMs));
+        scheduler.after(Math.max(countAfterMs, restMs), run);
       },
+      () => this.#countStale(),
+      "unread counts",
     );
-    trackTask(core.device, "unread counts", this.#count);
     const recount = () => this.#recount();
     this.#unsubscribers = [
       core.onApplied.on((entries) => this.#applied(entries)),
@@ -191,7 +193,7 @@ export class ReadMarks {
   #recount(channel?: DocumentId): void {
     if (channel === undefined) this.#isStale = true;
     else this.#stale.add(channel);
-    if (!this.#counting) this.#count.ask();
+    if (!this.#counting) this.#count.request();
   }
 
   #countStale(): void {
@@ -203,7 +205,7 @@ export class ReadMarks {
       troubles.storage("unread", error);
       // After a failure, the next change triggers a retry.
       if (error !== undefined) this.#isStale = true;
-      else if (this.#isStale || this.#stale.size > 0) this.#count.ask();
+      else if (this.#isStale || this.#stale.size > 0) this.#count.request();
     };
     this.#read().then(() => done(), done);
   }
