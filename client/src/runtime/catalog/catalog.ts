@@ -34,11 +34,12 @@ import type { CatalogEngine, ChannelWrite, CatalogEditFn } from "./catalog-engin
 import { Cell, derived, type Observable, sameValue } from "../../platform/observable.ts";
 import type { SpaceCore } from "../core/space-core.ts";
 import { shownMs } from "../core/shown-ms.ts";
-import type { CoalescedTask } from "../../platform/scheduler.ts";
+import { backoffMs, type CoalescedTask, type Timer } from "../../platform/scheduler.ts";
 import { schedulerOf } from "../core/device.ts";
 
 /** Changes within this interval are shown and stored as one batch. */
 const refreshEveryMs = 100;
+const retryMs = { first: 1_000, max: 30_000 };
 /** The number of removals that fit in one entry, each with its creator's actor id. */
 const removalBatchSize = 500;
 
@@ -72,6 +73,8 @@ export class SpaceCatalog {
   readonly #view: Cell<CatalogView>;
   readonly #unsubscribers: (() => void)[];
   readonly #refresh: CoalescedTask;
+  readonly #retry: Timer;
+  #failures = 0;
   #engine: Promise<CatalogEngine> | undefined;
   /** Callers of `untilCurrent` that wait for a refresh that has not started yet. */
   #waiting: (() => void)[] = [];
@@ -86,6 +89,7 @@ export class SpaceCatalog {
 
   constructor(core: SpaceCore) {
     this.#refresh = schedulerOf(core.device).coalesce(refreshEveryMs, () => this.#run(), "catalog");
+    this.#retry = schedulerOf(core.device).timer();
     this.#core = core;
     this.#view = new Cell(emptyCatalogView(core.documents.general));
     this.changed = this.#view;
@@ -406,6 +410,7 @@ export class SpaceCatalog {
 
   close(): void {
     this.#closed = true;
+    this.#retry.cancel();
     for (const undo of this.#unsubscribers) undo();
     // A failed load has nothing to close, and was reported to its caller.
     this.#engine?.then(
@@ -483,7 +488,10 @@ export class SpaceCatalog {
     if (this.#closed) return;
     const waiting = this.#waiting.splice(0);
     await this.#refreshNow()
-      .then(() => this.#core.device.troubles.storage(this.#subject, undefined))
+      .then(() => {
+        this.#failures = 0;
+        this.#core.device.troubles.storage(this.#subject, undefined);
+      })
       .catch((error: unknown) => this.#failed(error));
     for (const resolve of waiting) resolve();
   }
@@ -539,7 +547,10 @@ export class SpaceCatalog {
   }
 
   #failed(error: unknown): void {
-    if (!this.#closed) this.#core.device.troubles.storage(this.#subject, error);
+    if (this.#closed) return;
+    this.#core.device.troubles.storage(this.#subject, error);
+    // Other tabs read the stored row, and only a successful refresh ends the warning.
+    this.#retry.start(backoffMs(retryMs, this.#failures++), () => this.#refresh.request());
   }
 
   get #subject(): string {
