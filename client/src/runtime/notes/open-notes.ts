@@ -127,11 +127,8 @@ export class OpenNotes {
   close(): void {
     for (const undo of this.#undo) undo();
     for (const { opening } of this.#open.values()) {
-      // A failed load has nothing to close, and was reported to its caller.
-      opening.then(
-        (live) => live.close(),
-        () => {},
-      );
+      // A failed load was reported to its caller, and a failed write by the note itself.
+      opening.then((live) => live.close()).catch(() => {});
     }
     this.#open.clear();
   }
