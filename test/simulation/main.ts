@@ -8,11 +8,15 @@
  * `pnpm simulate --tree` runs the tree of notes instead (tree.ts), and `--workload membership` members who
  * remove each other (membership.ts), in one thread; `--options '{"onlyAtRelay":true}'` as `MembershipFault` has them.
  *
+ * `--workload app` runs whole apps (app/command.ts), and takes the same options.
+ *
  * `pnpm simulate --mutants` plants each bug of mutants.ts and prints how many seeds it takes to notice.
  */
 import { availableParallelism } from "node:os";
 import { parseArgs } from "node:util";
 import { Worker } from "node:worker_threads";
+import { simulateApp } from "./app/command.ts";
+import type { Failure } from "./command.ts";
 import { attackNames } from "./hostile.ts";
 import { hunt, mutants } from "./mutants.ts";
 import { type MembershipFault, runMembership } from "./membership.ts";
@@ -35,6 +39,7 @@ const { values } = parseArgs({
     docs: { type: "boolean", default: false },
     opaque: { type: "boolean", default: false },
     options: { type: "string" },
+    "no-shrink": { type: "boolean", default: false },
   },
 });
 const count = wholeNumber("seeds", values.seeds);
@@ -111,8 +116,13 @@ const workloads = new Map([
 ]);
 const named = values.tree ? "tree" : values.workload;
 const workload = workloads.get(named ?? "");
-if (workload !== undefined && named !== undefined) await simulateAlone(named, workload);
-else if (named !== undefined) refuse(`--workload is ${[...workloads.keys()].join(" or ")}`);
+const shrinks = !values["no-shrink"];
+if (named === "app") {
+  const settings = { ...values, options: values.options, first, count, minutes, threads, shrinks };
+  const output = { elapsedS, say, report, reportShrunk, summarize };
+  if (!(await simulateApp({ ...settings, ...output }))) process.exitCode = 1;
+} else if (workload !== undefined && named !== undefined) await simulateAlone(named, workload);
+else if (named !== undefined) refuse(`--workload is app, ${[...workloads.keys()].join(" or ")}`);
 else if (values.mutants) await huntAll();
 else if (values.options !== undefined) await replay(JSON.parse(values.options) as Options);
 else await simulate();
@@ -147,7 +157,8 @@ async function simulate(): Promise<void> {
   });
 
   const seconds = elapsedS();
-  for (const outcome of failed) await reportShrunk(outcome);
+  for (const outcome of shrinks ? failed : [])
+    reportShrunk(await shrink(outcome), outcome.options.seed);
   const silent = expected.filter((what) => !fired.has(what));
   const summary = {
     simulation: "sync",
@@ -170,14 +181,7 @@ async function simulate(): Promise<void> {
     framesByType: sorted(new Map([...frames].map(([type, sent]) => [hexadecimal(type), sent]))),
     honestEndings: sorted(endings),
   };
-  if (values.json) console.log(JSON.stringify(summary));
-  else {
-    say("");
-    for (const [name, value] of Object.entries(summary)) {
-      const words = typeof value === "object" ? JSON.stringify(value) : String(value);
-      say(`${name.padEnd(16)} ${words}`);
-    }
-  }
+  summarize(summary);
   if (total.failed > 0 || (total.seeds >= expectedFromSeeds && silent.length > 0)) {
     process.exitCode = 1;
   }
@@ -271,12 +275,23 @@ async function replay(options: Options): Promise<void> {
   process.exitCode = 1;
 }
 
-async function reportShrunk(failed: Outcome): Promise<void> {
-  const { outcome, runs } = await shrink(failed);
-  const { seed } = failed.options;
+function summarize(summary: object): void {
+  if (values.json) console.log(JSON.stringify(summary));
+  else {
+    say("");
+    for (const [name, value] of Object.entries(summary)) {
+      const words = typeof value === "object" ? JSON.stringify(value) : String(value);
+      say(`${name.padEnd(16)} ${words}`);
+    }
+  }
+}
+
+function reportShrunk({ outcome, runs }: { outcome: Failure; runs: number }, seed: number): void {
   const { options, violations } = outcome;
   if (values.json) {
-    console.log(JSON.stringify({ simulation: "sync", seed, shrunk: options, violations, runs }));
+    console.log(
+      JSON.stringify({ simulation: named ?? "sync", seed, shrunk: options, violations, runs }),
+    );
     return;
   }
   say(`\nseed ${seed} shrunk in ${runs} runs: ${violations[0]?.split("\n", 1)[0]}`);
@@ -284,9 +299,11 @@ async function reportShrunk(failed: Outcome): Promise<void> {
   for (const line of outcome.lines) say(`  | ${line}`);
 }
 
-function report({ options, violations, lines }: Outcome): void {
+function report({ options, violations, lines }: Failure): void {
   if (values.json) {
-    console.log(JSON.stringify({ simulation: "sync", seed: options.seed, violations, options }));
+    console.log(
+      JSON.stringify({ simulation: named ?? "sync", seed: options.seed, violations, options }),
+    );
     return;
   }
   say(`\nseed ${options.seed} failed`);

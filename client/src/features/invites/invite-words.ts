@@ -12,6 +12,10 @@ export function inviteState(
   return usesAllowed !== undefined && usesMade >= usesAllowed ? "used up" : "open";
 }
 
+/** The invites that may be offered for copying. */
+export const openInvites = (invites: readonly InviteRow[], nowMs: number): InviteRow[] =>
+  invites.filter((invite) => inviteState(invite, nowMs) === "open");
+
 /** "used 2 of 10 times", "used once", "not used yet". */
 export function inviteUses({ usesAllowed, usesMade }: InviteRow): string {
   if (usesMade === 0) return "not used yet";

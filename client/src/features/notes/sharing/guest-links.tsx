@@ -11,7 +11,7 @@ import { showNotice } from "../../../ui/notices.tsx";
 import { useMaybeObservable, useNow, useObservable } from "../../../ui/observable.ts";
 import { useApp, useSpace, useAppNavigation } from "../../common/app-context.ts";
 import { useMayWrite } from "../../common/may-write.ts";
-import { inviteState } from "../../invites/invite-words.ts";
+import { openInvites } from "../../invites/invite-words.ts";
 import { problemOf } from "./use-sharing.ts";
 
 const verbs = { reader: "read", editor: "edit" } as const;
@@ -94,7 +94,7 @@ function LinkRow({ link, sharing, mayRenew, isCreating }: LinkRowProps): ReactNo
   const [isRenewing, setIsRenewing] = useState(false);
   const nowMs = useNow(60_000);
   const invites = useMaybeObservable(own?.invites) ?? [];
-  const open = invites.filter((invite) => inviteState(invite, nowMs) === "open");
+  const open = openInvites(invites, nowMs);
   const url = open.find((invite) => invite.url)?.url;
   const members = useMaybeObservable(own?.members) ?? [];
   // The list includes the host once it has loaded.

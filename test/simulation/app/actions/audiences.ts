@@ -1,0 +1,106 @@
+/** Conversations, private notes, and moving a note to other readers. */
+import type { SpaceTag } from "@skein/shared/id/id.ts";
+import { Audience, Channel, Note, type Person } from "../model/model.ts";
+import { counts, hasRole } from "../model/rules.ts";
+import { any, type Verdict } from "../model/verdict.ts";
+import { type Feature, skipUnless, type Turn } from "../turn.ts";
+import { post } from "./chat.ts";
+import { leave } from "./members.ts";
+import { pickAudience, pickNote } from "./notes.ts";
+
+function addAudience(
+  turn: Turn,
+  kind: Audience["kind"],
+  tag: SpaceTag,
+  others: Person[],
+): Audience {
+  const { model } = turn;
+  const audience = new Audience(`${kind} ${model.audiences.length}`, kind, tag);
+  const act = turn.did(
+    `starts ${audience.name} with ${others.map(({ name }) => name).join(", ") || "nobody"}`,
+  );
+  const survives = (): Verdict => any(counts(model, act, model.workspace, "reader"), "maybe");
+  for (const person of [turn.person, ...others])
+    audience.roleOf(person).write(act, "owner", survives);
+  model.audiences.push(audience);
+  return audience;
+}
+
+async function converse(turn: Turn, kind: "direct" | "private"): Promise<void> {
+  const { model } = turn;
+  const others = [...new Set([turn.otherMember(), turn.otherMember()])].slice(
+    0,
+    turn.dice.between(1, 2),
+  );
+  const listed = turn.space(model.workspace).members.get();
+  skipUnless([turn.person, ...others].every(({ id }) => listed.some((row) => row.id === id)));
+  const conversation = {
+    kind,
+    name: turn.sim.token("channel"),
+    others: others.map(({ id }) => id),
+  };
+  const tag = await turn.attempt(turn.app.converse(model.workspace.tag, conversation));
+  if (model.audiences.some((audience) => audience.tag === tag)) return;
+  const audience = addAudience(turn, kind, tag, others);
+  const channel = new Channel(audience, turn.pick(turn.space(audience).channels.get()).id);
+  model.channels.push(channel);
+  await turn.sim.until("a new conversation does not open", () => turn.offersWriting(audience));
+  await post(turn, channel);
+}
+
+const pickPrivateChannel = (turn: Turn): Audience =>
+  turn.pick(
+    turn.model.audiences.filter(
+      (audience) =>
+        audience.kind === "private" &&
+        turn.offersWriting(audience) &&
+        hasRole(audience, turn.person, "owner") === "yes",
+    ),
+  );
+
+export const startDirect = (turn: Turn): Promise<void> => converse(turn, "direct");
+
+export const audiences: Feature = {
+  startDirect: { weight: 2, run: startDirect },
+  startPrivateChannel: { weight: 2, run: (turn) => converse(turn, "private") },
+  openPrivateNotes: {
+    weight: 2,
+    async run(turn) {
+      skipUnless(turn.space(turn.model.workspace).members.get().length > 0);
+      const tag = await turn.attempt(turn.app.onlyMe?.(turn.model.workspace.tag));
+      if (turn.model.audiences.every((audience) => audience.tag !== tag)) {
+        addAudience(turn, "only me", tag, []);
+      }
+    },
+  },
+  addToChannel: {
+    weight: 1,
+    async run(turn) {
+      await turn.prepareRuling();
+      const [audience, person, { model }] = [pickPrivateChannel(turn), turn.otherMember(), turn];
+      skipUnless(hasRole(audience, person, "reader") === "no");
+      await turn.attempt(turn.space(audience).admit([person.id]));
+      const act = turn.did(`adds ${person.name} to ${audience.name}`);
+      model.rule(act, audience, person, "owner", () => counts(model, act, audience, "owner"));
+    },
+  },
+  leaveChannel: {
+    weight: 1,
+    async run(turn) {
+      await turn.prepareRuling();
+      await leave(turn, pickPrivateChannel(turn));
+    },
+  },
+  moveNote: {
+    weight: 3,
+    async run(turn) {
+      const [note, to, { model }] = [await pickNote(turn), pickAudience(turn), turn];
+      skipUnless(to !== note.audience);
+      const sharing = await turn.attempt(turn.app.openSharing?.(note.place.space, note.place.note));
+      const id = await turn.attempt(sharing.move(to.tag).finally(() => sharing.close()));
+      const act = turn.did(`moves ${note.title} from ${note.audience.name} to ${to.name}`);
+      model.notes.push(new Note(note.title, to, id, act, note));
+      note.isTrashed.write(act, true, () => counts(model, act, note.audience, "editor"));
+    },
+  },
+};

@@ -1,0 +1,50 @@
+/** Deleting messages, and deleting notes permanently. */
+import { counts } from "../model/rules.ts";
+import { all, any, holds, type Verdict } from "../model/verdict.ts";
+import { type Feature, mostlyOwners } from "../turn.ts";
+import { withMessage } from "./chat.ts";
+import { listedNotes, pickNote, setTrashed } from "./notes.ts";
+
+export const deletion: Feature = {
+  deleteMessage: {
+    weight: 3,
+    run: (turn) =>
+      withMessage(
+        turn,
+        () => true,
+        ({ token, act: posted, channel: { audience }, isDeleted }, open, key) => {
+          open.remove(key);
+          const act = turn.began(`deletes ${token}`);
+          isDeleted.write(act, true, () => {
+            if (posted.device.person === turn.person)
+              return counts(turn.model, act, audience, "editor");
+            return audience.kind === "workspace"
+              ? counts(turn.model, act, audience, "owner")
+              : "no";
+          });
+        },
+      ),
+  },
+  deleteNote: {
+    weight: 2,
+    by: mostlyOwners,
+    async run(turn) {
+      if (listedNotes(turn, true).length === 0) await setTrashed(turn, await pickNote(turn), true);
+      const note = turn.pick(listedNotes(turn, true));
+      const plan = await turn.attempt(turn.app.planDeletion(note.place.space, [note.place.note]));
+      const isAllowed = turn.space(note.audience).mayDeleteNotes.get();
+      // The originals are deleted first, so a refusal can come after some are gone.
+      const act = turn.did(`deletes ${note.title} in ${note.audience.name}`);
+      for (const each of note.lineage) {
+        // A restore that crosses the deletion can keep the note.
+        const staysInTrash = (): Verdict =>
+          any(holds(each.isTrashed.since(act.sees), Boolean), "maybe");
+        const isOffered = each === note && isAllowed ? "yes" : "maybe";
+        each.isDeleted.write(act, true, () =>
+          all(counts(turn.model, act, each.audience, "owner"), staysInTrash(), isOffered),
+        );
+      }
+      await turn.attempt(plan.run());
+    },
+  },
+};

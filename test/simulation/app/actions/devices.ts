@@ -1,0 +1,92 @@
+/** Linking and revoking devices, and recovering from their loss. */
+import type { Linking, LinkingRefusal } from "@skein/client/runtime/api/devices.ts";
+import type { Device, Profile } from "../device.ts";
+import { Violation } from "../simulation.ts";
+import { type Feature, members, skipUnless, type Turn } from "../turn.ts";
+import { createLink } from "./guests.ts";
+
+const devicesMax = 7;
+const backup = { passphrase: "four cups of tea", cost: { memoryKib: 64, passes: 1, lanes: 1 } };
+
+const managers = (device: Device): boolean => members(device) && device.isManaging;
+
+function asLinking(result: Linking | LinkingRefusal | "restored"): Linking {
+  if (result !== "restored" && result.kind === "linking") return result;
+  throw new Violation(`linking is refused\n    ${JSON.stringify(result)}`);
+}
+
+async function linkDevice(turn: Turn): Promise<Device> {
+  const { sim } = turn;
+  skipUnless(sim.devices.length < devicesMax && sim.isConnected(turn.device));
+  const profile = await sim.newProfile();
+  const here = asLinking(await turn.app.link(undefined, { revocable: true }));
+  const sides = [here, asLinking(await profile.tab.app.link(here.shown?.link))];
+  const untilBoth = (kind: string): Promise<void> =>
+    sim.until("linking stalls", () => sides.every(({ state }) => state.get().kind === kind));
+  await untilBoth("comparing");
+  for (const side of sides) side.compared(true);
+  await untilBoth("linked");
+  for (const side of sides) side.close();
+  const device = sim.addDevice(turn.person, profile);
+  turn.model.rulings.push(turn.did(`links ${device.name}`));
+  return device;
+}
+
+/** Replaces the device. It may have unsent text, but its membership changes have to be out. */
+async function replaceDevice(
+  turn: Turn,
+  restore: (profile: Profile) => Promise<unknown>,
+): Promise<void> {
+  const { sim, model, device } = turn;
+  const unsent = model.history.unpublishedBy(device);
+  skipUnless(sim.devices.length < devicesMax && !model.rulings.some((act) => unsent.includes(act)));
+  for (const tab of device.tabs) sim.endTab(device, tab, "die");
+  device.isLost = true;
+  model.history.deviceLost(device);
+  const profile = await sim.newProfile();
+  await restore(profile);
+  const next = Object.assign(sim.addDevice(turn.person, profile), { isManaging: true });
+  turn.log(`is lost, and replaced by ${next.name}`);
+}
+
+export const linking: Feature = {
+  linkDevice: { weight: 2, by: managers, run: async (turn) => void (await linkDevice(turn)) },
+};
+
+export const revocation: Feature = {
+  revokeDevice: {
+    weight: 2,
+    by: managers,
+    async run(turn) {
+      const { sim, model } = turn;
+      const linked = sim.inUse.filter((each) => each.person === turn.person && !each.isManaging);
+      const target = linked.length > 0 ? turn.pick(linked) : await linkDevice(turn);
+      if (turn.dice.chance(0.25)) await createLink(turn);
+      await turn.prepareRuling();
+      const manager = await turn.app.deviceManager();
+      skipUnless((await turn.attempt(manager.revoke(target.id))) === "revoked");
+      const act = turn.did(`revokes ${target.name}`);
+      model.rulings.push(act);
+      model.revocations.set(target, act);
+      if (turn.dice.chance(0.5)) await sim.sync();
+      if (turn.dice.chance(0.3)) await createLink(turn);
+    },
+  },
+};
+
+export const recovery: Feature = {
+  recoverFromWords: {
+    weight: 1,
+    by: managers,
+    run: (turn) => replaceDevice(turn, ({ tab }) => tab.app.link(turn.person.recoveryWords)),
+  },
+  restoreBackup: {
+    weight: 0.5,
+    by: managers,
+    async run(turn) {
+      const { file } = await turn.attempt(turn.app.backUp(backup));
+      turn.log("makes a backup");
+      await replaceDevice(turn, ({ tab }) => tab.app.restore(file, backup));
+    },
+  },
+};

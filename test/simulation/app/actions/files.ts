@@ -1,0 +1,44 @@
+/** Attaching files to messages and notes, and pasting them into notes of other audiences. */
+import { nameOfObject } from "@skein/shared/chat/file.ts";
+import type { Audience } from "../model/model.ts";
+import { type Feature, skipUnless, type Turn } from "../turn.ts";
+import { type Attachment, pickChannel, post } from "./chat.ts";
+import { pickNote, type } from "./notes.ts";
+
+async function upload(turn: Turn, audience: Audience): Promise<Attachment> {
+  const [files, token] = [await turn.space(audience).files(), turn.sim.token("file")];
+  const object = await files.keep(new Blob([token]), () => {}, new AbortController().signal);
+  const file = { name: "attachment.txt", object, preview: undefined };
+  await files.say([file]);
+  return { token, file };
+}
+
+export const files: Feature = {
+  postFile: {
+    weight: 3,
+    async run(turn) {
+      const channel = pickChannel(turn);
+      await post(turn, channel, await upload(turn, channel.audience));
+    },
+  },
+  attachToNote: {
+    weight: 2,
+    async run(turn) {
+      const note = await pickNote(turn);
+      await type(turn, note, { attachment: await upload(turn, note.audience) });
+    },
+  },
+  pasteFile: {
+    weight: 1,
+    async run(turn) {
+      const [from, to] = [await pickNote(turn), await pickNote(turn)];
+      const attachment = await upload(turn, from.audience);
+      await type(turn, from, { attachment });
+      const names = [nameOfObject(attachment.file.object)];
+      await turn.sim.sync();
+      const problems = await turn.attempt(turn.app.copyFiles?.(from.place, to.place, names));
+      skipUnless(problems.size === 0 && turn.offersWriting(to.audience));
+      await type(turn, to, { attachment, isPasted: true });
+    },
+  },
+};

@@ -1,0 +1,107 @@
+/** Creating, replacing and revoking guest links, and what guests do with them. */
+import type { GuestLink, NoteSharing } from "@skein/client/runtime/api/note-sharing.ts";
+import { Audience, type Link, type Note } from "../model/model.ts";
+import { Register } from "../model/register.ts";
+import { counts } from "../model/rules.ts";
+import { type Feature, skipUnless, Turn } from "../turn.ts";
+import { listedNotes, pickNote, type } from "./notes.ts";
+
+const guestNames = ["Gus", "Hal"];
+
+async function withSharing(
+  turn: Turn,
+  { place }: Note,
+  task: (sharing: NoteSharing) => Promise<void>,
+): Promise<void> {
+  const sharing = await turn.attempt(turn.app.openSharing?.(place.space, place.note));
+  await task(sharing).finally(() => sharing.close());
+}
+
+function withLink(
+  turn: Turn,
+  task: (link: Link, shown: GuestLink, sharing: NoteSharing) => Promise<void>,
+): Promise<void> {
+  const link = turn.pick(turn.model.links.filter(({ note }) => listedNotes(turn).includes(note)));
+  return withSharing(turn, link.note, (sharing) => {
+    const shown = sharing.links.get().filter(({ space }) => space === link.guests.tag);
+    return task(link, turn.pick(shown), sharing);
+  });
+}
+
+export async function createLink(turn: Turn): Promise<void> {
+  const [note, role] = [await pickNote(turn), turn.pick(["reader", "editor"] as const)];
+  const { model } = turn;
+  await withSharing(turn, note, async (sharing) => {
+    const url = await turn.attempt(sharing.createLink(role));
+    const isNew = ({ space }: GuestLink): boolean =>
+      model.audiences.every(({ tag }) => tag !== space);
+    const { space } = turn.pick(sharing.links.get().filter(isNew));
+    const guests = new Audience(turn.sim.token("link"), "guests", space);
+    const created = turn.did(`creates ${guests.name} for ${role}s of ${note.title}`);
+    const isRevoked = new Register(false);
+    guests.roleOf(turn.person).write(created, "owner");
+    model.audiences.push(guests);
+    const invites = [{ name: guests.name, url, created, isRevoked }];
+    model.links.push({ note, role, guests, created, isRevoked, invites });
+  });
+}
+
+async function visit({ sim, model, dice }: Turn, link: Link): Promise<void> {
+  const name = dice.pick(guestNames);
+  const device =
+    sim.devices.find(({ person }) => person.name === name) ?? (await sim.addPerson(name, true));
+  if (!device.isRunning) return;
+  const turn = new Turn(sim, device, dice);
+  skipUnless(turn.app.space(link.guests.tag) === undefined);
+  skipUnless(typeof (await turn.app.join(turn.pick(link.invites).url)) === "string");
+  const act = turn.did(`opens ${link.guests.name}`);
+  // A revocation that crosses the join may leave the guest outside.
+  const crosses = (): boolean =>
+    [...model.revocations.values()].some((each) => !each.sees.has(act) && !act.sees.has(each));
+  link.guests.roleOf(turn.person).write(act, link.role, () => (crosses() ? "maybe" : "yes"));
+}
+
+export const guests: Feature = {
+  createLink: { weight: 3, run: createLink },
+  visit: {
+    weight: 3,
+    async run(turn) {
+      if (turn.model.links.length === 0) await createLink(turn);
+      await visit(turn, turn.pick(turn.model.links));
+    },
+  },
+  typeAsGuest: {
+    weight: 3,
+    by: ({ person }) => person.isGuest,
+    async run(turn) {
+      const isShown = ({ guests: copy }: Link): boolean =>
+        turn.offersWriting(copy) && turn.space(copy).notes.get().length > 0;
+      const link = turn.pick(turn.model.links.filter(isShown));
+      await type(turn, link.note, { link });
+    },
+  },
+  revokeLink: {
+    weight: 1.5,
+    run: (turn) =>
+      withLink(turn, async ({ note, guests: copy, isRevoked }, shown, sharing) => {
+        await turn.attempt(sharing.revokeLink(shown.space));
+        const act = turn.did(`revokes ${copy.name}`);
+        isRevoked.write(act, true, () => counts(turn.model, act, note.audience, "editor"));
+      }),
+  },
+  replaceLink: {
+    weight: 0.5,
+    run: (turn) =>
+      withLink(turn, async ({ guests: copy, invites, isRevoked }, shown, sharing) => {
+        skipUnless(
+          turn
+            .space(copy)
+            .invites.get()
+            .every(({ revoked }) => revoked),
+        );
+        const url = await turn.attempt(sharing.renewLink(shown));
+        const name = `${copy.name} (${invites.length + 1})`;
+        invites.push({ name, url, isRevoked, created: turn.did(`replaces ${copy.name}`) });
+      }),
+  },
+};

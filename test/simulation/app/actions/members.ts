@@ -1,0 +1,105 @@
+/** Inviting, joining, changing roles, removing and leaving. */
+import type { Role } from "@skein/client/runtime/api/members.ts";
+import { copyKeys } from "../keys.ts";
+import type { Audience, Invite, Person } from "../model/model.ts";
+import { Register } from "../model/register.ts";
+import { counts, hasRole } from "../model/rules.ts";
+import { Violation } from "../simulation.ts";
+import { type Feature, mostlyOwners, skipUnless, Turn } from "../turn.ts";
+
+const names = ["Ana", "Ben", "Cleo", "Dan", "Eva"];
+
+export async function invite(turn: Turn, role: Role): Promise<Invite> {
+  const { model } = turn;
+  const options = { role, expiresMs: undefined, uses: undefined };
+  const link = await turn.attempt(turn.space(model.workspace).createInvite(options));
+  skipUnless(link.kind === "link");
+  const name = turn.sim.token("invite");
+  const created = turn.did(`creates ${name} for ${role}s`);
+  const made = { name, id: link.id, url: link.url, created, isRevoked: new Register(false) };
+  model.invites.push(made);
+  return made;
+}
+
+/** A new person joins with an invite that has just been created. */
+export async function join(inviter: Turn, { name, url }: Invite, role: Role): Promise<void> {
+  const { sim, model, dice } = inviter;
+  const number = model.people.filter(({ isGuest }) => !isGuest).length;
+  const turn = new Turn(
+    sim,
+    await sim.addPerson(inviter.pick(names.slice(number, number + 1))),
+    dice,
+  );
+  const tag = await turn.app.join(url);
+  if (typeof tag !== "string")
+    throw new Violation(`a new invite admits nobody\n    ${name}: ${tag.reason}`);
+  model.rule(turn.did(`joins as ${role}`), model.workspace, turn.person, role);
+}
+
+export async function leave(turn: Turn, audience: Audience): Promise<void> {
+  const { device } = turn;
+  device.savedKeys = (await copyKeys(turn.sim, device)).spaces;
+  await turn.attempt(turn.app.leave(audience.tag));
+  turn.model.rule(turn.did(`leaves ${audience.name}`), audience, turn.person, undefined);
+}
+
+/** Only the founder, who is the primary owner, may appoint and remove owners. */
+function mayRule({ model, person }: Turn, target: Person, role: Role | undefined): boolean {
+  const isOwner = (each: Person): boolean => hasRole(model.workspace, each, "owner") === "yes";
+  return person === model.people[0] || (isOwner(person) && !isOwner(target) && role !== "owner");
+}
+
+async function changeRole(turn: Turn, role: Role | undefined): Promise<void> {
+  await turn.prepareRuling();
+  const { model } = turn;
+  const [target, space] = [turn.otherMember(), turn.space(model.workspace)];
+  const verdict = mayRule(turn, target, role) ? "yes" : "no";
+  await turn.attempt(role ? space.setRole(target.id, role) : space.removeMember(target.id));
+  const act = turn.did(role ? `makes ${target.name} ${role}` : `removes ${target.name}`);
+  model.rule(act, model.workspace, target, role, () => verdict);
+}
+
+export const roles: Feature = {
+  setRole: {
+    weight: 4,
+    by: mostlyOwners,
+    run: (turn) => changeRole(turn, turn.pick(["owner", "editor", "reader"])),
+  },
+  removeMember: { weight: 1, by: mostlyOwners, run: (turn) => changeRole(turn, undefined) },
+  leaveWorkspace: {
+    weight: 0.5,
+    by: ({ person }, model) => !person.isGuest && person !== model.people[0],
+    async run(turn) {
+      await turn.prepareRuling();
+      skipUnless(hasRole(turn.model.workspace, turn.person, "reader") === "yes");
+      await leave(turn, turn.model.workspace);
+    },
+  },
+};
+
+export const invites: Feature = {
+  createInvite: { weight: 1, run: async (turn) => void (await invite(turn, "reader")) },
+  addMember: {
+    weight: 1,
+    async run(turn) {
+      skipUnless(turn.sim.isConnected(turn.device));
+      await turn.sim.sync();
+      await turn.prepareRuling();
+      const role = turn.pick(["editor", "reader"] as const);
+      await join(turn, await invite(turn, role), role);
+    },
+  },
+  revokeInvite: {
+    weight: 1,
+    async run(turn) {
+      await turn.prepareRuling();
+      const { model } = turn;
+      const own = model.invites.filter(({ created }) => created.device.person === turn.person);
+      const { id, name, isRevoked } = turn.pick(own);
+      const result = await turn.attempt(turn.space(model.workspace).revokeInvite(id));
+      skipUnless(result.kind === "done");
+      const act = turn.did(`revokes ${name}`);
+      isRevoked.write(act, true, () => counts(model, act, model.workspace, "editor"));
+    },
+  },
+};

@@ -1,0 +1,57 @@
+/** Announcement-only channels, deleting all of a member's messages, and blocking. */
+import { type Moderation, requireModeration } from "@skein/client/runtime/api/moderation.ts";
+import { counts } from "../model/rules.ts";
+import { all, surelyIf } from "../model/verdict.ts";
+import { type Feature, mostlyOwners, skipUnless, type Turn } from "../turn.ts";
+import { startDirect } from "./audiences.ts";
+import { pickChannel, publishing } from "./chat.ts";
+
+const moderationOf = (turn: Turn): Promise<Moderation> =>
+  requireModeration(turn.space(turn.model.workspace));
+
+export const moderation: Feature = {
+  ...publishing,
+  setAnnouncementOnly: {
+    weight: 4,
+    by: mostlyOwners,
+    async run(turn) {
+      const [channel, isOn, { model }] = [pickChannel(turn), turn.dice.chance(0.75), turn];
+      skipUnless(channel.audience === model.workspace);
+      await turn.attempt((await moderationOf(turn)).setAnnouncementOnly(channel.id, isOn));
+      const act = turn.did(
+        isOn ? "makes a channel announcement-only" : "opens a channel to editors",
+      );
+      channel.isAnnouncementOnly.write(act, isOn, () =>
+        counts(model, act, model.workspace, "owner"),
+      );
+    },
+  },
+  deleteMessagesOf: {
+    weight: 1,
+    by: mostlyOwners,
+    async run(turn) {
+      const [author, { model }] = [turn.otherMember(), turn];
+      await turn.attempt((await moderationOf(turn)).deleteMessagesOf(author.id));
+      const act = turn.did(`deletes the messages of ${author.name}`);
+      for (const { channel, isDeleted, act: posted } of model.messages) {
+        if (channel.audience !== model.workspace || posted.device.person !== author) continue;
+        isDeleted.write(act, true, () =>
+          all(counts(model, act, model.workspace, "owner"), surelyIf(act.sees.has(posted))),
+        );
+      }
+    },
+  },
+};
+
+/** A block changes what lists show, and nothing that the model tracks. */
+export const blocking: Feature = {
+  setBlocked: {
+    weight: 3,
+    async run(turn) {
+      if (turn.dice.chance(0.5)) await startDirect(turn);
+      const [other, isBlocked] = [turn.otherMember(), turn.dice.chance(0.8)];
+      await turn.attempt((await moderationOf(turn)).setBlocked(other.id, isBlocked));
+      turn.did(`${isBlocked ? "blocks" : "unblocks"} ${other.name}`);
+    },
+  },
+};

@@ -1,0 +1,70 @@
+/** The app workload: seeds that must pass, runs that once failed, and the planted bugs. */
+import { afterAll, expect, it } from "vitest";
+import type { AppOptions, Step } from "./options.ts";
+import { plantedBugs } from "./planted.ts";
+import { promiseOf, shrinkApp } from "./shrink.ts";
+import { AppThread } from "./thread.ts";
+
+const thread = new AppThread(true);
+afterAll(() => thread.close());
+
+const withSteps = (...steps: Step[]): AppOptions => ({
+  seed: 1,
+  people: 2,
+  diskMsMax: 0,
+  cryptoMsMax: 0,
+  steps,
+});
+
+/** A change to the runtime's timing can move a race to a later seed, so each search goes on to seed 300. */
+const findings: Record<string, readonly [seed: number, promise: RegExp]> = {
+  "a blocked conversation's note says Only me": [8, /a reader is not named/],
+  "an export omits a blocked conversation": [8, /an export silently omits/],
+  "a closed guest link is offered": [14, /a link that is offered does not admit/],
+  "editors control an announcement channel": [39, /is not what the allowed actions made it/],
+  "an old revocation closes a new guest link": [14, /a link has ended for no reason/],
+};
+
+it.each(Object.keys(plantedBugs))("finds that %s", async (name) => {
+  const [seed, promise] = findings[name]!;
+  const found = await thread.hunt(name, seed, 301 - seed);
+  expect(found && promiseOf(found)).toMatch(promise);
+});
+
+it.each([8, 14, 39])("keeps every promise in seed %i", async (seed) => {
+  expect((await thread.run({ seed })).violations).toEqual([]);
+});
+
+it("runs a seed and its printed options alike", async () => {
+  const first = await thread.run({ seed: 10 });
+  expect(
+    (await thread.run(JSON.parse(JSON.stringify(first.options)) as AppOptions)).traceHash,
+  ).toBe(first.traceHash);
+  expect((await thread.run({ ...first.options, seed: 11 })).traceHash).not.toBe(first.traceHash);
+});
+
+it("shrinks a failure to the steps that cause it", async () => {
+  const steps: Step[] = [
+    ["post", 1, 0],
+    ["startDirect", 1, 0],
+    ["setBlocked", 2, 0],
+  ];
+  const planted = "an export omits a blocked conversation";
+  const failed = await thread.run({ ...withSteps(...steps), planted });
+  expect(promiseOf(failed)).toMatch(/an export silently omits/);
+  const { outcome } = await shrinkApp(thread, failed);
+  expect(outcome.options.steps.map(([name]) => name)).not.toContain("post");
+  expect(promiseOf(outcome)).toBe(promiseOf(failed));
+});
+
+const pinned: Record<string, AppOptions> = {
+  "ends the warning of a disk that was full while the note list was saved": withSteps([
+    "fillDisk",
+    1,
+    0,
+  ]),
+};
+
+it.each(Object.entries(pinned))("%s", async (_name, options) => {
+  expect((await thread.run(options)).violations).toEqual([]);
+});

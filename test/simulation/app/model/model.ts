@@ -1,0 +1,153 @@
+/**
+ * What people did, recorded without asking the app for anything but ids. Every text and file holds a
+ * unique token, by which the checks recognise it on a screen, in an export or in a decrypted log.
+ */
+import type { NotePlace } from "@skein/client/runtime/api/note-sharing.ts";
+import type { Role } from "@skein/client/runtime/api/members.ts";
+import type { DocumentId, MemberId, SpaceTag } from "@skein/shared/id/id.ts";
+import type { Device } from "../device.ts";
+import { type Act, History } from "./history.ts";
+import { Register } from "./register.ts";
+import type { Verdict } from "./verdict.ts";
+
+export interface Person {
+  readonly name: string;
+  readonly id: MemberId;
+  readonly recoveryWords: string;
+  /** Joined a guest link, and never the workspace. */
+  readonly isGuest: boolean;
+}
+
+/** A space: the workspace, a conversation, one person's private notes, or a guest copy. */
+export class Audience {
+  readonly name: string;
+  readonly kind: "workspace" | "private" | "direct" | "only me" | "guests";
+  readonly tag: SpaceTag;
+  readonly #roles = new Map<Person, Register<Role | undefined>>();
+
+  constructor(name: string, kind: Audience["kind"], tag: SpaceTag) {
+    this.name = name;
+    this.kind = kind;
+    this.tag = tag;
+  }
+
+  /** Its value is undefined while the person is not a member. */
+  roleOf(person: Person): Register<Role | undefined> {
+    const role = this.#roles.get(person) ?? new Register<Role | undefined>(undefined);
+    this.#roles.set(person, role);
+    return role;
+  }
+}
+
+export class Channel {
+  readonly audience: Audience;
+  readonly id: DocumentId;
+  /** Undefined for the channel that its space starts with. */
+  readonly created: Act | undefined;
+  readonly topic = new Register<string | undefined>(undefined);
+  readonly isAnnouncementOnly = new Register(false);
+
+  constructor(audience: Audience, id: DocumentId, created?: Act) {
+    this.audience = audience;
+    this.id = id;
+    this.created = created;
+  }
+}
+
+export interface Content {
+  readonly token: string;
+  readonly act: Act;
+  /** The token that its attachment holds. */
+  readonly file: string | undefined;
+  /** Its author's tab showed it as sent at some time. */
+  wasSent: boolean;
+}
+
+export interface Message extends Content {
+  readonly channel: Channel;
+  /** The token that an edit put after `token`. */
+  readonly edit: Register<string | undefined>;
+  readonly isPinned: Register<boolean>;
+  readonly isDeleted: Register<boolean>;
+}
+
+export interface Line extends Content {
+  readonly note: Note;
+  /** Set if a guest wrote it in the copy behind this link. */
+  readonly link: Link | undefined;
+}
+
+export class Note {
+  readonly title: string;
+  readonly audience: Audience;
+  readonly place: NotePlace;
+  readonly created: Act;
+  /** The note that it was moved from. */
+  readonly original: Note | undefined;
+  readonly isTrashed = new Register(false);
+  readonly isDeleted = new Register(false);
+
+  constructor(title: string, audience: Audience, id: DocumentId, created: Act, original?: Note) {
+    this.title = title;
+    this.audience = audience;
+    this.place = { space: audience.tag, note: id };
+    this.created = created;
+    this.original = original;
+  }
+
+  /** This note, and those that it was moved from. */
+  get lineage(): Note[] {
+    return [this, ...(this.original?.lineage ?? [])];
+  }
+}
+
+export interface Invite {
+  readonly name: string;
+  readonly url: string;
+  readonly created: Act;
+  readonly isRevoked: Register<boolean>;
+}
+
+export interface Link {
+  readonly note: Note;
+  readonly role: "reader" | "editor";
+  readonly guests: Audience;
+  readonly created: Act;
+  readonly isRevoked: Register<boolean>;
+  /** Its first address, then the replacements. */
+  readonly invites: Invite[];
+}
+
+export class Model {
+  readonly history = new History();
+  readonly people: Person[] = [];
+  /** The workspace is first. */
+  readonly audiences: Audience[] = [];
+  readonly channels: Channel[] = [];
+  readonly messages: Message[] = [];
+  readonly notes: Note[] = [];
+  readonly lines: Line[] = [];
+  readonly invites: (Invite & { readonly id: string })[] = [];
+  readonly links: Link[] = [];
+  readonly revocations = new Map<Device, Act>();
+  /** Membership changes. Each sees all earlier ones; the membership workload covers their races. */
+  readonly rulings: Act[] = [];
+
+  get workspace(): Audience {
+    const [first] = this.audiences;
+    if (first === undefined) throw new Error("The workspace has not been created yet.");
+    return first;
+  }
+
+  /** Gives or ends a role, as a membership change. */
+  rule(
+    act: Act,
+    audience: Audience,
+    person: Person,
+    role: Role | undefined,
+    counts?: () => Verdict,
+  ): void {
+    this.rulings.push(act);
+    audience.roleOf(person).write(act, role, counts);
+  }
+}

@@ -1,0 +1,99 @@
+/** What the documentation promises, as verdicts about the model. */
+import type { Role } from "@skein/client/runtime/api/members.ts";
+import type { Act } from "./history.ts";
+import type { Audience, Channel, Invite, Line, Link, Model, Note, Person } from "./model.ts";
+import type { Register } from "./register.ts";
+import { all, any, holds, not, surelyIf, type Verdict } from "./verdict.ts";
+
+const ranks = { reader: 1, editor: 2, owner: 3 } as const;
+
+const atLeast =
+  (least: Role) =>
+  (role: Role | undefined): boolean =>
+    role !== undefined && ranks[role] >= ranks[least];
+
+export const endsTrue = (flag: Register<boolean>): Verdict => holds(flag.final, Boolean);
+
+export const hasRole = (audience: Audience, person: Person, least: Role): Verdict =>
+  holds(audience.roleOf(person).final, atLeast(least));
+
+/** Whether a person reads what is written in an audience once all devices have synced. */
+export function reads(model: Model, audience: Audience, person: Person): Verdict {
+  const isMember = hasRole(audience, person, "reader");
+  if (audience.kind === "guests") return isMember;
+  const isInWorkspace = hasRole(model.workspace, person, "reader");
+  // A removed member keeps their private notes and one-to-one conversations.
+  const isKept = audience.kind === "only me" || audience.kind === "direct";
+  return all(isMember, isKept ? any(isInWorkspace, "maybe") : isInWorkspace);
+}
+
+/** Whether the author had a role that allows the act. A concurrent change of role makes it a race. */
+export function isAllowed(model: Model, act: Act, audience: Audience, least: Role): Verdict {
+  const role = audience.roleOf(act.device.person);
+  // A device that was offline gains nothing from not having heard of a demotion.
+  if (!role.since(act.follows).some(atLeast(least))) return "no";
+  const revocation = model.revocations.get(act.device);
+  const inWorkspace = model.workspace.roleOf(act.device.person).during(act);
+  return all(
+    holds(role.during(act), atLeast(least)),
+    surelyIf(revocation === undefined || revocation.sees.has(act)),
+    surelyIf(audience.kind === "guests" || !inWorkspace.includes(undefined)),
+  );
+}
+
+/** Whether the act was allowed and survived. */
+export const counts = (model: Model, act: Act, audience: Audience, least: Role): Verdict =>
+  all(isAllowed(model, act, audience, least), surelyIf(!act.mayBeLost));
+
+export const channelExists = (model: Model, { created, audience }: Channel): Verdict =>
+  created === undefined ? "yes" : counts(model, created, audience, "editor");
+
+/** Posting, editing, pinning and changing the channel. */
+export function mayPublish(model: Model, act: Act, channel: Channel): Verdict {
+  const { audience, isAnnouncementOnly } = channel;
+  const isOpen = not(holds(isAnnouncementOnly.during(act), Boolean));
+  return all(
+    any(channelExists(model, channel), "maybe"),
+    isAllowed(model, act, audience, "editor"),
+    any(isOpen, isAllowed(model, act, audience, "owner")),
+  );
+}
+
+export const publishes = (model: Model, act: Act, channel: Channel): Verdict =>
+  all(mayPublish(model, act, channel), surelyIf(!act.mayBeLost));
+
+export const noteExists = (model: Model, note: Note): Verdict =>
+  all(counts(model, note.created, note.audience, "editor"), not(endsTrue(note.isDeleted)));
+
+/** Whether a line was accepted where it was written: in its note, or in a guest copy. */
+export function lineCounts(model: Model, { act, link, note, wasSent }: Line): Verdict {
+  const audience = link?.guests ?? note.audience;
+  return all(isAllowed(model, act, audience, "editor"), surelyIf(wasSent || !act.mayBeLost));
+}
+
+/** Whether a link's host still keeps its guests' copy up to date. */
+export function isLinkOpen(model: Model, { note, created, isRevoked }: Link): Verdict {
+  const { person } = created.device;
+  const keepsRole = (audience: Audience): Verdict =>
+    surelyIf(audience.roleOf(person).since(created.sees).every(atLeast("editor")));
+  return all(
+    counts(model, created, note.audience, "editor"),
+    hasRole(note.audience, person, "editor"),
+    reads(model, note.audience, person),
+    keepsRole(note.audience),
+    keepsRole(model.workspace),
+    not(endsTrue(isRevoked)),
+    not(endsTrue(note.isTrashed)),
+    // A short stay in the trash only pauses it.
+    surelyIf(!note.isTrashed.ever.includes(true)),
+    noteExists(model, note),
+  );
+}
+
+/** Whether an address is free of the revocations that close it: its own, and its creator's devices'. */
+export function isUnrevoked(model: Model, { created, isRevoked }: Invite): Verdict {
+  const closes = [...model.revocations]
+    .filter(([device]) => device.person === created.device.person)
+    .map(([, act]): Verdict => (created.sees.has(act) ? "no" : surelyIf(act.sees.has(created))));
+  return not(any(endsTrue(isRevoked), ...closes));
+}

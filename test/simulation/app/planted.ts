@@ -1,0 +1,105 @@
+/**
+ * Bugs that the app once had, each planted by reverting its fix. A module hook rewrites the fixed
+ * expressions as they load, so the product needs no switch for them.
+ */
+import { type ModuleSource, registerHooks } from "node:module";
+
+interface Reversal {
+  /** The end of the file's path. */
+  readonly file: string;
+  /** An expression that occurs exactly once in the file. */
+  readonly fixed: string;
+  readonly reverted: string;
+}
+
+export const plantedBugs: Readonly<Record<string, readonly Reversal[]>> = {
+  "a blocked conversation's note says Only me": [
+    {
+      file: "/describe-space.ts",
+      fixed: "describeSpace(core, set)",
+      reverted: `describeSpace(core, set).isBlocked
+        ? { ...describeSpace(core, set), kind: "private notes", others: [] }
+        : describeSpace(core, set)`,
+    },
+  ],
+  "an export omits a blocked conversation": [
+    {
+      file: "/export-private.ts",
+      fixed: "space.innerSpaces.get()",
+      reverted: "space.innerSpaces.get().filter(({ isBlocked }) => !isBlocked)",
+    },
+  ],
+  "a closed guest link is offered": [
+    {
+      file: "/invite-words.ts",
+      fixed: `inviteState(invite, nowMs) === "open"`,
+      // The list of ordinary invites, which have no expiry here, was right.
+      reverted: `invite.expiresMs !== undefined || inviteState(invite, nowMs) === "open"`,
+    },
+  ],
+  "editors control an announcement channel": [
+    { file: "/catalog/catalog.ts", fixed: "rules.isAnnouncementOnly(channel)", reverted: "false" },
+    { file: "/channel-rules.ts", fixed: "this.restricted.get(channel)?.fields", reverted: "[]" },
+    {
+      file: "/channel-amendments.ts",
+      fixed: "channel !== undefined && core.rules.isRefused(channel, operation)",
+      reverted: "false",
+    },
+    {
+      file: "/channel-amendments.ts",
+      fixed: "all.filter((each) => !this.isRefused(each))",
+      reverted: "all",
+    },
+  ],
+  "an old revocation closes a new guest link": [
+    {
+      file: "/await-revocations.ts",
+      fixed: "new OwnRevocations(personal).concerning(core)",
+      reverted: "[]",
+    },
+  ],
+};
+
+const switchName = "skeinPlantedBug";
+const applied = new Set<Reversal>();
+
+/** Call it before the product's modules load. They behave as shipped until `plant` names a bug. */
+export function preparePlanting(): void {
+  registerHooks({
+    load(url, context, nextLoad) {
+      const loaded = nextLoad(url, context);
+      let source: string | undefined;
+      for (const [name, reversals] of Object.entries(plantedBugs)) {
+        for (const reversal of reversals.filter(({ file }) => url.endsWith(file))) {
+          source = rewrite(source ?? textOf(loaded.source), name, reversal);
+        }
+      }
+      return source === undefined ? loaded : { ...loaded, source };
+    },
+  });
+}
+
+const textOf = (source: ModuleSource | undefined): string =>
+  typeof source === "string" ? source : new TextDecoder().decode(source);
+
+function rewrite(source: string, name: string, reversal: Reversal): string {
+  const { fixed, reverted } = reversal;
+  const parts = source.split(fixed);
+  if (parts.length !== 2) return source;
+  applied.add(reversal);
+  return parts.join(
+    `(globalThis.${switchName} === ${JSON.stringify(name)} ? (${reverted}) : (${fixed}))`,
+  );
+}
+
+/** Switches one bug on, or none. Throws if the source no longer has its fix in the expected form. */
+export function plant(name: string | undefined): void {
+  const reversals = name === undefined ? [] : plantedBugs[name];
+  if (reversals === undefined) throw new RangeError(`There is no planted bug named "${name}".`);
+  for (const { file, fixed } of reversals.filter((each) => !applied.has(each))) {
+    throw new Error(
+      `Cannot plant "${name}": no loaded file ${file} has \`${fixed}\` exactly once.`,
+    );
+  }
+  Object.assign(globalThis, { [switchName]: name });
+}

@@ -1,0 +1,136 @@
+/** Runs one list of steps on whole apps, ends all faults, and checks the result against the model. */
+import { hash } from "node:crypto";
+import { Prng } from "@skein/shared/simulated/prng.ts";
+import { onVirtualTime } from "../../support/virtual/time.ts";
+import { invite, join } from "./actions/members.ts";
+import { checkConvergence, checkQuiet } from "./checks/convergence.ts";
+import { checkDelivery } from "./checks/delivery.ts";
+import { checkExport } from "./checks/export.ts";
+import { checkLinks } from "./checks/links.ts";
+import { checkReaders, writeProbes } from "./checks/readers.ts";
+import { checkRoles } from "./checks/roles.ts";
+import { checkWarnings } from "./checks/warnings.ts";
+import { actions } from "./features.ts";
+import { Audience, Channel } from "./model/model.ts";
+import type { AppOptions, Step } from "./options.ts";
+import { Simulation, Violation } from "./simulation.ts";
+import { takeSurvey } from "./survey.ts";
+import { members, Skipped, Turn } from "./turn.ts";
+
+export interface AppOutcome {
+  readonly options: AppOptions;
+  readonly violations: readonly string[];
+  readonly lines: readonly string[];
+  /** The actions that were not skipped. */
+  readonly happened: readonly string[];
+  readonly events: number;
+  readonly traceHash: string;
+}
+
+/** A link closes a minute after its note was trashed, and key requests back off to a minute. */
+const healingMs = 50_000;
+const stageMsMax = 600_000;
+
+export function runApp(options: AppOptions): Promise<AppOutcome> {
+  const { seed, cryptoMsMax, diskMsMax } = options;
+  return onVirtualTime({ seed, cryptoMsMax }, async (kernel) => {
+    const sim = new Simulation(kernel, diskMsMax);
+    const happened: string[] = [];
+    const onRejection = (error: unknown): number => sim.world.bugs.push(error);
+    process.on("unhandledRejection", onRejection);
+    try {
+      await inTime("the set-up", setUp(sim, options.people));
+      for (const step of options.steps) {
+        if (await inTime(step[0], takeStep(sim, step))) happened.push(step[0]);
+      }
+      await inTime("the final checks", finish(sim, new Prng(seed)));
+    } catch (error) {
+      if (error instanceof Violation) sim.violations.push(error.message);
+      else sim.world.bugs.push(error);
+    }
+    for (const bug of sim.world.bugs.splice(0)) {
+      sim.fail(
+        `an error was thrown: ${String(bug)}`,
+        bug instanceof Error ? String(bug.stack) : "",
+      );
+    }
+    const { violations, lines } = sim;
+    const events = kernel.eventCount;
+    const traceHash = hash("sha256", JSON.stringify([lines, events, kernel.random.u32()]));
+    await sim.world
+      .end()
+      .catch((error: unknown) => sim.fail("closing the apps failed", String(error)));
+    process.off("unhandledRejection", onRejection);
+    return { options, violations, lines, happened, events, traceHash };
+  });
+}
+
+function inTime<T>(stage: string, work: Promise<T>): Promise<T> {
+  const { promise, reject } = Promise.withResolvers<never>();
+  const timer = setTimeout(() => reject(new Violation(`${stage} never finishes`)), stageMsMax);
+  return Promise.race([work, promise]).finally(() => clearTimeout(timer));
+}
+
+async function setUp(sim: Simulation, people: number): Promise<void> {
+  const { model } = sim;
+  const turn = new Turn(sim, await sim.addPerson("Ana"), new Prng(0));
+  const workspace = new Audience(
+    "the workspace",
+    "workspace",
+    await turn.app.createSpace("Garden"),
+  );
+  model.audiences.push(workspace);
+  model.rule(turn.did("creates the workspace"), workspace, turn.person, "owner");
+  const space = turn.space(workspace);
+  model.channels.push(new Channel(workspace, turn.pick(space.channels.get()).id));
+  await sim.until("a new space does not sync", () => space.sync.get().equal);
+  const link = await invite(turn, "editor");
+  for (let count = 1; count < people; count++) await join(turn, link, "editor");
+  await sim.sync();
+}
+
+/** False if the step was skipped. */
+async function takeStep(sim: Simulation, [name, diceSeed, pause]: Step): Promise<boolean> {
+  const action = actions[name];
+  if (action === undefined) throw new RangeError(`There is no action named ${name}.`);
+  const dice = new Prng(diceSeed);
+  const { by = members } = action;
+  const devices = sim.inUse.filter((device) => device.isRunning && by(device, sim.model, dice));
+  if (devices.length === 0) return false;
+  const turn = new Turn(sim, dice.pick(devices), dice);
+  turn.tab.active.set(true);
+  try {
+    await action.run(turn);
+  } catch (error) {
+    if (!(error instanceof Skipped)) throw error;
+    if (error.message !== "") turn.log(`is refused ${name}: ${error.message}`);
+    return false;
+  }
+  if (pause === "sync") await sim.sync();
+  else if (pause > 0) await sim.kernel.sleep(pause);
+  return true;
+}
+
+async function finish(sim: Simulation, dice: Prng): Promise<void> {
+  sim.log("all faults end");
+  sim.relay.start();
+  for (const device of sim.devices.filter(({ isLost }) => !isLost)) await sim.repair(device);
+  await sim.sync();
+  await sim.kernel.sleep(healingMs);
+  await sim.sync();
+  const probes = await writeProbes(sim);
+  await sim.sync();
+
+  const survey = await takeSurvey(sim);
+  await checkDelivery(sim, survey);
+  checkRoles(sim, survey);
+  checkConvergence(sim, survey);
+  await checkWarnings(sim, survey);
+  await checkReaders(sim, probes);
+  for (const devices of Map.groupBy(sim.inUse.filter(members), ({ person }) => person).values()) {
+    const exporter = dice.pick(devices);
+    await checkExport(sim, exporter, exporter.app);
+  }
+  await checkQuiet(sim);
+  await checkLinks(sim);
+}

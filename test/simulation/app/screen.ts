@@ -1,0 +1,99 @@
+/** Reads what a tab shows of a space, through the interface that the views use. */
+import { type Content, plainText } from "@skein/client/model/content/content.ts";
+import { LiveContent } from "@skein/client/model/content/live-content.ts";
+import { createFileDownloader } from "@skein/client/runtime/api/bring-file.ts";
+import type { ChannelRow, Message, Receipt } from "@skein/client/runtime/api/chat.ts";
+import type { OpenNote } from "@skein/client/runtime/api/notes.ts";
+import type { Space } from "@skein/client/runtime/api/space.ts";
+import { fileNamesIn } from "@skein/client/runtime/audiences/copy-files.ts";
+import type { AttachedFile } from "@skein/shared/chat/file.ts";
+import type { DocumentId } from "@skein/shared/id/id.ts";
+
+export interface ShownMessage extends Pick<Message, "text" | "isPinned"> {
+  readonly channel: DocumentId;
+  /** Only its author sees it. */
+  readonly isRefused: boolean;
+  /** The contents of the attachments that open. */
+  readonly files: readonly string[];
+  readonly receipt: Receipt | undefined;
+}
+
+export interface ShownNote {
+  readonly id: DocumentId;
+  readonly title: string;
+  readonly trashed: boolean;
+  readonly text: string;
+  readonly files: readonly string[];
+}
+
+export interface Screen {
+  readonly channels: readonly ChannelRow[];
+  /** In display order, without deleted ones. */
+  readonly messages: readonly ShownMessage[];
+  readonly notes: readonly ShownNote[];
+}
+
+const downloadPatienceMs = 5_000;
+
+export const isSent = (level: string | undefined): boolean =>
+  level === "sent" || level === "delivered" || level === "read";
+
+export async function readScreen(space: Space): Promise<Screen> {
+  const channels = space.channels.get();
+  const messages: ShownMessage[] = [];
+  for (const { id } of channels) messages.push(...(await readChannel(space, id)));
+  const notes: ShownNote[] = [];
+  for (const { id, title, trashed } of space.notes.get()) {
+    notes.push({ id, title, trashed, ...(await readNote(space, id)) });
+  }
+  return { channels, messages, notes };
+}
+
+async function readChannel(space: Space, id: DocumentId): Promise<ShownMessage[]> {
+  const channel = await space.openChannel(id);
+  const shown: ShownMessage[] = [];
+  for (const message of channel.messages.get().filter(({ isDeleted }) => !isDeleted)) {
+    shown.push({
+      channel: id,
+      text: message.text,
+      isPinned: message.isPinned,
+      isRefused: message.isRefused === true,
+      files: await readFiles(space, message.files),
+      receipt: message.isMine ? channel.receipt(message.key).get() : undefined,
+    });
+  }
+  channel.close();
+  return shown;
+}
+
+export async function readNote(
+  space: Space,
+  id: DocumentId,
+): Promise<Pick<ShownNote, "text" | "files">> {
+  const note = await space.openNote(id);
+  const content = changeContent(note);
+  const found = await Promise.all([...fileNamesIn(content)].map((name) => note.files.find(name)));
+  await note.close();
+  const attached = found.filter((file) => file !== undefined);
+  return { text: plainText(content), files: await readFiles(space, attached) };
+}
+
+/** Returns the content after the change. */
+export function changeContent(note: OpenNote, change?: (content: Content) => Content): Content {
+  const live = new LiveContent(note.doc.getXmlFragment(note.fragment));
+  if (change !== undefined) live.put(change(live.content), undefined);
+  const { content } = live;
+  live.close();
+  return content;
+}
+
+async function readFiles(space: Space, attached: readonly AttachedFile[]): Promise<string[]> {
+  const texts: string[] = [];
+  for (const { object } of attached) {
+    const files = await space.files();
+    if (!(await createFileDownloader(downloadPatienceMs)(files, object))) continue;
+    const blob = await files.open(object, "");
+    if (blob !== undefined) texts.push(await blob.text());
+  }
+  return texts;
+}

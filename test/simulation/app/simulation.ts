@@ -1,0 +1,124 @@
+/** The state of one run: the relay, the devices, the model, and what has happened so far. */
+import type { Tab, RelayHost } from "../../support/app-world.ts";
+import { AppWorld } from "../../support/app-world.ts";
+import { pendingWork } from "../../support/idle.ts";
+import type { Kernel } from "../../support/virtual/kernel.ts";
+import { Device, type Profile } from "./device.ts";
+import { Model, type Person } from "./model/model.ts";
+import { Network } from "./network.ts";
+
+const pollMs = 250;
+/** Longer than the undo period of a deletion, and than an owner's turn to change the keys. */
+const calmMs = 10_000;
+const syncMsMax = 120_000;
+
+/** Ends a run that cannot go on. */
+export class Violation extends Error {}
+
+export class Simulation {
+  readonly kernel: Kernel;
+  readonly world = new AppWorld();
+  readonly relay: RelayHost;
+  readonly model = new Model();
+  readonly devices: Device[] = [];
+  readonly violations: string[] = [];
+  readonly lines: string[] = [];
+  #profiles = 0;
+  #tokens = 0;
+
+  constructor(kernel: Kernel, diskMsMax: number) {
+    this.kernel = kernel;
+    this.world.stallsMsMax = diskMsMax;
+    this.world.relayTickMs = 1_000;
+    this.relay = this.world.relay();
+  }
+
+  log(line: string): void {
+    this.lines.push(`${(this.kernel.elapsedMs / 1_000).toFixed(3).padStart(8)} ${line}`);
+  }
+
+  /** The shrinker tells failures apart by `promise`, so names belong in `detail`. */
+  fail(promise: string, detail: string): void {
+    this.violations.push(`${promise}\n    ${detail}`);
+  }
+
+  /** A word that occurs nowhere else, not even inside another token. */
+  token(kind: string): string {
+    return `${kind}${++this.#tokens}x`;
+  }
+
+  async newProfile(): Promise<Profile> {
+    const browser = this.world.browser(`browser ${++this.#profiles}`);
+    const network = new Network(browser, this.relay);
+    return { browser, network, tab: await browser.tab({ isUnattended: true }) };
+  }
+
+  addDevice(person: Person, profile: Profile): Device {
+    const number = this.devices.filter((device) => device.person === person).length + 1;
+    const device = new Device(`${person.name}/${number}`, person, profile);
+    this.devices.push(device);
+    return device;
+  }
+
+  /** The first device of a new person, who is in no space yet. */
+  async addPerson(name: string, isGuest = false): Promise<Device> {
+    const profile = await this.newProfile();
+    const { app } = profile.tab;
+    await app.introduce(name);
+    const [me, recoveryWords] = [app.me.get(), await app.recoveryWords()];
+    if (me === undefined || recoveryWords === undefined)
+      throw new Error(`${name} has no identity.`);
+    const person = { name, id: me.member, recoveryWords, isGuest };
+    this.model.people.push(person);
+    return Object.assign(this.addDevice(person, profile), { isManaging: true });
+  }
+
+  /** Devices that are neither lost nor revoked. */
+  get inUse(): Device[] {
+    return this.devices.filter((device) => !device.isLost && !this.model.revocations.has(device));
+  }
+
+  isConnected(device: Device): boolean {
+    return device.isRunning && device.network.isUp && this.relay.isUp;
+  }
+
+  endTab(device: Device, tab: Tab, how: "close" | "die"): void {
+    tab[how]();
+    device.tabs = device.tabs.filter((other) => other !== tab);
+    this.model.history.tabEnded(device);
+  }
+
+  /** Waits until running devices are idle. Faults stay in effect. */
+  async sync(): Promise<void> {
+    const running = this.devices.filter((device) => device.isRunning);
+    const connected = running.filter((device) => this.isConnected(device));
+    // The users step away, which also slows presence, the main cost of idle time.
+    for (const tab of running.flatMap(({ tabs }) => tabs)) tab.active.set(false);
+    for (const { app } of connected) if (app.network.get().kind === "waiting") app.connectNow();
+    await this.kernel.sleep(calmMs);
+    let pending: string[] = [];
+    await this.until(
+      "devices do not become idle",
+      async () => (pending = await pendingWork(...running.map((d) => d.browser))).length === 0,
+      () => `${pending.join(", ")} (of ${running.map(({ name }) => name).join(", ")})`,
+    );
+    this.model.history.synced(running, connected);
+  }
+
+  async until(
+    promise: string,
+    isDone: () => boolean | Promise<boolean>,
+    detail = (): string => `waited for ${syncMsMax / 1_000} s`,
+  ): Promise<void> {
+    for (let waitedMs = 0; !(await isDone()); waitedMs += pollMs) {
+      if (waitedMs > syncMsMax) throw new Violation(`${promise}\n    ${detail()}`);
+      await this.kernel.sleep(pollMs);
+    }
+  }
+
+  async repair(device: Device): Promise<void> {
+    device.browser.full = false;
+    device.network.restore();
+    if (device.tabs.length === 0) await device.openTab();
+  }
+}

@@ -1,0 +1,127 @@
+/** What an action works with: one tab of one device, the step's own dice, and the model. */
+import type { App } from "@skein/client/runtime/api/app.ts";
+import type { Space } from "@skein/client/runtime/api/space.ts";
+import type { Prng } from "@skein/shared/simulated/prng.ts";
+import type { Tab } from "../../support/app-world.ts";
+import type { Device } from "./device.ts";
+import type { Act } from "./model/history.ts";
+import type { Audience, Model, Person } from "./model/model.ts";
+import { hasRole } from "./model/rules.ts";
+import type { Simulation } from "./simulation.ts";
+
+export interface Action {
+  /** How often it is chosen, compared with the other actions of a seed. */
+  readonly weight: number;
+  /** Which devices can take it. By default, those of current and former members. */
+  readonly by?: (device: Device, model: Model, dice: Prng) => boolean;
+  run(turn: Turn): Promise<void> | void;
+}
+
+/** Actions by name. Each seed uses some of the features. */
+export type Feature = Readonly<Record<string, Action>>;
+
+/** The step has nothing to act on, or the app has refused it. The run goes on. */
+export class Skipped extends Error {}
+
+export function skipUnless(condition: boolean): asserts condition {
+  if (!condition) throw new Skipped();
+}
+
+export const members = (device: Device): boolean => !device.person.isGuest;
+
+/** Owners, and sometimes others, whose attempts must have no effect. */
+export const mostlyOwners = (device: Device, model: Model, dice: Prng): boolean =>
+  members(device) &&
+  (hasRole(model.workspace, device.person, "owner") !== "no" || dice.chance(0.25));
+
+export class Turn {
+  readonly sim: Simulation;
+  readonly model: Model;
+  readonly dice: Prng;
+  readonly device: Device;
+  readonly person: Person;
+  readonly tab: Tab;
+  readonly app: App;
+
+  constructor(sim: Simulation, device: Device, dice: Prng) {
+    this.sim = sim;
+    this.model = sim.model;
+    this.dice = dice;
+    this.device = device;
+    this.person = device.person;
+    this.tab = dice.pick(device.tabs);
+    this.app = this.tab.app;
+  }
+
+  pick<T>(items: readonly T[]): T {
+    skipUnless(items.length > 0);
+    return this.dice.pick(items);
+  }
+
+  log(text: string): void {
+    this.sim.log(`${this.device.name} tab ${this.tab.number} ${text}`);
+  }
+
+  /** Records a change that the app has committed. */
+  did(text: string): Act {
+    this.log(text);
+    return this.model.history.record(this.device, true);
+  }
+
+  /** Records a change that a crash may still lose. */
+  began(text: string): Act {
+    return Object.assign(this.did(text), { isSaved: false });
+  }
+
+  /** Skips the step if the app refuses the command. Programming errors fail the run. */
+  async attempt<T>(command: Promise<T> | undefined): Promise<T> {
+    if (command === undefined) throw new TypeError("The app lacks an optional command.");
+    try {
+      return await command;
+    } catch (error) {
+      if (error instanceof TypeError || !(error instanceof Error)) throw error;
+      throw new Skipped(error.message);
+    }
+  }
+
+  space(audience: Audience): Space {
+    const space = this.#reachable(audience);
+    skipUnless(space !== undefined);
+    return space;
+  }
+
+  /** A space that the user has left stays on the device for a while, but no view leads there. */
+  #reachable({ tag }: Audience): Space | undefined {
+    const space = this.app.space(tag);
+    const outer = space?.within ?? tag;
+    return this.app.spaces.get().some((listed) => listed.tag === outer) ? space : undefined;
+  }
+
+  /** Whether the views would offer to write there. */
+  offersWriting(audience: Audience): boolean {
+    const space = this.#reachable(audience);
+    if (space === undefined || space.waitingForFirst.get()) return false;
+    return space.myRole.get() !== "reader" && space.members.get().some(({ isMe }) => isMe);
+  }
+
+  /** Another current member of the workspace. */
+  otherMember(): Person {
+    const { people, workspace } = this.model;
+    return this.pick(
+      people.filter((each) => each !== this.person && hasRole(workspace, each, "reader") === "yes"),
+    );
+  }
+
+  /** Syncs if the device may lack one of `acts`. Skips the step if it still may. */
+  async learn(acts: readonly Act[]): Promise<void> {
+    const knowsAll = (): boolean =>
+      acts.every((act) => this.model.history.knownTo(this.device).has(act));
+    if (!knowsAll()) await this.sim.sync();
+    skipUnless(knowsAll());
+  }
+
+  /** Call before a membership change, which has to follow all earlier ones. */
+  prepareRuling(): Promise<void> {
+    return this.learn(this.model.rulings);
+  }
+}
